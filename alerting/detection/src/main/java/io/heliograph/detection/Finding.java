@@ -19,6 +19,7 @@ import java.util.Comparator;
  *     time left until the limit; otherwise 0
  * @param version the service version deployed shortly before; empty if it didn't change
  * @param versionUnixSeconds when that version was first seen, or 0
+ * @param latest the latest steps that were anomalous without a pause
  */
 public record Finding(
     Operation operation,
@@ -34,7 +35,14 @@ public record Finding(
     double smallestFound,
     double seconds,
     String version,
-    long versionUnixSeconds) {
+    long versionUnixSeconds,
+    Period latest) {
+  /** A range of time. */
+  public record Period(long startUnixSeconds, long endUnixSeconds) {
+    public long seconds() {
+      return endUnixSeconds - startUnixSeconds;
+    }
+  }
 
   /** Orders anomalous before ended before within the baseline, then by {@link #rank}. */
   static final Comparator<Finding> WORST_KIND_FIRST =
@@ -49,6 +57,25 @@ public record Finding(
   private static final double MAJOR_ERRORS = 0.01;
 
   private static final double MAJOR_SLOWDOWN = 2;
+
+  public String service() {
+    return operation.service();
+  }
+
+  public boolean isLoss() {
+    return signal == DetectionSignal.TRAFFIC;
+  }
+
+  /** Whether both describe one anomaly, possibly at different times. */
+  public boolean isSameAnomaly(Finding other) {
+    return startUnixSeconds == other.startUnixSeconds
+        && signal == other.signal
+        && operation.equals(other.operation);
+  }
+
+  public boolean isAnomalous() {
+    return !hasEnded() && !isWithinBaseline();
+  }
 
   public boolean hasEnded() {
     return endUnixSeconds != 0;
@@ -69,7 +96,7 @@ public record Finding(
    * Failed and lost calls are worse than slow ones, unless there are very few. Among symptoms of
    * the same kind, those of an operation come first. 0 is the worst.
    */
-  private int rank() {
+  public int rank() {
     int kind =
         switch (signal) {
           case TRAFFIC -> 0;
@@ -106,6 +133,7 @@ public record Finding(
         smallestFound,
         seconds,
         newVersion,
-        sinceUnixSeconds);
+        sinceUnixSeconds,
+        latest);
   }
 }

@@ -7,12 +7,17 @@ import java.util.Optional;
  * The alerts of services that call each other.
  *
  * @param id the incident ID, which is stable when the same steps are replayed
+ * @param startUnixSeconds the estimated start of the symptom that opened it
  * @param openedUnixSeconds when the incident was detected
  * @param closedUnixSeconds 0 while any alert is open
  * @param alerts the services' alerts, the root service's first; at least one
  */
 public record Incident(
-    String id, long openedUnixSeconds, long closedUnixSeconds, List<ServiceAlert> alerts) {
+    String id,
+    long startUnixSeconds,
+    long openedUnixSeconds,
+    long closedUnixSeconds,
+    List<ServiceAlert> alerts) {
 
   public Incident {
     alerts = List.copyOf(alerts);
@@ -32,11 +37,6 @@ public record Incident(
     return alerts.stream().flatMap(alert -> alert.findings().stream()).toList();
   }
 
-  /** The estimated start of the incident. */
-  public long startUnixSeconds() {
-    return findings().stream().mapToLong(Finding::startUnixSeconds).min().orElse(openedUnixSeconds);
-  }
-
   /** The estimated end of the last anomaly; 0 while any lasts. */
   public long endUnixSeconds() {
     return alerts.stream().allMatch(ServiceAlert::isRecovered)
@@ -44,8 +44,22 @@ public record Incident(
         : 0;
   }
 
-  /** The worst finding. The root's is preferred, because its callers only repeat its symptoms. */
+  /**
+   * The worst finding. The root's is preferred, because its callers only repeat its symptoms. One
+   * that has ended gives way to another only if that has lasted longer.
+   */
   public Optional<Finding> worst() {
-    return findings().stream().min(Finding.WORST_KIND_FIRST);
+    return findings().stream()
+        .min(Finding.WORST_KIND_FIRST)
+        .map(current ->
+            findings().stream()
+                .filter(one ->
+                    one.hasEnded()
+                        && !current.hasEnded()
+                        && one.rank() <= current.rank()
+                        && one.endUnixSeconds() + 2 * Step.SECONDS
+                            >= current.latest().endUnixSeconds())
+                .min(Finding.WORST_KIND_FIRST)
+                .orElse(current));
   }
 }

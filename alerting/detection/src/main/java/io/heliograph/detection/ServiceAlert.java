@@ -28,12 +28,20 @@ public record ServiceAlert(
 
   /** Whether all findings are drops in traffic. */
   public boolean isLoss() {
-    return findings.stream().allMatch(finding -> finding.signal() == DetectionSignal.TRAFFIC);
+    return findings.stream().allMatch(Finding::isLoss);
   }
 
-  /** The estimated start of the earliest anomaly. */
+  /** The estimated start of the anomalies of the worst kind. Others may have drifted for longer. */
   public long startUnixSeconds() {
-    return findings.stream().mapToLong(Finding::startUnixSeconds).min().orElse(openedUnixSeconds);
+    return findings.stream()
+        .filter(one -> one.rank() == findings.getFirst().rank())
+        .mapToLong(Finding::startUnixSeconds)
+        .min()
+        .orElse(openedUnixSeconds);
+  }
+
+  public ServiceAlert withOnly(List<Finding> others) {
+    return new ServiceAlert(service, openedUnixSeconds, closedUnixSeconds, evidence, others);
   }
 
   /** Whether all anomalies have ended. The alert stays open for some minutes longer. */

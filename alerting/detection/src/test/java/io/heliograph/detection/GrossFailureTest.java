@@ -1,9 +1,11 @@
 package io.heliograph.detection;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.heliograph.detection.Traffic.Change;
 import io.heliograph.detection.detector.Detector;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,6 +57,87 @@ class GrossFailureTest {
     traffic.change(service, name, Change.NONE);
     traffic.feed(detector, 7 * MINUTE);
     assertThat(detector.incidents()).isEmpty();
+  }
+
+  @Test
+  void earlierDrift_movesNeitherTheStartNorTheFigure() {
+    traffic.feed(detector, 10 * MINUTE);
+    for (int step = 0; step < 8 * MINUTE; step++) {
+      buy(new Change(1, 0, 1 + step / 48.0), 1);
+    }
+    long start = traffic.unixSeconds();
+
+    Incident incident = buy(new Change(1, 0, 10), MINUTE).getFirst();
+
+    assertThat(incident.startUnixSeconds()).isEqualTo(start);
+    assertThat(incident.worst().orElseThrow().seen()).isBetween(0.18, 0.22);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 20, 1", "0, 1, 0", "20, 20, 0"})
+  void errorPattern_opensAnIncident_ifItIsNewAndFrequent(int before, int after, int incidents) {
+    for (int i = 0; i < 18 * MINUTE; i++) {
+      Step step = traffic.next();
+      List<Step.Counts> counts = new ArrayList<>(step.counts());
+      counts.add(
+          new Step.Counts(
+              Operation.Role.ERROR_PATTERN.of("mail", "no template"),
+              i == 0 ? 1 : i < 16 * MINUTE ? before : after,
+              0,
+              0));
+      detector.step(step.with(counts, List.of()));
+    }
+
+    assertThat(detector.incidents()).hasSize(incidents);
+  }
+
+  @Test
+  void faultsThatFollowEachOther_getTheirOwnIncidents_althoughTheyShareASymptom() {
+    List<String> callees = List.of("cart", "stock", "tax");
+    callees.forEach(callee -> traffic.with(callee, "get", 20).calling("shop", callee));
+    traffic.feed(detector, 15 * MINUTE);
+    long start = traffic.unixSeconds();
+    Change failing = new Change(1, 0.3, 1);
+
+    for (String callee : callees) {
+      traffic.change(callee, "get", failing);
+      buy(failing, 7);
+      traffic.change(callee, "get", Change.NONE);
+      buy(Change.NONE, 2);
+    }
+    traffic.feed(detector, MINUTE);
+
+    assertThat(detector.incidents())
+        .extracting(
+            Incident::root,
+            one -> one.startUnixSeconds() - start,
+            one -> one.endUnixSeconds() - start,
+            one -> one.alerts().size())
+        .containsExactly(
+            tuple("cart", 0L, 70L, 2), tuple("stock", 90L, 160L, 2), tuple("tax", 180L, 250L, 2));
+    Detector restored = Detector.decode(DetectorSettings.STANDARD, detector.encode());
+    assertThat(traffic.feed(restored, 5 * MINUTE))
+        .filteredOn(one -> !one.isOpen())
+        .extracting(one -> one.closedUnixSeconds() - one.endUnixSeconds())
+        .hasSize(3)
+        .allMatch(seconds -> seconds <= 310);
+  }
+
+  @Test
+  void faultDuringALongSlowdown_getsItsOwnIncident_withItsCallersErrors() {
+    traffic.with("tax", "get", 20).calling("shop", "tax");
+    traffic.feed(detector, 15 * MINUTE);
+    buy(new Change(1, 0, 4), 10 * MINUTE);
+
+    traffic.change("tax", "get", new Change(1, 0.3, 1));
+    buy(new Change(1, 0.3, 4), 2 * MINUTE);
+
+    assertThat(detector.incidents())
+        .extracting(one ->
+            one.findings().stream()
+                .map(finding -> finding.service() + " " + finding.signal())
+                .toList())
+        .containsExactly(List.of("shop DURATION"), List.of("tax ERRORS", "shop ERRORS"));
   }
 
   @Test

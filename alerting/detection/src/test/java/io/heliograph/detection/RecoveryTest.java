@@ -143,6 +143,16 @@ class RecoveryTest {
   }
 
   @Test
+  void driftBelowTheThreshold_doesNotMoveTheStart() {
+    assertThat(payment(new Change(1, 0, 1.07), 3 * MINUTE)).isEmpty();
+    long start = traffic.unixSeconds();
+
+    payment(new Change(1, 0, 3), MINUTE);
+
+    assertThat(incident().startUnixSeconds()).isEqualTo(start);
+  }
+
+  @Test
   void smallerFault_isNoRecovery() {
     payment(new Change(1, 0.6, 1), 10 * MINUTE);
 

@@ -123,7 +123,7 @@ class IncidentsCommandTest {
         .contains(
             "40.00 s",
             "recovered; the incident resolves",
-            "geometric mean latency",
+            "typical latency",
             "2023-11-15 12:00:40");
   }
 

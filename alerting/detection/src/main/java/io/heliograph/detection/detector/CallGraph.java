@@ -55,6 +55,18 @@ final class CallGraph {
     return reaches(one, other) || reaches(other, one);
   }
 
+  /**
+   * Whether the symptom of one service can cause that of another. Errors and latency propagate from
+   * callee to caller; a loss of traffic propagates from caller to callee. Errors can cause a loss,
+   * but not the reverse.
+   */
+  boolean explains(String one, boolean isLoss, String other, boolean isOtherLoss) {
+    if (isLoss != isOtherLoss) {
+      return isOtherLoss;
+    }
+    return isLoss ? reaches(one, other) : reaches(other, one);
+  }
+
   /** Whether there is a call path from one service to another. A service reaches itself. */
   boolean reaches(String caller, String callee) {
     Set<String> seen = new HashSet<>();

@@ -133,7 +133,19 @@ public final class Detector {
     } else {
       services.all().forEach(this::discardAsMissing);
     }
+    incidents.separateFaults(
+        now,
+        finding ->
+            serviceOf(finding)
+                .map(service -> service.divide(finding, now, settings.of(service.name())))
+                .orElse(List.of(finding)));
+    incidents.closeRecovered(
+        now, finding -> serviceOf(finding).ifPresent(service -> service.forget(finding)));
     return incidents.takeChanges(now);
+  }
+
+  private Optional<ServiceDetector> serviceOf(Finding finding) {
+    return Optional.ofNullable(services.find(finding.service()));
   }
 
   /** Reports missing spans as an incident without a service. Training pauses meanwhile. */
@@ -145,7 +157,10 @@ public final class Detector {
     LongFunction<List<Finding>> since =
         start ->
             List.of(
-                MissingSpansDetector.finding(loads, start, settings.active().aloneDeviations()));
+                MissingSpansDetector.finding(
+                    loads,
+                    new Finding.Period(start, unixSeconds + Step.SECONDS),
+                    settings.active().aloneDeviations()));
     switch (ingest.step(unixSeconds, spans, loads)) {
       case OPENED ->
           incidents.open(
@@ -219,8 +234,7 @@ public final class Detector {
 
   private void updateAlert(ServiceDetector service, DetectorSettings serviceSettings) {
     List<Finding> findings = service.findings(unixSeconds, serviceSettings);
-    incidents.update(
-        service.name(), alert -> alert.with(unixSeconds, service.evidence(), findings));
+    incidents.report(service.name(), unixSeconds, service.evidence(), findings);
   }
 
   private ServiceAlert newAlert(ServiceDetector service, DetectorSettings serviceSettings) {
@@ -262,9 +276,8 @@ public final class Detector {
 
   private void close(ServiceDetector service, long now) {
     List<Finding> findings = service.endSymptoms(now, settings.of(service.name()));
-    incidents.update(
-        service.name(),
-        alert -> alert.with(now, 0, findings).close(now, now - AlertState.RECOVERY_SECONDS));
+    incidents.report(service.name(), now, 0, findings);
+    incidents.update(service.name(), alert -> alert.close(now, now - AlertState.RECOVERY_SECONDS));
   }
 
   /**

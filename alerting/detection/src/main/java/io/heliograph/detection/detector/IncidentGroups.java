@@ -1,18 +1,24 @@
 package io.heliograph.detection.detector;
 
+import io.heliograph.detection.Finding;
 import io.heliograph.detection.Incident;
 import io.heliograph.detection.ServiceAlert;
 import io.heliograph.detection.model.State;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
-/** Groups the alerts of services that call each other into one incident. */
+/**
+ * Groups the alerts of services that call each other into one incident per fault. A service has an
+ * alert in each incident that has some of its symptoms.
+ */
 final class IncidentGroups {
-
-  /** An alert can join another if its anomaly starts at most five minutes after that opened. */
-  private static final int JOIN_SECONDS = 300;
 
   /** An anomaly that ended this long before another began is neither its cause nor its effect. */
   private static final int GAP_SECONDS = 60;
@@ -37,21 +43,25 @@ final class IncidentGroups {
   }
 
   private void add(ServiceAlert alert, Predicate<ServiceAlert> isRelated) {
-    for (OpenIncident incident : open.reversed()) {
-      if (incident.alerts().stream().anyMatch(isRelated)) {
-        incident.add(alert, isRoot(alert, incident.alerts().getFirst()));
-        markChanged(incident);
-        return;
-      }
-    }
-    OpenIncident incident = new OpenIncident(alert);
-    open.add(incident);
+    OpenIncident incident =
+        open.reversed().stream()
+            .filter(one -> one.alerts().stream().anyMatch(isRelated))
+            .findFirst()
+            .orElseGet(() -> create(alert.openedUnixSeconds(), alert.service()));
+    incident.add(alert, calls);
     markChanged(incident);
+  }
+
+  private OpenIncident create(long unixSeconds, String origin) {
+    open.add(new OpenIncident(unixSeconds, origin));
+    return open.getLast();
   }
 
   private boolean belongTogether(ServiceAlert alert, ServiceAlert other) {
     return alert.service().equals(other.service())
-        || (alert.startUnixSeconds() <= other.openedUnixSeconds() + JOIN_SECONDS
+        || (alert.startUnixSeconds()
+                <= Math.max(other.openedUnixSeconds(), other.startUnixSeconds())
+                    + FaultBoundary.REACH_SECONDS
             && !hasEndedBy(other, alert.startUnixSeconds() - GAP_SECONDS)
             && calls.areRelated(alert.service(), other.service()));
   }
@@ -61,35 +71,133 @@ final class IncidentGroups {
         && alert.findings().stream().allMatch(finding -> finding.endUnixSeconds() < unixSeconds);
   }
 
-  /**
-   * Errors and latency propagate from callee to caller; a traffic drop propagates from caller to
-   * callee. Errors can cause a traffic drop, but not the reverse.
-   */
-  private boolean isRoot(ServiceAlert alert, ServiceAlert root) {
-    if (alert.isLoss() != root.isLoss()) {
-      return root.isLoss();
+  /** Gives each alert of a service its current findings. New ones go to the newest incident. */
+  void report(String service, long unixSeconds, double evidence, List<Finding> findings) {
+    List<OpenIncident> involved = withAlertOf(service);
+    List<Finding> remaining = new ArrayList<>(findings);
+    for (OpenIncident incident : involved) {
+      ServiceAlert alert = incident.openAlert(service).orElseThrow();
+      List<Finding> own =
+          remaining.stream()
+              .filter(one ->
+                  incident.equals(involved.getLast())
+                      || alert.findings().stream().anyMatch(one::isSameAnomaly))
+              .toList();
+      remaining.removeAll(Set.copyOf(own));
+      replace(incident, alert, alert.with(unixSeconds, evidence, own));
     }
-    return alert.isLoss()
-        ? calls.reaches(alert.service(), root.service())
-        : calls.reaches(root.service(), alert.service());
+  }
+
+  private List<OpenIncident> withAlertOf(String service) {
+    return open.stream().filter(incident -> incident.openAlert(service).isPresent()).toList();
+  }
+
+  /** Replaces the open alerts of a service. */
+  void update(String service, UnaryOperator<ServiceAlert> change) {
+    for (OpenIncident incident : open) {
+      incident.openAlert(service).ifPresent(alert -> replace(incident, alert, change.apply(alert)));
+    }
+  }
+
+  /** The incident counts as changed if the alert gains a finding, recovers, relapses or closes. */
+  private void replace(OpenIncident incident, ServiceAlert alert, ServiceAlert newer) {
+    incident.replace(alert, newer);
+    if (!newer.isOpen()
+        || newer.isRecovered() != alert.isRecovered()
+        || newer.findings().size() > alert.findings().size()) {
+      markChanged(incident);
+    }
   }
 
   /**
-   * Replaces the open alert of a service. The incident counts as changed if the alert gains a
-   * finding, recovers, relapses or closes.
+   * Moves the symptoms of a later fault out of each incident.
+   *
+   * @param divide see {@link ServiceDetector#divide}
    */
-  void update(String service, UnaryOperator<ServiceAlert> change) {
+  void separateFaults(long unixSeconds, Function<Finding, List<Finding>> divide) {
+    for (OpenIncident incident : List.copyOf(open)) {
+      for (FaultBoundary boundary : boundaries(incident, unixSeconds)) {
+        Optional<OpenIncident> known =
+            open.stream()
+                .filter(other -> !other.equals(incident) && hasFaultOf(other, boundary))
+                .findFirst();
+        if (known.isPresent() || boundary.isNewFault(calls)) {
+          OpenIncident target = known.orElseGet(() -> create(unixSeconds, incident.id()));
+          boundary
+              .later()
+              .forEach(
+                  finding -> move(finding, divide.apply(finding), incident, target, unixSeconds));
+          break;
+        }
+      }
+    }
+  }
+
+  private List<FaultBoundary> boundaries(OpenIncident incident, long unixSeconds) {
+    List<Finding> findings = incident.findings();
+    long earliest =
+        Math.max(incident.openedUnixSeconds(), unixSeconds - FaultBoundary.REACH_SECONDS);
+    return findings.stream()
+        .map(finding -> finding.latest().startUnixSeconds())
+        .filter(start -> start > earliest)
+        .distinct()
+        .sorted()
+        .flatMap(start -> FaultBoundary.at(start, findings, calls).stream())
+        .filter(boundary -> !boundary.isRelapse())
+        .toList();
+  }
+
+  /** Symptoms that would otherwise open an incident may be further from the start of this one. */
+  private boolean hasFaultOf(OpenIncident incident, FaultBoundary boundary) {
+    return FaultBoundary.lead(incident.findings(), calls)
+        .filter(lead ->
+            lead.isAnomalous()
+                && Math.abs(
+                        lead.latest().startUnixSeconds()
+                            - boundary.after().latest().startUnixSeconds())
+                    <= (boundary.isNewFault(calls) ? GAP_SECONDS : FaultBoundary.SPREAD_SECONDS)
+                && calls.areRelated(lead.service(), boundary.after().service()))
+        .isPresent();
+  }
+
+  /** Moves the last part of a finding. An earlier part stays. */
+  private void move(
+      Finding finding, List<Finding> parts, OpenIncident from, OpenIncident to, long unixSeconds) {
+    ServiceAlert source = from.openAlert(finding.service()).orElseThrow();
+    List<Finding> kept = new ArrayList<>(source.findings());
+    kept.remove(finding);
+    kept.addAll(parts.subList(0, parts.size() - 1));
+    if (kept.isEmpty()) {
+      from.alerts().remove(source);
+    } else {
+      from.replace(source, source.withOnly(kept));
+    }
+    List<Finding> moved = List.of(parts.getLast());
+    to.openAlert(finding.service())
+        .ifPresentOrElse(
+            alert ->
+                to.replace(
+                    alert,
+                    alert.with(
+                        unixSeconds,
+                        0,
+                        Stream.concat(alert.findings().stream(), moved.stream()).toList())),
+            () -> to.add(source.withOnly(moved), calls));
+    markChanged(from);
+    markChanged(to);
+  }
+
+  /** Closes the recovered alerts of services that still alert in another incident. */
+  void closeRecovered(long unixSeconds, Consumer<Finding> forget) {
+    long recovered = unixSeconds - AlertState.RECOVERY_SECONDS;
     for (OpenIncident incident : open) {
-      for (int i = 0; i < incident.alerts().size(); i++) {
-        ServiceAlert alert = incident.alerts().get(i);
-        if (alert.isOpen() && alert.service().equals(service)) {
-          ServiceAlert newer = change.apply(alert);
-          incident.alerts().set(i, newer);
-          if (!newer.isOpen()
-              || newer.isRecovered() != alert.isRecovered()
-              || newer.findings().size() > alert.findings().size()) {
-            markChanged(incident);
-          }
+      for (ServiceAlert alert : List.copyOf(incident.alerts())) {
+        if (alert.isOpen()
+            && alert.findings().stream()
+                .allMatch(one -> !one.isAnomalous() && one.latest().endUnixSeconds() <= recovered)
+            && withAlertOf(alert.service()).size() > 1) {
+          alert.findings().forEach(forget);
+          replace(incident, alert, alert.close(unixSeconds, recovered));
         }
       }
     }
@@ -103,6 +211,11 @@ final class IncidentGroups {
 
   /** Returns the incidents that changed since the last call, and forgets closed ones. */
   List<Incident> takeChanges(long unixSeconds) {
+    for (OpenIncident incident : changed) {
+      if (incident.openedUnixSeconds() == unixSeconds) {
+        incident.estimateStart();
+      }
+    }
     List<Incident> incidents =
         changed.stream().map(incident -> incident.incident(unixSeconds)).toList();
     changed.clear();

@@ -135,7 +135,7 @@ final class MissingSpansDetector {
   }
 
   /** The finding of an outage, with the traffic of all services in the last step. */
-  static Finding finding(List<Load> loads, long startUnixSeconds, double deviations) {
+  static Finding finding(List<Load> loads, Finding.Period period, double deviations) {
     double baseline = loads.stream().mapToDouble(Load::baselineCalls).sum() / Step.SECONDS;
     long counted = loads.stream().mapToLong(Load::countedCalls).sum();
     double seen = (double) counted / Step.SECONDS;
@@ -147,13 +147,14 @@ final class MissingSpansDetector {
         0.5 * baseline,
         1.5 * baseline,
         counted,
-        startUnixSeconds,
+        period.startUnixSeconds(),
         0,
         baseline - seen,
         DROP_FRACTION * baseline,
         0,
         "",
-        0);
+        0,
+        period);
   }
 
   void transfer(State state) {

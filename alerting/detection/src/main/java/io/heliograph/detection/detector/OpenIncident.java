@@ -10,29 +10,68 @@ import io.heliograph.detection.model.State;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** The mutable state of an open incident. */
 final class OpenIncident {
 
   private String id = "";
+  private long startUnixSeconds;
   private long openedUnixSeconds;
 
   /** The root service's alert is first. */
   private final List<ServiceAlert> alerts = new ArrayList<>();
 
-  OpenIncident(ServiceAlert first) {
-    id = id(first);
-    openedUnixSeconds = first.openedUnixSeconds();
-    alerts.add(first);
+  /**
+   * @param origin distinguishes the incidents that open in one step
+   */
+  OpenIncident(long unixSeconds, String origin) {
+    id =
+        Hashing.sha256()
+            .hashString(unixSeconds + " " + origin, StandardCharsets.UTF_8)
+            .toString()
+            .substring(0, 16);
+
+    openedUnixSeconds = unixSeconds;
   }
 
   /** Creates an empty instance for deserialization. */
   OpenIncident() {}
 
-  /** Unique, because a service cannot open two incidents at the same time. */
-  private static String id(ServiceAlert first) {
-    String content = first.openedUnixSeconds() + " " + first.service();
-    return Hashing.sha256().hashString(content, StandardCharsets.UTF_8).toString().substring(0, 16);
+  String id() {
+    return id;
+  }
+
+  long openedUnixSeconds() {
+    return openedUnixSeconds;
+  }
+
+  /**
+   * Starts with the symptoms of the worst kind. Their median start ignores one that drifted first.
+   */
+  void estimateStart() {
+    int worst = findings().stream().mapToInt(Finding::rank).min().orElse(0);
+    long[] starts =
+        findings().stream()
+            .filter(one -> one.rank() == worst)
+            .mapToLong(Finding::startUnixSeconds)
+            .sorted()
+            .toArray();
+    startUnixSeconds = starts.length == 0 ? openedUnixSeconds : starts[starts.length / 2];
+  }
+
+  List<Finding> findings() {
+    return alerts.stream().flatMap(alert -> alert.findings().stream()).toList();
+  }
+
+  Optional<ServiceAlert> openAlert(String service) {
+    return alerts.stream()
+        .filter(alert -> alert.isOpen() && alert.service().equals(service))
+        .findFirst();
+  }
+
+  void replace(ServiceAlert old, ServiceAlert alert) {
+    alerts.set(alerts.indexOf(old), alert);
   }
 
   List<ServiceAlert> alerts() {
@@ -43,12 +82,18 @@ final class OpenIncident {
     return alerts.stream().anyMatch(ServiceAlert::isOpen);
   }
 
-  void add(ServiceAlert alert, boolean isRoot) {
+  void add(ServiceAlert alert, CallGraph calls) {
+    boolean isRoot =
+        alerts.stream()
+            .limit(1)
+            .allMatch(root ->
+                calls.explains(alert.service(), alert.isLoss(), root.service(), root.isLoss()));
     alerts.add(isRoot ? 0 : alerts.size(), alert);
   }
 
   Incident incident(long unixSeconds) {
-    return new Incident(id, openedUnixSeconds, isOpen() ? 0 : unixSeconds, alerts);
+    return new Incident(
+        id, startUnixSeconds, openedUnixSeconds, isOpen() ? 0 : unixSeconds, alerts);
   }
 
   OpenIncident transfer(State state) {
@@ -57,6 +102,13 @@ final class OpenIncident {
     alerts.addAll(
         state.all(
             alerts, () -> new ServiceAlert("", 0, 0, 0, List.of()), one -> transfer(one, state)));
+    startUnixSeconds =
+        state.hasOnsets()
+            ? state.of(startUnixSeconds)
+            : findings().stream()
+                .mapToLong(Finding::startUnixSeconds)
+                .min()
+                .orElse(openedUnixSeconds);
     return this;
   }
 
@@ -67,7 +119,22 @@ final class OpenIncident {
     double evidence = state.of(alert.evidence());
     List<Finding> findings = new ArrayList<>(alert.findings());
     Finding blank =
-        new Finding(Operation.NONE, DetectionSignal.TRAFFIC, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, "", 0);
+        new Finding(
+            Operation.NONE,
+            DetectionSignal.TRAFFIC,
+            0,
+            0,
+            0,
+            0,
+            0,
+            0,
+            0,
+            0,
+            0,
+            0,
+            "",
+            0,
+            new Finding.Period(0, 0));
     findings.addAll(state.all(findings, () -> blank, finding -> transfer(finding, state)));
     ServiceAlert read = new ServiceAlert(service, opened, closed, evidence, findings);
     return state.hasSymptoms() || read.isOpen()
@@ -90,6 +157,11 @@ final class OpenIncident {
         state.of(finding.smallestFound()),
         state.hasMonitors() ? state.of(finding.seconds()) : 0,
         state.of(finding.version()),
-        state.of(finding.versionUnixSeconds()));
+        state.of(finding.versionUnixSeconds()),
+        state.hasOnsets()
+            ? new Finding.Period(
+                state.of(finding.latest().startUnixSeconds()),
+                state.of(finding.latest().endUnixSeconds()))
+            : finding.latest());
   }
 }

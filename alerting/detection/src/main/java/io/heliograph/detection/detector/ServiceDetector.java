@@ -9,6 +9,7 @@ import io.heliograph.detection.Finding;
 import io.heliograph.detection.ModelDrift;
 import io.heliograph.detection.ServiceHealth;
 import io.heliograph.detection.Step;
+import io.heliograph.detection.model.ErrorPatternModel;
 import io.heliograph.detection.model.Monitor;
 import io.heliograph.detection.model.OperationModel;
 import io.heliograph.detection.model.SignalModel;
@@ -181,15 +182,18 @@ final class ServiceDetector {
       Iterable<? extends Monitor> scored, TenantStep tenant, DetectorSettings settings) {
     long unixSeconds = tenant.time().unixSeconds();
     DoublePredicate areProducersSteady = calls -> tenant.producers().areSteady(name, calls);
+    double currentCalls = operations().stream().mapToDouble(OperationModel::currentCalls).sum();
     double strongest = 0;
     for (Monitor monitor : scored) {
       if (monitor instanceof OperationModel operation) {
         operation.scoreGrossFailures(unixSeconds, settings, areProducersSteady);
-        for (SignalModel signal : operation.signals()) {
-          boolean isWarmUp = signal.signal() == DetectionSignal.DURATION && isStarting(unixSeconds);
-          double tolerance = isWarmUp ? settings.deployMultiplier() : 1;
-          strongest = Math.max(strongest, signal.grossEvidence() / tolerance);
-        }
+      } else if (monitor instanceof ErrorPatternModel pattern) {
+        pattern.scoreGrossFailures(models.patternAgeSeconds(unixSeconds), currentCalls, settings);
+      }
+      for (SignalModel signal : monitor.signals()) {
+        boolean isWarmUp = signal.signal() == DetectionSignal.DURATION && isStarting(unixSeconds);
+        double tolerance = isWarmUp ? settings.deployMultiplier() : 1;
+        strongest = Math.max(strongest, signal.grossEvidence() / tolerance);
       }
     }
     return strongest;
@@ -301,6 +305,17 @@ final class ServiceDetector {
   /** The current findings. */
   List<Finding> findings(long unixSeconds, DetectorSettings settings) {
     return withVersion(symptoms.findings(models.all(), thresholdDeviations(unixSeconds, settings)));
+  }
+
+  /** Restarts a symptom after its latest pause, and returns the findings before and after that. */
+  List<Finding> divide(Finding finding, long unixSeconds, DetectorSettings settings) {
+    return withVersion(
+        symptoms.divide(finding, models.all(), thresholdDeviations(unixSeconds, settings)));
+  }
+
+  /** Forgets a symptom whose incident has closed, while the service alerts for another one. */
+  void forget(Finding finding) {
+    symptoms.remove(finding, models.all());
   }
 
   /** Ends the symptoms of an alert that closes, and returns their final findings. */

@@ -65,6 +65,10 @@ final class ServiceModels {
     patternsUnixSeconds = patternsUnixSeconds == 0 ? unixSeconds : patternsUnixSeconds;
   }
 
+  long patternAgeSeconds(long unixSeconds) {
+    return patternsUnixSeconds == 0 ? 0 : unixSeconds - patternsUnixSeconds;
+  }
+
   /** Prepares for a step that has been counted. */
   void begin(LocalStep time, BusinessCalendar calendar) {
     firstUnixSeconds = firstUnixSeconds == 0 ? time.unixSeconds() : firstUnixSeconds;

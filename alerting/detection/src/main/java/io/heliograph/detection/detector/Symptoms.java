@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** The symptoms of a service's open alert: every signal that has been anomalous since it opened. */
@@ -101,6 +102,37 @@ final class Symptoms {
     all.stream().filter(Tracked::hasProvenRecovery).forEach(one -> one.model.resetScore());
     byOperation.clear();
     return findings;
+  }
+
+  /**
+   * See {@link Symptom#restart}. Returns the earlier and the later finding, or only the given one.
+   */
+  List<Finding> divide(Finding finding, Iterable<Monitor> monitors, double thresholdDeviations) {
+    return find(finding, monitors)
+        .filter(_ -> finding.latest().startUnixSeconds() > finding.startUnixSeconds())
+        .map(one ->
+            List.of(
+                new Tracked(one.monitor, one.symptom.restart(), one.model)
+                    .ended(thresholdDeviations),
+                one.finding(thresholdDeviations)))
+        .orElse(List.of(finding));
+  }
+
+  void remove(Finding finding, Iterable<Monitor> monitors) {
+    find(finding, monitors)
+        .ifPresent(one -> {
+          of(one.monitor).remove(one.symptom);
+          one.model.resetScore();
+        });
+    byOperation.values().removeIf(List::isEmpty);
+  }
+
+  private Optional<Tracked> find(Finding finding, Iterable<Monitor> monitors) {
+    return tracked(monitors).stream()
+        .filter(one ->
+            one.monitor.operation().equals(finding.operation())
+                && one.finding(0).isSameAnomaly(finding))
+        .findFirst();
   }
 
   private List<Tracked> tracked(Iterable<Monitor> monitors) {

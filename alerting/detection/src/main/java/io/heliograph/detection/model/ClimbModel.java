@@ -100,7 +100,7 @@ final class ClimbModel extends SignalModel {
       deviations = 0;
     }
     boolean isClimbing = deviations > 0;
-    observe(unixSeconds, new Observation(1, 0, isClimbing ? 1 : 0, 0), isClimbing ? 3 : -3);
+    observe(new Observation(1, 0, isClimbing ? 1 : 0, 0), isClimbing ? 3 : -3);
   }
 
   /** The score has no memory. */

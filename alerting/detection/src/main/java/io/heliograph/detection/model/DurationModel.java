@@ -144,15 +144,11 @@ final class DurationModel extends WindowedModel {
   /**
    * @param sumLogMillis the sum of the logarithms of the calls' durations in milliseconds
    */
-  void step(
-      long unixSeconds,
-      double calls,
-      double sumLogMillis,
-      Forecast forecast,
-      double stepDeviations) {
+  void step(double calls, double sumLogMillis, Forecast forecast, double stepDeviations) {
+
     smallestRise = forecast.smallestRise();
     if (calls == 0) {
-      observe(unixSeconds, new Observation(1, 0, 0, 0), 0);
+      observe(new Observation(1, 0, 0, 0), 0);
       hours.idle();
       minutes.idle();
     } else {
@@ -161,7 +157,6 @@ final class DurationModel extends WindowedModel {
         restart(value);
       }
       observe(
-          unixSeconds,
           new Observation(1, calls, sumLogMillis, calls * (level() + forecast.offset())),
           (value - level()) / spreadOfMean(calls));
       learn(calls / weight.weight(), value, forecast, stepDeviations);
@@ -227,7 +222,11 @@ final class DurationModel extends WindowedModel {
 
   @Override
   double samplingDeviations(Observation values) {
-    return excess(values) / Math.sqrt(variance * weight.weight() * values.calls());
+    return excess(values) / samplingSpread(values);
+  }
+
+  private double samplingSpread(Observation values) {
+    return Math.sqrt(variance * weight.weight() * values.calls());
   }
 
   @Override
@@ -244,6 +243,14 @@ final class DurationModel extends WindowedModel {
   @Override
   double spread(Observation values, double excess) {
     return values.calls() * spreadOfMean(values.calls());
+  }
+
+  /** A latency that drifts much could otherwise never recover, even from a large slowdown. */
+  @Override
+  double recoverySpread(Observation values, double excess) {
+    return excess >= START_SLOWDOWN * values.calls()
+        ? samplingSpread(values)
+        : spread(values, excess);
   }
 
   @Override

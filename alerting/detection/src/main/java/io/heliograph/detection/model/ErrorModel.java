@@ -129,16 +129,12 @@ sealed class ErrorModel extends WindowedModel permits TailModel {
   /**
    * @param minShare replaces the baseline ratio in this step if it is higher
    */
-  final void step(
-      long unixSeconds, double stepCalls, double errors, double minShare, double stepDeviations) {
+  final void step(double stepCalls, double errors, double minShare, double stepDeviations) {
     double callsPerSpan = weight.weight();
     double expectedNow = stepCalls * Math.max(minShare, baselineShare());
     double stepVariance = callsPerSpan * expectedNow;
     double spread = Math.sqrt(callsPerSpan * (expectedNow + 0.1) + square(drift() * expectedNow));
-    observe(
-        unixSeconds,
-        new Observation(1, stepCalls, errors, expectedNow),
-        (errors - expectedNow) / spread);
+    observe(new Observation(1, stepCalls, errors, expectedNow), (errors - expectedNow) / spread);
     double cappedErrors = errors;
     if (errors > callsPerSpan && errors > expectedNow) {
       double cap = maxStepErrors(expectedNow, stepVariance, stepDeviations);

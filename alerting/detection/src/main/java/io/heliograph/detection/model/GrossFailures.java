@@ -14,12 +14,12 @@ import java.util.function.DoublePredicate;
 final class GrossFailures {
 
   /** The history that is needed, and the number of its steps that must have had calls. */
-  private static final int HISTORY_SECONDS = 900;
+  static final int HISTORY_SECONDS = 900;
 
   private static final int HISTORY_STEPS_WITH_CALLS = 30;
 
   /** The minimum rise of the error ratio, after 15 minutes and at the end of training. */
-  private static final double FIRST_ERRORS = 0.05;
+  static final double FIRST_ERRORS = 0.05;
 
   private static final double LAST_ERRORS = 0.03;
 

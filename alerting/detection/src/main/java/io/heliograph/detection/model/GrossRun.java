@@ -16,7 +16,7 @@ final class GrossRun {
   /** A run also ends five minutes after its last gross step, in case there are no calls. */
   private static final int STEPS_SINCE_GROSS_MAX = 30;
 
-  private final WindowedModel model;
+  private final SignalModel model;
 
   private Observation observed = Observation.NONE;
   private int grossSteps;
@@ -24,7 +24,7 @@ final class GrossRun {
   private int stepsSinceGross;
   private boolean isDismissed;
 
-  GrossRun(WindowedModel model) {
+  GrossRun(SignalModel model) {
     this.model = model;
   }
 
@@ -45,6 +45,7 @@ final class GrossRun {
       stepsSinceGross++;
     }
     observed = observed.plus(step);
+    model.grossSteps = observed;
     if (grossSteps == 0
         || normalSteps >= NORMAL_STEPS_MAX
         || stepsSinceGross >= STEPS_SINCE_GROSS_MAX) {

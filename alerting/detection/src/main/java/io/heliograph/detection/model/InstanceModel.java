@@ -45,13 +45,13 @@ final class InstanceModel extends Monitor {
       discardCounts();
     }
     comparedSteps += calls > 0 ? 1 : 0;
-    long now = step.time().unixSeconds();
+
     double othersShare = (double) (peers.failed() - failed) / Math.max(1, peers.calls() - calls);
     weight.step(calls);
-    errors.step(now, (double) calls, (double) failed, 2 * othersShare, step.stepDeviations());
+    errors.step((double) calls, (double) failed, 2 * othersShare, step.stepDeviations());
     DurationModel.Forecast forecast =
         new DurationModel.Forecast(peers.logMillis(), 0, 0, SMALLEST_RISE);
-    duration.step(now, (double) calls, sumLogMillis, forecast, step.stepDeviations());
+    duration.step((double) calls, sumLogMillis, forecast, step.stepDeviations());
   }
 
   @Override

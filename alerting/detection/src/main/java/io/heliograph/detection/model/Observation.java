@@ -15,6 +15,11 @@ record Observation(long steps, double calls, double seen, double baseline) {
         steps + other.steps, calls + other.calls, seen + other.seen, baseline + other.baseline);
   }
 
+  Observation minus(Observation part) {
+    return new Observation(
+        steps - part.steps, calls - part.calls, seen - part.seen, baseline - part.baseline);
+  }
+
   /** The distance of a Poisson count from its baseline, in standard deviations. */
   double countDeviations(double callsPerSpan) {
     return Math.sqrt(2 * Window.likelihood(seen, baseline) / callsPerSpan);

@@ -78,16 +78,16 @@ public final class OperationModel extends Monitor {
 
   @Override
   void score(ServiceStep step) {
-    long now = step.time().unixSeconds();
+
     double maxStepDeviations = step.stepDeviations();
     weight.step(calls);
     if (role == Operation.Role.SPANS) {
       traffic.step(step, season, (double) calls);
-      tail.step(now, durations, season.highestSlowShare(), maxStepDeviations);
+      tail.step(durations, season.highestSlowShare(), maxStepDeviations);
     }
-    errors.step(now, (double) calls, (double) failed, 0, maxStepDeviations);
+    errors.step((double) calls, (double) failed, 0, maxStepDeviations);
     duration.step(
-        now, (double) calls, sumLogMillis, season.forecast(smallestRise(step)), maxStepDeviations);
+        (double) calls, sumLogMillis, season.forecast(smallestRise(step)), maxStepDeviations);
     boolean isFaulty =
         Math.max(traffic.deviations(), Math.max(duration.deviations(), tail.deviations()))
             >= FAULTY;

@@ -20,6 +20,9 @@ public abstract sealed class SignalModel permits WindowedModel, SurgeModel, Clim
   /** Set and serialized by {@link GrossFailures}. */
   double grossEvidence;
 
+  /** The steps that the gross evidence comes from. Not serialized: it is set in each step. */
+  Observation grossSteps = Observation.NONE;
+
   public abstract DetectionSignal signal();
 
   /** The anomaly score of the latest steps, in standard deviations; 0 if they look normal. */
@@ -64,10 +67,10 @@ public abstract sealed class SignalModel permits WindowedModel, SurgeModel, Clim
    *
    * @param stepDeviations the deviations of this step alone, positive in the anomalous direction
    */
-  final void observe(long unixSeconds, Observation step, double stepDeviations) {
+  final void observe(Observation step, double stepDeviations) {
     lastStep = step;
     lastStepDeviations = stepDeviations;
-    if (episode.step(unixSeconds, stepDeviations, step)) {
+    if (episode.step(stepDeviations, step, this)) {
       resetScore();
     }
   }
@@ -79,6 +82,17 @@ public abstract sealed class SignalModel permits WindowedModel, SurgeModel, Clim
 
   final Episode episode() {
     return episode;
+  }
+
+  /**
+   * The steps since the ongoing anomaly began, without an earlier drift. At least the last step.
+   */
+  final Observation sinceOnset() {
+    Observation steps = episode.sinceOnset();
+    if (isGross() && (exposure(steps) <= 0 || grossSteps.steps() < steps.steps())) {
+      steps = grossSteps;
+    }
+    return exposure(steps) > 0 ? steps : lastStep;
   }
 
   final Observation lastStep() {
@@ -109,6 +123,15 @@ public abstract sealed class SignalModel permits WindowedModel, SurgeModel, Clim
     return values.seen() - values.baseline();
   }
 
+  final double excessPerCall(Observation values) {
+    return exposure(values) == 0 ? 0 : excess(values) / exposure(values);
+  }
+
+  /** The distance of values from their baseline, in standard deviations of sampling noise alone. */
+  double samplingDeviations(Observation values) {
+    return excess(values) / spread(values, 0);
+  }
+
   /** The number of calls that could have been affected, or of steps if calls do not matter. */
   double exposure(Observation values) {
     return values.calls();
@@ -119,6 +142,11 @@ public abstract sealed class SignalModel permits WindowedModel, SurgeModel, Clim
 
   /** The standard deviation of an observation whose excess over the baseline is as given. */
   abstract double spread(Observation values, double excess);
+
+  /** The same for the question whether an anomaly with that excess has ended. */
+  double recoverySpread(Observation values, double excess) {
+    return spread(values, excess);
+  }
 
   /**
    * @param thresholdDeviations the alert threshold, in standard deviations

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class State {
 
   /** Increment when the content changes, or when the same steps would train a different model. */
-  public static final int VERSION = 5;
+  public static final int VERSION = 6;
 
   private final @Nullable ByteArrayDataOutput out;
   private final ByteArrayDataInput in;
@@ -60,6 +60,11 @@ public final class State {
   /** Whether the state has each operation's {@link GrossFailures} (version 5+). */
   boolean hasGrossFailures() {
     return version >= 5;
+  }
+
+  /** Whether the state has the onsets and pauses of anomalies, and gross surges (version 6+). */
+  public boolean hasOnsets() {
+    return version >= 6;
   }
 
   public long of(long value) {

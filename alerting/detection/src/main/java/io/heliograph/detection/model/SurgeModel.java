@@ -47,7 +47,6 @@ final class SurgeModel extends SignalModel {
     double baseline = Math.max(rate * step.samplingRise(), seasonal) * load;
     double expected = Math.max(BASELINE_MIN * load, baseline);
     observe(
-        step.time().unixSeconds(),
         new Observation(1, count, count, baseline),
         (count - NORMAL * expected) / Math.sqrt(NORMAL * expected + 0.1));
     quietSteps = count > 0 ? 0 : Math.min(QUIET_STEPS, quietSteps + 1);
@@ -57,7 +56,9 @@ final class SurgeModel extends SignalModel {
             ? 0
             : Math.max(0, sum + Math.clamp(evidence, -STEP_EVIDENCE_MAX, STEP_EVIDENCE_MAX));
     deviations = Math.sqrt(2 * sum);
-    rate += (1 - Decay.HOURS) * (Math.min(count, SURGE * expected + 1) / load - rate);
+    if (!isGross()) {
+      rate += (1 - Decay.HOURS) * (Math.min(count, SURGE * expected + 1) / load - rate);
+    }
   }
 
   @Override

@@ -43,6 +43,18 @@ public final class Symptom {
 
   private Observation after = Observation.NONE;
 
+  /** The start of {@link #after}, up to its last step that looked normal. */
+  private Observation quiet = Observation.NONE;
+
+  /**
+   * The parts of {@link #during} before and after its latest pause, and the times of that pause.
+   */
+  private Observation earlier = Observation.NONE;
+
+  private Observation latest = Observation.NONE;
+  private long pausedUnixSeconds;
+  private long resumedUnixSeconds;
+
   /** The latest steps, oldest first. */
   private final Deque<Observation> window = new ArrayDeque<>();
 
@@ -54,15 +66,33 @@ public final class Symptom {
   /** Creates an empty instance for deserialization. */
   public Symptom() {}
 
-  /** Starts with the model's ongoing episode, or else with the step that it has just scored. */
+  /** Starts at the onset of the anomaly in the step that the model has just scored. */
   public Symptom(SignalModel model, long unixSeconds) {
     signal = model.signal();
-    Episode episode = model.episode();
-    boolean isOngoing = episode.steps() > 0;
-    startUnixSeconds = isOngoing ? episode.startUnixSeconds() : unixSeconds;
-    after = isOngoing ? episode.observed() : model.lastStep();
+    after = model.sinceOnset();
+    startUnixSeconds = startOf(after, unixSeconds);
+    resumedUnixSeconds = startUnixSeconds;
     window.add(after);
     extend(model, unixSeconds);
+  }
+
+  private static long startOf(Observation steps, long lastUnixSeconds) {
+    return lastUnixSeconds - (steps.steps() - 1) * Step.SECONDS;
+  }
+
+  /** Makes the anomaly start after its latest pause, and returns the part before that. */
+  public Symptom restart() {
+    Symptom first = new Symptom();
+    first.signal = signal;
+    first.startUnixSeconds = startUnixSeconds;
+    first.resumedUnixSeconds = startUnixSeconds;
+    first.endUnixSeconds = pausedUnixSeconds;
+    first.during = earlier;
+    startUnixSeconds = resumedUnixSeconds;
+    during = latest;
+    window.clear();
+    window.add(latest.plus(after));
+    return first;
   }
 
   /** Adds the step that the model has just scored. */
@@ -71,11 +101,14 @@ public final class Symptom {
     after = after.plus(step);
     if (model.exposure(step) > 0) {
       slide(model, step);
+      if (model.excessPerCall(step) < level / 2 && !differs(model, step, SignalModel.BAND)) {
+        quiet = after;
+      }
       if (continues(model, step)) {
         extend(model, unixSeconds);
       }
     }
-    if (!isRecovered && isBackToBaseline(model)) {
+    if (!isRecovered && after.steps() >= MINUTE_STEPS && isBackToBaseline(model, after)) {
       isRecovered = true;
       window.clear();
     }
@@ -97,32 +130,43 @@ public final class Symptom {
     return window.stream().reduce(Observation.NONE, Observation::plus);
   }
 
-  /** A long recovery dilutes a relapse, so the latest steps are also tested on their own. */
+  /**
+   * A fault seldom ends with a step, so the next one needs less evidence. A long recovery dilutes a
+   * relapse, so the latest steps are also tested on their own.
+   */
   private boolean continues(SignalModel model, Observation step) {
     return model.excess(after)
             >= Math.max(level / 2, model.smallestExcess(during)) * model.exposure(after)
         || isAnomalous(model, after)
+        || (after.steps() == 1 && differs(model, step, SignalModel.BAND))
         || (isRecovered && (isAnomalous(model, step) || isAnomalous(model, current())));
   }
 
   /** Extends the anomaly to the end of a step. */
   private void extend(SignalModel model, long unixSeconds) {
+    if (quiet.steps() < after.steps() && isBackToBaseline(model, quiet)) {
+      earlier = during;
+      latest = after.minus(quiet);
+      pausedUnixSeconds = endUnixSeconds;
+      resumedUnixSeconds = startOf(latest, unixSeconds);
+    } else {
+      latest = latest.plus(after);
+    }
+    quiet = Observation.NONE;
     during = during.plus(after);
     after = Observation.NONE;
     endUnixSeconds = unixSeconds + Step.SECONDS;
     isRecovered = false;
     // The lower estimate, because one that is too high makes noise look like a recovery.
-    double estimate = Math.min(excessPerCall(model, during), excessPerCall(model, current()));
+    double estimate = Math.min(model.excessPerCall(during), model.excessPerCall(current()));
     level = Math.max(estimate, model.smallestExcess(during));
   }
 
-  private boolean isBackToBaseline(SignalModel model) {
-    if (after.steps() < MINUTE_STEPS || model.exposure(after) == 0) {
-      return false;
-    }
-    double anomalous = level * model.exposure(after);
-    return anomalous - model.excess(after) >= IMPROVED * model.spread(after, anomalous)
-        && !differs(model, after, SignalModel.BAND);
+  private boolean isBackToBaseline(SignalModel model, Observation values) {
+    double anomalous = level * model.exposure(values);
+    return anomalous > 0
+        && anomalous - model.excess(values) >= IMPROVED * model.recoverySpread(values, anomalous)
+        && !differs(model, values, SignalModel.BAND);
   }
 
   /** Whether values exceed the baseline by both the minimum change and the given deviations. */
@@ -139,10 +183,6 @@ public final class Symptom {
     return excess >= ANOMALOUS * spread
         && excess
             > model.smallestExcess(during) * model.exposure(values) + SignalModel.BAND * spread;
-  }
-
-  private static double excessPerCall(SignalModel model, Observation values) {
-    return model.exposure(values) == 0 ? 0 : model.excess(values) / model.exposure(values);
   }
 
   /**
@@ -192,7 +232,8 @@ public final class Symptom {
         reading.smallestFound(),
         reading.seconds(),
         "",
-        0);
+        0,
+        new Finding.Period(resumedUnixSeconds, endUnixSeconds));
   }
 
   public Symptom transfer(State state) {
@@ -204,6 +245,15 @@ public final class Symptom {
     window.addAll(state.all(window, () -> Observation.NONE, step -> step.transfer(state)));
     level = state.of(level);
     isRecovered = state.of(isRecovered);
+    if (state.hasOnsets()) {
+      quiet = quiet.transfer(state);
+      earlier = earlier.transfer(state);
+      latest = latest.transfer(state);
+      pausedUnixSeconds = state.of(pausedUnixSeconds);
+      resumedUnixSeconds = state.of(resumedUnixSeconds);
+    } else {
+      resumedUnixSeconds = startUnixSeconds;
+    }
     return this;
   }
 

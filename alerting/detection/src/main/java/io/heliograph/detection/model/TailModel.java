@@ -67,14 +67,13 @@ final class TailModel extends ErrorModel {
   /**
    * @param seasonShare the fraction of slow calls that is normal at this time of day
    */
-  void step(long unixSeconds, DurationCounts durations, double seasonShare, double stepDeviations) {
+  void step(DurationCounts durations, double seasonShare, double stepDeviations) {
     if (steps == 0 && durations.isEmpty()) {
       return;
     }
     if (slowBucket != UNKNOWN) {
       double calls = (double) durations.countFrom(FIRST);
       step(
-          unixSeconds,
           calls,
           (double) durations.countFrom(slowBucket),
           seasonShare,

@@ -158,7 +158,7 @@ final class TrafficModel extends WindowedModel {
     if (time.isClosed()) {
       baselineNow = calls;
       recentCalls = calls;
-      observe(time.unixSeconds(), new Observation(1, calls, calls, calls), 0);
+      observe(new Observation(1, calls, calls, calls), 0);
       resetScore();
       scoreWindows();
       return;
@@ -176,7 +176,7 @@ final class TrafficModel extends WindowedModel {
     }
     baselineNow = baseline * fastLevel();
     Observation step = new Observation(1, calls, calls, baselineNow);
-    observe(time.unixSeconds(), step, excess(step) / spread(step, 0));
+    observe(step, excess(step) / spread(step, 0));
     compare(calls, Math.max(1e-6, expected(baseline, season)), service.stepDeviations());
     if (!season.isAtEdge() && !isGross()) {
       learn(calls, baseline);

@@ -39,9 +39,6 @@ abstract sealed class WindowedModel extends SignalModel
   /** The {@link #excess(Window) excess} in standard deviations. */
   abstract double score(Window window);
 
-  /** The distance of values from their baseline, in standard deviations of sampling noise alone. */
-  abstract double samplingDeviations(Observation values);
-
   /** Whether a window has enough calls, and differs by the minimum change. */
   abstract boolean isReportable(Window window);
 

@@ -3,7 +3,6 @@ package io.heliograph.detection.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.detection.DetectorSettings;
-import io.heliograph.detection.Step;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -18,11 +17,9 @@ class DurationModelTest {
 
   private final DurationModel model = new DurationModel(new SpanWeight());
   private final SplittableRandom random = new SplittableRandom(1);
-  private long now;
 
   private void step(int calls, double sumLogMillis) {
-    now += Step.SECONDS;
-    model.step(now, calls, sumLogMillis, FORECAST, SETTINGS.stepDeviations());
+    model.step(calls, sumLogMillis, FORECAST, SETTINGS.stepDeviations());
   }
 
   private void trade(int steps, double factor) {

@@ -1,27 +1,36 @@
 package io.heliograph.alertingruntime.incident;
 
+import com.google.common.collect.Range;
 import io.heliograph.api.v1.FindRootCauseRequest;
 import io.heliograph.api.v1.Incident;
+import io.heliograph.api.v1.IncidentFinding;
+import io.heliograph.api.v1.RootCause;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.detection.AnalysisRanges;
 import io.heliograph.storage.UnixNanos;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Decides which analysis of an incident is due. A request depends only on the incident and its
- * stage, so any server would make the same one.
+ * Decides which analysis of an incident is due. The analysis follows the worst symptom, so that the
+ * cause describes the same period as the title. A request depends only on the stored incidents and
+ * the stage, so any server would make the same one.
  */
 final class CauseRequests {
 
-  /** The ages at which an incident is analysed again, with more data. */
-  private static final long[] STAGE_NANOS = {
-    AnalysisRanges.FINAL_AGE.toNanos(), Duration.ofMinutes(2).toNanos()
-  };
+  /** A symptom is analysed again at this age, and at each multiple of the longest range. */
+  private static final long REVISION_NANOS = Duration.ofMinutes(2).toNanos();
+
+  private static final long RANGE_NANOS_MAX = AnalysisRanges.RANGE_MAX.toNanos();
+
+  /** The least new data that is worth an analysis. */
+  private static final long NEW_NANOS_MIN = Duration.ofMinutes(1).toNanos();
 
   /** A stage starts this late, so that its data has arrived. */
   private static final long EXPORT_DELAY_NANOS = Duration.ofSeconds(10).toNanos();
@@ -34,50 +43,144 @@ final class CauseRequests {
 
   private CauseRequests() {}
 
-  /** The request for the incident's current stage; empty if its root cause is final or current. */
-  static Optional<FindRootCauseRequest> due(Incident incident, Instant now) {
+  /**
+   * The request for the incident's current stage; empty if its root cause is final or current.
+   *
+   * @param all the incidents of its tenant
+   */
+  static Optional<FindRootCauseRequest> due(
+      Incident incident, Supplier<Stream<Incident>> all, Instant now) {
     long closed = incident.getClosedUnixNano();
     if (incident.hasRootCauseLabel()
         || (closed != 0
             && (incident.hasRootCause() || closed < UnixNanos.of(now) - RECENT_NANOS))) {
       return Optional.empty();
     }
-    long end = end(incident, now);
-    return incident.getRootCause().getRange().getEndUnixNano() >= end
-        ? Optional.empty()
-        : Optional.of(request(incident, end));
-  }
-
-  private static long end(Incident incident, Instant now) {
-    long opened = incident.getOpenedUnixNano();
-    long age = UnixNanos.of(now) - EXPORT_DELAY_NANOS - opened;
-    long end =
-        opened + Arrays.stream(STAGE_NANOS).filter(stage -> stage <= age).findFirst().orElse(0);
-    long endedAt =
-        incident.getEndUnixNano() != 0 ? incident.getEndUnixNano() : incident.getClosedUnixNano();
-    return endedAt == 0 ? end : Math.min(end, Math.max(opened, endedAt));
-  }
-
-  private static FindRootCauseRequest request(Incident incident, long end) {
-    FindRootCauseRequest.Builder request =
-        FindRootCauseRequest.newBuilder().setService(service(incident));
-    if (incident.hasRule()) {
-      return request.setRange(range(incident.getStartUnixNano() - RULE_LEAD_NANOS, end)).build();
-    }
-    AnalysisRanges ranges = AnalysisRanges.of(incident.getStartUnixNano(), end);
-    return request
-        .setRange(range(ranges.start(), ranges.end()))
-        .setBaseline(range(ranges.baselineStart(), ranges.baselineEnd()))
-        .build();
+    long arrived = UnixNanos.of(now) - EXPORT_DELAY_NANOS;
+    return worst(incident)
+        .map(worst -> ofSymptom(incident, worst, all, arrived))
+        .orElseGet(() -> ofRule(incident, arrived));
   }
 
   /**
-   * The service with the worst symptom, or the one that the alert names; empty if there is none.
+   * Runs a request. If the traces of the worst service show no clear cause, all traces may show one
+   * in another service of the incident.
    */
-  private static String service(Incident incident) {
-    if (incident.getWorstFinding() < incident.getFindingsCount()) {
-      return incident.getFindings(incident.getWorstFinding()).getService();
+  static RootCause run(
+      Incident incident,
+      FindRootCauseRequest request,
+      Function<FindRootCauseRequest, RootCause> analysis) {
+    RootCause cause = analysis.apply(request);
+    List<String> services = Incidents.services(incident);
+    if (!cause.getWeak() || services.size() < 2) {
+      return cause;
     }
+    RootCause wider = analysis.apply(request.toBuilder().clearService().build());
+    return !wider.getWeak()
+            && wider.getSuspects(0).getDetailsList().stream()
+                .anyMatch(evidence -> services.contains(evidence.getService()))
+        ? wider
+        : cause;
+  }
+
+  private static Optional<IncidentFinding> worst(Incident incident) {
+    return incident.getFindingsList().stream().skip(incident.getWorstFinding()).findFirst();
+  }
+
+  /** The end of the latest stage that has begun. The first one ends at {@code first}. */
+  private static long stageEnd(long first, long arrived) {
+    long age = arrived - first;
+    return first
+        + (age < REVISION_NANOS ? 0 : Math.max(REVISION_NANOS, age - age % RANGE_NANOS_MAX));
+  }
+
+  private static Optional<FindRootCauseRequest> ofSymptom(
+      Incident incident, IncidentFinding worst, Supplier<Stream<Incident>> all, long arrived) {
+    TimeRange period = period(incident, worst, arrived);
+    TimeRange known = incident.getRootCause().getRange();
+    long added = period.getEndUnixNano() - known.getEndUnixNano();
+    if (overlap(known, period)
+        && (worst.getEndUnixNano() == 0 ? added < NEW_NANOS_MIN : added == 0)) {
+      return Optional.empty();
+    }
+    AnalysisRanges ranges =
+        AnalysisRanges.of(
+            incident.getStartUnixNano(),
+            period.getStartUnixNano(),
+            period.getEndUnixNano(),
+            endedFaults(all.get()));
+    return Optional.of(
+        FindRootCauseRequest.newBuilder()
+            .setService(worst.getService())
+            .setRange(range(ranges.start(), ranges.end()))
+            .setBaseline(range(ranges.baselineStart(), ranges.baselineEnd()))
+            .build());
+  }
+
+  /** The whole of a symptom that has ended, else the time since its latest pause. */
+  private static TimeRange period(Incident incident, IncidentFinding worst, long arrived) {
+    long start = Math.max(incident.getStartUnixNano(), worst.getStartUnixNano());
+    if (worst.getEndUnixNano() != 0) {
+      return range(start, worst.getEndUnixNano());
+    }
+    TimeRange latest = worst.getLatestRange();
+    long end =
+        stageEnd(
+            Math.max(incident.getOpenedUnixNano(), latest.getStartUnixNano() + NEW_NANOS_MIN),
+            arrived);
+    return range(
+        Math.max(start, latest.getStartUnixNano()),
+        latest.getEndUnixNano() == 0 ? end : Math.min(end, latest.getEndUnixNano()));
+  }
+
+  /** A fault lasts as long as the symptoms with which its incident started. */
+  private static List<Range<Long>> endedFaults(Stream<Incident> all) {
+    return all.flatMap(incident ->
+            incident.getFindingsList().stream()
+                .filter(one ->
+                    one.getStartUnixNano() == incident.getStartUnixNano()
+                        && one.getEndUnixNano() > one.getStartUnixNano()))
+        .map(one -> Range.closed(one.getStartUnixNano(), one.getEndUnixNano()))
+        .toList();
+  }
+
+  /** An alert can fire long after its problem, so only its first minutes are analysed. */
+  private static Optional<FindRootCauseRequest> ofRule(Incident incident, long arrived) {
+    long opened = incident.getOpenedUnixNano();
+    long closed = incident.getClosedUnixNano();
+    long end =
+        Math.min(
+            stageEnd(opened, Math.min(arrived, opened + RANGE_NANOS_MAX)),
+            closed == 0 ? Long.MAX_VALUE : Math.max(opened, closed));
+    if (incident.getRootCause().getRange().getEndUnixNano() >= end) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        FindRootCauseRequest.newBuilder()
+            .setService(service(incident))
+            .setRange(range(incident.getStartUnixNano() - RULE_LEAD_NANOS, end))
+            .build());
+  }
+
+  /** Whether the stored analysis covers some of the time that the title describes. */
+  static boolean describesWorstSymptom(Incident incident) {
+    return worst(incident).stream()
+        .allMatch(worst ->
+            overlap(
+                incident.getRootCause().getRange(),
+                range(
+                    worst.getStartUnixNano(),
+                    worst.getEndUnixNano() == 0 ? Long.MAX_VALUE : worst.getEndUnixNano())));
+  }
+
+  private static boolean overlap(TimeRange one, TimeRange other) {
+    return one.getStartUnixNano() < other.getEndUnixNano()
+        && other.getStartUnixNano() < one.getEndUnixNano();
+  }
+
+  /** The service that the alert names; empty if there is none. */
+  private static String service(Incident incident) {
+
     Map<String, String> labels = incident.getRule().getLabelsMap();
     return Stream.of("service", "service_name", "service.name", "resource.service.name")
         .map(label -> labels.getOrDefault(label, ""))

@@ -16,12 +16,15 @@ public final class CauseUpdates {
 
   /**
    * Stores the result of an analysis. A labelled result is final, so that the accuracy counts the
-   * suspects that the user saw. Weak evidence does not replace strong evidence.
+   * suspects that the user saw. Weak evidence does not replace strong evidence about the same
+   * symptom.
    */
   static GetIncidentResponse analysed(GetIncidentResponse known, RootCause cause, Instant now) {
     Incident old = known.getIncident();
     boolean wasStrong = old.hasRootCause() && !old.getRootCause().getWeak();
-    if (old.getId().isEmpty() || old.hasRootCauseLabel() || (wasStrong && cause.getWeak())) {
+    if (old.getId().isEmpty()
+        || old.hasRootCauseLabel()
+        || (wasStrong && cause.getWeak() && CauseRequests.describesWorstSymptom(old))) {
       return known;
     }
     Incident incident = old.toBuilder().setRootCause(cause).build();
@@ -33,7 +36,7 @@ public final class CauseUpdates {
   }
 
   private static String first(RootCause cause) {
-    return cause.getSuspects(0).getService();
+    return cause.hasShared() ? cause.getShared().getSubject() : cause.getSuspects(0).getService();
   }
 
   /**

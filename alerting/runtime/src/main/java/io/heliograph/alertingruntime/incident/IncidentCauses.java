@@ -191,6 +191,7 @@ public final class IncidentCauses implements AutoCloseable {
         Job job = due.getFirst().job;
         analyse(
             job,
+            due.getFirst().incident,
             due.stream()
                 .filter(one -> one.job.equals(job))
                 .map(one -> one.incident.getId())
@@ -211,7 +212,7 @@ public final class IncidentCauses implements AutoCloseable {
         .flatMap(tenant ->
             incidents.stream(tenant)
                 .flatMap(incident ->
-                    CauseRequests.due(incident, now)
+                    CauseRequests.due(incident, () -> incidents.stream(tenant), now)
                         .map(request -> new Due(new Job(tenant, request), incident))
                         .stream()))
         .filter(due -> attempted.getIfPresent(Map.entry(due.job, due.incident.getId())) == null)
@@ -225,9 +226,10 @@ public final class IncidentCauses implements AutoCloseable {
     return StreamSupport.stream(incidents.tenants().spliterator(), false);
   }
 
-  private void analyse(Job job, List<String> ids) throws InterruptedException {
+  private void analyse(Job job, Incident first, List<String> ids) throws InterruptedException {
     ids.forEach(id -> attempted.put(Map.entry(job, id), true));
-    RootCause cause = analysis.run(job.tenant, job.request);
+    RootCause cause =
+        CauseRequests.run(first, job.request, request -> analysis.run(job.tenant, request));
     for (String id : ids) {
       var _ =
           incidents.change(

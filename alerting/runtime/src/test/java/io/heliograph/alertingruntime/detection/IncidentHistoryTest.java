@@ -119,20 +119,20 @@ class IncidentHistoryTest {
     pass(86_400, HEALTHY);
     pass(120, new Phase("1.1", 24, 0, 0));
     assertThat(stored().getIncident().getSummary())
-        .startsWith("ledger: geometric mean latency of Post 24 ms");
+        .startsWith("ledger: typical latency of Post 24 ms");
     assertThat(stored().getIncident().getSeverity()).isEqualTo("warning");
     assertThat(title()).isEqualTo("ledger: 24 ms latency in Post since deploy 1.1");
 
     pass(60, new Phase("1.1", 48, 0, 0));
     assertThat(server.notified.getLast().getSummary())
-        .startsWith("ledger: geometric mean latency of Post 48 ms");
+        .startsWith("ledger: typical latency of Post 48 ms");
 
     pass(1_380, new Phase("1.1", 48, 0.3, 0.2));
     server.restart(true);
     pass(60, new Phase("1.1", 48, 0.05, 0.2));
     assertThat(stored().getIncident().getSummary())
         .startsWith("ledger: errors of Post 5")
-        .endsWith("; geometric mean latency of Post 48 ms; also affected: orders");
+        .endsWith("; typical latency of Post 48 ms; also affected: orders");
     assertThat(stored().getIncident().getSeverity()).isEqualTo("critical");
 
     pass(30, HEALTHY);
@@ -150,7 +150,7 @@ class IncidentHistoryTest {
     assertThat(history())
         .containsExactly(
             "0 ledger 1.1 deployed",
-            "40 detected: ledger: geometric mean latency of Post 24 ms",
+            "40 detected: ledger: typical latency of Post 24 ms",
             "210 new symptom: ledger: errors of Post 30 %",
             "210 severity raised to critical",
             "220 also affected: orders: errors of Order 20 %",

@@ -12,6 +12,7 @@ import io.heliograph.api.v1.IncidentEvent;
 import io.heliograph.api.v1.IncidentFinding;
 import io.heliograph.api.v1.RootCause;
 import io.heliograph.api.v1.Suspect;
+import io.heliograph.api.v1.TimeRange;
 import io.heliograph.documentstore.ChangeResult;
 import io.heliograph.documentstore.DocumentChange;
 import io.heliograph.documentstore.DocumentStore;
@@ -26,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -109,7 +111,7 @@ class IncidentCausesTest {
   }
 
   @Test
-  void incident_isAnalysedWhenItOpens_andAfterTwoAndTenMinutes() throws Exception {
+  void incident_isAnalysedWhenItOpens_afterTwoMinutes_andEveryTen() throws Exception {
     detect("a");
 
     for (int second = 0; second < 1_800; second += 5) {
@@ -119,7 +121,7 @@ class IncidentCausesTest {
     assertThat(requests)
         .extracting(
             request -> (request.getRange().getEndUnixNano() - UnixNanos.of(START)) / 1_000_000_000)
-        .containsExactly(0L, 120L, 600L);
+        .containsExactly(0L, 120L, 600L, 1_200L);
     assertThat(requests)
         .allSatisfy(request -> {
           assertThat(request.getService()).isEqualTo("shop");
@@ -141,6 +143,82 @@ class IncidentCausesTest {
 
     assertThat(causes.ofIncident(TenantScope.all(TENANT), "a").summary()).startsWith(RISK);
     assertThat(causes.analyseNext()).as("repeated").isFalse();
+  }
+
+  private static long at(int seconds) {
+    return UnixNanos.of(START.plusSeconds(seconds));
+  }
+
+  private static TimeRange range(int from, int to) {
+    return TimeRange.newBuilder().setStartUnixNano(at(from)).setEndUnixNano(at(to)).build();
+  }
+
+  private static IncidentFinding.Builder symptom(String service, int from, int to) {
+    return IncidentFinding.newBuilder()
+        .setService(service)
+        .setStartUnixNano(at(from))
+        .setLatestRange(range(from, to));
+  }
+
+  private void edit(String id, Consumer<Incident.Builder> change) throws InterruptedException {
+    incidents.change(
+        TENANT,
+        id,
+        "",
+        known -> {
+          GetIncidentResponse.Builder changed = known.toBuilder();
+          change.accept(changed.getIncidentBuilder());
+          return changed.build();
+        });
+  }
+
+  @Test
+  void cause_followsTheWorstSymptom_evenWithWeakEvidence_andEndsWithIt() throws Exception {
+    detect("a");
+    causes.analyseNext();
+    result = () -> cause("other", true);
+
+    edit("a", incident -> incident.addFindings(symptom("shop", 900, 950)).setWorstFinding(1));
+    lookAfter(Duration.ofSeconds(970));
+
+    assertThat(requests.getLast().getRange()).isEqualTo(range(900, 950));
+    assertThat(causes.ofIncident(TenantScope.all(TENANT), "a").summary())
+        .contains("points to other");
+
+    edit("a", incident -> incident.getFindingsBuilder(1).setEndUnixNano(at(960)));
+    lookAfter(Duration.ofMinutes(2));
+
+    assertThat(requests.getLast().getRange()).isEqualTo(range(900, 960));
+    assertThat(lookAfter(Duration.ofHours(2))).isFalse();
+  }
+
+  @Test
+  void baseline_precedesAFaultThatHasJustEnded() throws Exception {
+    detect("a");
+    edit(
+        "earlier",
+        incident ->
+            incident
+                .setId("earlier")
+                .setStartUnixNano(at(-400))
+                .addFindings(symptom("shop", -400, -150).setEndUnixNano(at(-150))));
+
+    causes.analyseNext();
+
+    assertThat(requests.getFirst().getBaseline()).isEqualTo(range(-1_060, -460));
+  }
+
+  @Test
+  void weakEvidence_widensTheAnalysisToTheOtherServices() throws Exception {
+    detect("a");
+    edit("a", incident -> incident.addFindings(symptom("risk", -40, 0)));
+    RootCause.Builder wider = cause("risk", false);
+    wider.getSuspectsBuilder(0).addDetailsBuilder().setService("risk");
+    result = () -> requests.getLast().getService().isEmpty() ? wider : cause("other", true);
+
+    causes.analyseNext();
+
+    assertThat(causes.ofIncident(TenantScope.all(TENANT), "a").summary()).startsWith(RISK);
   }
 
   @Test

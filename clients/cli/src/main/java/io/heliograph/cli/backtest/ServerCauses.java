@@ -1,5 +1,6 @@
 package io.heliograph.cli.backtest;
 
+import com.google.common.collect.Range;
 import io.grpc.StatusRuntimeException;
 import io.heliograph.api.v1.FindRootCauseRequest;
 import io.heliograph.api.v1.FindRootCauseResponse;
@@ -39,6 +40,14 @@ final class ServerCauses {
   List<ReplayedCause> find(List<Incident> incidents) {
     List<ReplayedCause> causes =
         new ArrayList<>(incidents.stream().map(ReplayedCause::ofDetector).toList());
+    List<Range<Long>> ended =
+        incidents.stream()
+            .filter(one -> one.endUnixSeconds() > one.startUnixSeconds())
+            .map(one ->
+                Range.closed(
+                    TimeUnit.SECONDS.toNanos(one.startUnixSeconds()),
+                    TimeUnit.SECONDS.toNanos(one.endUnixSeconds())))
+            .toList();
     int oldest = Math.max(0, incidents.size() - ANALYSES_MAX);
     if (oldest > 0) {
       notices.print(
@@ -47,7 +56,7 @@ final class ServerCauses {
     }
     try {
       for (int i = incidents.size() - 1; i >= oldest; i--) {
-        causes.set(i, analyse(incidents.get(i)));
+        causes.set(i, analyse(incidents.get(i), ended));
       }
     } catch (StatusRuntimeException e) {
       notices.print(
@@ -57,25 +66,24 @@ final class ServerCauses {
   }
 
   /** Skips an incident in which all services stopped sending: it has no traces to analyze. */
-  private ReplayedCause analyse(Incident incident) {
+  private ReplayedCause analyse(Incident incident, List<Range<Long>> ended) {
     if (incident.root().isEmpty()) {
       return ReplayedCause.ofDetector(incident);
     }
-    FindRootCauseResponse response = client.rootCause(request(incident));
+    FindRootCauseResponse response = client.rootCause(request(incident, ended));
     notices.incomplete(response.getStatistics());
     return response.getRootCause().getSuspectsCount() == 0
         ? ReplayedCause.ofDetector(incident)
         : ReplayedCause.ofAnalysis(incident, response.getRootCause());
   }
 
-  private FindRootCauseRequest request(Incident incident) {
+  private FindRootCauseRequest request(Incident incident, List<Range<Long>> ended) {
     long opened = incident.openedUnixSeconds();
     long incidentEnd = incident.endUnixSeconds();
-    long latest = Math.clamp(toUnixSeconds, opened, opened + AnalysisRanges.FINAL_AGE.toSeconds());
+    long latest = Math.clamp(toUnixSeconds, opened, opened + AnalysisRanges.RANGE_MAX.toSeconds());
     long end = incidentEnd == 0 ? latest : Math.clamp(incidentEnd, opened, latest);
-    AnalysisRanges ranges =
-        AnalysisRanges.of(
-            TimeUnit.SECONDS.toNanos(incident.startUnixSeconds()), TimeUnit.SECONDS.toNanos(end));
+    long start = TimeUnit.SECONDS.toNanos(incident.startUnixSeconds());
+    AnalysisRanges ranges = AnalysisRanges.of(start, start, TimeUnit.SECONDS.toNanos(end), ended);
     return FindRootCauseRequest.newBuilder()
         .setService(
             incident.worst().map(worst -> worst.operation().service()).orElse(incident.root()))

@@ -132,7 +132,7 @@ public final class IncidentView {
           switch (finding.getSignal()) {
             case DETECTED_SIGNAL_TRAFFIC -> "traffic";
             case DETECTED_SIGNAL_ERRORS -> "errors";
-            case DETECTED_SIGNAL_DURATION -> "geometric mean latency";
+            case DETECTED_SIGNAL_DURATION -> "typical latency";
             case DETECTED_SIGNAL_TAIL_LATENCY ->
                 "calls slower than "
                     + Formats.duration((long) (finding.getSlowSeconds() * NANOS_PER_SECOND));

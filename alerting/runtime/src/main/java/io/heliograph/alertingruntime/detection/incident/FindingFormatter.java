@@ -64,7 +64,7 @@ public final class FindingFormatter {
     return finding.getEndUnixNano() == 0 && !finding.getWithinBaseline();
   }
 
-  /** Such as "ledger: errors, geometric mean latency; orders: errors", in alphabetical order. */
+  /** Such as "ledger: errors, typical latency; orders: errors", in alphabetical order. */
   static String symptoms(List<IncidentFinding> findings) {
     Map<String, Set<String>> signals = new TreeMap<>();
     for (IncidentFinding finding : findings) {

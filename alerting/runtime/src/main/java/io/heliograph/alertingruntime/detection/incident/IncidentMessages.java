@@ -4,6 +4,7 @@ import io.heliograph.alertingruntime.detection.step.StoredSteps;
 import io.heliograph.api.v1.DetectedSignal;
 import io.heliograph.api.v1.IncidentFinding;
 import io.heliograph.api.v1.IncidentOrBuilder;
+import io.heliograph.api.v1.TimeRange;
 import io.heliograph.detection.DetectionSignal;
 import io.heliograph.detection.Finding;
 import io.heliograph.detection.Incident;
@@ -100,6 +101,10 @@ public final class IncidentMessages {
         .setCallCount(found.calls())
         .setStartUnixNano(found.startUnixSeconds() * NANOS)
         .setEndUnixNano(found.endUnixSeconds() * NANOS)
+        .setLatestRange(
+            TimeRange.newBuilder()
+                .setStartUnixNano(found.latest().startUnixSeconds() * NANOS)
+                .setEndUnixNano(found.latest().endUnixSeconds() * NANOS))
         .setWithinBaseline(found.isWithinBaseline())
         .setSmallestFound(found.smallestFound())
         .setVersion(found.version())

@@ -51,8 +51,17 @@ final class IncidentNames {
 
   private static boolean isSame(Incident one, Incident other) {
     return one.getOpenedUnixNano() < end(other)
+        && !endsBefore(one, other)
+        && !endsBefore(other, one)
         && other.getOpenedUnixNano() < end(one)
         && !Collections.disjoint(Incidents.services(one), Incidents.services(other));
+  }
+
+  /**
+   * A service can be in the incident of a new fault while that of the previous one is still open.
+   */
+  private static boolean endsBefore(Incident one, Incident other) {
+    return one.getEndUnixNano() != 0 && one.getEndUnixNano() <= other.getStartUnixNano();
   }
 
   private static long end(Incident incident) {

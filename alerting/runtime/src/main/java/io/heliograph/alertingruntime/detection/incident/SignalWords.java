@@ -20,8 +20,7 @@ record SignalWords(String name, String preposition, Unit unit) {
     return switch (signal) {
       case DETECTED_SIGNAL_TRAFFIC -> new SignalWords("traffic", " of ", Unit.PER_SECOND);
       case DETECTED_SIGNAL_ERRORS -> new SignalWords("errors", " of ", Unit.RATIO);
-      case DETECTED_SIGNAL_DURATION ->
-          new SignalWords("geometric mean latency", " of ", Unit.SECONDS);
+      case DETECTED_SIGNAL_DURATION -> new SignalWords("typical latency", " of ", Unit.SECONDS);
       case DETECTED_SIGNAL_TAIL_LATENCY -> new SignalWords("tail latency", " of ", Unit.RATIO);
       case DETECTED_SIGNAL_CALL_ERRORS -> new SignalWords("failed calls", " to ", Unit.RATIO);
       case DETECTED_SIGNAL_CALL_DURATION ->

@@ -43,8 +43,7 @@ class FindingFormatterTest {
     assertThat(
             FindingFormatter.of(
                 finding(DetectedSignal.DETECTED_SIGNAL_DURATION, 1.25, 0.02, 0.0375).build()))
-        .contains(
-            "geometric mean latency of Charge 1.3 s in the last 1,412 calls, baseline 20 to 38 ms,");
+        .contains("typical latency of Charge 1.3 s in the last 1,412 calls, baseline 20 to 38 ms,");
     assertThat(
             FindingFormatter.of(
                 finding(DetectedSignal.DETECTED_SIGNAL_TRAFFIC, 0, 11_000, 12_000)

@@ -1,0 +1,72 @@
+package io.heliograph.detection.detector;
+
+import io.heliograph.detection.Finding;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A time within an incident at which another fault may have begun. A fault is identified by its
+ * {@linkplain #lead leading symptom}, because the entry service has the same symptoms for most
+ * faults.
+ *
+ * @param before the leading symptom before that time
+ * @param later the ongoing symptoms that have started or resumed since
+ * @param after the leading one of those
+ */
+record FaultBoundary(Finding before, List<Finding> later, Finding after) {
+  /** The symptoms of one fault start within this time of each other. */
+  static final int SPREAD_SECONDS = 20;
+
+  /** A fault reaches all the services that it affects within this time. */
+  static final int REACH_SECONDS = 300;
+
+  /** The time that a symptom needs to lead an incident. By then, most others are known too. */
+  private static final int LASTING_SECONDS = 50;
+
+  /** Empty unless there are symptoms on both sides of the time. */
+  static Optional<FaultBoundary> at(long unixSeconds, List<Finding> findings, CallGraph calls) {
+    long from = unixSeconds - SPREAD_SECONDS;
+    List<Finding> later =
+        findings.stream()
+            .filter(one -> one.isAnomalous() && one.latest().startUnixSeconds() >= from)
+            .toList();
+    return lead(findings.stream().filter(one -> one.startUnixSeconds() < from).toList(), calls)
+        .flatMap(
+            before -> lead(later, calls).map(after -> new FaultBoundary(before, later, after)));
+  }
+
+  /** The symptom of the worst kind that is closest to the origin. */
+  static Optional<Finding> lead(List<Finding> findings, CallGraph calls) {
+    return findings.stream().reduce((best, next) -> leads(next, best, calls) ? next : best);
+  }
+
+  private static boolean leads(Finding one, Finding other, CallGraph calls) {
+    if (one.rank() != other.rank()) {
+      return one.rank() < other.rank();
+    }
+    return !one.service().equals(other.service())
+        && calls.explains(one.service(), one.isLoss(), other.service(), other.isLoss());
+  }
+
+  /** Whether the later symptoms are those of the earlier fault, and the same service leads them. */
+  boolean isRelapse() {
+    return later.contains(before) && before.service().equals(after.service());
+  }
+
+  /**
+   * Whether the earlier fault had stopped, or else is too old to explain a worse symptom in a
+   * service that does not call it.
+   */
+  boolean isNewFault(CallGraph calls) {
+    boolean hadStopped =
+        later.contains(before)
+            || (!before.isAnomalous()
+                && before.latest().endUnixSeconds() < after.latest().startUnixSeconds());
+    boolean isUnrelated =
+        after.startUnixSeconds() > before.startUnixSeconds() + REACH_SECONDS
+            && after.rank() < before.rank()
+            && !after.isLoss()
+            && !calls.reaches(after.service(), before.service());
+    return after.latest().seconds() >= LASTING_SECONDS && (hadStopped || isUnrelated);
+  }
+}
