@@ -147,6 +147,9 @@ class ThinnedArchiveIT {
       assertThat(response.statusCode()).as(path + response.body()).isEqualTo(200);
       assertThat(response.headers().map() + response.body()).as(path).contains(WARNING);
     }
+    String counts =
+        "/loki/loki/api/v1/query_range?step=600&query=count_over_time(%7Bservice_name%3D%22orders%22%7D%5B10m%5D)&";
+    assertThat(client.get(counts + range).body()).containsOnlyOnce(WARNING);
   }
 
   private void append(List<IngestFrame> frames) {

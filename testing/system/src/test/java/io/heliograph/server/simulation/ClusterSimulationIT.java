@@ -1,12 +1,28 @@
 package io.heliograph.server.simulation;
 
+import io.heliograph.ingestlog.Signal;
+import io.heliograph.server.simulation.AlertOperations.OpenIncident;
+import io.heliograph.server.simulation.Batch.Category;
+import io.heliograph.server.simulation.DataOperations.Send;
+import io.heliograph.server.simulation.DataOperations.SwitchTenant;
+import io.heliograph.server.simulation.RemovalOperations.Delete;
+import io.heliograph.server.simulation.RetentionOperations.ExpectRemoved;
+import io.heliograph.server.simulation.RetentionOperations.PassTime;
+import io.heliograph.server.simulation.RetentionOperations.SaveRule;
+import io.heliograph.server.simulation.RetentionOperations.SetRetention;
+import io.heliograph.server.simulation.ServerOperations.StartReplica;
+import io.heliograph.server.simulation.ServerOperations.StopReplica;
 import io.heliograph.testkit.Rounds;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,5 +52,49 @@ class ClusterSimulationIT {
   @MethodSource("seeds")
   void invariants_hold(String seed) {
     new Simulation(Optional.of(kafka)).runSeed(seed);
+  }
+
+  @Test
+  void shards_expire_only_data_that_no_rule_keeps() {
+    List<Operation> steps = new ArrayList<>();
+    for (int batch = 1; batch <= 8; batch++) {
+      steps.addAll(List.of(new Send(batch, Category.AUDIT, "0s"), new SwitchTenant()));
+    }
+    steps.addAll(
+        List.of(
+            new PassTime("4d"),
+            new SaveRule(Signal.TRACES, Category.AUDIT, "30d"),
+            new SetRetention("3d")));
+    IntStream.of(2, 4, 6, 8).forEach(batch -> steps.add(new ExpectRemoved(batch, Signal.TRACES)));
+
+    new Simulation(Optional.of(kafka)).run(steps.toArray(Operation[]::new));
+  }
+
+  @Test
+  void deletion_reaches_running_and_replaying_replicas() {
+    new Simulation(Optional.of(kafka))
+        .run(
+            new Send(1, Category.AUDIT, "0s"),
+            new Send(2, Category.AUDIT, "0s"),
+            new OpenIncident(1),
+            world -> world.servers.set("query.slow-time", "1ms"),
+            new StartReplica(),
+            world -> {
+              Client replica = world.servers.clients().getLast();
+              String secret = world.model.items.getFirst().batch.secret();
+              Waits.until(
+                  "a slow query",
+                  () -> {
+                    var _ = replica.call("LogService/SearchLogs", "query: '%s'", secret);
+                    return replica
+                        .call("AdminService/ListSlowQueries", "")
+                        .toString()
+                        .contains(secret);
+                  });
+            },
+            new Delete(1),
+            new StopReplica(),
+            new Delete(2),
+            new StartReplica());
   }
 }

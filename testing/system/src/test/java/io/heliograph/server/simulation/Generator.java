@@ -133,6 +133,9 @@ final class Generator {
       add(2, () -> new AddMember(++tokens));
       add(3, () -> new RemoveMember(tokens, percent(50)));
     }
+    if (percent(15)) {
+      add(2, () -> percent(50) ? new PairFailsOver("a", "b") : new PairFailsOver("b", "a"));
+    }
   }
 
   private void add(int weight, Supplier<Operation> choice) {

@@ -28,6 +28,7 @@ import io.heliograph.server.simulation.ServerOperations.Kill;
 import io.heliograph.server.simulation.ServerOperations.StartCopy;
 import io.heliograph.server.simulation.TeamOperations.AddMember;
 import io.heliograph.server.simulation.TeamOperations.RemoveMember;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -136,7 +137,8 @@ class RegressionIT {
         new ExpectRemoved(2, LOGS),
         new PassTime("10m"),
         world -> assertThat(world.model.stored(1, LOGS)).isPresent(),
-        world -> world.awaitAlert("HeliographKeptDataAtRisk"),
+        world ->
+            Waits.until("the alert", () -> world.alerts().contains("HeliographKeptDataAtRisk")),
         new PassTime("7h"),
         new ExpectRemoved(1, LOGS));
   }
@@ -158,5 +160,22 @@ class RegressionIT {
       copy.start();
       Checks.requireReport("batch 1", sent, world.read(copy.client(), LOGS).warnings());
     }
+  }
+
+  @Test
+  void expiry_pauses_with_an_alert_while_the_rules_are_not_read() {
+    String alert = "HeliographExpiryPaused";
+    SINGLE_SERVER.run(
+        new Send(1, AUDIT, "0s"),
+        world -> {
+          assertThat(world.alerts()).doesNotContain(alert);
+          // Without rounds, no task reads the rules.
+          world.clock.skip(Duration.ofDays(35));
+          new Send(2, AUDIT, "0s").apply(world);
+          Waits.until(alert, () -> world.alerts().contains(alert));
+          assertThat(world.read(world.client(), LOGS).values().keySet()).contains(1);
+        },
+        new ExpectRemoved(1, LOGS),
+        world -> Waits.until("the end of " + alert, () -> !world.alerts().contains(alert)));
   }
 }

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -136,17 +137,9 @@ final class World implements AutoCloseable {
     }
   }
 
-  /** Runs the periodic tasks until the status has a built-in alert. */
-  void awaitAlert(String name) {
-    Waits.until(
-        name,
-        () -> {
-          runRounds(1);
-          return client()
-              .call("AdminService/GetStatus", "")
-              .findValuesAsText("alert")
-              .contains(name);
-        });
+  /** The built-in alerts that are firing. */
+  List<String> alerts() {
+    return client().call("AdminService/GetStatus", "").findValuesAsText("alert");
   }
 
   /** Reads all items with the tenant and signal of one. */
