@@ -166,6 +166,11 @@ final class TestStore implements AutoCloseable {
   CompletableFuture<DeletedRows> delete(Filter filter, TimeRange range) {
     UUID request = new UUID(0, log.size());
     CompletableFuture<DeletedRows> outcome = store.consumer().deletions().await(request);
+    delete(filter, range, request);
+    return outcome;
+  }
+
+  void delete(Filter filter, TimeRange range, UUID request) {
     byte[] payload =
         new RowDeletion(Signal.TRACES, filter, range.startUnixNanos(), range.endUnixNanos())
             .toPayload();
@@ -179,7 +184,6 @@ final class TestStore implements AutoCloseable {
             0,
             payload.length,
             request));
-    return outcome;
   }
 
   private void apply(int offset) {

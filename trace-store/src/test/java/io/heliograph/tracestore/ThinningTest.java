@@ -31,6 +31,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -266,11 +267,28 @@ class ThinningTest {
   }
 
   @Test
+  void deletionOfAnotherServer_delaysItsTenantUntilItIsExecuted() throws InterruptedException {
+    thin(10, 1);
+    store.delete(
+        Filter.equal(Field.intrinsic("name"), Value.of("even")), TimeRange.ALL, new UUID(1, 1));
+    var executed = thinned.spans().consumer().replayedDeletions(TestStore.TENANT);
+    assertThat(executed).isNotDone();
+    assertThat(thinned.spans().consumer().replayedDeletions("other")).isDone();
+
+    thinned.spans().consumer().finishDeletions();
+
+    assertThat(executed).isCompleted();
+  }
+
+  @Test
   void pendingDeletion_canBeFinishedWithoutTicks_asInARestore() throws InterruptedException {
     thin(10, 1);
     var outcome =
         store.delete(Filter.equal(Field.intrinsic("name"), Value.of("even")), TimeRange.ALL);
     assertThat(outcome).isNotDone();
+    assertThat(thinned.spans().consumer().replayedDeletions(TestStore.TENANT))
+        .as("has a caller")
+        .isDone();
 
     thinned.spans().consumer().finishDeletions();
 

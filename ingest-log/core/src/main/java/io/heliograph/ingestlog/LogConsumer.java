@@ -7,6 +7,7 @@ import io.heliograph.storage.file.StoreSnapshot;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * A store that consumes the log. It receives frames in order and reports how far it has made them
@@ -84,6 +85,15 @@ public interface LogConsumer {
    * @param reason the warning for users, from {@link ConsumerAgent#behindWarning}
    */
   default void behind(int partition, long endOffset, String reason) {}
+
+  /**
+   * Completes when readers no longer see the rows of a tenant's deletions that this store has
+   * applied so far, and that another server or an earlier run may have acknowledged. A deletion
+   * that fails or waits for the object store does not delay it. May be called from any thread.
+   */
+  default CompletableFuture<Void> replayedDeletions(String tenant) {
+    return CompletableFuture.allOf();
+  }
 
   /**
    * Identifies the log to be read. Called before {@link #checkpointedOffset} determines the

@@ -28,6 +28,11 @@ public final class Outcomes<T> {
     return outcome;
   }
 
+  /** Whether a caller is still waiting for a request's outcome. */
+  public boolean isAwaited(@Nullable UUID requestId) {
+    return requestId != null && awaited.containsKey(requestId);
+  }
+
   /**
    * Passes the outcome to the waiting caller, if there is one.
    *

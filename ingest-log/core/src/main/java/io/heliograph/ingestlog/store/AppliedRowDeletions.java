@@ -8,14 +8,18 @@ import io.heliograph.storage.engine.PageStore;
 import io.heliograph.storage.engine.deletion.DeletedRows;
 import io.heliograph.storage.partition.maintenance.PageEdit;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the deletions that a page store receives from the log. Each is recorded before the store's
  * checkpoint passes its frame, resumed after a restart, and reported to its requester on
- * completion. Confined to the consumer's thread, except for {@link #outcomes}.
+ * completion. Confined to the consumer's thread, except for {@link #outcomes} and {@link
+ * #replayed}.
  */
 final class AppliedRowDeletions {
 
@@ -23,6 +27,9 @@ final class AppliedRowDeletions {
   private final PageStoreLogState logState;
   private final Function<RowDeletion, PageEdit> edits;
   private final Outcomes<DeletedRows> outcomes = new Outcomes<>();
+
+  /** The running deletions that have no caller on this server. */
+  private final Map<PendingDeletion, CompletableFuture<?>> replayed = new ConcurrentHashMap<>();
 
   /**
    * @param edits throws {@link IllegalArgumentException} if a filter is malformed
@@ -37,6 +44,16 @@ final class AppliedRowDeletions {
   /** The outcomes of the deletions. Thread-safe. */
   Outcomes<DeletedRows> outcomes() {
     return outcomes;
+  }
+
+  /** See {@link io.heliograph.ingestlog.LogConsumer#replayedDeletions}. */
+  CompletableFuture<Void> replayed(String tenant) {
+    return CompletableFuture.allOf(
+            replayed.entrySet().stream()
+                .filter(each -> each.getKey().frame().tenant().equals(tenant))
+                .map(Map.Entry::getValue)
+                .toArray(CompletableFuture<?>[]::new))
+        .exceptionally(_ -> null);
   }
 
   /**
@@ -64,10 +81,14 @@ final class AppliedRowDeletions {
       report(deletion, null, e);
       return;
     }
-    var _ =
+    CompletableFuture<DeletedRows> running =
         store
             .delete(deletion.frame().tenant(), deletion.position(), edit, () -> forget(deletion))
             .whenComplete((rows, failure) -> report(deletion, rows, failure));
+    if (!outcomes.isAwaited(deletion.frame().requestId())) {
+      replayed.put(deletion, running);
+      var _ = running.whenComplete((_, _) -> replayed.remove(deletion));
+    }
   }
 
   /** Removes a finished deletion. A failed one stays recorded, for a retry or the next start. */

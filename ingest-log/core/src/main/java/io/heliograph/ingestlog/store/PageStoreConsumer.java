@@ -38,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -294,6 +295,11 @@ public final class PageStoreConsumer<R extends StripeRows> implements LogConsume
   @Override
   public void behind(int partition, long endOffset, String reason) {
     store.behind(partition, endOffset, reason);
+  }
+
+  @Override
+  public CompletableFuture<Void> replayedDeletions(String tenant) {
+    return deletions.replayed(tenant);
   }
 
   /** A new store, or one that predates the log contract, has no gap before the log's start. */

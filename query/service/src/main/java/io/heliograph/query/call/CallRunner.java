@@ -250,7 +250,9 @@ public final class CallRunner implements AutoCloseable {
   }
 
   private void awaitStores(CallContext context) throws InterruptedException {
-    if (context.strong() && !watermark.awaitApplied(timeout.stores())) {
+    if (context.strong()
+        && !(watermark.awaitApplied(timeout.stores())
+            && watermark.awaitDeletions(context.tenant(), timeout.stores()))) {
       throw Status.UNAVAILABLE
           .withDescription(
               "strong read: the stores did not catch up within "

@@ -44,6 +44,16 @@ public interface ReadWatermark {
   boolean awaitApplied(LogEnds ends, Duration timeout) throws InterruptedException;
 
   /**
+   * Waits until the stores have executed a tenant's deletions that they have applied, and that
+   * another replica or an earlier run may have acknowledged.
+   *
+   * @return false if {@code timeout} elapsed first
+   */
+  default boolean awaitDeletions(String tenant, Duration timeout) throws InterruptedException {
+    return true;
+  }
+
+  /**
    * Makes all data acknowledged before this call durable in every store.
    *
    * @return false if {@code timeout} elapsed first

@@ -242,7 +242,10 @@ public final class ExportApi implements BindableService {
    * A position that includes all acknowledged data. A strong call records those of other shards.
    */
   private LogEnds currentPosition(Call call) throws InterruptedException {
-    requireApplied(watermark.awaitApplied(storeTimeout), "the end of the ingest log");
+    requireApplied(
+        watermark.awaitApplied(storeTimeout)
+            && watermark.awaitDeletions(call.tenant(), storeTimeout),
+        "the end of the ingest log");
     long applied =
         watermark.stores().stream().mapToLong(store -> store.applied().end(0)).min().orElse(0);
     CallShards strong = new CallShards(CallShards.Policy.STRONG);

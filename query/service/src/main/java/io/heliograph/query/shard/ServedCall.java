@@ -197,7 +197,8 @@ final class ServedCall {
         isKnown
             ? watermark.awaitApplied(ShardEnds.ofShard(first.required(), shard.number()), timeout)
             : watermark.awaitApplied(timeout);
-    if (!isApplied) {
+    if (!isApplied
+        || (first.policy().isStrong() && !watermark.awaitDeletions(call.tenant(), timeout))) {
       throw unavailable(
           "strong read: the stores did not catch up within " + GoDuration.text(timeout.toNanos()));
     }

@@ -23,6 +23,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
@@ -50,6 +53,7 @@ public final class ConsumerAgents implements ReadWatermark, AutoCloseable {
   private final DeadLetterDirectory setAside;
   private final LongSupplier nanoTime;
   private final List<ConsumerAgent> agents = new ArrayList<>();
+  private final List<LogConsumer> consumers = new ArrayList<>();
 
   private ConsumerAgents(IngestLog log, DeadLetterDirectory setAside, LongSupplier nanoTime) {
     this.log = log;
@@ -92,6 +96,7 @@ public final class ConsumerAgents implements ReadWatermark, AutoCloseable {
     ConsumerAgents started = new ConsumerAgents(log, setAside, nanoTime);
     Checkpoints checkpoints = new Checkpoints(log, setAside);
     consumers.forEach(checkpoints::register);
+    started.consumers.addAll(consumers);
     beforeFirstFrame.run();
     boolean succeeded = false;
     try {
@@ -197,6 +202,19 @@ public final class ConsumerAgents implements ReadWatermark, AutoCloseable {
       }
     }
     return true;
+  }
+
+  @Override
+  public boolean awaitDeletions(String tenant, Duration timeout) throws InterruptedException {
+    long deadline = nanoTime.getAsLong() + timeout.toNanos();
+    try {
+      for (LogConsumer store : consumers) {
+        store.replayedDeletions(tenant).get(remaining(deadline).toNanos(), TimeUnit.NANOSECONDS);
+      }
+      return true;
+    } catch (ExecutionException | TimeoutException e) {
+      return false;
+    }
   }
 
   private Duration remaining(long deadlineNanos) {
