@@ -208,6 +208,11 @@ public final class MetricStore extends StoredMetrics implements AutoCloseable {
     return ingest.gaps();
   }
 
+  /** The warnings about gaps that a read of a time range has. */
+  public List<String> gapWarnings(TimeRange range) {
+    return ingest.gapWarnings(range.startUnixNanos(), range.endUnixNanos());
+  }
+
   /**
    * Writes the heads to blocks, publishes the blocks and waits until they are durable.
    *

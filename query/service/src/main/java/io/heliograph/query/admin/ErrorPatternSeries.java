@@ -97,10 +97,9 @@ final class ErrorPatternSeries {
               ALL, range.startUnixNanos(), range.endUnixNanos(), Integer.MAX_VALUE, false);
       AttributeValueList list =
           store.attributeValues(TenantScope.all(tenant), Level.ITEM, label, query, budget);
+      reasons.addAll(list.statistics().warnings());
       // Data that was lost has no text.
-      list.statistics().warnings().stream()
-          .filter(warning -> store.gaps().stream().noneMatch(gap -> warning.contains(gap.detail())))
-          .forEach(reasons::add);
+      reasons.removeAll(store.gapWarnings(range));
       return list.values().stream()
           .map(AttributeValueList.Entry::value)
           .map(value -> new AnyValueView().wrap(value.array(), 0, value.length()).content().utf8())
