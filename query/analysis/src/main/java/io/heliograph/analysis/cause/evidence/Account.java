@@ -53,14 +53,17 @@ public record Account(List<Clue> clues, List<Clue> leading, String change) {
                     && 2 * clue.strength() >= EXPLAINING_STRENGTH_MIN);
     // The timeout of a dependency says less than the slowdown that caused it.
     Clue strongest = symptoms.getFirst();
-    String message = symptom.evidence().getMessage();
     String own =
-        strongest.isTime()
-                && strongest.evidence().getOperation().equals(symptom.evidence().getOperation())
-                && !strongest.suspect().isService()
-                && CallFailure.reportsCutOff(message)
-            ? strongest.change() + ", and fails with " + Wording.quoted(message)
-            : symptom.change();
+        ofKind(clues, Kind.KIND_FAILURE)
+            .map(Clue::evidence)
+            .filter(failure ->
+                strongest.isTime()
+                    && !strongest.suspect().isService()
+                    && strongest.evidence().getOperation().equals(failure.getOperation())
+                    && CallFailure.reportsCutOff(failure.getMessage()))
+            .map(failure ->
+                strongest.change() + ", and fails with " + Wording.quoted(failure.getMessage()))
+            .orElse(symptom.change());
     String change =
         ofKind(clues, Kind.KIND_IMBALANCE).map(clue -> clue.change() + ", and ").orElse("")
             + own
