@@ -43,6 +43,8 @@ const FOREIGN_FORMATS = [
   "JaegerSpanConditions.java: otel.library.name",
   "JaegerSpanConditions.java: otel.library.version",
   "ResourceLabels.java: deployment.environment",
+  "ZipkinKeys.java: db.name",
+  "ZipkinKeys.java: net.peer.name",
   "ZipkinKeys.java: peer.service",
   "jaeger.ts: otel.library.name",
   "jaeger.ts: otel.library.version",

@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class HaTracker {
 
   /** Per tenant. */
-  public static final int CLUSTERS_MAX = 1_000;
+  static final int CLUSTERS_MAX = 1_000;
 
   private static final int TOTAL_CLUSTERS_MAX = 10_000;
   private static final Duration IDLE_TIME_MAX = Duration.ofHours(1);

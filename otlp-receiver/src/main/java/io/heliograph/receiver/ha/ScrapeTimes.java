@@ -49,9 +49,8 @@ public record ScrapeTimes(ImmutableLongArray byBucket, long newestMillis) {
 
   /** Whether any of another replica's samples can. */
   public boolean precedes(ScrapeTimes other) {
-    return other.newestMillis > newestMillis + DISTANCE_MILLIS_MIN
-        || IntStream.range(0, BUCKETS)
-            .anyMatch(bucket -> precedes(bucket, other.byBucket.get(bucket)));
+    return IntStream.range(0, BUCKETS)
+        .anyMatch(bucket -> precedes(bucket, other.byBucket.get(bucket)));
   }
 
   ScrapeTimes plus(ScrapeTimes other) {

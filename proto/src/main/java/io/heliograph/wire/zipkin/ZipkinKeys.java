@@ -1,8 +1,6 @@
 package io.heliograph.wire.zipkin;
 
-import io.heliograph.wire.Convention;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** The attribute keys that store a Zipkin span's fields, for both ingestion and queries. */
 public final class ZipkinKeys {
@@ -28,13 +26,7 @@ public final class ZipkinKeys {
 
   /** Fallback keys for the called service, in the order of OpenTelemetry's Zipkin mapping. */
   public static final List<String> CALLED_SERVICE =
-      Stream.of(
-              Convention.keysOf(Convention.PEER_SERVICE, Convention.SERVER_ADDRESS),
-              List.of("peer.hostname", "peer.address"),
-              Convention.DB_NAMESPACE.keys())
-          .flatMap(List::stream)
-          .filter(key -> !key.equals(REMOTE_SERVICE))
-          .toList();
+      List.of("server.address", "net.peer.name", "peer.hostname", "peer.address", "db.name");
 
   private ZipkinKeys() {}
 
