@@ -1,6 +1,7 @@
 import { Link, useSearch } from "@tanstack/react-router";
 import { LogOut, User } from "lucide-react";
 import { useEffect, useState } from "react";
+import { Scope } from "./Scope";
 import { BASE_PATH } from "../api/base";
 import type { Identity } from "../api/identity";
 import { endSession } from "../api/login";
@@ -26,6 +27,7 @@ export default function Account({ identity }: { readonly identity: Identity }) {
   useEffect(notifySessionChange, []);
   return (
     <>
+      <Scope identity={identity} />
       <Popover
         label="Your permissions"
         className={shell.popover}

@@ -122,6 +122,15 @@ export function TokenForm({ identity, made }: TokenFormProps) {
         <p className="text3">You administer {administered.join(", ")}.</p>
       )}
       <label>
+        Restrict to teams
+        <input
+          className={controls.input}
+          value={draft.teams ?? ""}
+          placeholder="None: all services"
+          onChange={(event) => change({ teams: event.target.value })}
+        />
+      </label>
+      <label>
         Expires
         <select
           className={controls.input}

@@ -16,7 +16,14 @@ const DRAFT: TokenDraft = {
 test("a form becomes a token with each tenant once, and an exact end", () => {
   expect(tokenOf(DRAFT, 1)).toEqual({
     name: "shop",
-    grant: { rights: ["ingest", "read"], tenants: ["a", "b"], allTenants: false },
+    grant: {
+      rights: ["ingest", "read"],
+      tenants: ["a", "b"],
+      allTenants: false,
+      teams: [],
+      teamTenant: "",
+      services: [],
+    },
     end: 31_536_000_001_000_000n,
   });
   expect(tokenOf({ ...DRAFT, allTenants: true, days: 0 }, 1)).toMatchObject({
@@ -52,6 +59,13 @@ test("the provider leads back to the whole address, without an earlier failure",
   expect(next("/?login-error=denied&tenant=a")).toBe("/?tenant=a");
 });
 
+test("a token of a team names its tenant where a server without teams finds none", () => {
+  expect(tokenOf({ ...DRAFT, tenants: "a", teams: "shop" }, 1)).toMatchObject({
+    grant: { tenants: [], teamTenant: "a", teams: ["shop"] },
+  });
+  expect(tokenOf({ ...DRAFT, teams: "shop" }, 1)).toContain("exactly one tenant");
+});
+
 test("tokens are offered to administrators, the audit log to those of all tenants", () => {
   const names = (json: Parameters<typeof readGetIdentityResponse>[0]) =>
     administrationLinks(readGetIdentityResponse(json), {}).map((one) => one.name);
@@ -60,13 +74,13 @@ test("tokens are offered to administrators, the audit log to those of all tenant
       requiresAuthentication: true,
       grants: [{ rights: ["RIGHT_ADMINISTER"], allTenants: true }],
     }),
-  ).toEqual(["Tokens", "Audit log"]);
+  ).toEqual(["Tokens", "Teams", "Audit log"]);
   expect(
     names({
       requiresAuthentication: true,
       grants: [{ rights: ["RIGHT_ADMINISTER"], tenants: ["a"] }],
     }),
-  ).toEqual(["Tokens"]);
+  ).toEqual(["Tokens", "Teams"]);
   expect(
     names({
       requiresAuthentication: true,

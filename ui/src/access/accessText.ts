@@ -24,7 +24,10 @@ export function rightsText({ rights }: Grant): string {
   return rights.join(", ");
 }
 
-export function tenantsText({ tenants, allTenants }: Grant): string {
+export function tenantsText({ tenants, allTenants, teams, teamTenant }: Grant): string {
+  if (teams.length > 0) {
+    return `${teamTenant} (team ${teams.join(", ")})`;
+  }
   return allTenants ? "all tenants" : tenants.join(", ");
 }
 

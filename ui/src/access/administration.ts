@@ -14,8 +14,9 @@ export function administeredTenants(identity: Identity): string[] {
 
 export function makesTokens(identity: Identity | undefined): boolean {
   return (
-    identity?.grants.some((grant) => grant.rights.includes("administer")) === true &&
-    identity.requiresAuthentication
+    identity?.grants.some(
+      (grant) => grant.rights.includes("administer") && grant.teams.length === 0,
+    ) === true && identity.requiresAuthentication
   );
 }
 
@@ -31,6 +32,7 @@ export function administrationLinks(identity: Identity | undefined, shared: Shar
             to: "/tokens",
             search: shared,
           } as const,
+          { name: "Teams", hint: "access by service", to: "/teams", search: shared } as const,
         ]
       : []),
     ...(identity?.requiresAuthentication && hasRight(identity, "read", AUDIT_TENANT)

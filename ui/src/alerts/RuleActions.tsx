@@ -30,12 +30,14 @@ export function RuleActions({ stored, isStale }: RuleActionsProps) {
       <GuardedButton
         needs="write"
         disabled={change.isPending || isStale}
+        owner={info.team}
         onClick={() => setEdited(stored)}
       >
         Edit
       </GuardedButton>{" "}
       <GuardedButton
         needs="write"
+        owner={info.team}
         variant="ghost"
         disabled={change.isPending || isStale}
         onClick={() => change.mutate(false)}
@@ -44,6 +46,7 @@ export function RuleActions({ stored, isStale }: RuleActionsProps) {
       </GuardedButton>{" "}
       <GuardedButton
         needs="write"
+        owner={info.team}
         variant="ghost"
         disabled={change.isPending || isStale}
         onClick={() => change.mutate(true)}

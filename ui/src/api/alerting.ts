@@ -5,6 +5,7 @@ import {
   freeName,
   getDocument,
   listDocuments,
+  newTeam,
   putDocument,
   type DocumentVersion,
 } from "./documents";
@@ -77,7 +78,11 @@ export async function saveAlertDocument<K extends AlertKind>(
   const taken = new Set((await listDocuments(http, kind)).documents.map((one) => one.key.name));
   return putDocument(
     http,
-    { kind, name: freeName(json.title ?? "", (name) => taken.has(name)), owner: "" },
+    {
+      kind,
+      name: freeName(`${newTeam(http)} ${json.title ?? ""}`, (name) => taken.has(name)),
+      owner: "",
+    },
     json,
     0,
   );
@@ -86,9 +91,12 @@ export async function saveAlertDocument<K extends AlertKind>(
 /** Stores a new secret named after a title, and returns the placeholder that references it. */
 export async function storeSecret(http: HttpClient, title: string, value: string): Promise<string> {
   const { secrets = [] } = await http.call("SecretService/ListSecrets", {});
-  const name = freeName(`receiver ${title}`, (one) =>
-    secrets.some((secret) => secret.key?.name === one),
-  );
+  const prefix = newTeam(http) && `team.${newTeam(http)}.`;
+  const name =
+    prefix +
+    freeName(`receiver ${title}`, (one) =>
+      secrets.some((secret) => secret.key?.name === prefix + one),
+    );
   await http.call("SecretService/PutSecret", { name, value });
   return `\${secret:${name}}`;
 }

@@ -1,3 +1,5 @@
+import { knownIdentity } from "./identity";
+import { newOwner } from "./scope";
 import {
   readDocumentInfo,
   readListDocumentsResponse,
@@ -68,8 +70,21 @@ export async function putDocument(
   json: object,
   base: number,
 ): Promise<DocumentVersion> {
-  const request = { key, json: JSON.stringify(json), baseVersion: String(base) };
+  const team = base === 0 && key.owner === "" && key.kind !== "retention-rule" && newTeam(http);
+  const request = {
+    key,
+    json: JSON.stringify(team ? { ...json, team } : json),
+    baseVersion: String(base),
+  };
   return readDocumentInfo((await change(http, "DocumentService/PutDocument", request)).info);
+}
+
+/**
+ * The team that gets new documents; empty for none. Names start with it, because those of other
+ * teams' documents are taken but not listed.
+ */
+export function newTeam(http: HttpClient): string {
+  return newOwner(knownIdentity(), http.tenant);
 }
 
 /** @returns the tombstone version, from which the document can be restored */

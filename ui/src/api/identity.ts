@@ -24,6 +24,19 @@ function includes({ rights }: Grant, right: Right): boolean {
   );
 }
 
+/** The grants that give a permission in a tenant, for all its services or for a team. */
+export function grantsWith(identity: Identity | undefined, right: Right, tenant: string): Grant[] {
+  return (identity?.grants ?? []).filter(
+    (grant) =>
+      includes(grant, right) &&
+      (grant.allTenants || tenantsOf(grant).includes(tenant || DEFAULT_TENANT)),
+  );
+}
+
+function tenantsOf({ tenants, teamTenant }: Grant): readonly string[] {
+  return teamTenant ? [teamTenant] : tenants;
+}
+
 /**
  * Whether to offer an action that needs a permission. True until the identity is known, because the
  * server enforces access.
@@ -36,11 +49,7 @@ export function hasRight(identity: Identity | undefined, right: Right, tenant: s
   }
   return tenant === AUDIT_TENANT
     ? right === "read" && (administersAll(identity) || readableTenants(identity).includes(tenant))
-    : identity.grants.some(
-        (grant) =>
-          includes(grant, right) &&
-          (grant.allTenants || grant.tenants.includes(tenant || DEFAULT_TENANT)),
-      );
+    : grantsWith(identity, right, tenant).length > 0;
 }
 
 /** False without authentication, where there are no users to administer. */
@@ -59,7 +68,7 @@ export function readableTenants(identity: Identity | undefined): string[] {
     ? identity.grants.filter((grant) => includes(grant, "read"))
     : [];
   return [
-    ...new Set(grants.flatMap((grant) => (grant.allTenants ? [DEFAULT_TENANT] : grant.tenants))),
+    ...new Set(grants.flatMap((grant) => (grant.allTenants ? [DEFAULT_TENANT] : tenantsOf(grant)))),
   ].sort();
 }
 

@@ -1,3 +1,4 @@
+import { newTeam } from "./documents";
 import type { ResolvedRange } from "../time/range";
 import type { UnixNanos } from "../time/units";
 import type {
@@ -204,7 +205,11 @@ export async function importSlos(
       return { name: file.name, content };
     }),
   );
-  const json = await http.call("SloService/ImportSlos", { files, validateOnly });
+  const json = await http.call("SloService/ImportSlos", {
+    files,
+    validateOnly,
+    ...(newTeam(http) && { team: newTeam(http) }),
+  });
   return {
     slos: (json.slos ?? []).map((one) => ({
       name: readText(one.name),

@@ -24,9 +24,16 @@ export async function createToken(
   http: HttpClient,
   { name, grant, end }: TokenRequest,
 ): Promise<CreatedToken> {
+  // A server without teams rejects their fields, even if they are empty.
+  const { tenants, allTenants, teams, teamTenant } = grant;
   const request = {
     name,
-    grant: { ...grant, rights: grant.rights.map((right) => enumJson("RIGHT_", right)) },
+    grant: {
+      tenants,
+      allTenants,
+      ...(teams.length > 0 && { teams, teamTenant }),
+      rights: grant.rights.map((right) => enumJson("RIGHT_", right)),
+    },
     endUnixNano: String(end),
   };
   return readCreateTokenResponse(await http.call("AccessService/CreateToken", request));

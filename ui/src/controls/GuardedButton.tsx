@@ -1,15 +1,22 @@
 import type { ComponentProps } from "react";
+import type { Rpc } from "../api/scope";
 import type { Right } from "../api/identity";
-import { usePermissionError } from "../app/rights";
+import { useIsDenied, usePermissionError } from "../app/rights";
 import { Button } from "./Button";
 
+interface GuardedButtonProps extends ComponentProps<typeof Button> {
+  readonly needs: Right;
+  /** The team of the document that it changes; empty if that has none. */
+  readonly owner?: string | undefined;
+  /** The RPC that it calls. The button is hidden from teams that cannot call it. */
+  readonly rpc?: Rpc;
+}
+
 /** A button that needs a permission. Without it, the button is disabled and shows the reason. */
-export function GuardedButton({
-  needs,
-  ...rest
-}: ComponentProps<typeof Button> & { readonly needs: Right }) {
-  const refusal = usePermissionError(needs);
-  return (
+export function GuardedButton({ needs, owner, rpc, ...rest }: GuardedButtonProps) {
+  const refusal = usePermissionError(needs, owner);
+  const isDenied = useIsDenied();
+  return isDenied(rpc, needs) ? null : (
     <Button
       {...rest}
       disabled={refusal !== undefined || rest.disabled}

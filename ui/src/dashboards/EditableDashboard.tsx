@@ -37,7 +37,8 @@ interface EditableDashboardProps {
 /** A dashboard that can be viewed and edited in place. */
 export function EditableDashboard({ copy, dashboard, leavingRef }: EditableDashboardProps) {
   const [search, go] = useDashboardSearch();
-  const refusal = usePermissionError("write");
+  const owner = copy.stored?.info.team;
+  const refusal = usePermissionError("write", owner);
   const isEditing = !refusal && (search.edit === "on" || copy.name === NEW);
   const panel = search.panel === undefined ? undefined : dashboard.panels[Number(search.panel)];
   // Outside edit mode, the panel in the URL would be shown maximized.
@@ -75,6 +76,7 @@ export function EditableDashboard({ copy, dashboard, leavingRef }: EditableDashb
       {copy.isChanged && <Button onClick={copy.discard}>Discard</Button>}
       <GuardedButton
         needs="write"
+        owner={owner}
         variant="primary"
         onClick={save}
         disabled={copy.isSaving}
@@ -170,7 +172,12 @@ export function EditableDashboard({ copy, dashboard, leavingRef }: EditableDashb
             </>
           )}
           {copy.name !== NEW && (
-            <GuardedButton needs="write" aria-pressed={isEditing} onClick={toggleEditing}>
+            <GuardedButton
+              needs="write"
+              owner={owner}
+              aria-pressed={isEditing}
+              onClick={toggleEditing}
+            >
               <Pencil size={13} aria-hidden="true" />
               Edit
             </GuardedButton>

@@ -103,7 +103,13 @@ function CalendarForm({ first, close }: { readonly first: Calendar; readonly clo
         }}
       />
       <footer>
-        <GuardedButton needs="write" type="submit" variant="primary" disabled={request.isPending}>
+        <GuardedButton
+          needs="write"
+          rpc="DetectionService/SetCalendar"
+          type="submit"
+          variant="primary"
+          disabled={request.isPending}
+        >
           Save
         </GuardedButton>
         <Button variant="ghost" onClick={close}>
@@ -112,6 +118,7 @@ function CalendarForm({ first, close }: { readonly first: Calendar; readonly clo
         <span className="grow" />
         <GuardedButton
           needs="write"
+          rpc="DetectionService/SetCalendar"
           disabled={request.isPending}
           onClick={() => change({ ...calendar, days: [...calendar.days, NEW_DAY] })}
         >
@@ -119,6 +126,7 @@ function CalendarForm({ first, close }: { readonly first: Calendar; readonly clo
         </GuardedButton>
         <GuardedButton
           needs="write"
+          rpc="DetectionService/SetCalendar"
           disabled={request.isPending}
           onClick={() => chooser.current?.click()}
         >

@@ -62,6 +62,7 @@ export function GroupingDialog({ close }: { readonly close: () => void }) {
         <footer className={css.notify}>
           <GuardedButton
             needs="write"
+            rpc="ErrorService/UpdateErrorGrouping"
             type="submit"
             variant="primary"
             disabled={!stored.data || save.isPending}

@@ -19,6 +19,7 @@ export function MemberTable({ members, shared }: MemberTableProps) {
   const button = (ids: readonly string[], text: string, label?: string) => (
     <GuardedButton
       needs="write"
+      rpc="ErrorService/UnmergeErrorGroups"
       variant="ghost"
       aria-label={label}
       disabled={unmerge.isPending}

@@ -21,6 +21,7 @@ export function MergeBar({ selected, clear }: MergeBarProps) {
       <b>{selected.length} selected</b>
       <GuardedButton
         needs="write"
+        rpc="ErrorService/MergeErrorGroups"
         variant="primary"
         disabled={selected.length < 2 || merge.isPending}
         onClick={() => merge.mutate(ids, { onSuccess: clear })}

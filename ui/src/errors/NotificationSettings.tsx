@@ -12,7 +12,7 @@ const EVENTS = [
 /** The events that notify the tenant's receivers. */
 export function NotificationSettings({ stored }: { readonly stored: ErrorNotifications }) {
   const change = useErrorChange(setErrorNotifications);
-  const refusal = usePermissionError("write");
+  const refusal = usePermissionError("write", "");
   const shown = { ...stored, ...(change.isPending ? change.variables : {}) };
   return (
     <div className={css.notify} role="group" aria-label="Notify receivers of" title={refusal}>

@@ -20,6 +20,7 @@ export function StatusActions({ group }: { readonly group: ErrorGroup }) {
       <SaveError error={change.error} />
       <GuardedButton
         needs="write"
+        rpc="ErrorService/UpdateErrorGroup"
         variant={isClosed ? "plain" : "primary"}
         title={isClosed ? undefined : "A later exception reopens the group"}
         onClick={() => change.mutate({ status: isClosed ? "open" : "resolved" })}
@@ -29,6 +30,7 @@ export function StatusActions({ group }: { readonly group: ErrorGroup }) {
       {!isClosed && group.versions.some((one) => one.version !== "") && (
         <GuardedButton
           needs="write"
+          rpc="ErrorService/UpdateErrorGroup"
           title="Only an exception in a version that is not listed here reopens the group"
           onClick={() => change.mutate({ status: "resolved", inNextVersion: true })}
         >
@@ -38,6 +40,7 @@ export function StatusActions({ group }: { readonly group: ErrorGroup }) {
       {!isClosed && (
         <GuardedButton
           needs="write"
+          rpc="ErrorService/UpdateErrorGroup"
           title="Hide the group and never notify of it"
           onClick={() => change.mutate({ status: "ignored" })}
         >

@@ -1,4 +1,5 @@
 import { useState } from "react";
+import { useIsDenied } from "../app/rights";
 import { BASE_PATH } from "../api/base";
 import { useIdentity } from "../api/identity";
 import { CopyButton } from "../controls/CopyButton";
@@ -19,7 +20,9 @@ import css from "./home.module.css";
 export function SendDataPage({ children }: { readonly children?: React.ReactNode }) {
   const { data: status, dataUpdatedAt } = useLiveStatus();
   const [paused, setPaused] = useState(false);
-  const feed = useIngestFeed(paused);
+  const isDenied = useIsDenied();
+  const hasFeed = !isDenied("AdminService/WatchIngest");
+  const feed = useIngestFeed(paused || !hasFeed);
   const tlsPorts = useIdentity()?.tlsPorts ?? [];
   const endpoints: Endpoints = {
     grpc: endpointUrl(
@@ -44,8 +47,9 @@ export function SendDataPage({ children }: { readonly children?: React.ReactNode
           <h1>{first ? "Send your first data" : "Send data"}</h1>
           {children}
           <p>
-            This server runs an OTLP receiver. Requests appear on the right within a second, with
-            the reason for any rejected data.
+            This server runs an OTLP receiver.{" "}
+            {hasFeed &&
+              " Requests appear on the right within a second, with the reason for any rejected data."}
           </p>
           <TestTraceButton />
           <Step number={1} title="Point an exporter at the receiver">
@@ -64,7 +68,7 @@ export function SendDataPage({ children }: { readonly children?: React.ReactNode
         </div>
         <aside className={css.side} aria-label="Incoming data">
           <StatusLights status={status} fetchedMillis={dataUpdatedAt} feed={feed} />
-          <IngestFeed feed={feed} paused={paused} setPaused={setPaused} />
+          {hasFeed && <IngestFeed feed={feed} paused={paused} setPaused={setPaused} />}
           <NewestTrace newest={status?.stores.traces.newest} />
           <NothingArrives endpoints={endpoints} />
         </aside>

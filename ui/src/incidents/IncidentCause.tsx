@@ -1,5 +1,6 @@
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
+import { useScopedEvidence } from "./useScopedEvidence";
 import type { Incident } from "../api/incidents";
 import { labelRootCause, type RootCause } from "../api/rootCause";
 import type { SharedSearch } from "../app/search";
@@ -12,11 +13,12 @@ import css from "./cause.module.css";
 
 /** The suspects of an incident, with their evidence. */
 export function IncidentCause(props: { readonly cause: RootCause; readonly shared: SharedSearch }) {
+  const cause = useScopedEvidence(props.cause);
   return (
     <section aria-label="Root cause">
       <h2>Evidence</h2>
       <div className={css.evidence}>
-        <Suspects {...props} />
+        <Suspects {...props} cause={cause} />
       </div>
     </section>
   );
@@ -43,16 +45,18 @@ export function CauseFeedback({ incident }: { readonly incident: Incident }) {
       {trueCause === "" ? (
         <>
           <div>
-            {incident.rootCause?.suspects.map(({ service }, index) => (
-              <GuardedButton
-                key={index}
-                needs="write"
-                aria-label={`Confirm ${plainText(service)} as the root cause`}
-                onClick={() => label.mutate(service)}
-              >
-                <span className="cut">Confirm {plainText(service)}</span>
-              </GuardedButton>
-            ))}
+            {incident.rootCause?.suspects
+              .filter((one) => !one.outsideScope)
+              .map(({ service }, index) => (
+                <GuardedButton
+                  key={index}
+                  needs="write"
+                  aria-label={`Confirm ${plainText(service)} as the root cause`}
+                  onClick={() => label.mutate(service)}
+                >
+                  <span className="cut">Confirm {plainText(service)}</span>
+                </GuardedButton>
+              ))}
           </div>
           <form
             onSubmit={(event) => {

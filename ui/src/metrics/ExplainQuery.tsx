@@ -1,3 +1,4 @@
+import { useIsDenied } from "../app/rights";
 import { plainText } from "../controls/plainText";
 import { PlanView } from "../plan/PlanView";
 import { formatCount, formatDuration } from "../time/format";
@@ -6,6 +7,7 @@ import css from "./metrics.module.css";
 
 /** The time spent in each subexpression of each query, and its storage reads. */
 export function ExplainQuery({ answers }: { readonly answers: readonly QueryResult[] }) {
+  const isDenied = useIsDenied();
   return (
     <div className={css.explain} tabIndex={0} role="region" aria-label="Explanation">
       {answers.map(({ letter, text, set }) => {
@@ -47,7 +49,7 @@ export function ExplainQuery({ answers }: { readonly answers: readonly QueryResu
                 </span>
               </div>
             ))}
-            <PlanView language="promql" query={text} />
+            {!isDenied("AdminService/GetQueryPlan") && <PlanView language="promql" query={text} />}
           </section>
         );
       })}

@@ -2,6 +2,7 @@ import {
   freeName,
   getDocument,
   listDocuments,
+  newTeam,
   putDocument,
   type DocumentVersion,
 } from "../api/documents";
@@ -59,7 +60,9 @@ export async function saveSearch(
   const same = known.find((one) => one.title === title);
   const name =
     same?.key.name ??
-    freeName(`${page} ${title}`, (wanted) => known.some((one) => one.key.name === wanted));
+    freeName(`${newTeam(http)} ${page} ${title}`, (wanted) =>
+      known.some((one) => one.key.name === wanted),
+    );
   await putDocument(
     http,
     { kind: KIND, name, owner },

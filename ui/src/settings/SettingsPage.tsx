@@ -1,4 +1,5 @@
 import { Link, useParams, useSearch } from "@tanstack/react-router";
+import { useMayOpen } from "../app/rights";
 import { administrationLinks } from "../access/administration";
 import { useIdentity } from "../api/identity";
 import { keepShared, type SharedSearch } from "../app/search";
@@ -30,7 +31,10 @@ export function SettingsPage() {
   const chosen = SECTIONS.find((one) => one.id === section);
   const isCluster = useLiveStatus().data?.cluster !== undefined;
   const identity = useIdentity();
-  const listed = SECTIONS.filter((one) => one.id !== "servers" || isCluster || one === chosen);
+  const mayOpen = useMayOpen();
+  const listed = SECTIONS.filter(({ id }) => mayOpen(`/settings/${id}`)).filter(
+    (one) => one.id !== "servers" || isCluster || one === chosen,
+  );
   return (
     <div className={css.page}>
       <nav className={css.sections} aria-label="Settings">
@@ -45,12 +49,16 @@ export function SettingsPage() {
             {one.name}
           </Link>
         ))}
-        <Link to="/usage" search={shared}>
-          Usage
-        </Link>
-        <Link to="/retention" search={shared}>
-          Retention rules
-        </Link>
+        {mayOpen("/usage") && (
+          <Link to="/usage" search={shared}>
+            Usage
+          </Link>
+        )}
+        {mayOpen("/retention") && (
+          <Link to="/retention" search={shared}>
+            Retention rules
+          </Link>
+        )}
         {administrationLinks(identity, shared).map(({ name, to, search }) => (
           <Link key={name} to={to} search={search}>
             {name}

@@ -15,6 +15,7 @@ import {
   type LucideIcon,
 } from "lucide-react";
 import { useId, useState, type KeyboardEvent } from "react";
+import { useMayOpen } from "../app/rights";
 import { administrationLinks } from "../access/administration";
 import { useOpenIncidents } from "../services/useOpenIncidents";
 import { listDocuments } from "../api/documents";
@@ -25,7 +26,7 @@ import { plainText } from "../controls/plainText";
 import { quoteIfNeeded } from "../query/syntax";
 import { resolveRange, type ResolvedRange } from "../time/range";
 import { Dialog } from "../app/Dialog";
-import { destinations, matching, type Named } from "./destinations";
+import { destinations, matching, pathOf, type Named } from "./destinations";
 import { PAGES, searchOf } from "./pages";
 import { identify } from "../app/pasted";
 import { placeLink, placeText } from "./placeLink";
@@ -157,6 +158,7 @@ function useCommands(text: string, range: ResolvedRange): Command[] {
   });
   const incidents = useOpenIncidents();
   const identity = useIdentity();
+  const mayOpen = useMayOpen();
   const pasted = identify(text);
   const open = (traceId: string, spanId?: string) => () =>
     void navigate({
@@ -200,10 +202,9 @@ function useCommands(text: string, range: ResolvedRange): Command[] {
       icon: page.icon,
       run: () => void navigate({ to: page.path, search: searchOf(page.path, shared) }),
     })),
-    ...destinations(shared).map(({ link, ...destination }) => ({
-      ...destination,
-      run: () => void navigate(link),
-    })),
+    ...destinations(shared)
+      .filter((one) => mayOpen(pathOf(one)))
+      .map(({ link, ...destination }) => ({ ...destination, run: () => void navigate(link) })),
     ...administrationLinks(identity, shared).map(({ name, hint, to, search }) => ({
       name,
       hint,

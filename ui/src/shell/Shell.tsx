@@ -1,5 +1,6 @@
 import { lazyRouteComponent, Outlet, useNavigate, useSearch } from "@tanstack/react-router";
 import { lazy, Suspense, useEffect, useState } from "react";
+import { InScope } from "./InScope";
 import { useIdentity } from "../api/identity";
 import { shifted } from "../time/range";
 import { InEnvironment } from "./Environment";
@@ -87,7 +88,9 @@ function Frame() {
           </Suspense>
         )}
         <InEnvironment>
-          <Outlet key={zone} />
+          <InScope>
+            <Outlet key={zone} />
+          </InScope>
         </InEnvironment>
       </main>
       {layer === "palette" && (

@@ -96,6 +96,10 @@ export function destinations({ ...search }: SharedSearch): Destination[] {
   ];
 }
 
+export function pathOf({ link: { to = "/", params } }: Destination): string {
+  return to.replace("$section", (params as { section?: string } | undefined)?.section ?? "");
+}
+
 /** The items whose name contains the text, then those with a keyword that starts with it. */
 export function matching<T extends Named>(items: readonly T[], text: string): T[] {
   const wanted = text.trim().toLowerCase();

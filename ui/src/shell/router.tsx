@@ -236,6 +236,11 @@ const tokens = createRoute({
   path: "/tokens",
   component: lazyRouteComponent(() => import("../access/TokensPage"), "TokensPage"),
 });
+const teams = createRoute({
+  getParentRoute: () => root,
+  path: "/teams",
+  component: lazyRouteComponent(() => import("../access/TeamsPage"), "TeamsPage"),
+});
 const usage = createRoute({
   getParentRoute: () => root,
   path: "/usage",
@@ -302,6 +307,7 @@ export const router = createRouter({
     slo,
     detection,
     tokens,
+    teams,
     usage,
     retention,
     settings,

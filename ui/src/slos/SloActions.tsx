@@ -13,11 +13,13 @@ const SloDialog = lazy(() => import("./SloDialog"));
 
 interface SloActionsProps {
   readonly name: string;
+  /** Its team; undefined while that is unknown. */
+  readonly owner: string | undefined;
   readonly deleted: () => void;
 }
 
 /** Edits or deletes an SLO. Reads the document itself, so it also works for an SLO whose query fails. */
-export function SloActions({ name, deleted }: SloActionsProps) {
+export function SloActions({ name, owner, deleted }: SloActionsProps) {
   const { http } = useSession();
   const [dialog, setDialog] = useState<"edit" | "delete">();
   const close = () => setDialog(undefined);
@@ -36,10 +38,10 @@ export function SloActions({ name, deleted }: SloActionsProps) {
   });
   return (
     <>
-      <GuardedButton needs="write" onClick={() => setDialog("edit")}>
+      <GuardedButton needs="write" owner={owner} onClick={() => setDialog("edit")}>
         Edit
       </GuardedButton>
-      <GuardedButton needs="write" onClick={() => setDialog("delete")}>
+      <GuardedButton needs="write" owner={owner} onClick={() => setDialog("delete")}>
         Delete
       </GuardedButton>
       {error && (

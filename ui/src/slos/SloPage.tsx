@@ -81,7 +81,11 @@ export function SloPage() {
             </Link>
           </>
         )}
-        <SloActions name={name} deleted={() => void navigate({ to: "/slos", search: shared })} />
+        <SloActions
+          name={name}
+          owner={report && (report.status.slo.team ?? "")}
+          deleted={() => void navigate({ to: "/slos", search: shared })}
+        />
       </header>
       <LoadingBar on={result.isFetching} />
       <PartialStrip statistics={report?.statistics} />

@@ -1,6 +1,7 @@
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
 import { Pin } from "lucide-react";
+import { useIsDenied } from "../app/rights";
 import { keepTrace, listKeptTraces } from "../api/retention";
 import type { SharedSearch } from "../app/search";
 import { useSession } from "../app/session";
@@ -24,7 +25,9 @@ interface KeepTraceProps {
 export default function KeepTrace({ traceId, title, shared }: KeepTraceProps) {
   const { http } = useSession();
   const queries = useQueryClient();
+  const isDenied = useIsDenied();
   const kept = useQuery({
+    enabled: !isDenied("RetentionService/ListKeptTraces"),
     queryKey: ["kept traces", http.tenant, traceId],
     queryFn: ({ signal }) => listKeptTraces(http, traceId, signal),
   }).data?.at(0);
@@ -57,6 +60,7 @@ export default function KeepTrace({ traceId, title, shared }: KeepTraceProps) {
       )}
       <GuardedButton
         needs="write"
+        rpc="RetentionService/KeepTrace"
         variant="ghost"
         aria-label="Keep this trace"
         title="Store this trace and its log records beyond their retention"

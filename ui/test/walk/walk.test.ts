@@ -26,6 +26,7 @@ const START_PATHS = [
   "/send",
   "/file",
   "/tokens",
+  "/teams",
   "/errors",
   `/compare/${traceIdOf(421)}`,
   `/analyze/latency?${INTERVAL}`,

@@ -84,6 +84,7 @@ export function DashboardRow({
           needs="write"
           variant="ghost"
           icon
+          owner={one.team}
           onClick={remove}
           aria-label={`Delete ${title}`}
           title="Delete"

@@ -10,6 +10,7 @@ const one = (name: string, title: string, folder: string, changed: bigint): Docu
   principal: "",
   sizeBytes: 0,
   deleted: false,
+  team: "",
   title,
   folder,
 });

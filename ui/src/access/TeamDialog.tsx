@@ -1,0 +1,87 @@
+import { useMutation } from "@tanstack/react-query";
+import { useState, type FormEvent } from "react";
+import type { Team } from "../api/teams";
+import { Dialog } from "../app/Dialog";
+import { Button } from "../controls/Button";
+import controls from "../controls/controls.module.css";
+import css from "./access.module.css";
+
+const ROLES = ["viewer", "editor", "administrator"];
+
+interface TeamDialogProps {
+  readonly team: Team;
+  readonly save: (team: Team) => Promise<unknown>;
+  readonly close: () => void;
+}
+
+/** Creates or edits a team. Names are one per line, because they can contain commas and spaces. */
+export function TeamDialog({ team, save, close }: TeamDialogProps) {
+  const [name, setName] = useState(team.name);
+  const saving = useMutation({ mutationFn: save, onSuccess: close });
+  const submit = (event: FormEvent<HTMLFormElement>) => {
+    event.preventDefault();
+    const form = new FormData(event.currentTarget);
+    const lines = (field: string) =>
+      (form.get(field) as string)
+        .split("\n")
+        .map((line) => line.trim())
+        .filter((line) => line !== "");
+    const groups = Object.fromEntries(
+      ROLES.flatMap((role) => lines(role).map((group) => [group, role])),
+    );
+    saving.mutate({ ...team, name, services: lines("services"), groups });
+  };
+  const title = team.version === 0 ? "New team" : `Team ${team.name}`;
+  return (
+    <Dialog label={title} close={close}>
+      <form className={css.card} onSubmit={submit}>
+        <h2>{title}</h2>
+        {team.version === 0 && (
+          <label>
+            Name
+            <input
+              className={controls.input}
+              value={name}
+              required
+              placeholder="Lowercase letters, digits and hyphens"
+              onChange={(event) => setName(event.target.value)}
+            />
+          </label>
+        )}
+        <label>
+          Services, one per line; * matches any text
+          <textarea
+            className={`${controls.input} ${css.lines}`}
+            name="services"
+            rows={4}
+            defaultValue={team.services.join("\n")}
+          />
+        </label>
+        {ROLES.map((role) => (
+          <label key={role}>
+            Single sign-on groups of {role}s
+            <textarea
+              className={`${controls.input} ${css.lines}`}
+              name={role}
+              rows={2}
+              defaultValue={Object.keys(team.groups)
+                .filter((group) => team.groups[group] === role)
+                .join("\n")}
+            />
+          </label>
+        ))}
+        {saving.error && (
+          <p role="alert" className="errorText">
+            {saving.error.message}
+          </p>
+        )}
+        <div className={css.row}>
+          <Button onClick={close}>Cancel</Button>
+          <Button variant="primary" type="submit" disabled={saving.isPending}>
+            Save
+          </Button>
+        </div>
+      </form>
+    </Dialog>
+  );
+}

@@ -1,0 +1,66 @@
+import { change, getDocument, listDocuments, putDocument, type DocumentVersion } from "./documents";
+import type { HttpClient } from "./http";
+
+export interface Team {
+  readonly name: string;
+  /** 0 for a new team. */
+  readonly version: number;
+  readonly title: string;
+  readonly services: readonly string[];
+  /** The role of each single sign-on group. */
+  readonly groups: Readonly<Record<string, string>>;
+}
+
+export const NEW_TEAM: Team = { name: "", version: 0, title: "", services: [], groups: {} };
+
+/** The kinds of documents that a team can own, with their names. */
+export const OWNED_KINDS: ReadonlyMap<string, string> = new Map([
+  ["dashboard", "Dashboard"],
+  ["saved-search", "Saved search"],
+  ["alert-rule", "Rule"],
+  ["rule-file", "Rule file"],
+  ["slo", "SLO"],
+  ["alert-receiver", "Receiver"],
+  ["alert-silence", "Silence"],
+]);
+
+/** A tenant's teams, and the documents that they can own. */
+export async function listTeams(http: HttpClient, signal?: AbortSignal) {
+  const { documents, warnings } = await listDocuments(http, "", "", signal);
+  const teams = await Promise.all(
+    documents
+      .filter(({ key }) => key.kind === "team")
+      .map(async ({ key, version }): Promise<Team> => {
+        const { json } = await getDocument(http, key, version, signal);
+        return { ...NEW_TEAM, ...(json as Partial<Team>), name: key.name, version };
+      }),
+  );
+  return { teams, documents: documents.filter(({ key }) => OWNED_KINDS.has(key.kind)), warnings };
+}
+
+const target = ({ name, version }: Team) => ({
+  key: { kind: "team", name },
+  baseVersion: String(version),
+});
+
+/** Returns a warning if the change is not yet backed up, as does `deleteTeam`. */
+export async function saveTeam(http: HttpClient, team: Team): Promise<readonly string[]> {
+  const json = JSON.stringify({ title: team.title, services: team.services, groups: team.groups });
+  return (
+    (await change(http, "DocumentService/PutDocument", { ...target(team), json })).warnings ?? []
+  );
+}
+
+export async function deleteTeam(http: HttpClient, team: Team): Promise<readonly string[]> {
+  return (await change(http, "DocumentService/DeleteDocument", target(team))).warnings ?? [];
+}
+
+/** @param team empty for no team */
+export async function assign(
+  http: HttpClient,
+  { key }: DocumentVersion,
+  team: string,
+): Promise<void> {
+  const { info, json } = await getDocument(http, key);
+  await putDocument(http, key, { ...(json as object), team }, info.version);
+}

@@ -1,0 +1,16 @@
+import { useLocation } from "@tanstack/react-router";
+import { useMayOpen } from "../app/rights";
+import { Message } from "../controls/states";
+
+/** Shows the page, unless it is denied to the user's teams. */
+export function InScope({ children }: { readonly children: React.ReactNode }) {
+  const path = useLocation({ select: (location) => location.pathname });
+  const mayOpen = useMayOpen();
+  return mayOpen(path) ? (
+    children
+  ) : (
+    <Message title="This page is outside your scope">
+      <p>It shows data of all services, and you can read only those of your teams.</p>
+    </Message>
+  );
+}
