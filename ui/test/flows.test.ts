@@ -86,7 +86,7 @@ describe.skipIf(!hasChromium)("flows", () => {
     const counts = await Promise.all(
       [
         page.getByLabel("Facets").locator("label", { hasText: "ledger" }).locator("small").first(),
-        page.getByRole("region", { name: "Plot" }).getByText(/^[\d\s]+ spans$/),
+        page.getByRole("region", { name: "Plot" }).getByText(/^[\d,]+ spans$/),
         page.locator("[data-group] b"),
       ].map(async (one) => Number((await one.textContent())!.replace(/\D/g, ""))),
     );

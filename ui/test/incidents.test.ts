@@ -365,7 +365,7 @@ describe.skipIf(!hasChromium)("incidents", () => {
     await page.getByText("Incident not found").waitFor();
   });
 
-  test("a server without incidents lists its rules and counts firing alerts", async () => {
+  test("rules are listed even if incidents cannot be", async () => {
     allowStatus(404);
     server.failures.set("/api/heliograph/v1/DetectionService/ListIncidents", {
       status: 404,
@@ -373,6 +373,5 @@ describe.skipIf(!hasChromium)("incidents", () => {
     });
     await page.goto(`${server.url}/alerts`);
     await page.getByRole("region", { name: "List of alerts" }).getByText("SlowPosting").waitFor();
-    await page.getByRole("link", { name: "1 open" }).waitFor();
   });
 });

@@ -75,14 +75,14 @@ async function expectAgreement(timeline: Timeline, page: Page) {
 
   await page.goto(timeline.url);
   await expect.poll(() => shown("service")).toEqual(states);
-  const headline = () => page.getByRole("status", { name: "State" }).textContent();
+  const headline = () => page.getByRole("status", { name: "State" }).innerText();
   for (const state of ABNORMAL) {
     await expect
-      .poll(async () => (await headline())?.includes(`${state} since`))
+      .poll(async () => (await headline()).includes(`${state} since`))
       .toBe(Object.values(states).includes(state as never));
   }
   await expect
-    .poll(async () => Number(/(\d+) ongoing/.exec((await headline()) ?? "")?.[1] ?? 0))
+    .poll(async () => Number(/(\d+) ongoing/.exec(await headline())?.[1] ?? 0))
     .toBe(ongoing);
   await expect
     .poll(async () => Number(await rail.getByLabel(/^\d+ open$/).allTextContents()))

@@ -17,6 +17,7 @@ const ORDER = [
   "more errors",
   "slower",
   "recovered",
+  "errors",
   "new",
   "better",
 ];
@@ -35,6 +36,9 @@ export interface Finding extends Compared {
 function statusOf({ verdict, now, before }: Compared, health: Health | undefined): string {
   if (health && (isAbnormal(health) || health.state === "recovered")) {
     return health.state;
+  }
+  if (verdict === "unknown" && now.errors > 0) {
+    return "errors";
   }
   // A state forgets a recovery after 15 minutes, and a range can be longer.
   const isOver =

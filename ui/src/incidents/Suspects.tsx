@@ -16,7 +16,7 @@ interface SuspectsProps {
 
 /** The suspects with their evidence. Those with weak evidence are collapsed. */
 export function Suspects({ cause, shared }: SuspectsProps) {
-  if (cause.suspects.length === 0) {
+  if (cause.suspects.length === 0 && !cause.shared) {
     return (
       <p className="text3">
         No root cause was found:{" "}
@@ -51,24 +51,33 @@ export function Suspects({ cause, shared }: SuspectsProps) {
       ))}
     </ol>
   );
-  const strong = cause.suspects.filter((one) => !cause.weak && !one.weak);
+  const strong = cause.suspects.filter((one) => !cause.shared && !cause.weak && !one.weak);
   const weak = cause.suspects.filter((one) => !strong.includes(one));
   return (
     <>
-      {strong.length > 0 && <b className={css.title}>Likely root cause</b>}
+      {(cause.shared || strong.length > 0) && <b className={css.title}>Likely root cause</b>}
+      {cause.shared && (
+        <p>
+          <b>{plainText(cause.shared.subject)}</b>: {plainText(cause.shared.change)}. Affects{" "}
+          {plainText(cause.shared.services.join(", "))}.
+        </p>
+      )}
       {strong.length > 0 && list(strong)}
       {weak.length > 0 && (
         <details>
           <summary>
-            {cause.weak
-              ? "No clear root cause: the evidence is weak"
-              : `Less likely: ${plainText(weak.map((one) => one.service).join(", "))}`}
+            {cause.shared
+              ? "Evidence by service"
+              : cause.weak
+                ? "No clear root cause: the evidence is weak"
+                : `Less likely: ${plainText(weak.map((one) => one.service).join(", "))}`}
           </summary>
           {list(weak)}
         </details>
       )}
       <p className="text3">
         Analysed {formatWall(cause.range.start)} to {formatWall(cause.range.end)}
+        {cause.sampled && "; counts are from a sample"}
       </p>
     </>
   );

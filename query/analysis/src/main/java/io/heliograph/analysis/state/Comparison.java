@@ -41,10 +41,11 @@ record Comparison(Requests current, Requests baseline) {
         sum = sum.plus(step);
       }
     }
-    // The first steps may have been faulty themselves.
+    // The first steps may have been faulty themselves, and then have hidden later faults.
     Requests all = sum;
-    kept.removeIf(step -> step.hasMoreErrors(all));
-    return Requests.sum(end - kept.stream().mapToLong(Requests::nanos).sum(), end, kept);
+    return kept.removeIf(step -> step.hasMoreErrors(all))
+        ? baseline(kept, end)
+        : Requests.sum(end - kept.stream().mapToLong(Requests::nanos).sum(), end, kept);
   }
 
   boolean hasBaseline() {

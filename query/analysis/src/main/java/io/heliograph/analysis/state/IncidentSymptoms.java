@@ -8,8 +8,11 @@ import io.heliograph.api.v1.FiredRule;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.IncidentFinding;
 import io.heliograph.api.v1.SubjectState.State;
+import io.heliograph.api.v1.SubjectStateOrBuilder;
 import io.heliograph.query.detection.IncidentStates;
 import io.heliograph.tracestore.red.GraphNode;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.function.Function;
@@ -23,6 +26,7 @@ final class IncidentSymptoms {
   private static final Subject ALL = Subject.service("");
 
   private final ListMultimap<Subject, Symptom> symptoms = ArrayListMultimap.create();
+  private final List<Incident> recent = new ArrayList<>();
   private final long time;
   private final Function<Incident, String> titles;
   private final Predicate<FiredRule> isRecovering;
@@ -38,6 +42,7 @@ final class IncidentSymptoms {
     if (!isRecent(incident.getStartUnixNano(), IncidentStates.end(incident))) {
       return;
     }
+    recent.add(incident);
     if (incident.hasRule()) {
       addAlert(incident);
     }
@@ -66,12 +71,7 @@ final class IncidentSymptoms {
       return;
     }
     Incident alone = Incident.newBuilder().setId(incident.getId()).addFindings(finding).build();
-    Symptom symptom =
-        symptom(
-            state(finding),
-            alone,
-            aligned(start, incident.getStartUnixNano()),
-            end > time ? end : Math.min(time, aligned(end, IncidentStates.end(incident))));
+    Symptom symptom = symptom(state(finding), alone, start, end);
     symptoms.put(Subject.service(finding.getService()), symptom);
     if (!finding.getOperation().isEmpty()) {
       symptoms.put(
@@ -87,9 +87,20 @@ final class IncidentSymptoms {
     }
   }
 
-  /** Estimates of one moment differ between findings. Pages should show a single time for it. */
-  private static long aligned(long own, long ofIncident) {
-    return Math.abs(own - ofIncident) <= RequestHistory.MINUTE ? ofIncident : own;
+  /**
+   * Estimates of one moment differ, so that of an incident replaces those within a minute of it.
+   */
+  long since(SubjectStateOrBuilder state) {
+    long own = state.getSinceUnixNano();
+    return recent.stream()
+        .filter(one -> one.hasRule() == (state.getState() == State.STATE_ALERTING))
+        .map(one ->
+            state.getState() == State.STATE_RECOVERED
+                ? IncidentStates.end(one)
+                : one.getStartUnixNano())
+        .filter(other -> other <= time && Math.abs(other - own) <= RequestHistory.MINUTE)
+        .min(Comparator.comparingLong(other -> Math.abs(other - own)))
+        .orElse(own);
   }
 
   private Symptom symptom(State state, Incident incident, long start, long end) {

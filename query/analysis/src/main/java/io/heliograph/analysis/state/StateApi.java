@@ -89,7 +89,7 @@ public final class StateApi implements BindableService {
       if (state.getState() == State.STATE_FAILING && subject.operation().isEmpty()) {
         state.addAllFailingCallers(reads.failingCallers(subject.node(), history.latest()));
       }
-      states.add(state.build());
+      states.add(state.setSinceUnixNano(incidents.since(state)).build());
     });
     states.sort(MOST_URGENT_FIRST);
     return ListStatesResponse.newBuilder()

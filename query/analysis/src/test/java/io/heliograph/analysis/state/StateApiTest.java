@@ -135,6 +135,26 @@ class StateApiTest {
   }
 
   @Test
+  void operation_without_a_finding_starts_with_the_incident() {
+    long start = minute(7) + MINUTE / 3;
+    front.server.detection.put(
+        Incident.newBuilder().setId("anomaly").setStartUnixNano(start).build());
+    ListStatesRequest request =
+        at(0)
+            .setSubjects(ListStatesRequest.Subjects.SUBJECTS_OPERATIONS)
+            .setService("ledger")
+            .build();
+
+    assertThat(
+            front
+                .stub(StateServiceGrpc.StateServiceBlockingStub.class)
+                .listStates(request)
+                .getStates(0)
+                .getSinceUnixNano())
+        .isEqualTo(start);
+  }
+
+  @Test
   void slo_incident_and_service_recover_together_while_the_alert_fires() {
     MetricsData.Builder gauges = MetricsData.newBuilder();
     for (String name : List.of("bad", "total")) {
