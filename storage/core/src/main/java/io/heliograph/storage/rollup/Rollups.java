@@ -78,7 +78,7 @@ public final class Rollups {
       builtIn.forEach(updater -> updater.summarize(page));
       LongColumn rowTimes = LongColumn.of(times.of(page.columns()).toArray());
       ofNewPages.forEach(kind -> kind.summarize(page, rowTimes));
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | StackOverflowError e) {
       LOG.debug("cannot summarize a new page of {}", page.partition(), e);
     }
   }
