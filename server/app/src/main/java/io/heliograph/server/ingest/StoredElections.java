@@ -1,11 +1,9 @@
 package io.heliograph.server.ingest;
 
-import com.google.protobuf.Struct;
-import com.google.protobuf.Value;
 import io.grpc.StatusRuntimeException;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.query.document.DocumentChanges;
-import io.heliograph.query.document.MessageDocuments;
+import io.heliograph.query.document.StringDocuments;
 import io.heliograph.receiver.ha.Election;
 import io.heliograph.receiver.ha.Elections;
 import io.heliograph.receiver.ha.ScrapeTimes;
@@ -14,7 +12,6 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,7 +30,7 @@ public final class StoredElections implements Elections {
     void run() throws InterruptedException;
   }
 
-  private final MessageDocuments<Struct> documents;
+  private final StringDocuments documents;
   private final BooleanSupplier isReady;
 
   /** While the log is unavailable, only one of the receiver's workers waits for it. */
@@ -43,8 +40,7 @@ public final class StoredElections implements Elections {
    * @param isReady whether the store has caught up with the log
    */
   public StoredElections(DocumentStore store, DocumentChanges changes, BooleanSupplier isReady) {
-    this.documents =
-        new MessageDocuments<>("election", Struct.getDefaultInstance(), store, changes);
+    this.documents = new StringDocuments(TENANT, "election", store, changes);
     this.isReady = isReady;
   }
 
@@ -53,17 +49,15 @@ public final class StoredElections implements Elections {
     if (!isReady.getAsBoolean()) {
       throw new RetryLaterException(FAILURE + "the server is still reading the ingest log");
     }
-    return documents.find(TENANT, name).map(StoredElections::decode).orElse(Election.NONE);
+    return decode(documents.read(name));
   }
 
   @Override
   public void update(String name, UnaryOperator<Election> change) throws RetryLaterException {
     write(() -> {
-      String before =
-          documents.find(TENANT, name).map(stored -> decode(stored).replica()).orElse("none");
+      String before = documents.read(name).getOrDefault("replica", "none");
       Election after =
-          decode(
-              documents.change(TENANT, name, "", stored -> encode(change.apply(decode(stored)))));
+          decode(documents.change(name, stored -> encode(change.apply(decode(stored)))));
       if (!after.equals(Election.NONE) && !after.replica().equals(before)) {
         LOG.info("elected Prometheus replica {}; before: {}", after.replica(), before);
       }
@@ -72,9 +66,9 @@ public final class StoredElections implements Elections {
 
   @Override
   public void expire(long unixMillis) throws RetryLaterException {
-    for (Map.Entry<String, Struct> each : documents.all(TENANT).entrySet()) {
+    for (Map.Entry<String, Map<String, String>> each : documents.all().entrySet()) {
       if (isReady.getAsBoolean() && decode(each.getValue()).seenMillis() < unixMillis) {
-        write(() -> documents.delete(TENANT, each.getKey()));
+        write(() -> documents.delete(each.getKey()));
       }
     }
   }
@@ -97,29 +91,25 @@ public final class StoredElections implements Elections {
     }
   }
 
-  private static Election decode(Struct json) {
-    Function<String, Value> field =
-        name -> json.getFieldsOrDefault(name, Value.getDefaultInstance());
+  private static Election decode(Map<String, String> members) {
     return new Election(
-        field.apply("replica").getStringValue(),
-        ScrapeTimes.decode(field.apply("from").getStringValue()),
-        ScrapeTimes.decode(field.apply("stored").getStringValue()),
-        (long) field.apply("seen").getNumberValue());
+        members.getOrDefault("replica", ""),
+        ScrapeTimes.decode(members.getOrDefault("from", "")),
+        ScrapeTimes.decode(members.getOrDefault("stored", "")),
+        Long.parseLong(members.getOrDefault("seen", "0")));
   }
 
-  private static Struct encode(Election election) {
+  private static Map<String, String> encode(Election election) {
     return election.equals(Election.NONE)
-        ? Struct.getDefaultInstance()
-        : Struct.newBuilder()
-            .putFields("replica", text(election.replica()))
-            .putFields("from", text(election.from().encode()))
-            .putFields("stored", text(election.stored().encode()))
-            .putFields(
-                "seen", Value.newBuilder().setNumberValue((double) election.seenMillis()).build())
-            .build();
-  }
-
-  private static Value text(String value) {
-    return Value.newBuilder().setStringValue(value).build();
+        ? Map.of()
+        : Map.of(
+            "replica",
+            election.replica(),
+            "from",
+            election.from().encode(),
+            "stored",
+            election.stored().encode(),
+            "seen",
+            Long.toString(election.seenMillis()));
   }
 }
