@@ -18,6 +18,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -326,6 +327,34 @@ class TeamsIT {
         .doesNotContain("heliograph_team");
   }
 
+  private static int importSlo(String name, String token) throws Exception {
+    String file =
+        """
+        apiVersion: openslo/v1
+        kind: SLO
+        metadata: {name: %s}
+        spec:
+          service: cart
+          budgetingMethod: Occurrences
+          timeWindow: [{duration: 28d, isRolling: true}]
+          objectives: [{target: 0.99}]
+          indicator:
+            metadata: {name: orders}
+            spec:
+              ratioMetric:
+                counter: true
+                good: {metricSource: {type: Prometheus, spec: {query: good_total}}}
+                total: {metricSource: {type: Prometheus, spec: {query: all_total}}}
+        """
+            .formatted(name);
+    String content = Base64.getEncoder().encodeToString(file.getBytes(UTF_8));
+    return call(
+            "SloService/ImportSlos",
+            "{'files':[{'name':'a.yaml','content':'" + content + "'}]}",
+            token)
+        .statusCode();
+  }
+
   @Test
   void slos_and_notes_are_restricted_to_the_team() throws Exception {
     String shop = gated.teamToken("WRITE", "shop");
@@ -344,6 +373,12 @@ class TeamsIT {
 
     assertThat(get("slos", shop)).contains("Up", "Own").doesNotContain("zebra", "STATE_FAILED");
     assertThat(gated.get("slos/zebra", bearer(shop)).statusCode()).isEqualTo(404);
+    assertThat(importSlo("zebra", shop)).isEqualTo(403);
+    assertThat(importSlo("imported", shop)).isEqualTo(200);
+    assertThat(importSlo("own", gated.admin)).isEqualTo(200);
+    for (String name : List.of("imported", "own")) {
+      assertThat(get("documents/slo/" + name, shop)).contains("\"team\":\"shop\"", "ratio");
+    }
     assertThat(get("notes", shop)).contains("cart").doesNotContain("zebra");
     assertThat(call("NoteService/CreateNote", "{'text':'a','service':'zebra'}", shop).statusCode())
         .isEqualTo(403);

@@ -1,10 +1,13 @@
 package io.heliograph.analysis.slo;
 
+import io.heliograph.api.v1.FiredRule;
 import io.heliograph.api.v1.Slo;
 import io.heliograph.storage.ServiceScope;
 
 /** Decides which SLOs a team sees. */
 final class ScopedSlos {
+  private static final String TEAM_LABEL = "heliograph_team";
+
   private ScopedSlos() {}
 
   /**
@@ -16,5 +19,11 @@ final class ScopedSlos {
         || (slo.getTeam().isEmpty()
             ? slo.hasRequests() && scope.contains(slo.getService())
             : scope.teams().contains(slo.getTeam()));
+  }
+
+  /** Any rule can have the name and labels of an SLO's alert, but not those of another team. */
+  static boolean haveSameTeam(Slo slo, FiredRule alert) {
+    String team = slo.getTeam().isEmpty() ? slo.getLabelsOrDefault(TEAM_LABEL, "") : slo.getTeam();
+    return team.equals(alert.getLabelsOrDefault(TEAM_LABEL, ""));
   }
 }

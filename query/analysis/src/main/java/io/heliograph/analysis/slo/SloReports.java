@@ -71,7 +71,8 @@ final class SloReports {
         Objective objective = Objective.of(slo);
         EventQueries queries =
             EventQueries.of(objective, promql, traceql, teams.restrict(call, slo.getTeam()));
-        SloStatus status = evaluation(objective, queries, end).status(name, isFiring(name, end));
+        SloStatus status =
+            evaluation(objective, queries, end).status(name, isFiring(name, slo, end));
         warnings.addAll(queries.warnings());
         return status;
       } catch (SearchBudgetExceededException e) {
@@ -103,7 +104,8 @@ final class SloReports {
             promql,
             traceql,
             ApiErrors.checked("slo", () -> teams.restrict(call, slo.getTeam())));
-    SloReport report = evaluation(objective, queries, end).report(name, isFiring(name, end), start);
+    SloReport report =
+        evaluation(objective, queries, end).report(name, isFiring(name, slo, end), start);
     warnings.addAll(queries.warnings());
     return report;
   }
@@ -114,10 +116,11 @@ final class SloReports {
         objective, queries, settings, nowUnixMillis, Math.min(end, nowUnixMillis - delay));
   }
 
-  private boolean isFiring(String name, long unixMillis) {
+  private boolean isFiring(String name, Slo slo, long unixMillis) {
     long time = unixMillis * NANOS_PER_MILLI;
     return incidents.stream()
         .filter(one -> one.getStartUnixNano() <= time && time < IncidentStates.end(one))
+        .filter(one -> ScopedSlos.haveSameTeam(slo, one.getRule()))
         .anyMatch(one -> BurnRules.sloOf(one.getRule()).equals(Optional.of(name)));
   }
 
