@@ -34,6 +34,7 @@ public final class TestServerView implements ReadWatermark, IngestFeed {
 
   public final TestDetection detection = new TestDetection();
   public volatile boolean isCaughtUp = true;
+  public volatile List<String> caughtUpStores = List.of();
   public volatile CountDownLatch logResponseLatch = new CountDownLatch(0);
   public final Semaphore strongReads = new Semaphore(0);
   public volatile Map<String, String> behind = Map.of();
@@ -106,6 +107,11 @@ public final class TestServerView implements ReadWatermark, IngestFeed {
   @Override
   public List<StoreProgress> stores() {
     return List.of(new StoreProgress("traces", end(6), end(5)));
+  }
+
+  @Override
+  public ReadWatermark of(String store) {
+    return caughtUpStores.contains(store) ? new TestServerView() : this;
   }
 
   @Override

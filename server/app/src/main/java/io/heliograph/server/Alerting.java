@@ -25,7 +25,7 @@ import io.heliograph.alertingruntime.rules.TenantCauses;
 import io.heliograph.alertingruntime.rules.TenantReceivers;
 import io.heliograph.analysis.errors.ErrorDocuments;
 import io.heliograph.cluster.Lease;
-import io.heliograph.ingestlog.LogConsumer;
+import io.heliograph.ingestlog.Signal;
 import io.heliograph.query.QueryService;
 import io.heliograph.query.alert.AlertTester;
 import io.heliograph.query.document.DocumentChanges;
@@ -215,22 +215,17 @@ record Alerting(
    * this server's shard, so a mark for them ignores the other shards.
    */
   private static DataWatermark watermark(ConsumerAgents agents, QueryService.Stores stores) {
-    ShardWatermark otherShards = stores.shards().watermark();
     return new DataWatermark() {
       @Override
       public Mark mark() {
-        return mark(stores.metrics().consumer());
+        return mark(Signal.METRICS);
       }
 
       @Override
       public Mark mark(Language language) {
-        Mark local =
-            mark(
-                switch (language) {
-                  case PROMQL -> stores.metrics().consumer();
-                  case LOGQL -> stores.logs().consumer();
-                  case TRACEQL, CLOCKS -> stores.traces().consumer();
-                });
+        Signal signal = ServerRules.signalOf(language);
+        Mark local = mark(signal);
+        ShardWatermark otherShards = stores.shards().watermark(signal.label());
         long remote = otherShards.mark();
         return timeout -> {
           otherShards.await(remote);
@@ -238,9 +233,9 @@ record Alerting(
         };
       }
 
-      private Mark mark(LogConsumer store) {
+      private Mark mark(Signal signal) {
         LogEnds received = agents.acknowledged();
-        return timeout -> agents.awaitApplied(store.name(), received, timeout);
+        return timeout -> agents.of(signal.label()).awaitApplied(received, timeout);
       }
     };
   }

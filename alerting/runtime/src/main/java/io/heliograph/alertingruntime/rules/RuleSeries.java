@@ -10,6 +10,7 @@ import io.heliograph.alerting.query.StoreExpression;
 import io.heliograph.alerting.query.StoreQuery;
 import io.heliograph.alerting.query.VectorSample;
 import io.heliograph.analysis.clock.ClockOffsets;
+import io.heliograph.ingestlog.Signal;
 import io.heliograph.promql.evaluation.EvaluationBudget;
 import io.heliograph.promql.evaluation.EvaluationSteps;
 import io.heliograph.promql.series.SeriesSource;
@@ -20,7 +21,7 @@ import io.heliograph.query.call.Call;
 import io.heliograph.query.call.CallShards;
 import io.heliograph.query.promql.PromqlQueries;
 import io.heliograph.query.promql.ShardedSeries;
-import io.heliograph.query.shard.ShardWatermark;
+import io.heliograph.query.shard.Shards;
 import io.heliograph.storage.TenantScope;
 import java.time.Duration;
 import java.util.Collection;
@@ -38,7 +39,7 @@ final class RuleSeries implements SeriesAccess {
 
   private final AlertQueries queries;
   private final ClockOffsets clocks;
-  private final ShardWatermark watermark;
+  private final Shards shards;
   private final Function<String, TenantScope> scopes;
   private final Budgets budgets;
   private final Semaphore slots;
@@ -51,11 +52,11 @@ final class RuleSeries implements SeriesAccess {
   RuleSeries(
       AlertQueries queries,
       ClockOffsets clocks,
-      ShardWatermark watermark,
+      Shards shards,
       Function<String, TenantScope> scopes,
       Budgets budgets,
       Semaphore slots) {
-    this.watermark = watermark;
+    this.shards = shards;
     this.queries = queries;
     this.clocks = clocks;
     this.scopes = scopes;
@@ -65,19 +66,19 @@ final class RuleSeries implements SeriesAccess {
 
   @Override
   public Reading begin() {
-    return read();
+    return read(Signal.METRICS);
   }
 
   @Override
   public SeriesAccess ofTeam(String team) {
-    return new RuleSeries(queries, clocks, watermark, _ -> scopes.apply(team), budgets, slots);
+    return new RuleSeries(queries, clocks, shards, _ -> scopes.apply(team), budgets, slots);
   }
 
-  private BudgetedReading read() {
+  private BudgetedReading read(Signal signal) {
     TenantScope scope = scopes.apply("");
-    CallShards shards = watermark.requirements();
+    CallShards required = shards.watermark(signal.label()).requirements();
     slots.acquireUninterruptibly();
-    return new BudgetedReading(new Call(scope, budgets.begin(() -> false), false, shards));
+    return new BudgetedReading(new Call(scope, budgets.begin(() -> false), false, required));
   }
 
   @Override
@@ -108,7 +109,7 @@ final class RuleSeries implements SeriesAccess {
                       ::alerts;
         };
     return unixMillis -> {
-      try (BudgetedReading reading = read()) {
+      try (BudgetedReading reading = read(ServerRules.signalOf(expression.language()))) {
         Set<String> warnings = new HashSet<>();
         List<VectorSample> samples =
             search.alerts(reading.call, unixMillis, warnings).stream()

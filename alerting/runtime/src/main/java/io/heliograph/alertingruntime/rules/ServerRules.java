@@ -17,6 +17,7 @@ import io.heliograph.alerting.notification.Notifier;
 import io.heliograph.alerting.notification.NotifierConfig;
 import io.heliograph.alerting.notification.OutageNotice;
 import io.heliograph.alerting.notification.TenantNotifier;
+import io.heliograph.alerting.query.Language;
 import io.heliograph.alerting.rulefile.RuleFileException;
 import io.heliograph.alertingruntime.incident.IncidentRecorder;
 import io.heliograph.alertingruntime.rules.BuiltInAlerts.Condition;
@@ -24,6 +25,7 @@ import io.heliograph.analysis.clock.ClockOffsets;
 import io.heliograph.api.v1.ServerProblem;
 import io.heliograph.gateway.prometheus.RuleEngine;
 import io.heliograph.ingestlog.IngestLog;
+import io.heliograph.ingestlog.Signal;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.query.QueryService;
 import io.heliograph.query.alert.AlertQueries;
@@ -165,7 +167,7 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
         new RuleSeries(
             queries,
             dependencies.clocks(),
-            dependencies.stores.shards().watermark(),
+            dependencies.stores.shards(),
             team -> teams.scope(tenant, team),
             budgets,
             slots);
@@ -365,5 +367,14 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
     watches.forEach(AlertDocumentWatch::close);
     tenants.values().forEach(TenantRules::close);
     notifier.close();
+  }
+
+  /** The signal that a rule in this language reads, and whose stores it waits for. */
+  public static Signal signalOf(Language language) {
+    return switch (language) {
+      case PROMQL -> Signal.METRICS;
+      case LOGQL -> Signal.LOGS;
+      case TRACEQL, CLOCKS -> Signal.TRACES;
+    };
   }
 }

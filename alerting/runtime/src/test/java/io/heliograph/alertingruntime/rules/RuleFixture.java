@@ -152,12 +152,7 @@ final class RuleFixture implements ResultWriter, AutoCloseable {
   Live start(UserRule rule, AlertListener listener) {
     RuleSeries series =
         new RuleSeries(
-            queries,
-            clocks,
-            shards.watermark(),
-            _ -> TenantScope.all(TENANT),
-            budgets,
-            new Semaphore(1));
+            queries, clocks, shards, _ -> TenantScope.all(TENANT), budgets, new Semaphore(1));
     return new Live(
         new GroupEvaluation(
             rule.group(),

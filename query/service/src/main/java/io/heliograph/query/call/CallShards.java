@@ -29,18 +29,24 @@ public final class CallShards {
    * @param needsAll whether a missing shard fails the call
    * @param isNested whether the call is itself a part of another server's call
    * @param isSubscription whether the call runs until it is cancelled, and mostly waits
+   * @param store the only store that a shard waits for; empty for all, as in release f3fa060
    */
   public record Policy(
-      boolean isStrong, boolean needsAll, boolean isNested, boolean isSubscription) {
+      boolean isStrong, boolean needsAll, boolean isNested, boolean isSubscription, String store) {
 
-    public static final Policy PARTIAL = new Policy(false, false, false, false);
-    public static final Policy COMPLETE = new Policy(false, true, false, false);
-    public static final Policy STRONG = new Policy(true, true, false, false);
-    public static final Policy SUBSCRIPTION = new Policy(false, false, false, true);
+    public static final Policy PARTIAL = new Policy(false, false, false, false, "");
+    public static final Policy COMPLETE = new Policy(false, true, false, false, "");
+    public static final Policy STRONG = new Policy(true, true, false, false, "");
+    public static final Policy SUBSCRIPTION = new Policy(false, false, false, true, "");
 
     /** The policy of a part that runs for a call with this policy. */
     public Policy nested() {
-      return new Policy(isStrong, needsAll, true, false);
+      return new Policy(isStrong, needsAll, true, false, store);
+    }
+
+    /** For a call that reads one signal, and so need not wait for a lagging store of another. */
+    public Policy reading(String signal) {
+      return new Policy(isStrong, needsAll, isNested, isSubscription, signal);
     }
   }
 

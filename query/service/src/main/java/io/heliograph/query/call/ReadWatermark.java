@@ -22,6 +22,9 @@ public interface ReadWatermark {
 
   List<StoreProgress> stores();
 
+  /** A view of one store; of all if none has that name. */
+  ReadWatermark of(String store);
+
   /**
    * Maps each store that has not yet applied everything acknowledged before startup to a warning
    * about the missing data. Stays empty once all stores have caught up.

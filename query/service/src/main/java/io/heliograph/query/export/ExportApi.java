@@ -54,7 +54,8 @@ public final class ExportApi implements BindableService {
   private static final Duration STALL_TIMEOUT = Duration.ofMinutes(5);
 
   /** Needs all shards, and waits for them without a query thread. */
-  private static final CallShards.Policy POLICY = new CallShards.Policy(false, true, false, true);
+  private static final CallShards.Policy POLICY =
+      new CallShards.Policy(false, true, false, true, "");
 
   private final Shards shards;
   private final CallRunner calls;

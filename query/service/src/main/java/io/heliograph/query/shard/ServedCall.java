@@ -185,7 +185,10 @@ final class ServedCall {
 
   private void await(Precondition methodPrecondition) throws InterruptedException {
     if (first.policy().isStrong() || ShardEnds.has(first.required(), shard.number())) {
-      runner.await(call, stream.responses, (_, watermark, timeout) -> catchUp(watermark, timeout));
+      runner.await(
+          call,
+          stream.responses,
+          (_, watermark, timeout) -> catchUp(watermark.of(first.policy().store()), timeout));
     }
     runner.await(call, stream.responses, methodPrecondition);
   }

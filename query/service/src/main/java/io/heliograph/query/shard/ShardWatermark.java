@@ -14,8 +14,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Lets background queries, such as rules, see all data that other shards had acknowledged at a
- * given moment. Callers that wait at the same time share one strong read. Thread-safe.
+ * Lets background queries, such as rules, see all data of a signal that other shards had
+ * acknowledged at a given moment. Callers that wait at the same time share one strong read.
+ * Thread-safe.
  */
 public final class ShardWatermark {
 
@@ -33,11 +34,13 @@ public final class ShardWatermark {
   private static final Outcome NOTHING = new Outcome(LogEnds.NONE, Optional.empty());
 
   private final Shards shards;
+  private final String signal;
   private final AtomicLong readsStarted = new AtomicLong();
   private final ReentrantLock reading = new ReentrantLock();
   private volatile Outcome latest = NOTHING;
 
-  ShardWatermark(Shards shards) {
+  ShardWatermark(Shards shards, String signal) {
+    this.signal = signal;
     this.shards = shards;
   }
 
@@ -66,7 +69,7 @@ public final class ShardWatermark {
     if (others.isEmpty()) {
       return NOTHING;
     }
-    CallShards strong = new CallShards(CallShards.Policy.STRONG);
+    CallShards strong = new CallShards(CallShards.Policy.STRONG.reading(signal));
     try (SearchBudget budget =
         new SearchBudget(LIMITS, new MemoryBudget(LIMITS.memoryBytes()), System::nanoTime)) {
       var _ =
@@ -88,7 +91,7 @@ public final class ShardWatermark {
     if (outcome.failure.isPresent()) {
       throw outcome.failure.get().getStatus().asRuntimeException();
     }
-    CallShards requirements = new CallShards(CallShards.Policy.COMPLETE);
+    CallShards requirements = new CallShards(CallShards.Policy.COMPLETE.reading(signal));
     requirements.require(outcome.ends);
     return requirements;
   }

@@ -22,6 +22,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
@@ -39,7 +40,7 @@ public final class Shards {
   private final LocalShard local;
   private final ShardDirectory directory;
   private final ShardClient client;
-  private final ShardWatermark watermark = new ShardWatermark(this);
+  private final Map<String, ShardWatermark> watermarks = new ConcurrentHashMap<>();
 
   /**
    * @param number the number of this server's shard, which owns the given stores
@@ -69,8 +70,8 @@ public final class Shards {
     return directory;
   }
 
-  public ShardWatermark watermark() {
-    return watermark;
+  public ShardWatermark watermark(String signal) {
+    return watermarks.computeIfAbsent(signal, _ -> new ShardWatermark(this, signal));
   }
 
   ShardClient client() {

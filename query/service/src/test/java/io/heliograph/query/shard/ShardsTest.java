@@ -334,7 +334,7 @@ class ShardsTest {
   @Test
   void watermark_is_shared_by_earlier_marks_and_fails_calls_while_a_shard_is_missing()
       throws Exception {
-    ShardWatermark watermark = shards.watermark();
+    ShardWatermark watermark = shards.watermark("traces");
     long first = watermark.mark();
     long second = watermark.mark();
 
@@ -346,6 +346,24 @@ class ShardsTest {
     cluster.stop(1);
     watermark.await(watermark.mark());
     assertThatThrownBy(watermark::requirements).hasMessageContaining("shard 1");
+  }
+
+  @Test
+  void watermark_of_metrics_does_not_wait_for_a_lagging_trace_store() throws Exception {
+    for (int replica = 0; replica < 2; replica++) {
+      cluster.replica(2, replica).server.isCaughtUp = false;
+      cluster.replica(2, replica).server.caughtUpStores = List.of("metrics");
+    }
+    ShardWatermark metrics = shards.watermark("metrics");
+    ShardWatermark traces = shards.watermark("traces");
+
+    traces.await(traces.mark());
+    metrics.await(metrics.mark());
+
+    assertThatThrownBy(traces::requirements).hasMessageContaining("did not catch up");
+    Call rule = call(metrics.requirements().policy());
+    rule.shards().require(metrics.requirements().required());
+    assertThat(shards.all(rule, run, "").values()).hasSize(3);
   }
 
   @Test

@@ -157,7 +157,7 @@ public final class ServerRetention implements RetentionHost {
             .acknowledgedOffset(0, DOCUMENTS_TIMEOUT)
             .orElseThrow(() -> unavailable("the ingest log is unavailable"));
     LogEnds ends = new LogEnds(List.of(new LogPosition(0, end)));
-    if (!running.agents().awaitApplied(DocumentStore.NAME, ends, DOCUMENTS_TIMEOUT)) {
+    if (!running.agents().of(DocumentStore.NAME).awaitApplied(ends, DOCUMENTS_TIMEOUT)) {
       throw unavailable("the document store lags behind the ingest log");
     }
   }

@@ -124,7 +124,7 @@ public final class Sharding implements AutoCloseable {
   /** Usually takes milliseconds, and keeps the first requests from using an outdated map. */
   private static void awaitDocuments(ConsumerAgents agents) {
     try {
-      var _ = agents.awaitApplied(DocumentStore.NAME, agents.acknowledged(), START_WAIT);
+      var _ = agents.of(DocumentStore.NAME).awaitApplied(agents.acknowledged(), START_WAIT);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

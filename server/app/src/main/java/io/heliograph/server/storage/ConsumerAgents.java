@@ -23,9 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
@@ -137,6 +134,13 @@ public final class ConsumerAgents implements ReadWatermark, AutoCloseable {
         .toList();
   }
 
+  @Override
+  public ReadWatermark of(String store) {
+    ConsumerAgents view = new ConsumerAgents(log, setAside, nanoTime);
+    agents.stream().filter(agent -> agent.name().equals(store)).forEach(view.agents::add);
+    return view.agents.isEmpty() ? this : view;
+  }
+
   private LogEnds ends(String store, ToLongFunction<ConsumerAgent> offset) {
     return new LogEnds(
         agents.stream()
@@ -185,36 +189,6 @@ public final class ConsumerAgents implements ReadWatermark, AutoCloseable {
       }
     }
     return true;
-  }
-
-  /**
-   * Waits until one store has applied the frames up to the targets.
-   *
-   * @return true if it has; false on timeout, or immediately if its agent has stopped
-   */
-  public boolean awaitApplied(String store, LogEnds targets, Duration timeout)
-      throws InterruptedException {
-    long deadline = nanoTime.getAsLong() + timeout.toNanos();
-    for (ConsumerAgent agent : agents) {
-      if (agent.name().equals(store)
-          && !agent.awaitApplied(targets.end(agent.partition()), remaining(deadline))) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  @Override
-  public boolean awaitDeletions(String tenant, Duration timeout) throws InterruptedException {
-    long deadline = nanoTime.getAsLong() + timeout.toNanos();
-    try {
-      for (LogConsumer store : consumers) {
-        store.replayedDeletions(tenant).get(remaining(deadline).toNanos(), TimeUnit.NANOSECONDS);
-      }
-      return true;
-    } catch (ExecutionException | TimeoutException e) {
-      return false;
-    }
   }
 
   private Duration remaining(long deadlineNanos) {
