@@ -20,10 +20,10 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the requests of {@code tenant-questions.txt} with one token, as strong reads. Thread-safe.
+ * Sends the requests of {@code tenant-questions.txt} with one token. Thread-safe.
  */
 record QuestionClient(
-    HttpClient http, ReflectedGrpc grpc, Channel connection, int port, String token) {
+    HttpClient http, ReflectedGrpc grpc, Channel connection, int port, String token, boolean isStrong) {
   /** A gRPC or an HTTP error. */
   static final Pattern FAILED = Pattern.compile("(?s)([A-Z_]+|[45]\\d\\d): .*");
 
@@ -75,7 +75,7 @@ record QuestionClient(
   }
 
   private Map<String, String> headers() {
-    return GatedServer.with(GatedServer.bearer(token), "x-heliograph-consistency", "strong");
+    return GatedServer.with(GatedServer.bearer(token), "x-heliograph-consistency", isStrong ? "strong" : "default");
   }
 
   private HttpRequest request(Question question) {

@@ -187,7 +187,7 @@ class TenantsIT {
         grpc,
         target.equals(server) ? toServer : toEmpty,
         target.server.queryPort(),
-        token(target, tenant));
+        token(target, tenant), true);
   }
 
   private static Set<String> httpPaths() {
