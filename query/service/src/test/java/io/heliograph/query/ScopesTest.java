@@ -10,6 +10,7 @@ import io.grpc.Channel;
 import io.heliograph.api.v1.GetLogHistogramRequest;
 import io.heliograph.api.v1.GetTraceRequest;
 import io.heliograph.api.v1.LogServiceGrpc;
+import io.heliograph.api.v1.QueryTraceMetricsRequest;
 import io.heliograph.api.v1.TraceServiceGrpc;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.logindex.pattern.LogPatterns;
@@ -96,7 +97,7 @@ class ScopesTest {
             .setFlags(1)
             .setTraceState("a=b")
             .setDroppedLinksCount(1)
-            .addAttributes(Telemetry.text("card", "" + number));
+            .addAttributes(Telemetry.text("card" + number, "4111"));
     span.getStatusBuilder().setCodeValue(2);
     span.addEventsBuilder().setName("declined");
     return span.build();
@@ -145,6 +146,18 @@ class ScopesTest {
   private static Message histogram(String word) {
     return LogServiceGrpc.newBlockingStub(scoped)
         .getLogHistogram(GetLogHistogramRequest.newBuilder().setQuery(word).build());
+  }
+
+  @Test
+  void comparison_has_only_the_attribute_keys_of_visible_spans() {
+    var request =
+        QueryTraceMetricsRequest.newBuilder().setQuery("{} | compare({ status = error })");
+    request.getRangeBuilder().setStartUnixNano(START).setEndUnixNano(START + 1_000);
+
+    assertThat(
+            TraceServiceGrpc.newBlockingStub(scoped).queryTraceMetrics(request.build()).toString())
+        .contains("card1", "card3")
+        .doesNotContain("card2");
   }
 
   @Test

@@ -1,59 +1,61 @@
 package io.heliograph.server;
 
-import io.heliograph.storage.UnixNanos;
-import java.time.InstantSource;
-import java.util.Optional;
-import static java.util.Objects.requireNonNull;
-import com.google.common.collect.Iterables;
-import org.assertj.core.api.SoftAssertions;
-import io.heliograph.api.definition.ApiServices;
-import com.google.protobuf.util.JsonFormat;
-import java.util.function.Predicate;
-import io.heliograph.server.storage.Closeables;
-import org.junit.jupiter.api.BeforeAll;
-import io.grpc.netty.NettyChannelBuilder;
-import java.nio.file.Path;
-import java.util.Queue;
-import io.heliograph.kafkabrokers.LocalBrokers;
-import org.junit.jupiter.api.Test;
-import io.heliograph.client.HeliographClient;
-import java.io.IOException;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import io.grpc.ManagedChannel;
-import org.junit.jupiter.api.io.TempDir;
-import io.heliograph.api.v1.RpcPermission;
-import java.util.Map;
-import java.util.stream.Stream;
-import java.util.regex.Pattern;
-import io.heliograph.server.HeliographServer;
-import org.junit.jupiter.api.Timeout;
-import java.time.Duration;
-import java.util.List;
-import java.util.Base64;
-import org.junit.jupiter.api.AfterAll;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import io.heliograph.api.definition.ApiMethod;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
-import java.nio.file.Files;
 import static org.awaitility.Awaitility.await;
-import java.time.Instant;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import com.google.protobuf.Message;
+import com.google.protobuf.util.JsonFormat;
+import io.grpc.ManagedChannel;
+import io.grpc.netty.NettyChannelBuilder;
+import io.heliograph.api.definition.ApiMethod;
+import io.heliograph.api.definition.ApiServices;
+import io.heliograph.api.v1.RpcPermission;
 import io.heliograph.cli.tool.Links;
 import io.heliograph.cli.tool.Tool;
 import io.heliograph.cli.tool.Toolbox;
 import io.heliograph.client.Credentials;
+import io.heliograph.client.HeliographClient;
+import io.heliograph.kafkabrokers.LocalBrokers;
 import io.heliograph.server.TenantQuestions.Kind;
 import io.heliograph.server.TenantQuestions.Question;
+import io.heliograph.server.storage.Closeables;
+import io.heliograph.storage.UnixNanos;
+import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A member of a team calls every RPC, HTTP route and MCP tool of a cluster with two shards, and sees nothing of {@link OkapiTelemetry}. An administrator sends each request first, which fills the caches and shows that the request can detect a leak.
+ * A member of a team calls every RPC, HTTP route and MCP tool of a cluster with two shards, and
+ * sees nothing of {@link OkapiTelemetry}. An administrator sends each request first, which fills
+ * the caches and shows that the request can detect a leak.
  */
 @Timeout(300)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -62,41 +64,76 @@ class HiddenServicesIT {
   private static final Pattern DENIED = Pattern.compile("(?s)(PERMISSION_DENIED|403): .*");
   private static final Pattern BASE64 = Pattern.compile("\"([A-Za-z0-9+/]{12,}+)=*\"");
 
-  /** The requests that show no hidden string to an administrator either: they return only numbers, or name a visible item. */
-  private static final Pattern WITHOUT_HIDDEN_STRINGS = Pattern.compile(".*/(Get(Spans|LogContext|LogHistogram|Document|Slo|Incident|Expectation|Operations)|PlanExport|PreviewSlo"
-+ "|List(ClockOffsets|DocumentVersions|Secrets)|spans(/metrics)?|clocks|slos(/:)?|documents/.*|secrets|incidents/:"
-+ "|expectations|index/stats|api/metrics/.*|operations|remoteServices)|list_clock_offsets|read_(incident|slo)");
+  /**
+   * The requests that show no hidden string to an administrator either: they return only numbers,
+   * or name a visible item.
+   */
+  private static final Pattern WITHOUT_HIDDEN_STRINGS =
+      Pattern.compile(
+          ".*/(Get(Spans|LogContext|LogHistogram|Document|Slo|Incident|Expectation|Operations)|PlanExport|PreviewSlo"
+              + "|List(ClockOffsets|DocumentVersions|Secrets)|spans(/metrics)?|clocks|slos(/:)?|documents/.*|secrets|incidents/:"
+              + "|expectations|index/stats|api/metrics/.*|operations|remoteServices)|list_clock_offsets|read_(incident|slo)");
 
   /** The routes and tools of RPCs that do not support scopes. */
-  private static final Pattern UNSUPPORTED = Pattern.compile(".*/(usage|error-grouping|query-plan|slow-queries|retention/.*)|get_retention");
+  private static final Pattern UNSUPPORTED =
+      Pattern.compile(
+          ".*/(usage|error-grouping|query-plan|slow-queries|retention/.*)|get_retention");
 
   private static final Closeables OPEN = new Closeables();
   private static final HttpClient HTTP = HttpClient.newHttpClient();
   private static HeliographServer front;
   private static ManagedChannel connection;
   private static QuestionClient administrator;
-  private static QuestionClient member;private static QuestionClient setup;
+  private static QuestionClient member;
+  private static QuestionClient setup;
   private static Map<String, String> variables;
 
-  @BeforeAll static void start(@TempDir Path directory) throws Exception {
-    LocalBrokers brokers = OPEN.add(LocalBrokers.start(Files.createDirectory(directory.resolve("kafka")), 1));
-    Map<String, String> settings = Map.of("ingest-log.kafka.replicas", "1", "auth.enabled", "true", "auth.admin-token-file", Files.writeString(directory.resolve("admin.token"), ADMIN_TOKEN).toString());
-    front = OPEN.add(ShardedServers.start(new ClusterFixture(brokers, directory), 2, settings, InstantSource.system())).front();
-    connection = NettyChannelBuilder.forAddress("127.0.0.1", front.queryPort()).usePlaintext().build();
-    ReflectedGrpc grpc = ReflectedGrpc.of(GatedServer.with(connection, GatedServer.bearer(ADMIN_TOKEN)));
-    administrator = new QuestionClient(HTTP, grpc, connection, front.queryPort(), ADMIN_TOKEN, false); setup = new QuestionClient(HTTP, grpc, connection, front.queryPort(), ADMIN_TOKEN, true);
+  @BeforeAll
+  static void start(@TempDir Path directory) throws Exception {
+    LocalBrokers brokers =
+        OPEN.add(LocalBrokers.start(Files.createDirectory(directory.resolve("kafka")), 1));
+    Map<String, String> settings =
+        Map.of(
+            "ingest-log.kafka.replicas",
+            "1",
+            "auth.enabled",
+            "true",
+            "auth.admin-token-file",
+            Files.writeString(directory.resolve("admin.token"), ADMIN_TOKEN).toString());
+    front =
+        OPEN.add(
+                ShardedServers.start(
+                    new ClusterFixture(brokers, directory), 2, settings, InstantSource.system()))
+            .front();
+    connection =
+        NettyChannelBuilder.forAddress("127.0.0.1", front.queryPort()).usePlaintext().build();
+    ReflectedGrpc grpc =
+        ReflectedGrpc.of(GatedServer.with(connection, GatedServer.bearer(ADMIN_TOKEN)));
+    administrator =
+        new QuestionClient(HTTP, grpc, connection, front.queryPort(), ADMIN_TOKEN, false);
+    setup = new QuestionClient(HTTP, grpc, connection, front.queryPort(), ADMIN_TOKEN, true);
     awaitResponse("ClusterService/ChangeShards", "{add: [{number: 1}], now: true}", _ -> true);
     awaitResponse("LogService/ListLogFields", "{}", text -> text.contains("complete"));
-    for (String team : List.of("zebra", "okapi")) { createDocuments(team); }
-    String token = field("secret", call("AccessService/CreateToken", "{name: 'member', grant: {rights: ['RIGHT_READ', 'RIGHT_WRITE'], teamTenant: 'default', teams: ['zebra']}}"));
+    for (String team : List.of("zebra", "okapi")) {
+      createDocuments(team);
+    }
+    String token =
+        field(
+            "secret",
+            call(
+                "AccessService/CreateToken",
+                "{name: 'member', grant: {rights: ['RIGHT_READ', 'RIGHT_WRITE'], teamTenant: 'default', teams: ['zebra']}}"));
     member = new QuestionClient(HTTP, grpc, connection, front.queryPort(), token, false);
     Instant time = Instant.now().minusSeconds(120);
     send(time, 6);
-    variables = new ZebraTelemetry(time).variables(field("id", call("LogService/SearchLogs", "{query: 'order'}")));
+    variables =
+        new ZebraTelemetry(time)
+            .variables(field("id", call("LogService/SearchLogs", "{query: 'order'}")));
     awaitResponse("DetectionService/GetDetectionHealth", "{}", text -> text.contains("okapi"));
   }
 
-  @AfterAll static void stop() {
+  @AfterAll
+  static void stop() {
     HTTP.shutdownNow();
     connection.shutdownNow();
     OPEN.close();
@@ -105,26 +142,49 @@ class HiddenServicesIT {
   private static void createDocuments(String team) throws Exception {
     put("team", team, "{'services': ['$-*']}");
     put("dashboard", team, "{'team': '$', 'title': '$'}");
-    put("incident", team, "{'incident': {'id': '$', 'title': '$', 'startUnixNano': %d, 'findings': [{'service': '$-shop'}]}}".formatted(UnixNanos.of(Instant.now())));
+    put(
+        "incident",
+        team,
+        "{'incident': {'id': '$', 'title': '$', 'startUnixNano': %d, 'findings': [{'service': '$-shop'}]}}"
+            .formatted(UnixNanos.of(Instant.now())));
     put("alert-rule", team, "{'team': '$', 'title': '$', 'expression': '$_depth'}");
-    put("slo", team, "{'team': '$', 'title': '$', 'service': '$-shop', 'requests': {}, 'targetPercent': 99}");
+    put(
+        "slo",
+        team,
+        "{'team': '$', 'title': '$', 'service': '$-shop', 'requests': {}, 'targetPercent': 99}");
     var _ = call("NoteService/CreateNote", "{text: '$', service: '$-shop'}".replace("$", team));
   }
 
   private static void put(String kind, String name, String json) throws Exception {
-    var _ = call("DocumentService/PutDocument", "{key: {kind: '%s', name: '%s'}, json: '%s'}".formatted(kind, name, json.replace("$", name).replace('\'', '"')));
+    var _ =
+        call(
+            "DocumentService/PutDocument",
+            "{key: {kind: '%s', name: '%s'}, json: '%s'}"
+                .formatted(kind, name, json.replace("$", name).replace('\'', '"')));
   }
 
   private static void send(Instant time, int furtherServices) throws Exception {
     for (Message request : new OkapiTelemetry(time).requests(furtherServices)) {
       String type = request.getDescriptorForType().getFullName();
       String method = type.replaceAll("Export(\\w+)Request", "$1/Export");
-      assertThat(administrator.response(new Question(Kind.DATA, method, JsonFormat.printer().print(request)))).isEqualTo("{}");
+      assertThat(
+              administrator.response(
+                  new Question(Kind.DATA, method, JsonFormat.printer().print(request))))
+          .isEqualTo("{}");
     }
     ZebraTelemetry visible = new ZebraTelemetry(time);
-    for (var request : Iterables.concat(visible.requests().entrySet(), Map.of("/v1/traces", visible.message()).entrySet())) {
-      HttpRequest export = GatedServer.request(front.otlpHttpPort(), "POST", request.getKey(), request.getValue(), GatedServer.bearer(ADMIN_TOKEN));
-      assertThat(HTTP.send(export, HttpResponse.BodyHandlers.discarding()).statusCode()).isEqualTo(200);
+    for (var request :
+        Iterables.concat(
+            visible.requests().entrySet(), Map.of("/v1/traces", visible.message()).entrySet())) {
+      HttpRequest export =
+          GatedServer.request(
+              front.otlpHttpPort(),
+              "POST",
+              request.getKey(),
+              request.getValue(),
+              GatedServer.bearer(ADMIN_TOKEN));
+      assertThat(HTTP.send(export, HttpResponse.BodyHandlers.discarding()).statusCode())
+          .isEqualTo(200);
     }
   }
 
@@ -135,27 +195,44 @@ class HiddenServicesIT {
   }
 
   private static void awaitResponse(String rpc, String json, Predicate<String> condition) {
-    await().atMost(Duration.ofSeconds(90)).untilAsserted(() -> assertThat(call(rpc, json)).matches(condition));
+    await()
+        .atMost(Duration.ofSeconds(90))
+        .untilAsserted(() -> assertThat(call(rpc, json)).matches(condition));
   }
 
-  private static String field(String name, String json) throws IOException { return new ObjectMapper().readTree(json).findValue(name).asText(); }
+  private static String field(String name, String json) throws IOException {
+    return new ObjectMapper().readTree(json).findValue(name).asText();
+  }
 
   /** Whether a response has the hidden word as text, in a trace ID, or in bytes. */
   private static boolean reveals(String response) {
-    Stream<String> decoded = BASE64.matcher(response).results().map(found -> found.group(1)).filter(text -> text.length() % 4 != 1)
-        .map(text -> new String(Base64.getDecoder().decode(text), ISO_8859_1));
-    return Stream.concat(Stream.of(response), decoded).anyMatch(Pattern.compile("(?i)okapi|6f6b617069").asPredicate());
+    Stream<String> decoded =
+        BASE64
+            .matcher(response)
+            .results()
+            .map(found -> found.group(1))
+            .filter(text -> text.length() % 4 != 1)
+            .map(text -> new String(Base64.getDecoder().decode(text), ISO_8859_1));
+    return Stream.concat(Stream.of(response), decoded)
+        .anyMatch(Pattern.compile("(?i)okapi|6f6b617069").asPredicate());
   }
 
-  @Test @Order(1) void no_response_reveals_new_or_summarized_data() throws Exception {
-    checkRoutes(_ -> true); var _ = call("AdminService/Flush", "{}");
-    awaitResponse("ErrorService/ListErrorGroups", "{range: " + variables.get("range") + "}", text -> !text.contains("pagesDecoded"));
+  @Test
+  @Order(1)
+  void no_response_reveals_new_or_summarized_data() throws Exception {
+    checkRoutes(_ -> true);
+    var _ = call("AdminService/Flush", "{}");
+    awaitResponse(
+        "ErrorService/ListErrorGroups",
+        "{range: " + variables.get("range") + "}",
+        text -> !text.contains("pagesDecoded"));
     // The other routes only translate these RPCs.
-checkRoutes(question -> question.subject().startsWith("heliograph.v1."));
+    checkRoutes(question -> question.subject().startsWith("heliograph.v1."));
   }
 
   private static void checkRoutes(Predicate<Question> isSelected) throws Exception {
-    Map<String, ApiMethod> rpcs = Maps.uniqueIndex(ApiServices.methods(), rpc -> rpc.call().getFullMethodName());
+    Map<String, ApiMethod> rpcs =
+        Maps.uniqueIndex(ApiServices.methods(), rpc -> rpc.call().getFullMethodName());
     assertThat(TenantQuestions.all()).extracting(Question::subject).containsAll(rpcs.keySet());
     SoftAssertions softly = new SoftAssertions();
     for (Question open : TenantQuestions.all().stream().filter(isSelected).toList()) {
@@ -163,35 +240,81 @@ checkRoutes(question -> question.subject().startsWith("heliograph.v1."));
       ApiMethod rpc = rpcs.get(question.subject());
       if (rpc == null ? UNSUPPORTED.matcher(question.subject()).matches() : !rpc.supportsScopes()) {
         softly.assertThat(member.response(question)).as(question.subject()).matches(DENIED);
-      } else if (question.kind() == Kind.DATA && (rpc == null || rpc.permission() == RpcPermission.PERMISSION_READ)) {
-        check(question.subject(), administrator.response(question), member.response(question), softly);
-        softly.assertThat(responseAbout("okapi", question)).as("%s for a hidden name", question.subject()).isEqualTo(responseAbout("tapir", question));
+      } else if (question.kind() == Kind.DATA
+          && (rpc == null || rpc.permission() == RpcPermission.PERMISSION_READ)) {
+        check(
+            question.subject(),
+            administrator.response(question),
+            member.response(question),
+            softly);
+        softly
+            .assertThat(responseAbout("okapi", question))
+            .as("%s for a hidden name", question.subject())
+            .isEqualTo(responseAbout("tapir", question));
       } else if (question.kind() != Kind.TAIL && question.kind() != Kind.ENDLESS) {
-        softly.assertThat(member.response(question)).as(question.subject()).matches(text -> !reveals(text));
+        softly
+            .assertThat(member.response(question))
+            .as(question.subject())
+            .matches(text -> !reveals(text));
       }
     }
     softly.assertAll();
   }
 
   private static void check(String subject, String whole, String scoped, SoftAssertions softly) {
-    softly.assertThat(scoped).as(subject).doesNotMatch(QuestionClient.FAILED).matches(text -> !reveals(text), "reveals nothing");
-    softly.assertThat(reveals(whole) || WITHOUT_HIDDEN_STRINGS.matcher(subject).matches()).as("%s can detect a leak", subject).isTrue();
+    softly
+        .assertThat(scoped)
+        .as(subject)
+        .doesNotMatch(QuestionClient.FAILED)
+        .matches(text -> !reveals(text), "reveals nothing");
+    softly
+        .assertThat(reveals(whole) || WITHOUT_HIDDEN_STRINGS.matcher(subject).matches())
+        .as("%s can detect a leak", subject)
+        .isTrue();
   }
 
   /** A request for a hidden name must not differ from one for a name that does not exist. */
   private static String responseAbout(String name, Question question) throws Exception {
-    if (!question.request().contains("zebra")) { return ""; }
-    String response = member.response(new Question(question.kind(), question.subject(), question.request().replace("zebra", name)));
-    return QuestionClient.VOLATILE.matcher(response).replaceAll("").replace(name, "").replaceAll("\\d{19}", "");
+    if (!question.request().contains("zebra")) {
+      return "";
+    }
+    String response =
+        member.response(
+            new Question(
+                question.kind(), question.subject(), question.request().replace("zebra", name)));
+    return QuestionClient.VOLATILE
+        .matcher(response)
+        .replaceAll("")
+        .replace(name, "")
+        .replaceAll("\\d{19}", "");
   }
 
-  @Test @Order(2) void no_mcp_tool_reveals_a_hidden_service() {
+  @Test
+  @Order(2)
+  void no_mcp_tool_reveals_a_hidden_service() {
     String trace = requireNonNull(variables.get("trace"));
-    Map<String, Map<String, Object>> arguments = Map.of(
-        "read_trace", Map.of("trace_id", trace), "compare_traces", Map.of("trace_id", trace, "other_trace_id", trace), "correlate", Map.of("what", trace),
-        "analyze", Map.of("query", "{} | count_over_time() by (name)"), "explain_difference", Map.of("query", "{ status = error }"),
-        "analyze_latency", Map.of("operation", "{}", "by", "name"), "query_metrics", Map.of("promql", "last_over_time(zebra_depth[1h])"),
-        "read_error", Map.of("id", "e0160330166bc641"), "read_incident", Map.of("id", "zebra"), "read_slo", Map.of("name", "zebra"));
+    Map<String, Map<String, Object>> arguments =
+        Map.of(
+            "read_trace",
+            Map.of("trace_id", trace),
+            "compare_traces",
+            Map.of("trace_id", trace, "other_trace_id", trace),
+            "correlate",
+            Map.of("what", trace),
+            "analyze",
+            Map.of("query", "{} | count_over_time() by (name)"),
+            "explain_difference",
+            Map.of("query", "{ status = error }"),
+            "analyze_latency",
+            Map.of("operation", "{}", "by", "name"),
+            "query_metrics",
+            Map.of("promql", "last_over_time(zebra_depth[1h])"),
+            "read_error",
+            Map.of("id", "e0160330166bc641"),
+            "read_incident",
+            Map.of("id", "zebra"),
+            "read_slo",
+            Map.of("name", "zebra"));
     Toolbox whole = toolbox(administrator);
     Toolbox scoped = toolbox(member);
     SoftAssertions softly = new SoftAssertions();
@@ -209,20 +332,34 @@ checkRoutes(question -> question.subject().startsWith("heliograph.v1."));
   }
 
   private static Toolbox toolbox(QuestionClient user) {
-    HeliographClient client = OPEN.add(HeliographClient.connect("127.0.0.1:" + user.port(), HeliographClient.Options.DEFAULT, Credentials.NONE.withToken(user.token())));
-    return new Toolbox(client, new Links("http://127.0.0.1", Optional.empty()), InstantSource.system(), _ -> Optional.empty());
+    HeliographClient client =
+        OPEN.add(
+            HeliographClient.connect(
+                "127.0.0.1:" + user.port(),
+                HeliographClient.Options.DEFAULT,
+                Credentials.NONE.withToken(user.token())));
+    return new Toolbox(
+        client,
+        new Links("http://127.0.0.1", Optional.empty()),
+        InstantSource.system(),
+        _ -> Optional.empty());
   }
 
-  @Test @Order(3) void no_tail_reveals_a_hidden_service() throws Exception {
-int sent = 0;
+  @Test
+  @Order(3)
+  void no_tail_reveals_a_hidden_service() throws Exception {
+    int sent = 0;
     for (Question question : TenantQuestions.all()) {
       if (question.kind() == Kind.TAIL && !question.subject().matches(".*[iI]ngest.*")) {
         Queue<String> whole = administrator.follow(question);
         Queue<String> scoped = member.follow(question);
         // A tail starts some time after its request. Hidden data is sent between two visible items.
-        while (whole.stream().noneMatch(HiddenServicesIT::reveals) || scoped.stream().filter(text -> text.contains("zebra")).count() < 2) {
+        while (whole.stream().noneMatch(HiddenServicesIT::reveals)
+            || scoped.stream().filter(text -> text.contains("zebra")).count() < 2) {
           send(Instant.now().minusSeconds(++sent), 0);
-          for (String team : List.of("okapi", "zebra")) { put("dashboard", team + sent, "{'team': '" + team + "'}"); }
+          for (String team : List.of("okapi", "zebra")) {
+            put("dashboard", team + sent, "{'team': '" + team + "'}");
+          }
         }
         assertThat(scoped).as(question.subject()).noneMatch(HiddenServicesIT::reveals);
       }

@@ -19,11 +19,14 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Sends the requests of {@code tenant-questions.txt} with one token. Thread-safe.
- */
+/** Sends the requests of {@code tenant-questions.txt} with one token. Thread-safe. */
 record QuestionClient(
-    HttpClient http, ReflectedGrpc grpc, Channel connection, int port, String token, boolean isStrong) {
+    HttpClient http,
+    ReflectedGrpc grpc,
+    Channel connection,
+    int port,
+    String token,
+    boolean isStrong) {
   /** A gRPC or an HTTP error. */
   static final Pattern FAILED = Pattern.compile("(?s)([A-Z_]+|[45]\\d\\d): .*");
 
@@ -75,7 +78,8 @@ record QuestionClient(
   }
 
   private Map<String, String> headers() {
-    return GatedServer.with(GatedServer.bearer(token), "x-heliograph-consistency", isStrong ? "strong" : "default");
+    return GatedServer.with(
+        GatedServer.bearer(token), "x-heliograph-consistency", isStrong ? "strong" : "default");
   }
 
   private HttpRequest request(Question question) {

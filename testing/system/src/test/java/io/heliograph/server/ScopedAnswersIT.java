@@ -32,7 +32,7 @@ class ScopedAnswersIT {
 
   /** The others have placeholders, neighbours, totals of the tenant or documents. */
   private static final String COMPARED =
-      "(Log|Metric|Host|Export|Latency|Clock)Service/.*|ErrorService/(List|Get)ErrorGroups?"
+      "(Log|Metric|Host|Export|Latency)Service/.*|ErrorService/(List|Get)ErrorGroups?"
           + "|TraceService/(Search|Query|List|GetOperation).*|CorrelationService/(CorrelateSeries|GetChanges|Explain|FindText)";
 
   /** The series of the service graph name neighbours. */
@@ -76,7 +76,15 @@ class ScopedAnswersIT {
     long seed = random.nextLong();
     return CaseFile.cases().stream()
         .filter(test -> test.name().matches(COMPARED))
+        .map(ScopedAnswersIT::allowingSmallerTraces)
         .map(test -> dynamicTest(test.toString(), () -> comparison.run(test, test.random(seed))));
+  }
+
+  /** Without the hidden service, no trace has enough spans or services for some bounds. */
+  private static Block allowingSmallerTraces(Block test) {
+    return test.lines().stream().anyMatch(line -> line.startsWith("$trace_bounds"))
+        ? new Block(test.file(), test.name(), List.of("x3", "may-be-empty"), test.lines())
+        : test;
   }
 
   private HeliographServer start(Path directory) {

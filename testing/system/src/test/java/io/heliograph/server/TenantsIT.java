@@ -187,7 +187,8 @@ class TenantsIT {
         grpc,
         target.equals(server) ? toServer : toEmpty,
         target.server.queryPort(),
-        token(target, tenant), true);
+        token(target, tenant),
+        true);
   }
 
   private static Set<String> httpPaths() {

@@ -6,6 +6,7 @@ import io.heliograph.storage.attribute.LevelItems;
 import io.heliograph.storage.attribute.ValueRows;
 import io.heliograph.storage.origin.OriginColumns;
 import io.heliograph.storage.origin.OriginEncoder;
+import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.page.BytesColumn;
 import io.heliograph.storage.page.ColumnsAhead;
 import io.heliograph.storage.page.LongColumn;
@@ -19,6 +20,9 @@ import io.heliograph.tracestore.tree.SpanParents;
 import io.heliograph.wire.Slice;
 import io.heliograph.wire.trace.SamplingThreshold;
 import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -232,6 +236,24 @@ public final class SpanPage {
       case EVENT -> LevelItems.children(eventCounts(), weights);
       case LINK -> LevelItems.children(linkCounts(), weights);
     };
+  }
+
+  /** The attribute keys that some spans have at a level. */
+  public List<Bytes> attributeKeys(Level level, RowSet spans) {
+    if (spans.isFull()) {
+      return attributes(level).keys();
+    }
+    LevelItems items = items(level, LevelItems.ones(spans));
+    Set<Bytes> keys = new LinkedHashSet<>();
+    attributes(level)
+        .forEach(
+            _ -> true,
+            (key, _, rows, _) -> {
+              if (items.hasWeight(rows)) {
+                keys.add(key);
+              }
+            });
+    return List.copyOf(keys);
   }
 
   /** The estimated stored bytes of each span. A trace's ID counts for its first span. */

@@ -110,11 +110,10 @@ final class WholeTraces {
     List<Fragment> uncertain = new ArrayList<>();
     Set<TraceId> unknown = new HashSet<>();
     IntPredicate isLocal = local.in(matched.scanned());
-    boolean countsAllRows =
-        matched.visible().isFull() && local.lacksDuplicates(matched.scanned(), page);
+    boolean lacksDuplicates = local.lacksDuplicates(matched.scanned(), page);
     matched.forEachTrace(trace -> {
       Fragment own = new Fragment(page, matched.visible(), trace, false);
-      if (countsAllRows && isLocal.test(trace)) {
+      if (lacksDuplicates && isLocal.test(trace)) {
         RowRange range = own.rows();
         inPlace.add(range.from(), range.to());
       } else if (isLocal.test(trace)) {
@@ -124,6 +123,7 @@ final class WholeTraces {
         unknown.add(matched.traceId(trace));
       }
     });
+    inPlace.and(matched.visible());
     unknown.removeIf(seen::contains);
     Set<TraceId> matchedInLowerShards = new HashSet<>();
     Map<TraceId, List<Fragment>> split =

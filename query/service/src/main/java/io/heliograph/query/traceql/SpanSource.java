@@ -70,7 +70,7 @@ final class SpanSource implements SpanColumnTable {
 
   @Override
   public List<Bytes> attributeKeys(Level level) {
-    return page.attributes(level).keys();
+    return page.attributeKeys(level, rows.visible());
   }
 
   @Override
