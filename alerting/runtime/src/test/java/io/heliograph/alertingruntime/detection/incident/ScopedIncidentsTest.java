@@ -57,6 +57,8 @@ class ScopedIncidentsTest {
         .setService("cart");
     filled(cause.addSuspectsBuilder()).setType(GraphNode.Type.TYPE_DATABASE);
 
+    assertThat(ScopedIncidents.restrict(stored.build(), SHOP).toString()).doesNotContain("zebra");
+    cause.clearShared();
     GetIncidentResponse response = ScopedIncidents.restrict(stored.build(), SHOP).orElseThrow();
 
     Incident visible = response.getIncident();
