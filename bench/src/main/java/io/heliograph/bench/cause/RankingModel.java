@@ -47,7 +47,7 @@ record RankingModel(Map<String, Double> weights) {
     Map<String, Double> weights = new LinkedHashMap<>();
     weights.put(STRONGEST, 0.5);
     KINDS.forEach(name -> weights.put(name, 0.5));
-    weights.put("added_time", 0.0);
+
     return new RankingModel(weights);
   }
 

@@ -19,9 +19,6 @@ final class CacheClues {
   private static final Pattern WRITE =
       Pattern.compile("(?i)([HM]?SET|HMSET|P?SETEX|SETNX|ADD|SET_MANY)\\b");
 
-  /** Misses also increase if the requests change. */
-  private static final double WEIGHT = 0.8;
-
   private record Lookup(SpanNode read, boolean isMiss) {}
 
   private CacheClues() {}
@@ -65,7 +62,7 @@ final class CacheClues {
 
   private static void compare(Compared<Lookup> lookups, List<Clue> clues) {
     ShareShift shift = ShareShift.of(lookups, Lookup::read, Lookup::isMiss);
-    double strength = WEIGHT * Clue.strength(shift.deviations());
+    double strength = Clue.strength(shift.deviations());
     if (strength > 0) {
       SpanNode read = lookups.now().getFirst().read;
       String text =

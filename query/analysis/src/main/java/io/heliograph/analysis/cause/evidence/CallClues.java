@@ -154,9 +154,8 @@ final class CallClues {
       side = Side.TARGET_UNLESS_REACHABLE;
     } else if (!hasServerSpan && !mayPoll && isWaiting(slow, calls.before())) {
       boolean isShared = isKnownStatement || route.target().type() == GraphNode.Type.EXTERNAL;
-      Side target =
-          blocking > 0 && Waits.fillRequests(calls.now()) ? Side.BLOCKING_TARGET : Side.TARGET;
-      side = isConnecting(route, slow) ? Side.CALLER : isShared ? target : Side.EITHER;
+
+      side = isConnecting(route, slow) ? Side.CALLER : isShared ? Side.TARGET : Side.EITHER;
     }
     add(
         times,
@@ -218,12 +217,7 @@ final class CallClues {
     double strength = Clue.strength(shift.deviations());
     if (strength > 0) {
       List<SpanNode> failed = calls.now().stream().filter(fails).toList();
-      if (failure == CallFailure.UNANSWERED || failure == CallFailure.REFUSED) {
-        conditions
-            .silence(route.target())
-            .map(clue -> clue.withStrength(Math.min(strength, clue.strength())))
-            .ifPresent(clues::add);
-      }
+
       boolean waitsForPool = isConnecting(route, failed) && isWaiting(failed, calls.before());
       add(
           failures,

@@ -33,8 +33,7 @@ final class EdgeBlame {
     /** Only the changed edges from other callers count against the target. */
     CALLER,
     TARGET,
-    /** The caller does nothing but wait for the target, which also explains its other edges. */
-    BLOCKING_TARGET,
+
     /** Only the unchanged edges from other callers clear the target. */
     TARGET_UNLESS_REACHABLE
   }
@@ -45,7 +44,7 @@ final class EdgeBlame {
 
     /** Slow statements also exhaust the caller's pool, so they describe their edge better. */
     double priority() {
-      return side == Side.TARGET || side == Side.BLOCKING_TARGET ? 2 * strength : strength;
+      return side == Side.TARGET ? 2 * strength : strength;
     }
   }
 
@@ -108,7 +107,7 @@ final class EdgeBlame {
       boolean blamesCaller =
           side == Side.CALLER
               ? caller.balance() >= target.balance()
-              : side != Side.BLOCKING_TARGET && caller.balance() > target.balance();
+              : caller.balance() > target.balance();
       boolean agrees = side != Side.EITHER && blamesCaller == (side == Side.CALLER);
       double otherWeight = agrees ? CLEARED_END_WEIGHT : OTHER_END_WEIGHT;
       Clue clue = change.clue.get();

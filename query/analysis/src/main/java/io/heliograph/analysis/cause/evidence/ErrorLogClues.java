@@ -97,14 +97,25 @@ final class ErrorLogClues {
                     .filter(message -> message.length() >= MESSAGE_LENGTH_MIN)
                     .orElse("");
             Clue.Text text = text(key.pattern, exception, patternRecords, now, before);
-            double inherited =
-                FailedDependencies.share(key.service, patternRecords.now(), requests);
+            double inherited = inheritedShare(key.service, requests);
             Clue clue =
                 Clue.ofService(key.service, (1 - INHERITED_DISCOUNT * inherited) * strength, text);
             clues.add(dependencies.blame(clue, exception.isEmpty() ? key.pattern : exception));
           }
         });
     return clues;
+  }
+
+  /** The share of a service's failures that come from dependencies, if those have increased. */
+  private static double inheritedShare(String service, Compared<ServiceRequest> all) {
+    Compared<ServiceRequest> own = all.filter(one -> one.entry().service().equals(service));
+    ShareShift shift =
+        ShareShift.of(own, ServiceRequest::entry, ServiceRequest::hasFailedDependency);
+    long failed =
+        own.now().stream()
+            .filter(one -> one.entry().type().isFailed() || one.hasFailedDependency())
+            .count();
+    return Clue.strength(shift.deviations()) == 0 ? 0 : shift.now().hits() / failed;
   }
 
   private static Clue.Text text(

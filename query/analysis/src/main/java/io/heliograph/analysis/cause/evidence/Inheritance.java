@@ -37,11 +37,6 @@ final class Inheritance {
   /** Only the blamed end of an edge reaches this strength. */
   private static final double FAULTY_DEPENDENCY_STRENGTH_MIN = 1.5;
 
-  /**
-   * The factor for the clues against a caller of a faulty dependency. It may have its own fault.
-   */
-  private static final double DEPENDENT_WEIGHT = 0.5;
-
   /** The part of a faulty target's strength that a service which it blocks can have. */
   private static final double BLOCKED_SHARE = 0.3;
 
@@ -138,14 +133,9 @@ final class Inheritance {
     return clues.stream()
         .map(clue ->
             dependents.contains(clue.suspect()) && clue.kind() != Kind.KIND_DEPLOY
-                ? clue.withStrength(dependentWeight(clue) * clue.strength())
+                ? clue.withStrength(INHERITED_WEIGHT * clue.strength())
                 : clue)
         .toList();
-  }
-
-  /** A request that cannot use its dependency nearly always skips steps and logs errors. */
-  private static double dependentWeight(Clue clue) {
-    return DEPENDENT_WEIGHT * (INHERITABLE_KINDS.contains(clue.kind()) ? INHERITED_WEIGHT : 1);
   }
 
   private static List<Clue> resolveEarlyEnds(List<Clue> clues) {

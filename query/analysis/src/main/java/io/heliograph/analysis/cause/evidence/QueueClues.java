@@ -19,9 +19,6 @@ final class QueueClues {
   /** Spans also get lost, and a healthy consumer may lag by some seconds. */
   private static final double UNPROCESSED_SHARE_MIN = 0.25;
 
-  /** A queue exists to absorb bursts, so a delay counts for less than a caller's wait. */
-  private static final double DELAY_WEIGHT = 0.8;
-
   /** With this many times the messages, a backlog is no fault of their consumer. */
   private static final double BURST_FACTOR_MIN = 2;
 
@@ -134,7 +131,7 @@ final class QueueClues {
             send -> process(send, consumer).map(process -> delay(send, process)).stream().toList());
     if (delays.hasBoth()) {
       TimingShift shift = TimingShift.of(delays);
-      double strength = DELAY_WEIGHT * burstWeight(sends) * Clue.strength(shift.deviations());
+      double strength = burstWeight(sends) * Clue.strength(shift.deviations());
       if (strength > 0) {
         String text = "The queue delay of the " + route.text() + " " + shift.text();
         String change = route.brief() + " wait " + shift.brief();

@@ -61,10 +61,10 @@ public final class Ranking {
             .values()
             .stream()
             .toList();
-    double addedMax = clues.stream().mapToDouble(Clue::addedSeconds).max().orElse(0);
+
     double noise = noise(bySuspect, serviceCount);
     return bySuspect.stream()
-        .map(own -> ranked(own, addedMax, noise))
+        .map(own -> ranked(own, noise))
         .sorted(Comparator.comparingDouble(Ranked::score).reversed())
         .toList();
   }
@@ -80,18 +80,12 @@ public final class Ranking {
         .orElse(0.0);
   }
 
-  private static Ranked ranked(List<Clue> all, double addedMax, double noise) {
+  private static Ranked ranked(List<Clue> all, double noise) {
     List<Clue> clues = strongestOfEachKind(all);
     Map<Term, Double> terms = new EnumMap<>(Term.class);
     terms.put(Term.STRONGEST, clues.getFirst().strength());
     clues.forEach(clue -> terms.putIfAbsent(Term.of(clue.kind()), clue.strength()));
-    all.stream()
-        .filter(clue -> clue.addedSeconds() > 0)
-        .forEach(clue ->
-            terms.merge(
-                Term.ADDED_TIME,
-                clue.strength() * Math.sqrt(clue.addedSeconds() / addedMax),
-                Math::max));
+
     clues.stream()
         .filter(Clue::isSymptom)
         .findFirst()

@@ -37,9 +37,6 @@ public final class ResourceClues {
   /** The limit for series of rare events, whose variation a short baseline does not show. */
   private static final double RARE_EVENT_STRENGTH_MAX = 0.3;
 
-  /** A host may run several services, and any of them may have caused its load. */
-  private static final double HOST_WEIGHT = 0.5;
-
   private ResourceClues() {}
 
   /**
@@ -75,15 +72,7 @@ public final class ResourceClues {
     for (SeriesChange change : changes) {
       double strength = strength(change);
       if (strength > 0) {
-        List<String> owners = owners(change, instances);
-        if (owners.isEmpty()) {
-          add(
-              change,
-              services(instances, Instance::host, attribute(change, Instance.HOST_KEY)),
-              HOST_WEIGHT * strength,
-              clues);
-        }
-        add(change, owners, strength, clues);
+        add(change, owners(change, instances), strength, clues);
       }
     }
     return clues;
@@ -118,9 +107,9 @@ public final class ResourceClues {
 
   private static List<String> owners(SeriesChange change, Collection<Instance> instances) {
     List<String> named = services(instances, Instance::service, attribute(change, "service.name"));
-    return named.isEmpty()
-        ? services(instances, Instance::pod, attribute(change, Instance.POD_KEY))
-        : named;
+    List<String> inPod = services(instances, Instance::pod, attribute(change, Instance.POD_KEY));
+    List<String> onHost = services(instances, Instance::host, attribute(change, Instance.HOST_KEY));
+    return !named.isEmpty() ? named : !inPod.isEmpty() ? inPod : onHost;
   }
 
   private static List<String> services(

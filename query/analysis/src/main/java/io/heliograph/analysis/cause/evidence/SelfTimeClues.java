@@ -1,17 +1,12 @@
 package io.heliograph.analysis.cause.evidence;
 
-import io.heliograph.analysis.cause.sample.Instance;
 import io.heliograph.api.v1.Evidence;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 
-/** Finds operations whose requests spend more time in their own service, or in one instance. */
+/** Finds operations whose requests spend more time in their own service. */
 final class SelfTimeClues {
-
-  /** An instance is one of many comparisons, and instances differ even when they are healthy. */
-  private static final double INSTANCE_WEIGHT = 0.8;
 
   private SelfTimeClues() {}
 
@@ -22,10 +17,7 @@ final class SelfTimeClues {
         .groupBy(time -> time.node().operation())
         .forEach((operation, times) -> {
           if (times.hasBoth()) {
-            Compared<Timing> warm = withoutWarmUp(times);
-            TimingShift shift = TimingShift.of(warm);
-            add(operation, shift, "", shift.affected(), 1, clues);
-            addInstances(operation, warm, clues);
+            add(operation, TimingShift.of(withoutWarmUp(times)), clues);
           }
         });
     return clues;
@@ -50,56 +42,16 @@ final class SelfTimeClues {
     return new Compared<>(warm, all.before());
   }
 
-  /** An instance is compared with its own past. A new one is compared with all earlier ones. */
-  private static void addInstances(
-      OperationName operation, Compared<Timing> all, List<Clue> clues) {
-    Map<Instance, Compared<Timing>> instances = all.groupBy(time -> time.node().type().instance());
-    instances.forEach((instance, instanceTimes) -> {
-      if (!instanceTimes.now().isEmpty()
-          && instanceTimes.now().size() < all.now().size()
-          && !instance.name().isEmpty()) {
-        TimingShift shift =
-            TimingShift.of(
-                instanceTimes.hasBoth()
-                    ? instanceTimes
-                    : new Compared<>(instanceTimes.now(), all.before()));
-        if (Clue.strength(shift.deviations()) > 0) {
-          Affected affected =
-              Affected.of(all.now(), Timing::node, time -> time.nanos() > shift.slowNanos());
-          add(
-              operation,
-              shift,
-              " on " + Wording.quoted(instance.nameAmong(instances.keySet())),
-              affected,
-              INSTANCE_WEIGHT,
-              clues);
-        }
-      }
-    });
-  }
-
-  private static void add(
-      OperationName operation,
-      TimingShift shift,
-      String location,
-      Affected affected,
-      double weight,
-      List<Clue> clues) {
-    double strength = weight * Clue.strength(shift.deviations());
+  private static void add(OperationName operation, TimingShift shift, List<Clue> clues) {
+    double strength = Clue.strength(shift.deviations());
     if (strength > 0) {
-      String text =
-          "Self time of %s%s %s"
-              .formatted(Wording.quoted(operation.name()), location, shift.text());
-      String change =
-          "self time of %s%s is %s"
-              .formatted(Wording.brief(operation.name()), location, shift.brief());
+      Clue.Text text =
+          Clue.text(
+              Evidence.Kind.KIND_SELF_TIME,
+              "Self time of " + Wording.quoted(operation.name()) + " " + shift.text(),
+              "self time of " + Wording.brief(operation.name()) + " is " + shift.brief());
       clues.add(
-          Clue.ofSpans(
-                  operation,
-                  strength,
-                  Clue.text(Evidence.Kind.KIND_SELF_TIME, text, change),
-                  affected)
-              .adding(shift.addedSeconds()));
+          Clue.ofSpans(operation, strength, text, shift.affected()).adding(shift.addedSeconds()));
     }
   }
 }

@@ -1,7 +1,6 @@
 package io.heliograph.analysis.cause.evidence;
 
 import io.heliograph.analysis.cause.sample.Instance;
-import io.heliograph.api.v1.Evidence;
 import io.heliograph.tracestore.red.GraphNode;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -28,15 +27,10 @@ final class ServiceConditions {
   /** The factor by which the number of concurrent requests must have increased. */
   private static final double BUSY_FACTOR_MIN = 4;
 
-  /**
-   * @param silence the strength of a stopped instance's silence, else 0
-   */
-  private record Condition(Explanation explanation, double silence) {}
-
   private final Compared<ServiceRequest> requests;
   private final Exposure exposure;
   private final Set<GraphNode> deployed;
-  private final Map<String, Optional<Condition>> found = new HashMap<>();
+  private final Map<String, Optional<Explanation>> found = new HashMap<>();
 
   ServiceConditions(
       Compared<ServiceRequest> requests,
@@ -56,24 +50,6 @@ final class ServiceConditions {
 
   /** The condition of a node, if it has one. */
   Optional<Explanation> of(GraphNode node) {
-    return condition(node).map(Condition::explanation);
-  }
-
-  /** The silence of a stopped instance. It is evidence only if calls to the service fail. */
-  Optional<Clue> silence(GraphNode node) {
-    return condition(node)
-        .filter(condition -> condition.silence > 0)
-        .map(condition ->
-            Clue.ofService(
-                node.name(),
-                condition.silence,
-                Clue.text(
-                    Evidence.Kind.KIND_SILENCE,
-                    condition.explanation.sentence(),
-                    condition.explanation.change())));
-  }
-
-  private Optional<Condition> condition(GraphNode node) {
     if (!node.isService()) {
       return Optional.empty();
     }
@@ -82,13 +58,12 @@ final class ServiceConditions {
         service -> {
           Compared<ServiceRequest> own =
               requests.filter(request -> request.entry().service().equals(service));
-          return stoppedInstance(own)
-              .or(() -> busy(service, own).map(busy -> new Condition(busy, 0)));
+          return stoppedInstance(own).or(() -> busy(service, own));
         });
   }
 
   /** An instance whose version no longer runs was replaced by a deploy. */
-  private static Optional<Condition> stoppedInstance(Compared<ServiceRequest> all) {
+  private static Optional<Explanation> stoppedInstance(Compared<ServiceRequest> all) {
     Map<Instance, Compared<ServiceRequest>> instances =
         all.groupBy(request -> request.entry().type().instance());
     double growth = (double) all.now().size() / Math.max(1, all.before().size());
@@ -105,21 +80,14 @@ final class ServiceConditions {
                     request.entry().type().instance().version().equals(stopped.version())))
         .filter(stopped -> !stopped.name().isEmpty())
         .min(Comparator.comparing(stopped -> stopped.nameAmong(instances.keySet())))
-        .map(stopped -> stop(stopped, stopped.nameAmong(instances.keySet()), all));
+        .map(stopped -> stop(stopped, stopped.nameAmong(instances.keySet())));
   }
 
-  private static Condition stop(Instance instance, String name, Compared<ServiceRequest> all) {
-    ShareShift others =
-        ShareShift.of(
-            all,
-            ServiceRequest::entry,
-            request -> !request.entry().type().instance().equals(instance));
-    return new Condition(
-        new Explanation(
-            "Instance %s of %s has stopped handling requests"
-                .formatted(Wording.quoted(name), instance.service()),
-            "instance " + Wording.brief(name) + " has stopped handling requests"),
-        Clue.strength(others.deviations()));
+  private static Explanation stop(Instance instance, String name) {
+    String stopped = " has stopped handling requests";
+    return new Explanation(
+        "Instance " + Wording.quoted(name) + " of " + instance.service() + stopped,
+        "instance " + Wording.brief(name) + stopped);
   }
 
   /** By Little's law, the time in requests per second is the mean number of concurrent requests. */

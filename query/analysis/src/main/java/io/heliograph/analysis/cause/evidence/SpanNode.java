@@ -43,7 +43,7 @@ final class SpanNode {
   private boolean isRejected;
   private boolean isAbandoned;
   private boolean isOverdue;
-  private boolean fillsRequest;
+
   private @Nullable SpanNode callee;
 
   private SpanNode(TraceId trace, int traceNumber, SampledSpan span) {
@@ -148,15 +148,6 @@ final class SpanNode {
   /** Whether the call failed, or took so long that its request may have stopped waiting. */
   boolean isFailedOrOverdue() {
     return type().isFailed() || isOverdue;
-  }
-
-  /** Whether the call was long, and took nearly all of its request's time. */
-  boolean fillsRequest() {
-    return fillsRequest;
-  }
-
-  void markAsFillingRequest() {
-    fillsRequest = true;
   }
 
   void markAsOverdue() {

@@ -22,8 +22,7 @@ public enum Term {
   /** A new version or an imbalance: a change in which instances get the requests. */
   DEPLOY(0.5),
   NOTE(0.5),
-  /** The strength of a time, reduced if another change adds more waiting time. */
-  ADDED_TIME(0),
+
   /**
    * From 0 to 1: the number of traces that show the strongest symptoms. A faint symptom has less.
    */

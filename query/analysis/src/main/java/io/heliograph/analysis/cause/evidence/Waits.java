@@ -26,9 +26,6 @@ final class Waits {
   /** A caller that multiplies its calls may have made its target slow. */
   private static final double AMPLIFICATION_MIN = 2;
 
-  /** A call fills its request if it takes this part of its time. */
-  private static final double FILLING_SHARE_MIN = 0.8;
-
   /** Calls that block their caller are evidence from this multiple of their usual time. */
   private static final double BLOCKING_FACTOR_MIN = 20;
 
@@ -62,20 +59,11 @@ final class Waits {
     if (2 * nanos > call.entry.durationNanos() && call.entry.type().isFailed()) {
       call.span.markAsOverdue();
     }
-    if (nanos > FILLING_SHARE_MIN * call.entry.durationNanos()) {
-      call.span.markAsFillingRequest();
-    }
   }
 
   /** A call that belongs to no request may be a poll. */
   private static Compared<ServiceRequest> served(Compared<ServiceRequest> requests) {
     return requests.filter(request -> !request.entry().isOutgoing());
-  }
-
-  /** Whether the requests of some calls do little but wait for them. */
-  static boolean fillRequests(List<SpanNode> calls) {
-    return 2 * SpanNode.totalNanos(calls.stream().filter(SpanNode::fillsRequest).toList())
-        > SpanNode.totalNanos(calls);
   }
 
   /**
