@@ -74,9 +74,11 @@ class GrossFailureTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0, 20, 1", "0, 1, 0", "20, 20, 0"})
-  void errorPattern_opensAnIncident_ifItIsNewAndFrequent(int before, int after, int incidents) {
+  @CsvSource({"0, 20, 4, 2", "0, 1, 4, 1", "20, 20, 4, 1", "0, 20, 1, 0"})
+  void frequentNewErrorPattern_joinsAnAlert_butOpensNone(
+      int before, int after, int slowdown, int findings) {
     for (int i = 0; i < 18 * MINUTE; i++) {
+      traffic.change("mail", "consume", new Change(1, 0, i < 16 * MINUTE ? 1 : slowdown));
       Step step = traffic.next();
       List<Step.Counts> counts = new ArrayList<>(step.counts());
       counts.add(
@@ -88,7 +90,7 @@ class GrossFailureTest {
       detector.step(step.with(counts, List.of()));
     }
 
-    assertThat(detector.incidents()).hasSize(incidents);
+    assertThat(detector.incidents()).flatMap(Incident::findings).hasSize(findings);
   }
 
   @Test

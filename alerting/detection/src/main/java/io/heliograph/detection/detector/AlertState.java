@@ -1,5 +1,6 @@
 package io.heliograph.detection.detector;
 
+import com.google.common.math.IntMath;
 import io.heliograph.detection.Step;
 import io.heliograph.detection.model.State;
 
@@ -35,6 +36,11 @@ final class AlertState {
     CLOSED
   }
 
+  /**
+   * Evidence that is not strong must last this many times as long: noise only grazes a threshold.
+   */
+  private static final int MARGINAL_FACTOR = 3;
+
   private int stepsAbove;
 
   /** The consecutive steps of recovery while the alert is open, else those of elevated evidence. */
@@ -44,6 +50,13 @@ final class AlertState {
 
   boolean isOpen() {
     return isOpen;
+  }
+
+  /** The number of steps for which the evidence of trained models must last. */
+  static int stepsNeeded(double evidence, double limit, int alertSteps) {
+    return evidence < STRONG * limit
+        ? IntMath.saturatedMultiply(MARGINAL_FACTOR, alertSteps)
+        : alertSteps;
   }
 
   Change step(double evidence, double limit, int alertSteps) {

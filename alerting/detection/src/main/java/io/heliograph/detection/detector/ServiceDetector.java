@@ -152,8 +152,10 @@ final class ServiceDetector {
     long unixSeconds = tenant.time().unixSeconds();
     models.step(tenant, hasNewVersion(unixSeconds), settings);
     record(unixSeconds, settings);
-    evidence = Math.max(evidence, scoreGrossFailures(models.all(), tenant, settings));
-    AlertState.Change change = alert.step(evidence, limit(unixSeconds), settings.alertSteps());
+    double gross = scoreGrossFailures(models.all(), tenant, settings);
+    evidence = Math.max(evidence, gross);
+    AlertState.Change change =
+        alert.step(evidence, limit(unixSeconds), alertSteps(gross, unixSeconds, settings));
     track(models.all(), unixSeconds, settings);
     return alert.isOpen() && areSymptomsOver(settings) ? alert.close() : change;
   }
@@ -167,9 +169,11 @@ final class ServiceDetector {
       return AlertState.Change.NONE;
     }
     record(unixSeconds, settings);
-    evidence = Math.max(evidence, scoreGrossFailures(complete, tenant, settings));
+    double gross = scoreGrossFailures(complete, tenant, settings);
+    evidence = Math.max(evidence, gross);
     AlertState.Change change =
-        alert.stepIncomplete(evidence, limit(unixSeconds), settings.alertSteps());
+        alert.stepIncomplete(
+            evidence, limit(unixSeconds), alertSteps(gross, unixSeconds, settings));
     track(complete, unixSeconds, settings);
     return change;
   }
@@ -189,6 +193,8 @@ final class ServiceDetector {
         operation.scoreGrossFailures(unixSeconds, settings, areProducersSteady);
       } else if (monitor instanceof ErrorPatternModel pattern) {
         pattern.scoreGrossFailures(models.patternAgeSeconds(unixSeconds), currentCalls, settings);
+        // Only a symptom of an open alert: on its first day, a daily job looks the same.
+        continue;
       }
       for (SignalModel signal : monitor.signals()) {
         boolean isWarmUp = signal.signal() == DetectionSignal.DURATION && isStarting(unixSeconds);
@@ -197,6 +203,14 @@ final class ServiceDetector {
       }
     }
     return strongest;
+  }
+
+  /** A gross failure has already lasted when it first gives evidence. */
+  private int alertSteps(double grossEvidence, long unixSeconds, DetectorSettings settings) {
+    double limit = limit(unixSeconds);
+    return grossEvidence >= limit
+        ? settings.alertSteps()
+        : AlertState.stepsNeeded(evidence, limit, settings.alertSteps());
   }
 
   private boolean isStarting(long unixSeconds) {

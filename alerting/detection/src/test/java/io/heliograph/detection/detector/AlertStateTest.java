@@ -3,6 +3,7 @@ package io.heliograph.detection.detector;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Splitter;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -23,5 +24,14 @@ class AlertStateTest {
     }
 
     assertThat(alert.isOpen()).isEqualTo(opens);
+  }
+
+  @Test
+  void marginalEvidence_opensAnAlertOnlyAfterAMinute() {
+    AlertState alert = new AlertState();
+    for (int step = 1; step <= 6; step++) {
+      alert.step(1.05, 1, AlertState.stepsNeeded(1.05, 1, 2));
+      assertThat(alert.isOpen()).isEqualTo(step == 6);
+    }
   }
 }
