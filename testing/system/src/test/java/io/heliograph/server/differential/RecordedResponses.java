@@ -22,9 +22,14 @@ public final class RecordedResponses {
   private static final Pattern SKIPPED =
       Pattern.compile("^server |AdminService|DetectionService|/(Put|Update|Import|Tail)");
 
-  /** Fields that a server of the release does not return. */
+  /** Fields that a server of the release does not return, or returns with fewer attribute keys. */
   private static final Set<String> ADDED_FIELDS =
-      Set.of("percentile_error", "percentile_accuracy", "value_counts", "min_value_count");
+      Set.of(
+          "percentile_error",
+          "percentile_accuracy",
+          "value_counts",
+          "min_value_count",
+          "span_condition");
 
   private record Request(String rpc, String text) {}
 
