@@ -89,7 +89,11 @@ function withDefaults({ rule, label, ...incident }: IncidentMessage): Incident {
     (["logql", "traceql", "clocks"] as const).find((one) => one === rule?.language) ?? "promql";
   return {
     ...incident,
-    title: incident.title || incident.summary,
+    // The alerts of one SLO have the burn rates of different windows, which its page explains.
+    title: (incident.title || incident.summary).replace(
+      / at [\d.]+ times the sustainable rate$/,
+      "",
+    ),
     end: incident.end || incident.closed,
     severity: incident.severity || (rule?.labels.severity ?? ""),
     rule: rule && { ...rule, language },

@@ -71,7 +71,7 @@ export function ChangesView({ changes, comparison, shared }: ChangesViewProps) {
           <Suspense>
             <RangeCause comparison={comparison} shared={shared} />
           </Suspense>
-          <Ongoing findings={findings} shared={shared} />
+          <Ongoing states={health.data} shared={shared} />
           <Findings findings={findings} isCompared={isCompared} shared={shared} />
           <ExampleTraces hasWarning={!changes.statistics.complete} shared={shared} />
         </div>

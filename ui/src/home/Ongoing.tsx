@@ -7,7 +7,7 @@ import { isAbnormal, stateText, toneOf } from "../services/health";
 import { HealthDot } from "../services/HealthDot";
 import { formatStep } from "../time/format";
 import { useDeploysAround } from "../traces/useTraceSearch";
-import type { Finding } from "./findings";
+import { tracesOf } from "./findings";
 import css from "./home.module.css";
 
 /**
@@ -15,35 +15,29 @@ import css from "./home.module.css";
  * range.
  */
 export function Ongoing({
-  findings,
+  states,
   shared,
 }: {
-  readonly findings: readonly Finding[];
+  readonly states: ReadonlyMap<string, Health> | undefined;
   readonly shared: SharedSearch;
 }) {
-  const [first] = findings;
-  const others = findings.filter((one) => one.status === first.status).length - 1;
-  return (
-    first?.health &&
-    isAbnormal(first.health) && (
-      <Since finding={first} health={first.health} others={others} shared={shared} />
-    )
-  );
+  const [first, ...others] = [...(states?.values() ?? [])].filter(isAbnormal);
+  return first && <Since health={first} others={others.length} shared={shared} />;
 }
 
 interface SinceProps {
-  readonly finding: Finding;
   readonly health: Health;
   readonly others: number;
   readonly shared: SharedSearch;
 }
 
-function Since({ finding: { change, search }, health, others, shared }: SinceProps) {
-  const { since, state } = health;
+function Since({ health, others, shared }: SinceProps) {
+  const { since, state, node, operation } = health;
   const { range } = useSession();
   const deploys = useDeploysAround(since).data ?? [];
-  const deploy = deploys.find((one) => one.service === change.service) ?? deploys.at(-1);
+  const deploy = deploys.find((one) => one.service === node.name) ?? deploys.at(-1);
   const isFailing = state === "failing";
+  const search = tracesOf(node.name, operation, isFailing);
   const minutes = Math.max(1, Math.round(Number(range.end - since) / 60e9));
   return (
     <p className={css.ongoing} data-tone={toneOf(health)} role="status">
@@ -56,7 +50,7 @@ function Since({ finding: { change, search }, health, others, shared }: SincePro
       )}
       <span className="text2">for {formatStep(minutes * 60e9)}:</span>
       <Link to="/traces" search={{ ...shared, ...search }} className="cut">
-        {plainText(change.service)} {plainText(change.name)}
+        {plainText(node.name)} {plainText(operation)}
       </Link>
       {others > 0 && <span className="text2">and {others} more</span>}
       <span className="grow" />

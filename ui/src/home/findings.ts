@@ -33,6 +33,11 @@ export interface Finding extends Compared {
   readonly search: Pick<TracesSearch, "q" | "sort">;
 }
 
+export function tracesOf(service: string, name: string, hasErrors: boolean): Finding["search"] {
+  const q = `service:${quoteIfNeeded(service)} ${conditionText("name", name, false)}`;
+  return hasErrors ? { q: `${q} status:error`, sort: undefined } : { q, sort: "-duration" };
+}
+
 function statusOf({ verdict, now, before }: Compared, health: Health | undefined): string {
   if (health && (isAbnormal(health) || health.state === "recovered")) {
     return health.state;
@@ -62,17 +67,17 @@ export function findingsOf(
       );
       const health = states?.get(operationId(change));
       const status = statusOf(compared, health);
-      const own = `service:${quoteIfNeeded(change.service)} ${conditionText("name", change.name, false)}`;
       return {
         ...compared,
         change,
         health,
         status,
         hasBaseline: compared.verdict !== "new" && compared.verdict !== "unknown",
-        search:
-          compared.verdict === "failing" || status === "failing"
-            ? { q: `${own} status:error`, sort: undefined }
-            : { q: own, sort: "-duration" },
+        search: tracesOf(
+          change.service,
+          change.name,
+          compared.verdict === "failing" || status === "failing",
+        ),
       };
     })
     .filter((one) => ORDER.includes(one.status))

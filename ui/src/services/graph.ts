@@ -60,11 +60,12 @@ export function graphOf(
   );
   const edges = calls
     .filter((one) => nodeId(one.from) !== nodeId(one.to))
-    .map(({ from, to, figures: { spanCount: count, errorCount, p99 } }) => {
+    .map(({ from, to, figures: { spanCount, errorCount, p99 } }) => {
+      const count = health.get(nodeId(to))?.state === "silent" ? 0 : spanCount;
       const failing = health
         .get(nodeId(to))
         ?.failingCallers.find((one) => nodeId(one.node) === nodeId(from));
-      const errors = failing ? count * failing.errorRatio : errorCount;
+      const errors = failing ? count * failing.errorRatio : Math.min(count, errorCount);
       return {
         from: nodeId(from),
         to: nodeId(to),
