@@ -41,7 +41,7 @@ public final class IncidentCauses implements AutoCloseable {
   /** The polling interval while a notification waits. */
   private static final Duration BUSY_POLL_INTERVAL = Duration.ofMillis(200);
 
-  /** An analysis that failed or changed nothing is not repeated for this long. */
+  /** An analysis that changed nothing is not repeated for this long. */
   private static final Duration RETRY_INTERVAL = Duration.ofHours(1);
 
   /**
@@ -49,6 +49,9 @@ public final class IncidentCauses implements AutoCloseable {
    * waits.
    */
   private static final int PAUSE_FACTOR = 4;
+
+  /** An analysis that failed is repeated after this time. */
+  private static final Duration FAILURE_BACKOFF = Duration.ofMinutes(2);
 
   private static final int REMEMBERED_MAX = 10_000;
 
@@ -79,8 +82,8 @@ public final class IncidentCauses implements AutoCloseable {
   /** When the notification of each {@link IncidentKey} or {@link AlertKey} stops waiting. */
   private final Cache<Object, Long> deadlines;
 
-  /** The analyses that have run, each with the ID of its incident. */
-  private final Cache<Map.Entry<Job, String>, Boolean> attempted;
+  /** When each analysis that has run may be repeated for an incident. */
+  private final Cache<Map.Entry<Job, String>, Instant> attempted;
 
   /** The open incidents that have been analysed, by the same keys. */
   private volatile Map<Object, Incident> analysed = Map.of();
@@ -201,7 +204,7 @@ public final class IncidentCauses implements AutoCloseable {
       return !due.isEmpty();
     } catch (RuntimeException e) {
       // Outermost loop of the thread: other incidents must still be analysed.
-      log.warn("root-cause analysis of an incident failed; its next stage will try again", e);
+      log.warn("root-cause analysis of an incident failed; it will be retried", e);
       return false;
     }
   }
@@ -215,7 +218,11 @@ public final class IncidentCauses implements AutoCloseable {
                     CauseRequests.due(incident, () -> incidents.stream(tenant), now)
                         .map(request -> new Due(new Job(tenant, request), incident))
                         .stream()))
-        .filter(due -> attempted.getIfPresent(Map.entry(due.job, due.incident.getId())) == null)
+        .filter(due ->
+            !attempted
+                .asMap()
+                .getOrDefault(Map.entry(due.job, due.incident.getId()), now)
+                .isAfter(now))
         .sorted(
             Comparator.comparing((Due due) -> due.incident.hasRootCause())
                 .thenComparingLong(due -> -due.incident.getOpenedUnixNano()))
@@ -227,10 +234,11 @@ public final class IncidentCauses implements AutoCloseable {
   }
 
   private void analyse(Job job, Incident first, List<String> ids) throws InterruptedException {
-    ids.forEach(id -> attempted.put(Map.entry(job, id), true));
+    ids.forEach(id -> attempted.put(Map.entry(job, id), clock.instant().plus(FAILURE_BACKOFF)));
     RootCause cause =
         CauseRequests.run(first, job.request, request -> analysis.run(job.tenant, request));
     for (String id : ids) {
+      attempted.put(Map.entry(job, id), Instant.MAX);
       var _ =
           incidents.change(
               job.tenant, id, "", known -> CauseUpdates.analysed(known, cause, clock.instant()));

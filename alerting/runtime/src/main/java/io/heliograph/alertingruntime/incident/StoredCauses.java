@@ -1,7 +1,9 @@
 package io.heliograph.alertingruntime.incident;
 
+import io.grpc.Status;
 import io.heliograph.analysis.cause.RootCauses;
 import io.heliograph.api.v1.FindRootCauseRequest;
+import io.heliograph.api.v1.FindRootCauseResponse;
 import io.heliograph.api.v1.RootCause;
 import io.heliograph.query.QueryService;
 import io.heliograph.query.call.Call;
@@ -29,9 +31,19 @@ public final class StoredCauses implements IncidentCauses.Analysis {
   public RootCause run(String tenant, FindRootCauseRequest request) {
     try (SearchBudget budget =
         new SearchBudget(LIMITS, new MemoryBudget(MEMORY_BYTES), System::nanoTime)) {
-      return new RootCauses(stores.shards(), new Notes(stores.documents()))
-          .find(new Call(TenantScope.all(tenant), budget), request)
-          .getRootCause();
+      FindRootCauseResponse response =
+          new RootCauses(stores.shards(), new Notes(stores.documents()))
+              .find(new Call(TenantScope.all(tenant), budget), request);
+      RootCause cause = response.getRootCause();
+      // A sample that could not be read must not look like a range without traces.
+      if (!response.getStatistics().getComplete()
+          && Math.min(cause.getTraceCount(), cause.getBaselineTraceCount()) == 0) {
+        throw Status.UNAVAILABLE
+            .withDescription(
+                "reading the traces failed: " + response.getStatistics().getWarningsList())
+            .asRuntimeException();
+      }
+      return cause;
     }
   }
 }

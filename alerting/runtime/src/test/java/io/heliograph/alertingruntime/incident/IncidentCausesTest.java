@@ -258,6 +258,20 @@ class IncidentCausesTest {
   }
 
   @Test
+  void failedFinalAnalysis_isRetried() throws Exception {
+    open("a", Incident.newBuilder().addFindings(symptom("shop", -40, 0).setEndUnixNano(at(0))));
+    result =
+        () -> {
+          throw Status.UNAVAILABLE.asRuntimeException();
+        };
+    causes.analyseNext();
+    result = () -> cause("risk", false);
+
+    assertThat(lookAfter(Duration.ofMinutes(1))).isFalse();
+    assertThat(lookAfter(Duration.ofMinutes(1))).isTrue();
+  }
+
+  @Test
   void followers_andOldIncidents_causeNoAnalysis() throws Exception {
     detect("a");
     isLeader = false;
