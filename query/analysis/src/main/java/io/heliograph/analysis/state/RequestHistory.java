@@ -57,6 +57,17 @@ final class RequestHistory {
     return steps.getLast().end() > time - WINDOW_MAX;
   }
 
+  /** This time, or the end of the pause that follows it: only requests can show a recovery. */
+  long resumedAfter(long time) {
+    long next =
+        steps.stream()
+            .filter(step -> step.end() > time + MINUTE)
+            .mapToLong(Requests::start)
+            .findFirst()
+            .orElse(time);
+    return next - time >= SILENCE_MIN ? next : time;
+  }
+
   private Comparison last(long nanos) {
     return Comparison.of(steps, end - nanos, end);
   }

@@ -33,7 +33,7 @@ final class StateDecision {
           .setState(isComplete ? State.STATE_IDLE : State.STATE_UNKNOWN)
           .setReason(isComplete ? history.pauseText() : "the latest requests could not be read");
     } else if (!all.isEmpty()) {
-      result.setState(State.STATE_RECOVERED).setSinceUnixNano(recovery(all));
+      result.setState(State.STATE_RECOVERED).setSinceUnixNano(history.resumedAfter(recovery(all)));
     } else if (latest.hasBaseline()) {
       result.setState(State.STATE_NORMAL);
     } else {

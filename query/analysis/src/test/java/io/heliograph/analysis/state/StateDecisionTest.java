@@ -59,6 +59,7 @@ class StateDecisionTest {
           one large batch      | 1:120 1:5000:0:0.06 2:120       | NORMAL    | 0    | ''
           slower               | 30:1000 2:1000:0:9              | SLOW      | 2    | median 9 ms in the last 1 min, usually 2 ms
           recovery             | 9:100 5:100:40 1:100:20 3:100   | RECOVERED | 3.5  | ''
+          recovery after pause | 9:100 3:100:40 6:0 4:100        | RECOVERED | 4    | ''
           old recovery         | 30:1000 12:1000:110 15:1000     | NORMAL    | 0    | ''
           one bad minute       | 30:1000 1:1000:110 3:1000       | NORMAL    | 0    | ''
           one error in few     | 60:3 1:3:1                      | NORMAL    | 0    | ''
