@@ -153,7 +153,9 @@ describe.skipIf(url === undefined)("ready-made dashboards of a running server", 
         http.server.duration histogram ms http.target=/b?c http.route=/b http.status_code=500
         rpc.server.duration histogram ms rpc.grpc.status_code=0/14`,
       "service.name=go": `
-        db.client.operation.duration histogram s db.system=mysql db.operation.name=sql.stmt.query/sql.conn.prepare/sql.rows`,
+        db.client.operation.duration histogram s db.system=mysql db.operation.name=sql.stmt.query
+        db.client.operation.duration histogram s db.system=mysql db.operation.name=sql.conn.prepare
+        db.client.operation.duration histogram s db.system=mysql db.operation.name=sql.rows`,
       "service.name=both": `
         http.server.duration histogram ms http.target=/a http.status_code=200
         http.server.request.duration histogram s http.route=/a http.response.status_code=200
