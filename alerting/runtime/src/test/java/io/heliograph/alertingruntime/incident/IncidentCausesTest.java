@@ -258,17 +258,20 @@ class IncidentCausesTest {
   }
 
   @Test
-  void failedFinalAnalysis_isRetried() throws Exception {
+  void finalAnalysis_isRetried_ifItFailsOrFindsNoTraces() throws Exception {
     open("a", Incident.newBuilder().addFindings(symptom("shop", -40, 0).setEndUnixNano(at(0))));
     result =
         () -> {
           throw Status.UNAVAILABLE.asRuntimeException();
         };
     causes.analyseNext();
-    result = () -> cause("risk", false);
+    result = () -> RootCause.newBuilder().setWeak(true);
 
     assertThat(lookAfter(Duration.ofMinutes(1))).isFalse();
     assertThat(lookAfter(Duration.ofMinutes(1))).isTrue();
+    result = () -> cause("risk", false);
+    assertThat(lookAfter(Duration.ofMinutes(2))).isTrue();
+    assertThat(lookAfter(Duration.ofMinutes(2))).isFalse();
   }
 
   @Test
