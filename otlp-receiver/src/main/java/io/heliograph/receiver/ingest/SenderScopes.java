@@ -1,6 +1,7 @@
 package io.heliograph.receiver.ingest;
 
 import com.google.common.base.Ascii;
+import io.heliograph.ingestlog.Signal;
 import io.heliograph.storage.ServiceScope;
 import io.heliograph.wire.AnyValueType;
 import io.heliograph.wire.AttributesView;
@@ -53,6 +54,7 @@ public final class SenderScopes {
       Optional<String> foreign =
           fields.tag() == OtlpTag.Request.RESOURCE
               ? foreignName(attributes(fields, resource), request.services())
+                  .or(() -> spanMetrics(request.signal(), fields))
               : Optional.empty();
       if (foreign.isEmpty()) {
         System.arraycopy(bytes, start, bytes, kept, length);
@@ -66,6 +68,12 @@ public final class SenderScopes {
     return rejected == 0
         ? DroppedItems.NOTHING
         : report(rejected, first.orElseThrow(), request.services());
+  }
+
+  private static Optional<String> spanMetrics(Signal signal, WireCursor resourceItems) {
+    return signal == Signal.METRICS && SentSpanMetrics.areIn(resourceItems)
+        ? Optional.of("a resource with span metrics, which need a token of the whole tenant")
+        : Optional.empty();
   }
 
   private static AttributesView attributes(WireCursor resourceItems, ResourceView resource) {

@@ -8,6 +8,7 @@ import io.heliograph.testkit.Seeds;
 import io.opentelemetry.proto.collector.logs.v1.ExportLogsServiceRequest;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.logs.v1.ResourceLogs;
+import io.opentelemetry.proto.metrics.v1.MetricsData;
 import java.util.Arrays;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -21,6 +22,43 @@ class SenderScopesRandomizedTest {
   private static final ServiceScope SCOPE = ServiceScope.of(List.of("shop"), List.of("shop*"));
   private static final List<String> KEYS =
       List.of("service.name", "service.name", "host.name", ServiceScope.TEAM_ATTRIBUTE);
+
+  @Test
+  void span_metrics_are_rejected_although_their_resource_is_in_the_scope() {
+    assertThat(rejectedPoints("heliograph.spanmetrics", "orders", false)).isOne();
+    assertThat(rejectedPoints("app", "traces_spanmetrics_calls", true)).isOne();
+    assertThat(rejectedPoints("app", "traces_service_graph_request_total", true)).isOne();
+    assertThat(rejectedPoints("tempo", "traces_spanmetrics_calls_total", false)).isZero();
+    assertThat(rejectedPoints("app", "traces_exported", true)).isZero();
+  }
+
+  private static long rejectedPoints(String scope, String name, boolean isDelta) {
+    MetricsData.Builder request = MetricsData.newBuilder();
+    var resource = request.addResourceMetricsBuilder();
+    resource
+        .getResourceBuilder()
+        .addAttributesBuilder()
+        .setKey("service.name")
+        .getValueBuilder()
+        .setStringValue("shop");
+    var metrics = resource.addScopeMetricsBuilder();
+    metrics.getScopeBuilder().setName(scope);
+    metrics
+        .addMetricsBuilder()
+        .setName(name)
+        .getSumBuilder()
+        .setAggregationTemporalityValue(isDelta ? 1 : 2)
+        .addDataPointsBuilder()
+        .setTimeUnixNano(1)
+        .setAsInt(1);
+    byte[] bytes = request.build().toByteArray();
+    try (RequestBuffer buffer = new RequestBuffer(new InFlightBytes(Long.MAX_VALUE), 1 << 20)) {
+      var _ = buffer.append(bytes, 0, bytes.length);
+      return SenderScopes.enforce(
+              new IngestRequest(Signal.METRICS, "default", SCOPE, buffer, "", "grpc"))
+          .items();
+    }
+  }
 
   @Test
   void only_resources_in_the_scope_remain() {
