@@ -185,7 +185,7 @@ final class CauseRequests {
   }
 
   /** The service that the alert names; empty if there is none. */
-  private static String service(Incident incident) {
+  static String service(Incident incident) {
 
     Map<String, String> labels = incident.getRule().getLabelsMap();
     return Stream.of("service", "service_name", "service.name", "resource.service.name")

@@ -11,7 +11,9 @@ public final class ScopedIncidentCauses {
   /** An incident that has only these two fields. */
   public static Incident of(Incident incident, ServiceScope scope) {
     Incident.Builder visible = Incident.newBuilder();
-    if (incident.hasRootCause()) {
+    // A team's rule can name any service, and the analysis then reads that service's traces.
+    String analysed = CauseRequests.service(incident);
+    if (incident.hasRootCause() && (analysed.isEmpty() || scope.contains(analysed))) {
       visible.setRootCause(ScopedCauses.restrict(incident.getRootCause(), scope));
     }
     if (incident.hasRootCauseLabel()) {

@@ -33,6 +33,19 @@ class ScopedIncidentsTest {
   }
 
   @Test
+  void alert_that_names_a_hidden_service_has_no_analysis_of_it() {
+    for (String service : List.of("", "cart", "zebra")) {
+      Incident.Builder stored = Incident.newBuilder();
+      stored.getRuleBuilder().putLabels("heliograph_team", "shop").putLabels("service", service);
+      stored.getRootCauseBuilder().setTraceCount(7);
+
+      assertThat(ScopedIncidents.restrict(stored.build(), SHOP).orElseThrow().hasRootCause())
+          .as(service)
+          .isEqualTo(!service.equals("zebra"));
+    }
+  }
+
+  @Test
   void incident_of_other_services_is_absent() {
     assertThat(ScopedIncidents.restrict(filled(GetIncidentResponse.newBuilder()).build(), SHOP))
         .isEmpty();
