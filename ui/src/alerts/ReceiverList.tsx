@@ -79,11 +79,17 @@ function ReceiverLine({ stored }: { readonly stored: AlertDocument<"alert-receiv
         {plainText(where)}
       </span>
       <span>
-        <GuardedButton needs="administer" disabled={trial.isPending} onClick={() => trial.mutate()}>
+        <GuardedButton
+          needs="administer"
+          owner={info.team}
+          disabled={trial.isPending}
+          onClick={() => trial.mutate()}
+        >
           Test
         </GuardedButton>
         <GuardedButton
           needs="administer"
+          owner={info.team}
           variant="ghost"
           onClick={() => setEdited(!isEdited)}
           aria-expanded={isEdited}
@@ -92,6 +98,7 @@ function ReceiverLine({ stored }: { readonly stored: AlertDocument<"alert-receiv
         </GuardedButton>
         <GuardedButton
           needs="administer"
+          owner={info.team}
           variant="ghost"
           disabled={change.isPending}
           onClick={() => change.mutate(false)}
@@ -100,6 +107,7 @@ function ReceiverLine({ stored }: { readonly stored: AlertDocument<"alert-receiv
         </GuardedButton>
         <GuardedButton
           needs="administer"
+          owner={info.team}
           variant="ghost"
           disabled={change.isPending}
           onClick={() => change.mutate(true)}

@@ -76,6 +76,7 @@ function SilenceLine({
         </span>
         <GuardedButton
           needs="write"
+          owner={info.team}
           variant="ghost"
           disabled={end.isPending}
           onClick={() => end.mutate(undefined)}
