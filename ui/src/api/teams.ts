@@ -29,7 +29,7 @@ export async function listTeams(http: HttpClient, signal?: AbortSignal) {
   const { documents, warnings } = await listDocuments(http, "", "", signal);
   const teams = await Promise.all(
     documents
-      .filter(({ key }) => key.kind === "team")
+      .filter(({ key }) => key.kind === "access-team")
       .map(async ({ key, version }): Promise<Team> => {
         const { json } = await getDocument(http, key, version, signal);
         return { ...NEW_TEAM, ...(json as Partial<Team>), name: key.name, version };
@@ -39,7 +39,7 @@ export async function listTeams(http: HttpClient, signal?: AbortSignal) {
 }
 
 const target = ({ name, version }: Team) => ({
-  key: { kind: "team", name },
+  key: { kind: "access-team", name },
   baseVersion: String(version),
 });
 

@@ -64,6 +64,18 @@ class DocumentApiTest {
   }
 
   @Test
+  void kind_team_remains_an_ordinary_document() {
+    DocumentKey key = key("team", "Night_Shift", "");
+    put(key, 0, "{\"members\": []}");
+
+    assertThat(json(key, 0)).isEqualTo("{\"members\": []}");
+    assertThat(
+            documents.listDocuments(ListDocumentsRequest.getDefaultInstance()).getDocumentsList())
+        .extracting(DocumentInfo::getKey)
+        .containsExactly(key);
+  }
+
+  @Test
   void document_is_put_read_changed_and_deleted() {
     DocumentInfo made = put(KEY, 0, "{\"title\": \"Orders\"}");
     assertThat(made.getVersion()).isEqualTo(1);

@@ -31,8 +31,8 @@ public record DocumentKey(String kind, String name, String owner)
   /** Notes also have their own API, and their own limit. */
   private static final String NOTE = "time-note";
 
-  /** The kind of a team's definition. */
-  public static final String TEAM = "team";
+  /** The kind of a team's definition. Users may have their own documents of the kind team. */
+  public static final String TEAM = "access-team";
 
   /**
    * No principal has this name, so releases without teams also let only administrators change a

@@ -130,7 +130,7 @@ public final class GatedServer implements AutoCloseable {
   /** Creates or replaces a team of the default tenant. */
   void team(String name, String... services) throws Exception {
     HttpResponse<String> response =
-        put("team/" + name, JSON.writeValueAsString(Map.of("services", services)), admin);
+        put("access-team/" + name, JSON.writeValueAsString(Map.of("services", services)), admin);
     assertThat(response.statusCode()).as(response.body()).isLessThan(300);
   }
 

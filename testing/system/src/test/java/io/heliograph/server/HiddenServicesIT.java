@@ -140,7 +140,7 @@ class HiddenServicesIT {
   }
 
   private static void createDocuments(String team) throws Exception {
-    put("team", team, "{'services': ['$-*']}");
+    put("access-team", team, "{'services': ['$-*']}");
     put("dashboard", team, "{'team': '$', 'title': '$'}");
     put(
         "incident",

@@ -127,10 +127,10 @@ class TeamsIT {
       assertThat(gated.send("GET", path, "", bearer(token)).statusCode()).isEqualTo(403);
     }
     for (String document :
-        List.of("team/shop", "retention-rule/a", "incident/a", "detection-limit/a")) {
+        List.of("access-team/shop", "retention-rule/a", "incident/a", "detection-limit/a")) {
       assertThat(put(document, "{}", token)).as(document).isEqualTo(403);
     }
-    assertThat(put("team/shop", "{}", gated.token("editor", "WRITE"))).isEqualTo(403);
+    assertThat(put("access-team/shop", "{}", gated.token("editor", "WRITE"))).isEqualTo(403);
     assertThat(get("tokens", gated.token("other", "ADMINISTER", "other"))).doesNotContain("shop");
   }
 
@@ -142,7 +142,7 @@ class TeamsIT {
     save("alert-rule/gone", rule("Gone", "vector(1) > 2"), token);
     assertThat(json(gated.get("documents?kind=alert-rule", session)).path("total").asInt()).isOne();
 
-    save("team/gone", "", gated.admin);
+    save("access-team/gone", "", gated.admin);
 
     assertThat(gated.get("documents", session).statusCode()).isEqualTo(403);
     assertThat(gated.get("documents", bearer(token)).body())
@@ -165,9 +165,9 @@ class TeamsIT {
             "{'except':['a']}",
             "{'services':'a'}",
             "{'groups':{'a':'owner'}}")) {
-      assertThat(put("team/bad", team, gated.admin)).as(team).isEqualTo(400);
+      assertThat(put("access-team/bad", team, gated.admin)).as(team).isEqualTo(400);
     }
-    assertThat(put("team/a.b", "{}", gated.admin)).isEqualTo(400);
+    assertThat(put("access-team/a.b", "{}", gated.admin)).isEqualTo(400);
     for (String grant :
         List.of(
             "'teamTenant':'default'",

@@ -20,7 +20,7 @@ import tools.jackson.databind.JsonNode;
 
 /** The kinds of documents that files can define, in the order in which they are written. */
 enum DocumentKind {
-  TEAM("team", Team.getDefaultInstance(), "services"),
+  TEAM("access-team", Team.getDefaultInstance(), "services"),
   RECEIVER("alert-receiver", AlertReceiver.getDefaultInstance(), "type"),
   RULE("alert-rule", AlertRule.getDefaultInstance(), "expression"),
   RULE_FILE("rule-file", null),

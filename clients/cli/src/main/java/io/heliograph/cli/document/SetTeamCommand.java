@@ -48,7 +48,7 @@ final class SetTeamCommand extends ServerCommand {
   @Override
   public Integer call() throws IOException {
     try (HeliographClient client = server.connect(author.name())) {
-      DocumentChoice choice = new DocumentChoice("team/" + name);
+      DocumentChoice choice = new DocumentChoice("access-team/" + name);
       Optional<GetDocumentResponse> stored = choice.newest(client);
       String json =
           Json.of(

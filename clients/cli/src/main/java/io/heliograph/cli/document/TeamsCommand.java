@@ -19,7 +19,7 @@ import picocli.CommandLine.Command;
 /** {@code heliograph teams}. */
 @Command(
     name = "teams",
-    description = "Lists and changes teams. Delete one with documents delete team/NAME.")
+    description = "Lists and changes teams. To delete: documents delete access-team/NAME.")
 public final class TeamsCommand extends ServerCommand {
   private static final int DOCUMENTS_MAX = 10_000;
 
@@ -39,7 +39,10 @@ public final class TeamsCommand extends ServerCommand {
     try (HeliographClient client = server.connect()) {
       ListDocumentsResponse list =
           client.documents(
-              ListDocumentsRequest.newBuilder().setKind("team").setLimit(DOCUMENTS_MAX).build());
+              ListDocumentsRequest.newBuilder()
+                  .setKind("access-team")
+                  .setLimit(DOCUMENTS_MAX)
+                  .build());
       list.getWarningsList().forEach(output.notices()::print);
       List<GetDocumentResponse> teams =
           list.getDocumentsList().stream()

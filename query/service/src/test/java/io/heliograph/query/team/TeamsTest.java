@@ -57,7 +57,7 @@ class TeamsTest {
   @Test
   void shared_document_that_an_editor_saved_on_an_older_server_is_no_team() {
     try (DocumentStore store = open()) {
-      put(store, new DocumentKey("team", "shop", ""), ALL);
+      put(store, new DocumentKey("access-team", "shop", ""), ALL);
       assertThat(new Teams(store).all(TENANT)).isEmpty();
     }
   }

@@ -33,7 +33,7 @@ final class MessageRules {
   private static final String RECEIVER_KIND = "alert-receiver";
 
   /** A retention rule removes data, and a team grants access. The audit log has their content. */
-  private static final Set<String> ADMINISTERED_KINDS = Set.of("retention-rule", "team");
+  private static final Set<String> ADMINISTERED_KINDS = Set.of("retention-rule", "access-team");
 
   private static final String HIDDEN = "details require read permission for all tenants";
 

@@ -13,7 +13,7 @@ final class TeamOperations {
   private TeamOperations() {}
 
   private static String key(int token) {
-    return "key {kind: 'team' name: 'team-%d'}".formatted(token);
+    return "key {kind: 'access-team' name: 'team-%d'}".formatted(token);
   }
 
   record AddMember(int token) implements Operation {
