@@ -2,12 +2,11 @@ package io.heliograph.analysis.slo;
 
 import io.heliograph.api.v1.FiredRule;
 import io.heliograph.api.v1.Slo;
+import io.heliograph.query.team.Teams;
 import io.heliograph.storage.ServiceScope;
 
 /** Decides which SLOs a team sees. */
 final class ScopedSlos {
-  private static final String TEAM_LABEL = "heliograph_team";
-
   private ScopedSlos() {}
 
   /**
@@ -23,7 +22,7 @@ final class ScopedSlos {
 
   /** Any rule can have the name and labels of an SLO's alert, but not those of another team. */
   static boolean haveSameTeam(Slo slo, FiredRule alert) {
-    String team = slo.getTeam().isEmpty() ? slo.getLabelsOrDefault(TEAM_LABEL, "") : slo.getTeam();
-    return team.equals(alert.getLabelsOrDefault(TEAM_LABEL, ""));
+    String team = slo.getTeam().isEmpty() ? slo.getLabelsOrDefault(Teams.LABEL, "") : slo.getTeam();
+    return team.equals(alert.getLabelsOrDefault(Teams.LABEL, ""));
   }
 }

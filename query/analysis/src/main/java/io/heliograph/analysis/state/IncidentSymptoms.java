@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -30,12 +31,17 @@ final class IncidentSymptoms {
   private final long time;
   private final Function<Incident, String> titles;
   private final Predicate<FiredRule> isRecovering;
+  private final BiPredicate<FiredRule, String> mayAffect;
 
   IncidentSymptoms(
-      long time, Function<Incident, String> titles, Predicate<FiredRule> isRecovering) {
+      long time,
+      Function<Incident, String> titles,
+      Predicate<FiredRule> isRecovering,
+      BiPredicate<FiredRule, String> mayAffect) {
     this.time = time;
     this.titles = titles;
     this.isRecovering = isRecovering;
+    this.mayAffect = mayAffect;
   }
 
   void add(Incident incident) {
@@ -61,7 +67,9 @@ final class IncidentSymptoms {
       return;
     }
     Symptom symptom = symptom(State.STATE_ALERTING, incident, incident.getStartUnixNano(), end);
-    IncidentStates.services(incident).forEach(name -> symptoms.put(Subject.service(name), symptom));
+    IncidentStates.services(incident).stream()
+        .filter(name -> mayAffect.test(rule, name))
+        .forEach(name -> symptoms.put(Subject.service(name), symptom));
   }
 
   private void addFinding(Incident incident, IncidentFinding finding) {

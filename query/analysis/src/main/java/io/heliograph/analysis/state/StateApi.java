@@ -23,6 +23,7 @@ import io.heliograph.query.detection.IncidentStates;
 import io.heliograph.query.feature.QueryContext;
 import io.heliograph.query.feature.QueryFeature;
 import io.heliograph.query.spans.Traces;
+import io.heliograph.query.team.Teams;
 import io.heliograph.query.trace.red.RedMessages;
 import io.heliograph.storage.UnixNanos;
 import java.util.ArrayList;
@@ -46,6 +47,7 @@ public final class StateApi implements BindableService {
   private final Traces traces;
   private final Detection detection;
   private final SloRecovery slos;
+  private final Teams teams;
   private final ShardStatuses status;
   private final CallRunner calls;
 
@@ -53,6 +55,7 @@ public final class StateApi implements BindableService {
     this.traces = context.traces();
     this.detection = context.detection();
     this.slos = new SloRecovery(context);
+    this.teams = new Teams(context.documents());
     this.status = context.status();
     this.calls = context.calls();
   }
@@ -140,7 +143,8 @@ public final class StateApi implements BindableService {
         new IncidentSymptoms(
             time,
             incident -> detection.described(incident).getTitle(),
-            rule -> slos.isRecovering(call, rule, time));
+            rule -> slos.isRecovering(call, rule, time),
+            (rule, service) -> teams.mayAffect(call.tenant(), rule, service));
     detection.incidents(call.scope()).stream()
         .map(GetIncidentResponse::getIncident)
         .filter(one ->

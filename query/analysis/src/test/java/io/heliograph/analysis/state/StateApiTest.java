@@ -112,6 +112,23 @@ class StateApiTest {
   }
 
   @Test
+  void alert_of_a_team_changes_only_the_states_of_its_services() {
+    var _ =
+        front
+            .stub(DocumentServiceGrpc.DocumentServiceBlockingStub.class)
+            .putDocument(
+                PutDocumentRequest.newBuilder()
+                    .setKey(DocumentKey.newBuilder().setKind("access-team").setName("desk"))
+                    .setJson("{\"services\": [\"ledger\"]}")
+                    .build());
+    FiredRule.Builder rule = FiredRule.newBuilder().putLabels("heliograph_team", "desk");
+    fire("own", rule.putLabels("service", "ledger"));
+    fire("other", rule.putLabels("service", "quotes"));
+
+    assertThat(states(at(0))).contains("ledger FAILING [own]", "quotes NORMAL []");
+  }
+
+  @Test
   void states_combine_requests_and_alerts_at_any_time() {
     fire("query", FiredRule.newBuilder().setExpression("sum(depth{job=\"shop/quotes\"}) > 1"));
     fire("label", FiredRule.newBuilder().putLabels("service_name", "ledger"));

@@ -6,6 +6,7 @@ import com.google.common.collect.MapMaker;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.util.JsonFormat;
 import io.heliograph.api.team.TeamName;
+import io.heliograph.api.v1.FiredRule;
 import io.heliograph.api.v1.Team;
 import io.heliograph.documentstore.DocumentKey;
 import io.heliograph.documentstore.DocumentStore;
@@ -30,6 +31,9 @@ import org.slf4j.LoggerFactory;
  * nothing. Thread-safe.
  */
 public final class Teams {
+  /** The label that names the team of an alert. */
+  public static final String LABEL = "heliograph_team";
+
   private static final Logger log = LoggerFactory.getLogger(Teams.class);
 
   private static final int ENTRIES_MAX = 500;
@@ -106,6 +110,12 @@ public final class Teams {
       throw ApiErrors.denied("team: not one of the caller's teams");
     }
     return new Call(scope(call.tenant(), team), call.budget(), call.mayUseCache(), call.shards());
+  }
+
+  /** Whether an alert can set the state of a service. A team's rule can name any service. */
+  public boolean mayAffect(String tenant, FiredRule alert, String service) {
+    return find(tenant, alert.getLabelsOrDefault(LABEL, "")).stream()
+        .allMatch(team -> ServiceScope.of(List.of(), team.getServicesList()).contains(service));
   }
 
   private Optional<Team> read(String tenant, DocumentVersion version) {
