@@ -128,7 +128,7 @@ record Alerting(
         open.add(
             IncidentCauses.start(
                 leaderIncidents,
-                new StoredCauses(stores),
+                new StoredCauses(stores, dependencies.agents()),
                 () -> lease.epoch() != 0 && dependencies.areDocumentsReady().getAsBoolean(),
                 settings.duration(ConfigKey.ALERTS_ROOT_CAUSE_TIMEOUT),
                 clock));

@@ -7,6 +7,7 @@ import io.heliograph.api.v1.FindRootCauseResponse;
 import io.heliograph.api.v1.RootCause;
 import io.heliograph.query.QueryService;
 import io.heliograph.query.call.Call;
+import io.heliograph.query.call.ReadWatermark;
 import io.heliograph.query.document.Notes;
 import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
@@ -21,14 +22,30 @@ public final class StoredCauses implements IncidentCauses.Analysis {
   private static final SearchBudget.Limits LIMITS =
       new SearchBudget.Limits(Duration.ofSeconds(15), Long.MAX_VALUE, MEMORY_BYTES);
 
-  private final QueryService.Stores stores;
+  private static final Duration INDEXING_TIMEOUT = Duration.ofSeconds(15);
 
-  public StoredCauses(QueryService.Stores stores) {
+  private final QueryService.Stores stores;
+  private final ReadWatermark watermark;
+
+  public StoredCauses(QueryService.Stores stores, ReadWatermark watermark) {
     this.stores = stores;
+    this.watermark = watermark;
+  }
+
+  /**
+   * Span metrics open an incident before its spans are indexed. A longer lag is left to revisions.
+   */
+  private void awaitIndexing() {
+    try {
+      var _ = watermark.awaitApplied(watermark.acknowledged(), INDEXING_TIMEOUT);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   @Override
   public RootCause run(String tenant, FindRootCauseRequest request) {
+    awaitIndexing();
     try (SearchBudget budget =
         new SearchBudget(LIMITS, new MemoryBudget(MEMORY_BYTES), System::nanoTime)) {
       FindRootCauseResponse response =
