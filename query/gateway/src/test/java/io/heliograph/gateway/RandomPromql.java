@@ -3,10 +3,7 @@ package io.heliograph.gateway;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/**
- * Expressions that use most of the language, over the metrics of {@link
- * PrometheusDifferentialTest}.
- */
+/** Expressions that use most of the language, over the metrics of {@link RandomMetrics}. */
 final class RandomPromql {
 
   private static final List<String> RANGES = List.of("1m", "2m", "5m", "10m", "17m");
