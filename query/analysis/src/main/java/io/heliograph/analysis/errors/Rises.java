@@ -15,8 +15,9 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Finds the groups that occur more often than earlier in a time range. It counts occurrences per
- * stored request, so that more traffic or less sampling is no rise. Confined to the call's thread.
+ * Finds the groups that occur more often than earlier in a time range. It also counts occurrences
+ * per stored request, so that more traffic or less sampling is no rise. Confined to the call's
+ * thread.
  */
 final class Rises {
 
@@ -58,13 +59,18 @@ final class Rises {
 
   /** The start of the group's rise; 0 if it is not rising. */
   long since(FoundGroup group) {
-    if (group.count() < COUNT_MIN || !services.get().outcome().isComplete()) {
+    if (group.count() < COUNT_MIN) {
       return 0;
     }
     double[] counts = new double[steps.of(steps.range().lastUnixNanos()) + 1];
     group.occurrences().stream()
         .filter(one -> steps.range().contains(one.unixNanos()))
         .forEach(one -> counts[steps.of(one.unixNanos())] += (double) one.weight());
+    // Most groups are steady over time, and need no read of the requests.
+    if (onset(counts, timeSince(steps.range().startUnixNanos(), counts.length)).isEmpty()
+        || !services.get().outcome().isComplete()) {
+      return 0;
+    }
     return onset(counts, exposure(group, counts.length)).stream()
         .mapToLong(steps::startUnixNanos)
         .findFirst()
@@ -83,11 +89,14 @@ final class Rises {
         .flatMap(one -> one.steps().stream())
         .forEach(step ->
             exposure[steps.of(step.startUnixNanos())] += (double) step.red().storedSpanCount());
-    if (sum(exposure, 0) == 0) {
-      steps
-          .shares(group.history().firstUnixNanos(), steps.range().lastUnixNanos())
-          .forEach((step, share) -> exposure[step] = share);
-    }
+    return sum(exposure, 0) == 0 ? timeSince(group.history().firstUnixNanos(), length) : exposure;
+  }
+
+  private double[] timeSince(long unixNanos, int length) {
+    double[] exposure = new double[length];
+    steps
+        .shares(unixNanos, steps.range().lastUnixNanos())
+        .forEach((step, share) -> exposure[step] = share);
     return exposure;
   }
 
