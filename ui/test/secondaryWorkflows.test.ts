@@ -251,10 +251,13 @@ describe.skipIf(!hasChromium || !hasServer)("secondary workflows on a real serve
     }
     await sendJson(`${server.url}/api/heliograph/v1/MetricService/ListMetrics`, "stages", {});
 
+    // The service is silent by now, so these pages would show its current rate of zero.
+    const iso = (seconds: number) => new Date(START_MILLIS + seconds * 1000).toISOString();
+    const active = `from=${iso(-60)}&to=${iso(100)}`;
     // The path, the text for all environments, and the text for staging.
     const views: [string, RegExp, RegExp][] = [
-      ["/services", /checkout.* 8\.33? %/, /checkout.* 50\.0 %/],
-      ["/map", /production-db/, /50\.0 %.*staging-db|staging-db.*50\.0 %/],
+      [`/services?${active}`, /checkout.* 8\.33? %/, /checkout.* 50\.0 %/],
+      [`/map?${active}`, /production-db/, /50\.0 %.*staging-db|staging-db.*50\.0 %/],
       ["/dependencies", /production-db/, /staging-db/],
       ["/hosts", /production-host/, /staging-host/],
       ["/slos", /production-slo/, /shared-slo.*staging-slo|staging-slo.*shared-slo/],
