@@ -52,7 +52,7 @@ public final class SpansetCompiler {
     }
     SharedPageFilter filter = SharedPageFilter.compile(condition);
     return (from, table) -> {
-      RowSet rows = filter.evaluate(table, table.budget());
+      RowSet rows = filter.evaluate(table, from.rows(), table.budget());
       rows.and(from.rows());
       return from.with(rows);
     };
