@@ -50,7 +50,6 @@ public final class ConsumerAgents implements ReadWatermark, AutoCloseable {
   private final DeadLetterDirectory setAside;
   private final LongSupplier nanoTime;
   private final List<ConsumerAgent> agents = new ArrayList<>();
-  private final List<LogConsumer> consumers = new ArrayList<>();
 
   private ConsumerAgents(IngestLog log, DeadLetterDirectory setAside, LongSupplier nanoTime) {
     this.log = log;
@@ -93,7 +92,6 @@ public final class ConsumerAgents implements ReadWatermark, AutoCloseable {
     ConsumerAgents started = new ConsumerAgents(log, setAside, nanoTime);
     Checkpoints checkpoints = new Checkpoints(log, setAside);
     consumers.forEach(checkpoints::register);
-    started.consumers.addAll(consumers);
     beforeFirstFrame.run();
     boolean succeeded = false;
     try {
