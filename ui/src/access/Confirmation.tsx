@@ -1,6 +1,7 @@
 import { useState } from "react";
 import { Dialog } from "../app/Dialog";
 import { Button } from "../controls/Button";
+import { ErrorMessage } from "../controls/states";
 import css from "./access.module.css";
 
 interface ConfirmationProps {
@@ -31,11 +32,7 @@ export function Confirmation({ title, action, act, close, children }: Confirmati
       <form method="dialog" className={css.card}>
         <h2>{title}</h2>
         <p className="text2">{children}</p>
-        {failure && (
-          <p role="alert" className="errorText">
-            {failure}
-          </p>
-        )}
+        <ErrorMessage error={failure} />
         <div className={css.row}>
           <Button type="submit">Cancel</Button>
           <Button variant="primary" onClick={confirm} disabled={isActing}>

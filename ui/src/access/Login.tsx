@@ -6,6 +6,8 @@ import { knownIdentity, refreshIdentity, useIdentity } from "../api/identity";
 import { beginSession, LOGIN_ERROR, providerLink, withoutLoginError } from "../api/login";
 import { Logo } from "../app/Logo";
 import { Button } from "../controls/Button";
+import { Input } from "../controls/fields";
+import { ErrorMessage } from "../controls/states";
 import controls from "../controls/controls.module.css";
 import { loginErrorText } from "./accessText";
 import css from "./access.module.css";
@@ -65,11 +67,7 @@ function LoginForm({ hasEnded }: { readonly hasEnded: boolean }) {
           ? "Your session has ended. Log in to continue where you left off."
           : "This Heliograph server requires authentication."}
       </p>
-      {failure && (
-        <p role="alert" className="errorText">
-          {failure}
-        </p>
-      )}
+      <ErrorMessage error={failure} />
       {hasProvider && (
         <a className={`${controls.button} ${controls.primary}`} href={providerLink(href)} autoFocus>
           Log in with SSO
@@ -86,9 +84,9 @@ function LoginForm({ hasEnded }: { readonly hasEnded: boolean }) {
       )}
       <label>
         Token
-        <input
+        <Input
           ref={field}
-          className={controls.input}
+
           type="password"
           autoComplete="off"
           required

@@ -1,4 +1,4 @@
-import controls from "../controls/controls.module.css";
+import { Select } from "../controls/fields";
 
 interface OwnerSelectProps {
   readonly label: string;
@@ -9,19 +9,13 @@ interface OwnerSelectProps {
 }
 
 export function OwnerSelect({ label, owners, value, change }: OwnerSelectProps) {
+  const options = owners.map((owner) => [owner, owner || "No team"] as const);
   return (
-    <select
-      className={controls.input}
+    <Select
       aria-label={label}
+      options={owners.includes(value) ? options : [...options, [value, `${value} (no such team)`]]}
       value={value}
-      onChange={(event) => change(event.target.value)}
-    >
-      {owners.map((owner) => (
-        <option key={owner} value={owner}>
-          {owner || "No team"}
-        </option>
-      ))}
-      {!owners.includes(value) && <option value={value}>{value} (no such team)</option>}
-    </select>
+      change={change}
+    />
   );
 }

@@ -3,6 +3,8 @@ import { useState, type FormEvent } from "react";
 import type { Team } from "../api/teams";
 import { Dialog } from "../app/Dialog";
 import { Button } from "../controls/Button";
+import { Input } from "../controls/fields";
+import { ErrorMessage } from "../controls/states";
 import controls from "../controls/controls.module.css";
 import css from "./access.module.css";
 
@@ -39,12 +41,11 @@ export function TeamDialog({ team, save, close }: TeamDialogProps) {
         {team.version === 0 && (
           <label>
             Name
-            <input
-              className={controls.input}
+            <Input
               value={name}
               required
               placeholder="Lowercase letters, digits and hyphens"
-              onChange={(event) => setName(event.target.value)}
+              change={setName}
             />
           </label>
         )}
@@ -70,11 +71,7 @@ export function TeamDialog({ team, save, close }: TeamDialogProps) {
             />
           </label>
         ))}
-        {saving.error && (
-          <p role="alert" className="errorText">
-            {saving.error.message}
-          </p>
-        )}
+        <ErrorMessage error={saving.error} />
         <div className={css.row}>
           <Button onClick={close}>Cancel</Button>
           <Button variant="primary" type="submit" disabled={saving.isPending}>

@@ -15,7 +15,7 @@ import { useSession } from "../app/session";
 import { Button } from "../controls/Button";
 import { plainText } from "../controls/plainText";
 import settings from "../controls/sections.module.css";
-import { Failure, LoadingBar, Strip } from "../controls/states";
+import { ErrorMessage, Failure, LoadingBar, Strip } from "../controls/states";
 import { Confirmation } from "./Confirmation";
 import { OwnerSelect } from "./OwnerSelect";
 import { TeamDialog } from "./TeamDialog";
@@ -50,7 +50,7 @@ function Teams() {
     change.then(setWarnings).then(() => refetch());
   if (!data) {
     return error ? (
-      <Failure what="The teams could not be listed" error={error} retry={() => void refetch()} />
+      <Failure what="The teams could not be listed" query={{ error, refetch }} />
     ) : (
       <LoadingBar on />
     );
@@ -131,11 +131,7 @@ function Owners({ teams, documents, changed }: OwnersProps) {
       <>
         <h2>Owners of documents</h2>
         <p>The rules and SLOs of a team read only its services.</p>
-        {assignment.error && (
-          <p role="alert" className="errorText">
-            {assignment.error.message}
-          </p>
-        )}
+        <ErrorMessage error={assignment.error} />
         <Table label="Owners of documents" columns={["Document", "Kind", "Owner"]}>
           {documents.map((document) => {
             const title = plainText(document.title || document.key.name);

@@ -11,7 +11,8 @@ import {
 import { createToken, type CreatedToken } from "../api/tokens";
 import { useSession } from "../app/session";
 import { Button } from "../controls/Button";
-import controls from "../controls/controls.module.css";
+import { Input, Select } from "../controls/fields";
+import { ErrorMessage } from "../controls/states";
 import { administeredTenants } from "./administration";
 import { tokenOf, type TokenDraft } from "./tokenDraft";
 import css from "./access.module.css";
@@ -23,12 +24,12 @@ const MEANINGS: Readonly<Record<Right, string>> = {
   administer: "all of these, and manage tokens, secrets, receivers and deletions",
 };
 const ENDS = [
-  ["In 1 day", 1],
-  ["In 7 days", 7],
-  ["In 30 days", 30],
-  ["In 90 days", 90],
-  ["In 1 year", 365],
-  ["Never", 0],
+  [1, "In 1 day"],
+  [7, "In 7 days"],
+  [30, "In 30 days"],
+  [90, "In 90 days"],
+  [365, "In 1 year"],
+  [0, "Never"],
 ] as const;
 
 interface TokenFormProps {
@@ -68,12 +69,11 @@ export function TokenForm({ identity, made }: TokenFormProps) {
     <form className={css.form} onSubmit={submit} aria-label="New token">
       <label>
         Name
-        <input
-          className={controls.input}
+        <Input
           value={draft.name}
           maxLength={100}
           placeholder="Application or purpose"
-          onChange={(event) => change({ name: event.target.value })}
+          change={(value) => change({ name: value })}
         />
       </label>
       <fieldset>
@@ -100,11 +100,10 @@ export function TokenForm({ identity, made }: TokenFormProps) {
       </fieldset>
       <label>
         Tenants, separated by commas
-        <input
-          className={controls.input}
+        <Input
           value={draft.tenants}
           disabled={draft.allTenants}
-          onChange={(event) => change({ tenants: event.target.value })}
+          change={(value) => change({ tenants: value })}
         />
       </label>
       {administersAll(identity) ? (
@@ -123,32 +122,17 @@ export function TokenForm({ identity, made }: TokenFormProps) {
       )}
       <label>
         Restrict to teams
-        <input
-          className={controls.input}
+        <Input
           value={draft.teams ?? ""}
           placeholder="None: all services"
-          onChange={(event) => change({ teams: event.target.value })}
+          change={(value) => change({ teams: value })}
         />
       </label>
       <label>
         Expires
-        <select
-          className={controls.input}
-          value={draft.days}
-          onChange={(event) => change({ days: Number(event.target.value) })}
-        >
-          {ENDS.map(([name, days]) => (
-            <option key={name} value={days}>
-              {name}
-            </option>
-          ))}
-        </select>
+        <Select options={ENDS} value={draft.days} change={(days) => change({ days })} />
       </label>
-      {failure && (
-        <p role="alert" className="errorText">
-          {failure}
-        </p>
-      )}
+      <ErrorMessage error={failure} />
       <div>
         <Button variant="primary" type="submit" disabled={isSubmitting}>
           Create token

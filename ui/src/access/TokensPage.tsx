@@ -79,11 +79,7 @@ function Tokens({ identity }: { readonly identity: Identity }) {
             revoke={setDoomed}
           />
         ) : found.error ? (
-          <Failure
-            what="The tokens could not be listed"
-            error={found.error}
-            retry={() => void found.refetch()}
-          />
+          <Failure what="The tokens could not be listed" query={found} />
         ) : (
           <LoadingBar on />
         )}

@@ -100,9 +100,7 @@ function Alerts({ isRecording }: { readonly isRecording: boolean }) {
   useKeys({ j: () => move(1), k: () => move(-1), Escape: () => choose(undefined) });
   const { error } = rules;
   if (error && !rules.data) {
-    return (
-      <Failure what="Could not load the rules" error={error} retry={() => void rules.refetch()} />
-    );
+    return <Failure what="Could not load the rules" query={{ error, refetch: rules.refetch }} />;
   }
   if (!rules.data) {
     return <LoadingBar on />;

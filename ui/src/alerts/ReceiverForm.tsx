@@ -3,7 +3,8 @@ import { useImperativeHandle, useState, type Ref } from "react";
 import { saveAlertDocument, storeSecret, testReceiver, type AlertDocument } from "../api/alerting";
 import { useSession } from "../app/session";
 import { Button } from "../controls/Button";
-import controls from "../controls/controls.module.css";
+import { Select } from "../controls/fields";
+import { ErrorMessage } from "../controls/states";
 import {
   isWhole,
   KINDS,
@@ -71,21 +72,13 @@ export function ReceiverForm({ ref, stored, done }: ReceiverFormProps) {
       <div className={css.fields}>
         <label>
           Type
-          <select
-            className={controls.input}
+          <Select
             aria-label="Receiver type"
-            value={kind}
-            onChange={(event) =>
-              change({ kind: event.target.value as ReceiverKind, url: "", key: "" })
-            }
             autoFocus
-          >
-            {Object.entries(KINDS).map(([type, { name }]) => (
-              <option key={type} value={type}>
-                {name}
-              </option>
-            ))}
-          </select>
+            options={Object.entries(KINDS).map(([type, { name }]) => [type as ReceiverKind, name])}
+            value={kind}
+            change={(type) => change({ kind: type, url: "", key: "" })}
+          />
         </label>
         <TextField
           label="Receiver name"
@@ -149,11 +142,7 @@ export function ReceiverForm({ ref, stored, done }: ReceiverFormProps) {
         </Button>
       </div>
       <TestResponse trial={trial} />
-      {save.error && (
-        <p role="alert" className="errorText">
-          {save.error.message}
-        </p>
-      )}
+      <ErrorMessage error={save.error} />
     </div>
   );
 }

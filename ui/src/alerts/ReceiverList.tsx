@@ -10,7 +10,7 @@ import {
 import { useSession } from "../app/session";
 import { GuardedButton } from "../controls/GuardedButton";
 import { plainText } from "../controls/plainText";
-import { Failure, LoadingBar } from "../controls/states";
+import { ErrorMessage, Failure, LoadingBar } from "../controls/states";
 import { kindOf, KINDS, routesText } from "./receiverDraft";
 import { ReceiverForm } from "./ReceiverForm";
 import { TestResponse } from "./TestResponse";
@@ -23,11 +23,7 @@ export function ReceiverList() {
   const [isAdding, setAdding] = useState(false);
   if (!receivers.data) {
     return receivers.error ? (
-      <Failure
-        what="Could not load the receivers"
-        error={receivers.error}
-        retry={() => void receivers.refetch()}
-      />
+      <Failure what="Could not load the receivers" query={receivers} />
     ) : (
       <LoadingBar on />
     );
@@ -116,11 +112,7 @@ function ReceiverLine({ stored }: { readonly stored: AlertDocument<"alert-receiv
         </GuardedButton>
       </span>
       <TestResponse trial={trial} />
-      {change.error && (
-        <p role="alert" className="errorText">
-          {change.error.message}
-        </p>
-      )}
+      <ErrorMessage error={change.error} />
       {isEdited && <ReceiverForm stored={stored} done={() => setEdited(false)} />}
     </div>
   );

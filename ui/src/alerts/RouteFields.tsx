@@ -1,5 +1,6 @@
 import type { AlertQuietHoursJson } from "../api/generated/heliograph/v1/alert_pb";
 import { Button } from "../controls/Button";
+import { Select } from "../controls/fields";
 import controls from "../controls/controls.module.css";
 import { formatRough } from "../time/format";
 import { DAY, HOUR, MINUTE, SECOND } from "../time/units";
@@ -142,17 +143,11 @@ function LengthField({
   return (
     <label>
       {label}
-      <select
-        className={controls.input}
+      <Select
+        options={all.map(([name, one]) => [String(one), name])}
         value={nanos}
-        onChange={(event) => change(event.target.value)}
-      >
-        {all.map(([name, one]) => (
-          <option key={one} value={one}>
-            {name}
-          </option>
-        ))}
-      </select>
+        change={change}
+      />
     </label>
   );
 }

@@ -5,8 +5,10 @@ import { Dialog } from "../app/Dialog";
 import { keepShared, type SharedSearch } from "../app/search";
 import { useSession } from "../app/session";
 import { Button } from "../controls/Button";
+import { Input, Segments, Select } from "../controls/fields";
+import { ErrorMessage } from "../controls/states";
 import controls from "../controls/controls.module.css";
-import { MINUTE, SECOND } from "../time/units";
+import { SECOND } from "../time/units";
 import { formatStep } from "../time/format";
 import {
   badLabel,
@@ -42,6 +44,11 @@ const QUERY_LABELS: Readonly<Record<RuleLanguage, string>> = {
   clocks: "Hosts: * for all, one host, or two with a comma between them",
 };
 const HOLDS = [0, 60, 120, 300, 600, 1800, 3600];
+const BASELINE_CONDITIONS = [
+  ["usual outside", "outside the baseline"],
+  ["usual above", "above the baseline"],
+  ["usual below", "below the baseline"],
+] as const;
 const SEVERITIES = ["critical", "warning", "info"];
 
 /** Edits an alert rule, with a preview of when it would have fired. */
@@ -102,18 +109,12 @@ export default function RuleDialog({ queries, stored, close }: RuleDialogProps) 
         <header>
           <h2>{stored ? "Edit alert" : "Create an alert"}</h2>
           {queries.length > 1 && (
-            <div className={controls.segments} role="group" aria-label="Metric">
-              {queries.map((one, index) => (
-                <button
-                  key={one.name}
-                  type="button"
-                  aria-pressed={index === chosen}
-                  onClick={() => choose(index)}
-                >
-                  {one.name}
-                </button>
-              ))}
-            </div>
+            <Segments
+              label="Metric"
+              options={queries.map((one, index) => [index, one.name])}
+              value={chosen}
+              change={choose}
+            />
           )}
         </header>
         <label className={css.whole}>
@@ -132,31 +133,24 @@ export default function RuleDialog({ queries, stored, close }: RuleDialogProps) 
           <label>
             Fires when the value is
             <span>
-              <select
-                className={controls.input}
+              <Select
                 aria-label="Condition"
+                options={[
+                  "above",
+                  "below",
+                  ...(draft.language === "promql" ? BASELINE_CONDITIONS : []),
+                ]}
                 value={draft.unusual ? `usual ${draft.unusual}` : draft.isBelow ? "below" : "above"}
-                onChange={(event) => change(comparedWith(event.target.value))}
-              >
-                <option>above</option>
-                <option>below</option>
-                {draft.language === "promql" && (
-                  <>
-                    <option value="usual outside">outside the baseline</option>
-                    <option value="usual above">above the baseline</option>
-                    <option value="usual below">below the baseline</option>
-                  </>
-                )}
-              </select>
+                change={(condition) => change(comparedWith(condition))}
+              />
               {draft.unusual === undefined && (
-                <input
-                  className={controls.input}
+                <Input
                   aria-label="Threshold"
                   aria-invalid={isLimitInvalid}
                   title={`For example ${example}. Leave empty to fire on any value.`}
                   value={draft.limit}
                   onFocus={() => change({ isLimitTouched: true })}
-                  onChange={(event) => change({ limit: event.target.value })}
+                  change={(value) => change({ limit: value })}
                   placeholder="any value"
                 />
               )}
@@ -164,60 +158,42 @@ export default function RuleDialog({ queries, stored, close }: RuleDialogProps) 
           </label>
           <label>
             For at least
-            <select
-              className={controls.input}
+            <Select
+              options={holds.map((one) => [one, one === 0 ? "no delay" : formatStep(one * SECOND)])}
               value={draft.holdSeconds}
-              onChange={(event) => change({ holdSeconds: Number(event.target.value) })}
-            >
-              {holds.map((one) => (
-                <option key={one} value={one}>
-                  {one === 0
-                    ? "no delay"
-                    : one * SECOND < MINUTE
-                      ? `${one} s`
-                      : formatStep(one * SECOND)}
-                </option>
-              ))}
-            </select>
+              change={(holdSeconds) => change({ holdSeconds })}
+            />
           </label>
           <label>
             Severity
-            <select
-              className={controls.input}
+            <Select
+              options={[["", "none"], ...severities]}
               value={draft.severity}
-              onChange={(event) => change({ severity: event.target.value })}
-            >
-              <option value="">none</option>
-              {severities.map((one) => (
-                <option key={one}>{one}</option>
-              ))}
-            </select>
+              change={(severity) => change({ severity })}
+            />
           </label>
           <label>
             Name
-            <input
-              className={controls.input}
+            <Input
               value={draft.title}
-              onChange={(event) => change({ title: event.target.value })}
+              change={(value) => change({ title: value })}
               maxLength={200}
               required
             />
           </label>
           <label>
             Summary
-            <input
-              className={controls.input}
+            <Input
               value={draft.summary}
-              onChange={(event) => change({ summary: event.target.value })}
+              change={(value) => change({ summary: value })}
               placeholder="e.g. posting is slow, {{ $value }}"
             />
           </label>
           <label>
             Labels
-            <input
-              className={controls.input}
+            <Input
               value={draft.labels}
-              onChange={(event) => change({ labels: event.target.value })}
+              change={(value) => change({ labels: value })}
               placeholder="team=orders"
               aria-invalid={wrongLabel !== undefined}
             />
@@ -235,11 +211,7 @@ export default function RuleDialog({ queries, stored, close }: RuleDialogProps) 
           </p>
         )}
         <ReceiverSummary unsaved={receiver} />
-        {save.error && (
-          <p role="alert" className="errorText">
-            {save.error.message}
-          </p>
-        )}
+        <ErrorMessage error={save.error} />
         <footer>
           <Button type="submit" variant="primary" disabled={!isWhole || save.isPending}>
             Save

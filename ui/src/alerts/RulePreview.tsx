@@ -3,7 +3,8 @@ import type { RulePreview as Preview } from "../api/alerting";
 import { ApiError } from "../api/http";
 import { valuesOf } from "../api/queried";
 import { SessionRange, useSession } from "../app/session";
-import controls from "../controls/controls.module.css";
+import { Segments } from "../controls/fields";
+import { ErrorMessage } from "../controls/states";
 import { plainText } from "../controls/plainText";
 import { useSettled } from "../controls/useSettled";
 import type { SeriesSet } from "../series/seriesSet";
@@ -21,9 +22,9 @@ import { useRulePreview } from "./useRulePreview";
 import css from "./ruleDialog.module.css";
 
 const LENGTHS = [
-  ["3 hours", 3 * HOUR],
-  ["day", DAY],
-  ["7 days", 7 * DAY],
+  [3 * HOUR, "3 hours"],
+  [DAY, "day"],
+  [7 * DAY, "7 days"],
 ] as const;
 
 interface RulePreviewProps {
@@ -53,21 +54,10 @@ export function RulePreview({ draft, change }: RulePreviewProps) {
             <Fired
               draft={draft}
               range={range}
-              length={LENGTHS.find(([, nanos]) => nanos === length)?.[0] ?? ""}
+              length={LENGTHS.find(([nanos]) => nanos === length)?.[1] ?? ""}
             />
           )}
-          <div className={controls.segments} role="group" aria-label="Preview range">
-            {LENGTHS.map(([name, nanos]) => (
-              <button
-                key={name}
-                type="button"
-                aria-pressed={length === nanos}
-                onClick={() => setLength(nanos)}
-              >
-                {name}
-              </button>
-            ))}
-          </div>
+          <Segments label="Preview range" options={LENGTHS} value={length} change={setLength} />
         </div>
       </section>
     </SessionRange>
@@ -136,11 +126,7 @@ function Lines({
     [lines, set, values, limit],
   );
   if (error) {
-    return (
-      <p className="errorText" role="alert">
-        {error.message}
-      </p>
-    );
+    return <ErrorMessage error={error} />;
   }
   return (
     <TimeChart

@@ -1,5 +1,4 @@
-import controls from "../controls/controls.module.css";
-import { plainText } from "../controls/plainText";
+import { Select } from "../controls/fields";
 
 interface ServiceFilterProps {
   /** In any order, and with repetitions. */
@@ -10,19 +9,13 @@ interface ServiceFilterProps {
 
 /** Narrows a list to one service. */
 export function ServiceFilter({ services, chosen, choose }: ServiceFilterProps) {
+  const names = [...new Set([...services, ...(chosen ? [chosen] : [])])].sort();
   return (
-    <select
-      className={controls.input}
+    <Select
       aria-label="Service"
+      options={[["", "All services"], ...names]}
       value={chosen ?? ""}
-      onChange={(event) => choose(event.target.value || undefined)}
-    >
-      <option value="">All services</option>
-      {[...new Set([...services, ...(chosen ? [chosen] : [])])].sort().map((one) => (
-        <option key={one} value={one}>
-          {plainText(one)}
-        </option>
-      ))}
-    </select>
+      change={(name) => choose(name || undefined)}
+    />
   );
 }

@@ -8,10 +8,10 @@ import {
 import { usePermissionError } from "../app/rights";
 import { useSession } from "../app/session";
 import { Button } from "../controls/Button";
-import controls from "../controls/controls.module.css";
+import { Input, Select } from "../controls/fields";
 import { GuardedButton } from "../controls/GuardedButton";
 import { plainText } from "../controls/plainText";
-import { Failure, LoadingBar } from "../controls/states";
+import { ErrorMessage, Failure, LoadingBar } from "../controls/states";
 import { formatMinute } from "../time/format";
 import { DAY, HOUR, unixNanos, unixNanosOfMillis } from "../time/units";
 import { matchersText } from "./matchers";
@@ -25,11 +25,7 @@ export function SilenceList() {
   const refusal = usePermissionError("write");
   if (!silences.data) {
     return silences.error ? (
-      <Failure
-        what="Could not load the silences"
-        error={silences.error}
-        retry={() => void silences.refetch()}
-      />
+      <Failure what="Could not load the silences" query={silences} />
     ) : (
       <LoadingBar on />
     );
@@ -84,21 +80,17 @@ function SilenceLine({
           Expire
         </GuardedButton>
       </span>
-      {end.error && (
-        <p role="alert" className="errorText">
-          {end.error.message}
-        </p>
-      )}
+      <ErrorMessage error={end.error} />
     </div>
   );
 }
 
 const LENGTHS = [
-  ["1 hour", HOUR],
-  ["4 hours", 4 * HOUR],
-  ["1 day", DAY],
-  ["1 week", 7 * DAY],
-  ["4 weeks", 28 * DAY],
+  [HOUR, "1 hour"],
+  [4 * HOUR, "4 hours"],
+  [DAY, "1 day"],
+  [7 * DAY, "1 week"],
+  [28 * DAY, "4 weeks"],
 ] as const;
 
 function SilenceForm() {
@@ -125,31 +117,18 @@ function SilenceForm() {
         save.mutate(undefined);
       }}
     >
-      <select
-        className={controls.input}
-        aria-label="Duration"
-        value={nanos}
-        onChange={(event) => setNanos(Number(event.target.value))}
-      >
-        {LENGTHS.map(([name, length]) => (
-          <option key={name} value={length}>
-            {name}
-          </option>
-        ))}
-      </select>
-      <input
-        className={controls.input}
+      <Select aria-label="Duration" options={LENGTHS} value={nanos} change={setNanos} />
+      <Input
         aria-label="Labels"
         value={text}
-        onChange={(event) => setText(event.target.value)}
+        change={setText}
         placeholder="service=ledger, severity=warning"
         aria-invalid={wrong !== undefined}
       />
-      <input
-        className={controls.input}
+      <Input
         aria-label="Comment"
         value={why}
-        onChange={(event) => setWhy(event.target.value)}
+        change={setWhy}
         placeholder="Comment"
         maxLength={200}
       />
@@ -167,11 +146,7 @@ function SilenceForm() {
           Invalid label: {wrong} (expected: name=value)
         </p>
       )}
-      {save.error && (
-        <p className="errorText" role="alert">
-          {save.error.message}
-        </p>
-      )}
+      <ErrorMessage error={save.error} />
     </form>
   );
 }

@@ -1,5 +1,6 @@
 import type { ReceiverResponse } from "../api/alerting";
 import { plainText } from "../controls/plainText";
+import { ErrorMessage } from "../controls/states";
 import { formatRough } from "../time/format";
 
 /** A receiver's response to a test notification. */
@@ -20,11 +21,7 @@ export function TestResponse({
     );
   }
   if (error) {
-    return (
-      <p role="alert" className="errorText">
-        {error.message}
-      </p>
-    );
+    return <ErrorMessage error={error} />;
   }
   return data ? (
     <p role="status" className={data.delivered ? "okText" : "errorText"}>

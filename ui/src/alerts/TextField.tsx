@@ -1,4 +1,4 @@
-import controls from "../controls/controls.module.css";
+import { Input } from "../controls/fields";
 
 interface TextFieldProps {
   readonly label: string;
@@ -23,11 +23,10 @@ export function TextField({
   return (
     <label data-wide={isWide}>
       {label}
-      <input
-        className={controls.input}
+      <Input
         type={type}
         value={value}
-        onChange={(event) => change(event.target.value)}
+        change={change}
         placeholder={example}
         aria-invalid={isWrong}
         autoComplete={type === "password" ? "new-password" : "off"}

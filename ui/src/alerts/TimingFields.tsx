@@ -1,4 +1,4 @@
-import controls from "../controls/controls.module.css";
+import { Select } from "../controls/fields";
 import { formatStep } from "../time/format";
 import { SECOND } from "../time/units";
 import type { RuleDraft } from "./ruleDraft";
@@ -47,21 +47,13 @@ interface SecondsFieldProps {
 
 function SecondsField({ label, byDefault, title, choices, value, choose }: SecondsFieldProps) {
   const all = [...new Set([...choices, value ?? choices[0]])].sort((a, b) => a - b);
+  const options = all.map(
+    (one) => [one, one < 60 ? `${one} s` : formatStep(one * SECOND)] as const,
+  );
   return (
     <label title={title}>
       {label}
-      <select
-        className={controls.input}
-        value={value ?? ""}
-        onChange={({ target }) => choose(target.value === "" ? undefined : Number(target.value))}
-      >
-        <option value="">{byDefault}</option>
-        {all.map((one) => (
-          <option key={one} value={one}>
-            {one < 60 ? `${one} s` : formatStep(one * SECOND)}
-          </option>
-        ))}
-      </select>
+      <Select options={[[undefined, byDefault], ...options]} value={value} change={choose} />
     </label>
   );
 }

@@ -120,11 +120,7 @@ function LogAnalysis() {
       ) : keys.data ? (
         <GroupResults builder={logQueries(records, analysis.by, keys.data)} />
       ) : keys.error ? (
-        <Failure
-          what="The fields could not be loaded"
-          error={keys.error}
-          retry={() => void keys.refetch()}
-        />
+        <Failure what="The fields could not be loaded" query={keys} />
       ) : (
         <LoadingBar on />
       )}

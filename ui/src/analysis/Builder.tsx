@@ -2,7 +2,7 @@ import { ChevronDown, Plus, X } from "lucide-react";
 import type { MouseEvent } from "react";
 import { ExactSwitch } from "../controls/Accuracy";
 import { Button } from "../controls/Button";
-import controls from "../controls/controls.module.css";
+import { Segments, Select } from "../controls/fields";
 import { plainText } from "../controls/plainText";
 import { writeColumns } from "../logs/list/columns";
 import { fieldText } from "../logs/query/terms";
@@ -35,18 +35,17 @@ export function Builder({ fields }: { readonly fields: Fields }) {
   return (
     <>
       <div className={css.bar}>
-        <div className={controls.segments} role="group" aria-label="Signal">
-          {([undefined, "logs"] as const).map((one) => (
-            <button
-              key={one ?? "spans"}
-              type="button"
-              aria-pressed={signal === (one ?? "spans")}
-              onClick={() => signal !== (one ?? "spans") && change({ ...CLEARED, signal: one })}
-            >
-              {one ? "Logs" : "Spans"}
-            </button>
-          ))}
-        </div>
+        <Segments
+          label="Signal"
+          options={[
+            ["spans", "Spans"],
+            ["logs", "Logs"],
+          ]}
+          value={signal}
+          change={(one) =>
+            one !== signal && change({ ...CLEARED, signal: one === "logs" ? one : undefined })
+          }
+        />
         <ViewTabs chosen={view === "table" ? undefined : view} />
       </div>
       <div className={css.bar}>
@@ -129,23 +128,17 @@ function Calculations({ fields }: { readonly fields: Fields["numeric"] }) {
       <span className="text3">Calculate</span>
       {[...calculations.entries()].map(([index, one]) => (
         <span key={index} className={css.calculation}>
-          <select
-            className={controls.input}
+          <Select
             aria-label={`Function ${index + 1}`}
+            options={Object.entries(FUNCTIONS) as [FunctionName, string][]}
             value={one.function}
-            onChange={({ target: { value } }) =>
+            change={(value) =>
               replace(index, {
-                function: value as FunctionName,
+                function: value,
                 field: value === "count" ? "" : one.field || defaultField,
               })
             }
-          >
-            {Object.entries(FUNCTIONS).map(([value, name]) => (
-              <option key={value} value={value}>
-                {name}
-              </option>
-            ))}
-          </select>
+          />
           {one.function !== "count" && (
             <FieldPicker
               label="Numeric field"

@@ -54,11 +54,7 @@ export function GroupResults({ builder }: { readonly builder: QueryBuilder }) {
           </Strip>
         )}
         {failed ? (
-          <Failure
-            what="The query failed"
-            error={failed.error}
-            retry={() => void failed.refetch()}
-          />
+          <Failure what="The query failed" query={failed} />
         ) : analysis.calculations.length === 0 ? (
           <Message title="Choose a field to calculate" />
         ) : table.data && rows.length === 0 ? (

@@ -56,11 +56,7 @@ export function SpanTable({ spans, fields }: { readonly spans: string; readonly 
           </Strip>
         )}
         {result.error ? (
-          <Failure
-            what="The query failed"
-            error={result.error}
-            retry={() => void result.refetch()}
-          />
+          <Failure what="The query failed" query={result} />
         ) : data?.rows.length === 0 ? (
           <Message title="No results">
             <p>No spans in this time range match the filter.</p>

@@ -17,7 +17,7 @@ test("a failure says what, why and which request, and can be tried again", async
   const error = new ApiError(400, "bad query", "req-1", [
     { field: "query:7", description: "expected a value" },
   ]);
-  render(<Failure what="The search failed" error={error} retry={retry} />);
+  render(<Failure what="The search failed" query={{ error, refetch: retry }} />);
   expect(screen.getByRole("status").textContent).toContain("bad query");
   expect(screen.getByRole("status").textContent).toContain("query:7 expected a value");
   expect(screen.getByRole("status").textContent).toContain("req-1");

@@ -4,6 +4,7 @@ import { messageOf } from "../api/messageOf";
 import type { Statistics } from "../api/statistics";
 import { Button } from "./Button";
 import { CopyButton } from "./CopyButton";
+import { plainText } from "./plainText";
 import css from "./controls.module.css";
 
 interface MessageProps {
@@ -25,11 +26,10 @@ export function Message({ title, children, actions }: MessageProps) {
 
 interface FailureProps {
   readonly what: string;
-  readonly error: unknown;
-  readonly retry: () => void;
+  readonly query: { readonly error: unknown; readonly refetch: () => unknown };
 }
 
-export function Failure({ what, error, retry }: FailureProps) {
+export function Failure({ what, query: { error, refetch } }: FailureProps) {
   const known = error instanceof ApiError ? error : undefined;
   const text = messageOf(error);
   const violations = known?.violations.filter((one) => !text.includes(one.description)) ?? [];
@@ -41,7 +41,7 @@ export function Failure({ what, error, retry }: FailureProps) {
   ].join("\n");
   const actions = (
     <>
-      <Button variant="primary" onClick={retry}>
+      <Button variant="primary" onClick={() => void refetch()}>
         Retry
       </Button>
       <CopyButton text={details} what="details" label="Copy details" />
@@ -58,6 +58,20 @@ export function Failure({ what, error, retry }: FailureProps) {
       {known?.requestId && <p className={css.requestId}>Request {known.requestId}</p>}
     </Message>
   );
+}
+
+interface ErrorMessageProps {
+  readonly error: Error | string | null | undefined;
+  readonly className?: string;
+}
+
+/** An error in a form or panel; renders nothing without one. */
+export function ErrorMessage({ error, className = "" }: ErrorMessageProps) {
+  return error ? (
+    <p role="alert" className={`errorText ${className}`}>
+      {plainText(messageOf(error))}
+    </p>
+  ) : null;
 }
 
 /** The yellow strip above a result that is partial or has warnings. */
@@ -79,17 +93,11 @@ export function Strip({ children }: { readonly children: React.ReactNode }) {
 }
 
 /** The warning above an earlier result that stays visible because the refresh failed. */
-export function StaleStrip({
-  error,
-  retry,
-}: {
-  readonly error: Error;
-  readonly retry: () => void;
-}) {
+export function StaleStrip({ query: { error, refetch } }: Pick<FailureProps, "query">) {
   return (
     <Strip>
-      Refresh failed, showing earlier results: {error.message}{" "}
-      <Button variant="ghost" onClick={retry}>
+      Refresh failed, showing earlier results: {messageOf(error)}{" "}
+      <Button variant="ghost" onClick={() => void refetch()}>
         Retry
       </Button>
     </Strip>

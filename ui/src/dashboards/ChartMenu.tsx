@@ -6,7 +6,7 @@ import type { RuleQuery } from "../alerts/ruleDraft";
 import { unitOfRule } from "../alerts/ruleUnit";
 import { usePermissionError } from "../app/rights";
 import { keepShared, type SharedSearch } from "../app/search";
-import controls from "../controls/controls.module.css";
+import { Button } from "../controls/Button";
 import { Popover } from "../controls/Popover";
 import type { Panel } from "./model";
 import css from "./dashboards.module.css";
@@ -41,14 +41,9 @@ export function ChartMenu({ queries, panel = linesOf(queries) }: ChartMenuProps)
         open={shown === "menu" || shown === "dashboards"}
         setOpen={(open) => show(open ? "menu" : undefined)}
         renderTrigger={(button) => (
-          <button
-            {...button}
-            className={`${controls.button} ${controls.ghost} ${controls.icon}`}
-            aria-label="Chart menu"
-            title="Chart menu"
-          >
+          <Button {...button} variant="ghost" icon aria-label="Chart menu" title="Chart menu">
             <Ellipsis size={15} aria-hidden="true" />
-          </button>
+          </Button>
         )}
       >
         {shown === "dashboards" ? (

@@ -3,6 +3,7 @@ import { useNavigate } from "@tanstack/react-router";
 import { useState } from "react";
 import type { SharedSearch } from "../app/search";
 import { useSession } from "../app/session";
+import { ErrorMessage } from "../controls/states";
 import { draftOf, storeDraft, NEW } from "./local/drafts";
 import { withPanel, type Panel } from "./model";
 import { SHOWN_NAMES } from "./names";
@@ -88,11 +89,7 @@ export default function DashboardChoice({
       <button type="button" onClick={() => adding.mutate(NEW)}>
         New dashboard
       </button>
-      {(adding.error ?? known.error) && (
-        <p className="errorText" role="alert">
-          {(adding.error ?? known.error)?.message}
-        </p>
-      )}
+      <ErrorMessage error={adding.error ?? known.error} />
     </>
   );
 }

@@ -3,8 +3,8 @@ import { Ellipsis } from "lucide-react";
 import { useState } from "react";
 import { BASE_PATH } from "../api/base";
 import { usePermissionError } from "../app/rights";
+import { Button } from "../controls/Button";
 import { copyText } from "../controls/CopyButton";
-import controls from "../controls/controls.module.css";
 import { Popover } from "../controls/Popover";
 import { useDashboardSearch } from "./DashboardFrame";
 import { download } from "./files";
@@ -62,14 +62,15 @@ export function DashboardMenu({ name, dashboard }: DashboardMenuProps) {
       open={isOpen}
       setOpen={setOpen}
       renderTrigger={(button) => (
-        <button
+        <Button
           {...button}
-          className={`${controls.button} ${controls.ghost} ${controls.icon}`}
+          variant="ghost"
+          icon
           aria-label="More"
           title="History, download and more"
         >
           <Ellipsis size={15} aria-hidden="true" />
-        </button>
+        </Button>
       )}
     >
       {entries.map(([label, run]) => (

@@ -65,7 +65,10 @@ function Named({ name }: { readonly name: string }) {
   }
   if (copy.error) {
     return (
-      <Failure what="The dashboard could not be loaded" error={copy.error} retry={copy.reload} />
+      <Failure
+        what="The dashboard could not be loaded"
+        query={{ error: copy.error, refetch: copy.reload }}
+      />
     );
   }
   return copy.stored ? (

@@ -4,6 +4,7 @@ import { searchTraces } from "../api/traces";
 import { useSession } from "../app/session";
 import type { SharedSearch } from "../app/search";
 import { plainText } from "../controls/plainText";
+import { ErrorMessage } from "../controls/states";
 import { ErrorCount, Timestamp } from "../controls/text";
 import { Severity } from "../controls/Severity";
 import { logqlSource, searchSource } from "../logs/source";
@@ -30,11 +31,7 @@ export function LogsPanel({ query: { language, text }, shared }: ListPanelProps)
       (language === "logql" ? logqlSource : searchSource)(http, text, range).newest(signal),
   });
   if (logs.error) {
-    return (
-      <p className={`${css.none} errorText`} role="alert">
-        {logs.error.message}
-      </p>
-    );
+    return <ErrorMessage error={logs.error} className={css.none} />;
   }
   return (
     <div className={css.lines} tabIndex={0} role="region" aria-label="Log records">
@@ -85,11 +82,7 @@ export function TracesPanel({ query: { text }, shared }: ListPanelProps) {
     structuralSharing: false,
   });
   if (traces.error) {
-    return (
-      <p className={`${css.none} errorText`} role="alert">
-        {traces.error.message}
-      </p>
-    );
+    return <ErrorMessage error={traces.error} className={css.none} />;
   }
   return (
     <div className={css.lines} tabIndex={0} role="region" aria-label="Traces">

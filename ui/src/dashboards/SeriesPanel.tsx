@@ -3,6 +3,7 @@ import type { SharedSearch } from "../app/search";
 import { useSession } from "../app/session";
 import { Accuracy } from "../controls/Accuracy";
 import { plainText } from "../controls/plainText";
+import { ErrorMessage } from "../controls/states";
 import { useGrid } from "../metrics/useMetrics";
 import type { Line, Shape } from "../series/chartData";
 import { heatOf } from "../series/heat";
@@ -50,11 +51,7 @@ export function SeriesPanel({ panel, show, queries: written }: SeriesPanelProps)
     useGrid(),
   );
   if (results.error) {
-    return (
-      <p className={`${css.none} errorText`} role="alert">
-        {results.error.message}
-      </p>
-    );
+    return <ErrorMessage error={results.error} className={css.none} />;
   }
   if (joined === undefined) {
     return <p className={css.none}>{results.isPending ? "Loading" : ""}</p>;

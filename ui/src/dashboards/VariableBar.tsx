@@ -1,6 +1,7 @@
 import { ChevronDown } from "lucide-react";
 import { lazy, Suspense, useState } from "react";
-import controls from "../controls/controls.module.css";
+import { Button } from "../controls/Button";
+import { Input, Select } from "../controls/fields";
 import { Popover } from "../controls/Popover";
 import { plainText } from "../controls/plainText";
 import { ALL } from "./interpolate";
@@ -54,12 +55,11 @@ function OneValue({
   const [edit, setEdit] = useState<{ readonly before: string; readonly typed: string }>();
   const [text = ""] = chosen;
   return values.length === 0 || edit ? (
-    <input
-      className={controls.input}
+    <Input
       aria-label={variable.name}
       value={edit?.typed ?? text}
       onFocus={() => setEdit({ before: text, typed: text })}
-      onChange={(event) => setEdit({ before: edit?.before ?? text, typed: event.target.value })}
+      change={(value) => setEdit({ before: edit?.before ?? text, typed: value })}
       onBlur={() => {
         if (edit && edit.typed !== edit.before) {
           set(edit.typed);
@@ -69,13 +69,7 @@ function OneValue({
       onKeyDown={(event) => event.key === "Enter" && event.currentTarget.blur()}
     />
   ) : (
-    <select className={controls.input} value={text} onChange={(event) => set(event.target.value)}>
-      {[...new Set([...chosen, ...values])].map((value) => (
-        <option key={value} value={value}>
-          {value}
-        </option>
-      ))}
-    </select>
+    <Select options={[...new Set([...chosen, ...values])]} value={text} change={set} />
   );
 }
 
@@ -102,10 +96,10 @@ function SeveralValues({
       className={css.values}
       align="start"
       renderTrigger={(button) => (
-        <button {...button} className={controls.button} aria-label={`${variable.name}: ${text}`}>
+        <Button {...button} aria-label={`${variable.name}: ${text}`}>
           <span className="cut">{text}</span>
           <ChevronDown size={13} aria-hidden="true" />
-        </button>
+        </Button>
       )}
     >
       <label>

@@ -24,8 +24,8 @@ export const LANGUAGE_NAMES: Readonly<Record<PanelLanguage, string>> = {
   search: "Log search",
 };
 
-export const LEVEL_NAMES: Readonly<Record<Level, string>> = {
-  ok: "OK",
-  warn: "Warning",
-  error: "Error",
-};
+export const LEVEL_OPTIONS: readonly (readonly [Level, string])[] = [
+  ["ok", "OK"],
+  ["warn", "Warning"],
+  ["error", "Error"],
+];

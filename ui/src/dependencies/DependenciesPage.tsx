@@ -6,6 +6,7 @@ import { useSession } from "../app/session";
 import { useRemembered } from "../app/useRemembered";
 import { ROW_KEYS, useRowKeys } from "../app/useRowKeys";
 import { Accuracy, SERVICE_PERCENTILE_ERROR } from "../controls/Accuracy";
+import { Input } from "../controls/fields";
 import { currentFigures, healthText, isAbnormal, toneOf } from "../services/health";
 import { useHealth, useTrends } from "../services/useHealth";
 import controls from "../controls/controls.module.css";
@@ -46,10 +47,9 @@ export function DependenciesPage() {
         <h1>Dependencies</h1>
         <span className="text3 cut">Databases, queues and external hosts, by total time</span>
         <span className="grow" />
-        <input
-          className={controls.input}
+        <Input
           value={filter}
-          onChange={(event) => setFilter(event.target.value)}
+          change={setFilter}
           placeholder="Filter by name"
           aria-label="Filter by name"
           data-query
@@ -61,9 +61,9 @@ export function DependenciesPage() {
       <LoadingBar on={isFetching || health.isFetching} />
       <HealthErrorStrip results={[health]} />
       <PartialStrip statistics={data?.statistics} />
-      {error && data && <StaleStrip error={error} retry={() => void refetch()} />}
+      {error && data && <StaleStrip query={{ error, refetch }} />}
       {error && !data ? (
-        <Failure what="Could not load dependencies" error={error} retry={() => void refetch()} />
+        <Failure what="Could not load dependencies" query={{ error, refetch }} />
       ) : data?.total === 0 ? (
         <Message title="No dependencies in this time range">
           <p>

@@ -70,7 +70,7 @@ function Content(node: Pick<GraphNode, "type" | "name">) {
           [data, statements.data, delay.data].map((one) => one?.statistics),
         )}
       />
-      {error && data && <StaleStrip error={error} retry={() => void refetch()} />}
+      {error && data && <StaleStrip query={{ error, refetch }} />}
       {data ? (
         <div className={css.body}>
           <DependencyCharts
@@ -99,7 +99,7 @@ function Content(node: Pick<GraphNode, "type" | "name">) {
           <p>Choose a longer time range or another environment.</p>
         </Message>
       ) : error ? (
-        <Failure what="Could not load the dependency" error={error} retry={() => void refetch()} />
+        <Failure what="Could not load the dependency" query={{ error, refetch }} />
       ) : (
         <div className="grow" />
       )}

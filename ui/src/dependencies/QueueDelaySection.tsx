@@ -27,7 +27,7 @@ export function QueueDelaySection({ result, shared }: QueueDelaySectionProps) {
       </header>
       {error &&
         (data ? (
-          <StaleStrip error={error} retry={() => void refetch()} />
+          <StaleStrip query={{ error, refetch }} />
         ) : (
           <Strip>Could not load the delays: {error.message}</Strip>
         ))}

@@ -35,7 +35,7 @@ export function Statements({ type, result, health, shared, readAll }: Statements
   const shown = data.statements.length;
   return (
     <>
-      {error && <StaleStrip error={error} retry={() => void refetch()} />}
+      {error && <StaleStrip query={{ error, refetch }} />}
       {data.isSampled && (
         <p className={css.sample} role="status">
           The numbers below are estimated from a sample of {formatCount(data.examinedCalls)} calls.

@@ -1,7 +1,7 @@
 import { Link, useNavigate, useParams, useSearch } from "@tanstack/react-router";
 import { keepShared, type SharedSearch } from "../app/search";
 import { Accuracy, SERVICE_PERCENTILE_ERROR } from "../controls/Accuracy";
-import controls from "../controls/controls.module.css";
+import { Segments } from "../controls/fields";
 import { plainText } from "../controls/plainText";
 import { Failure, LoadingBar, Message, PartialStrip, StaleStrip, Strip } from "../controls/states";
 import { Cost, StatusBar } from "../controls/StatusBar";
@@ -46,22 +46,19 @@ export default function DeployPage() {
         )}
         <span className="grow" />
         <span className="text3">Periods of up to</span>
-        <div className={controls.segments} role="group" aria-label="Length of the periods">
-          {WINDOWS.map(([window, nanos]) => (
-            <button
-              key={nanos}
-              type="button"
-              aria-pressed={search.window === window}
-              onClick={() => void navigate({ search: { ...search, window } })}
-            >
-              {nanos < DAY ? formatStep(nanos) : `${nanos / DAY} days`}
-            </button>
-          ))}
-        </div>
+        <Segments
+          label="Length of the periods"
+          options={WINDOWS.map(([window, nanos]) => [
+            window,
+            nanos < DAY ? formatStep(nanos) : `${nanos / DAY} days`,
+          ])}
+          value={search.window}
+          change={(window) => void navigate({ search: { ...search, window } })}
+        />
       </header>
       <LoadingBar on={isFetching} />
       <PartialStrip statistics={data?.statistics} />
-      {error && data && <StaleStrip error={error} retry={() => void refetch()} />}
+      {error && data && <StaleStrip query={{ error, refetch }} />}
       {data?.comparison ? (
         <Content comparison={data.comparison} shared={shared} />
       ) : data ? (
@@ -75,7 +72,7 @@ export default function DeployPage() {
           </p>
         </Message>
       ) : error ? (
-        <Failure what="Could not compare the versions" error={error} retry={() => void refetch()} />
+        <Failure what="Could not compare the versions" query={{ error, refetch }} />
       ) : (
         <div className="grow">
           <SkeletonRows />

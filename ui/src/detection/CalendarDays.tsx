@@ -1,7 +1,7 @@
 import { X } from "lucide-react";
 import type { CalendarDay } from "../api/calendar";
 import { Button } from "../controls/Button";
-import controls from "../controls/controls.module.css";
+import { Input } from "../controls/fields";
 
 const COLUMNS = [
   { field: "date", title: "Date", type: "date" },
@@ -35,8 +35,7 @@ export function CalendarDays({ days, change }: CalendarDaysProps) {
           <tr key={index}>
             {COLUMNS.map(({ field, title, type }) => (
               <td key={field}>
-                <input
-                  className={controls.input}
+                <Input
                   type={type}
                   aria-label={`${title} of day ${index + 1}`}
                   required={field === "date"}

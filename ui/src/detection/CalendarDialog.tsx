@@ -4,7 +4,8 @@ import { getCalendar, setCalendar, withCalendarFile, type Calendar } from "../ap
 import { Dialog } from "../app/Dialog";
 import { useSession } from "../app/session";
 import { Button } from "../controls/Button";
-import controls from "../controls/controls.module.css";
+import { Input } from "../controls/fields";
+import { ErrorMessage } from "../controls/states";
 import { GuardedButton } from "../controls/GuardedButton";
 import { plainText } from "../controls/plainText";
 import { CalendarDays } from "./CalendarDays";
@@ -65,13 +66,12 @@ function CalendarForm({ first, close }: { readonly first: Calendar; readonly clo
       <fieldset disabled={request.isPending}>
         <label>
           Time zone{" "}
-          <input
-            className={controls.input}
+          <Input
             list="calendar-zones"
             required
             spellCheck={false}
             value={calendar.timeZone}
-            onChange={(event) => change({ ...calendar, timeZone: event.target.value })}
+            change={(value) => change({ ...calendar, timeZone: value })}
           />
         </label>
         <datalist id="calendar-zones">
@@ -86,11 +86,7 @@ function CalendarForm({ first, close }: { readonly first: Calendar; readonly clo
           {plainText(one)}
         </p>
       ))}
-      {request.error && (
-        <p role="alert" className="errorText">
-          {request.error.message}
-        </p>
-      )}
+      <ErrorMessage error={request.error} />
       <input
         ref={chooser}
         type="file"

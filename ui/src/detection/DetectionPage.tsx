@@ -46,11 +46,7 @@ export function DetectionPage() {
         <p>Alert rules still work.</p>
       </Message>
     ) : result.error ? (
-      <Failure
-        what="Could not load the anomaly detection status"
-        error={result.error}
-        retry={() => void result.refetch()}
-      />
+      <Failure what="Could not load the anomaly detection status" query={result} />
     ) : (
       <LoadingBar on />
     );

@@ -28,12 +28,11 @@ export function ErrorGroupPage() {
   const shared = keepShared(useSearch({ from: "/errors/$id" }));
   const result = useErrorGroup(id);
   const data = result.data;
-  const retry = () => void result.refetch();
   return (
     <>
       <LoadingBar on={result.isFetching} />
       <PartialStrip statistics={data?.statistics} />
-      {result.error && data && <StaleStrip error={result.error} retry={retry} />}
+      {result.error && data && <StaleStrip query={result} />}
       <header className={`${services.head} ${css.head}`}>
         <Link to="/errors" search={shared} className="accentText">
           Errors
@@ -46,7 +45,7 @@ export function ErrorGroupPage() {
       {data ? (
         <Details details={data} shared={shared} />
       ) : result.error ? (
-        <Failure what="Could not load the error group" error={result.error} retry={retry} />
+        <Failure what="Could not load the error group" query={result} />
       ) : (
         <SkeletonRows />
       )}

@@ -4,7 +4,7 @@ import { useState } from "react";
 import type { ErrorGroup, ErrorGroups } from "../api/errorGroups";
 import { keepShared, type ErrorsSearch } from "../app/search";
 import { Button } from "../controls/Button";
-import controls from "../controls/controls.module.css";
+import { Input, Segments } from "../controls/fields";
 import { plainText } from "../controls/plainText";
 import { Failure, LoadingBar, Message, PartialStrip } from "../controls/states";
 import { Cost, StatusBar } from "../controls/StatusBar";
@@ -54,21 +54,15 @@ export function ErrorsPage() {
       <PartialStrip statistics={data?.statistics} />
       <header className={`${services.head} ${css.head}`}>
         <h1>Errors</h1>
-        <div className={controls.segments} role="group" aria-label="Status">
-          {STATUSES.map(([status, name]) => (
-            <button
-              key={name}
-              type="button"
-              aria-pressed={search.status === status}
-              onClick={() => go({ status })}
-            >
-              {name}
-            </button>
-          ))}
-        </div>
-        <input
+        <Segments
+          label="Status"
+          options={STATUSES}
+          value={search.status}
+          change={(status) => go({ status })}
+        />
+        <Input
           key={search.q}
-          className={controls.input}
+
           defaultValue={search.q}
           onKeyDown={({ key, currentTarget }) =>
             key === "Enter" && go({ q: currentTarget.value.trim() || undefined })
@@ -92,11 +86,7 @@ export function ErrorsPage() {
       {isGroupingOpen && <GroupingDialog close={() => showGrouping(false)} />}
       <NewSince deploys={data?.deploys ?? []} search={search} go={go} />
       {result.error ? (
-        <Failure
-          what="Could not list the errors"
-          error={result.error}
-          retry={() => void result.refetch()}
-        />
+        <Failure what="Could not list the errors" query={result} />
       ) : data === undefined ? (
         <SkeletonRows />
       ) : data.groups.length === 0 ? (

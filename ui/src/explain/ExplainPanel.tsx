@@ -70,7 +70,7 @@ export default function ExplainPanel({
       </header>
       <LoadingBar on={isFetching} />
       <PartialStrip statistics={first?.statistics} />
-      {error && <Failure what="The comparison failed" error={error} retry={retry} />}
+      {error && <Failure what="The comparison failed" query={{ error, refetch: retry }} />}
       {differences && (
         <>
           {chooseConditions && (

@@ -30,15 +30,9 @@ export function ChangesPage() {
     <>
       <LoadingBar on={result.isFetching} />
       <PartialStrip statistics={changes?.statistics} />
-      {result.error && changes && (
-        <StaleStrip error={result.error} retry={() => void result.refetch()} />
-      )}
+      {result.error && changes && <StaleStrip query={result} />}
       {result.error && !changes ? (
-        <Failure
-          what="Could not load changes"
-          error={result.error}
-          retry={() => void result.refetch()}
-        />
+        <Failure what="Could not load changes" query={result} />
       ) : changes ? (
         <ChangesView changes={changes} comparison={search.cmp} shared={shared} />
       ) : (

@@ -18,7 +18,7 @@ export function HomePage() {
   }
   if (data === undefined) {
     return error ? (
-      <Failure what="Could not load the server status" error={error} retry={() => void refetch()} />
+      <Failure what="Could not load the server status" query={{ error, refetch }} />
     ) : (
       <LoadingBar on />
     );

@@ -78,11 +78,7 @@ export function Overview({ status, fetchedMillis }: OverviewProps) {
         <div className={css.columns}>
           <div>
             {health.error ? (
-              <Failure
-                what="Could not load services"
-                error={health.error}
-                retry={() => void health.refetch()}
-              />
+              <Failure what="Could not load services" query={health} />
             ) : health.data?.size === 0 ? (
               <p className="text2">
                 Services appear here when they send spans.{" "}

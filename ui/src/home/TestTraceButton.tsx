@@ -7,6 +7,7 @@ import { awaitSpan } from "../api/spans";
 import type { SharedSearch } from "../app/search";
 import { useSession } from "../app/session";
 import { Button } from "../controls/Button";
+import { ErrorMessage } from "../controls/states";
 import { testTelemetry } from "./testTrace";
 import css from "./home.module.css";
 
@@ -33,9 +34,7 @@ export function TestTraceButton() {
         {send.isPending ? "Sending" : "Send test trace"}
       </Button>
       {send.error ? (
-        <p className="errorText" role="alert">
-          {send.error.message}
-        </p>
+        <ErrorMessage error={send.error} />
       ) : !mayIngest ? (
         <p>
           You need the ingest permission in this tenant to send a test trace. An administrator can

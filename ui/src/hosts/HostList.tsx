@@ -7,7 +7,7 @@ import { useSession } from "../app/session";
 import { ROW_KEYS } from "../app/useRowKeys";
 import { ClockList } from "../clocks/ClockList";
 import { Button } from "../controls/Button";
-import controls from "../controls/controls.module.css";
+import { Input } from "../controls/fields";
 import { Failure, LoadingBar, Message, PartialStrip } from "../controls/states";
 import { Cost, StatusBar } from "../controls/StatusBar";
 import { Tabs } from "../controls/Tabs";
@@ -67,12 +67,11 @@ export function HostList({ search }: { readonly search: HostsSearch }) {
           choose={(view) => change({ view, sort: undefined })}
         />
         <span className="grow" />
-        <input
-          className={controls.input}
+        <Input
           value={filter}
-          onChange={(event) => {
-            setFilter(event.target.value);
-            change({ q: event.target.value }, true);
+          change={(value) => {
+            setFilter(value);
+            change({ q: value }, true);
           }}
           placeholder="Filter by name or service"
           aria-label="Filter by name or service"
@@ -82,11 +81,7 @@ export function HostList({ search }: { readonly search: HostsSearch }) {
       <div className={css.body} tabIndex={0} role="region" aria-label={`List of ${noun}`}>
         {!pods && <ClockList shared={shared} />}
         {result.error ? (
-          <Failure
-            what={`Could not list the ${noun}`}
-            error={result.error}
-            retry={() => void result.refetch()}
-          />
+          <Failure what={`Could not list the ${noun}`} query={result} />
         ) : data?.totalCount === 0 ? (
           <Message title={`No ${noun} ${contains ? "match the filter" : "in this time range"}`}>
             <p>

@@ -52,11 +52,7 @@ export function HostView({
         {error instanceof ApiError && error.isNotFound ? (
           <Message title="No data from this host or pod in the time range" />
         ) : error ? (
-          <Failure
-            what="Could not load the usage"
-            error={error}
-            retry={() => void result.refetch()}
-          />
+          <Failure what="Could not load the usage" query={{ error, refetch: result.refetch }} />
         ) : (
           data && <Details details={data} shared={shared} at={search.at} />
         )}

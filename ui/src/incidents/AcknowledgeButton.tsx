@@ -2,6 +2,7 @@ import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { acknowledgeIncident, type Incident } from "../api/incidents";
 import { useSession } from "../app/session";
 import { GuardedButton } from "../controls/GuardedButton";
+import { ErrorMessage } from "../controls/states";
 
 /** Acknowledges an incident, or withdraws its acknowledgement. */
 export function AcknowledgeButton({ incident }: { readonly incident: Incident }) {
@@ -17,11 +18,7 @@ export function AcknowledgeButton({ incident }: { readonly incident: Incident })
   });
   return (
     <>
-      {change.error && (
-        <p role="alert" className="errorText">
-          {change.error.message}
-        </p>
-      )}
+      <ErrorMessage error={change.error} />
       <GuardedButton needs="write" onClick={() => change.mutate()}>
         {isAcknowledged ? "Withdraw acknowledgement" : "Acknowledge"}
       </GuardedButton>

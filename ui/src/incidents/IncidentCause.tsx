@@ -1,11 +1,12 @@
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
+import { Input } from "../controls/fields";
+import { ErrorMessage } from "../controls/states";
 import { useScopedEvidence } from "./useScopedEvidence";
 import type { Incident } from "../api/incidents";
 import { labelRootCause, type RootCause } from "../api/rootCause";
 import type { SharedSearch } from "../app/search";
 import { useSession } from "../app/session";
-import controls from "../controls/controls.module.css";
 import { GuardedButton } from "../controls/GuardedButton";
 import { plainText } from "../controls/plainText";
 import { Suspects } from "./Suspects";
@@ -64,10 +65,9 @@ export function CauseFeedback({ incident }: { readonly incident: Incident }) {
               label.mutate(other.trim());
             }}
           >
-            <input
-              className={controls.input}
+            <Input
               value={other}
-              onChange={(event) => setOther(event.target.value)}
+              change={setOther}
               placeholder="Another service or dependency"
               aria-label="Another root cause"
               maxLength={200}
@@ -88,11 +88,7 @@ export function CauseFeedback({ incident }: { readonly incident: Incident }) {
           </GuardedButton>
         </div>
       )}
-      {label.error && (
-        <p role="alert" className="errorText">
-          {label.error.message}
-        </p>
-      )}
+      <ErrorMessage error={label.error} />
     </div>
   );
 }

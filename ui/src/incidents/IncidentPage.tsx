@@ -66,11 +66,7 @@ export function IncidentPage() {
     );
   }
   return result.error ? (
-    <Failure
-      what="The incident could not be read"
-      error={result.error}
-      retry={() => void result.refetch()}
-    />
+    <Failure what="The incident could not be read" query={result} />
   ) : (
     <LoadingBar on />
   );

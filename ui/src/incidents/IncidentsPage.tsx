@@ -45,7 +45,7 @@ export function IncidentsPage() {
   if (!open.data || !recent.data) {
     const retry = () => [open, recent].forEach((one) => void one.refetch());
     return error ? (
-      <Failure what="Could not load the incidents" error={error} retry={retry} />
+      <Failure what="Could not load the incidents" query={{ error, refetch: retry }} />
     ) : (
       <LoadingBar on />
     );

@@ -10,7 +10,8 @@ import type { Incident } from "../api/incidents";
 import { useChange } from "../alerts/useAlertDocuments";
 import { usePermissionError } from "../app/rights";
 import { useSession } from "../app/session";
-import controls from "../controls/controls.module.css";
+import { Button } from "../controls/Button";
+import { ErrorMessage } from "../controls/states";
 import { Popover } from "../controls/Popover";
 import { GuardedButton } from "../controls/GuardedButton";
 import { plainText } from "../controls/plainText";
@@ -77,15 +78,15 @@ export function SilenceMenu({
       open={isOpen}
       setOpen={setOpen}
       renderTrigger={(button) => (
-        <button
+        <Button
           {...button}
-          className={controls.button}
+
           disabled={refusal !== undefined}
           title={refusal}
         >
           <BellOff size={13} aria-hidden="true" />
           Silence
-        </button>
+        </Button>
       )}
     >
       <p>
@@ -107,11 +108,7 @@ export function SilenceMenu({
           {name}
         </button>
       ))}
-      {change.error && (
-        <p role="alert" className="errorText">
-          {change.error.message}
-        </p>
-      )}
+      <ErrorMessage error={change.error} />
     </Popover>
   );
 }

@@ -5,7 +5,8 @@ import { Dialog } from "../app/Dialog";
 import { usePermissionError } from "../app/rights";
 import { useSession } from "../app/session";
 import { Button } from "../controls/Button";
-import controls from "../controls/controls.module.css";
+import { Input } from "../controls/fields";
+import { ErrorMessage } from "../controls/states";
 import { GuardedButton } from "../controls/GuardedButton";
 import { plainText } from "../controls/plainText";
 import { formatClock } from "../time/format";
@@ -114,11 +115,7 @@ export function Verdicts({ incident, service, proposed, onClose, children }: Ver
           {plainText(label.data)}
         </p>
       )}
-      {label.error && (
-        <p role="alert" className="errorText">
-          {label.error.message}
-        </p>
-      )}
+      <ErrorMessage error={label.error} />
       {children}
       {pending && !refusal && (
         <ConfirmVerdict
@@ -161,10 +158,9 @@ function ConfirmVerdict({ verdict, effect, submit, close }: ConfirmVerdictProps)
                 {one}
               </Button>
             ))}
-            <input
-              className={controls.input}
+            <Input
               value={reason}
-              onChange={(event) => setReason(event.target.value)}
+              change={setReason}
               placeholder="or another reason"
               aria-label="Reason"
               maxLength={200}

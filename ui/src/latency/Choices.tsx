@@ -1,6 +1,7 @@
 import { useQuery } from "@tanstack/react-query";
 import { ArrowLeftRight, ChevronDown } from "lucide-react";
 import { useMemo } from "react";
+import { Select } from "../controls/fields";
 import analysisCss from "../analysis/analysis.module.css";
 import { spanFields } from "../analysis/fields";
 import { ViewTabs } from "../analysis/ViewTabs";
@@ -9,7 +10,6 @@ import type { LatencySearch } from "../app/search";
 import { useSession } from "../app/session";
 import { ExactSwitch } from "../controls/Accuracy";
 import { Button } from "../controls/Button";
-import controls from "../controls/controls.module.css";
 import { plainText } from "../controls/plainText";
 import type { Suggestion } from "../query/completion";
 import { FieldPicker } from "../query/FieldPicker";
@@ -41,18 +41,16 @@ export function Choices() {
             <Comparison />
             <label className={analysisCss.choices}>
               <span className="text3">Tail from</span>
-              <select
-                className={controls.input}
+              <Select
+                options={[
+                  ["", "automatic"],
+                  ...[...new Set([...TAILS, search.tail ?? TAILS[0]])].map(
+                    (one) => [one, percentileName(Number(one))] as const,
+                  ),
+                ]}
                 value={search.tail ?? ""}
-                onChange={(event) => change({ tail: event.target.value })}
-              >
-                <option value="">automatic</option>
-                {[...new Set([...TAILS, search.tail ?? TAILS[0]])].map((one) => (
-                  <option key={one} value={one}>
-                    {percentileName(Number(one))}
-                  </option>
-                ))}
-              </select>
+                change={(tail) => change({ tail })}
+              />
             </label>
             <ExactSwitch
               isOn={search.exact !== "off"}
@@ -126,18 +124,16 @@ function PointChoice({ label, text, operations, set }: PointChoiceProps) {
     <div className={analysisCss.choices} role="group" aria-label={label}>
       <span className="text3">{label}</span>
       {point && (
-        <select
-          className={controls.input}
+        <Select
           aria-label={`${label} point`}
+          options={[
+            ["start", "start of"],
+            ["end", "end of"],
+            ...(point.event === undefined ? [] : [["event", `event ${point.event} of`] as const]),
+          ]}
           value={point.position}
-          onChange={(event) => set({ ...point, position: event.target.value as Point["position"] })}
-        >
-          <option value="start">start of</option>
-          <option value="end">end of</option>
-          {point.event !== undefined && (
-            <option value="event">event {plainText(point.event)} of</option>
-          )}
-        </select>
+          change={(position) => set({ ...point, position })}
+        />
       )}
       <FieldPicker
         label="Operations"
@@ -192,17 +188,12 @@ function Comparison() {
     <div className={analysisCss.choices}>
       <label className={analysisCss.choices}>
         <span className="text3">Compare</span>
-        <select
-          className={`${controls.input} cut`}
+        <Select
+          className="cut"
+          options={options.map(([name], index) => [index, name])}
           value={options.findIndex(isChosen)}
-          onChange={(event) => compare(options[Number(event.target.value)][1])}
-        >
-          {[...options.entries()].map(([index, [name]]) => (
-            <option key={index} value={index}>
-              {plainText(name)}
-            </option>
-          ))}
-        </select>
+          change={(index) => compare(options[index][1])}
+        />
       </label>
       <FieldPicker
         label="Compare the values of a field"

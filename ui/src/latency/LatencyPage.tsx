@@ -69,11 +69,7 @@ export function LatencyPage() {
             <p>The error is marked in the query above.</p>
           </Message>
         ) : result.error ? (
-          <Failure
-            what="The analysis failed"
-            error={result.error}
-            retry={() => void result.refetch()}
-          />
+          <Failure what="The analysis failed" query={result} />
         ) : (
           <div className={css.page}>
             {result.data && <Results analysis={result.data} />}

@@ -112,7 +112,7 @@ function Found({ query, range }: { readonly query: string; readonly range: Resol
     <>
       <LoadingBar on={isFetching} />
       <PartialStrip statistics={data?.statistics} />
-      {error && <Failure what="The search failed" error={error} retry={() => void refetch()} />}
+      {error && <Failure what="The search failed" query={{ error, refetch }} />}
       {data && (
         <Intervals
           heading={isAll ? `All ${intervals.length}` : `The newest ${intervals.length}`}

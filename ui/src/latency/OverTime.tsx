@@ -37,7 +37,7 @@ export function OverTime({ distribution }: { readonly distribution: LatencyDistr
     <section className={`${css.part} ${css.last}`} aria-label="Over time">
       <LoadingBar on={result.isFetching} />
       {result.error ? (
-        <Failure what="The query failed" error={result.error} retry={() => void result.refetch()} />
+        <Failure what="The query failed" query={result} />
       ) : (
         result.data && <Charts steps={result.data} />
       )}

@@ -2,7 +2,7 @@ import { Funnel } from "lucide-react";
 import { useEffect, useMemo, useRef } from "react";
 import { useSession } from "../app/session";
 import { Button } from "../controls/Button";
-import controls from "../controls/controls.module.css";
+import { Segments } from "../controls/fields";
 import type { Problem } from "../editor/language";
 import { QueryEditor } from "../editor/QueryEditor";
 import { useFindFacets } from "./facets/useFacets";
@@ -62,22 +62,15 @@ export function LogQueryBar({
             problem={problem}
           />
         </div>
-        <div className={controls.segments} role="group" aria-label="Language">
-          <button
-            type="button"
-            aria-pressed={language === "search"}
-            onClick={() => setLanguage("search")}
-          >
-            Filter
-          </button>
-          <button
-            type="button"
-            aria-pressed={language === "logql"}
-            onClick={() => setLanguage("logql")}
-          >
-            LogQL
-          </button>
-        </div>
+        <Segments
+          label="Language"
+          options={[
+            ["search", "Filter"],
+            ["logql", "LogQL"],
+          ]}
+          value={language}
+          change={setLanguage}
+        />
         <Button variant="primary" onClick={() => run(edited.current.trim())}>
           Run
         </Button>

@@ -11,13 +11,7 @@ import css from "./metrics.module.css";
 export function CardinalityView({ shared }: { readonly shared: SharedSearch }) {
   const result = useCardinality();
   if (result.error) {
-    return (
-      <Failure
-        what="The series could not be counted"
-        error={result.error}
-        retry={() => void result.refetch()}
-      />
-    );
+    return <Failure what="The series could not be counted" query={result} />;
   }
   if (!result.data) {
     return <LoadingBar on />;

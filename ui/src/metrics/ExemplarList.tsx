@@ -24,13 +24,7 @@ export function ExemplarList({
     [result.data],
   );
   if (result.error) {
-    return (
-      <Failure
-        what="The exemplars could not be loaded"
-        error={result.error}
-        retry={() => void result.refetch()}
-      />
-    );
+    return <Failure what="The exemplars could not be loaded" query={result} />;
   }
   if (!result.data) {
     return <LoadingBar on />;

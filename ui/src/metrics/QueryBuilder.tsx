@@ -1,7 +1,7 @@
 import { X } from "lucide-react";
 import { useId, useState } from "react";
+import { Input, Select } from "../controls/fields";
 import { isChosen } from "../controls/isChosen";
-import controls from "../controls/controls.module.css";
 import { plainText } from "../controls/plainText";
 import {
   choicesOf,
@@ -47,20 +47,13 @@ export function QueryBuilder({ text, runQuery, variables = NO_VARIABLES }: Query
     <div className={css.builder} role="group" aria-label="Metric query builder">
       <label>
         <span>Show</span>
-        <select
-          className={controls.input}
+        <Select
+          options={
+            choices.some(([shown]) => shown === built.shown) ? choices : [built.shown, ...choices]
+          }
           value={built.shown}
-          onChange={(event) => runQuery(writeQuery(withShown(built, event.target.value), type))}
-        >
-          {!choices.some(([shown]) => shown === built.shown) && (
-            <option value={built.shown}>{built.shown}</option>
-          )}
-          {choices.map(([shown, name]) => (
-            <option key={shown} value={shown}>
-              {name}
-            </option>
-          ))}
-        </select>
+          change={(shown) => runQuery(writeQuery(withShown(built, shown), type))}
+        />
       </label>
       <span>by</span>
       {built.by.map((one) => (
@@ -70,19 +63,15 @@ export function QueryBuilder({ text, runQuery, variables = NO_VARIABLES }: Query
           remove={() => change({ by: built.by.filter((other) => other !== one) })}
         />
       ))}
-      <select
-        className={controls.input}
-        value=""
+      <Select<string>
         aria-label="Group by"
-        onChange={(event) => change({ by: [...built.by, event.target.value] })}
-      >
-        <option value="">{built.by.length === 0 ? "nothing" : "also"}</option>
-        {free
-          .filter((one) => !built.by.includes(one))
-          .map((one) => (
-            <option key={one}>{one}</option>
-          ))}
-      </select>
+        options={[
+          ["", built.by.length === 0 ? "nothing" : "also"],
+          ...free.filter((one) => !built.by.includes(one)),
+        ]}
+        value=""
+        change={(label) => change({ by: [...built.by, label] })}
+      />
       <span>where</span>
       {built.filters.map((one, index) => (
         <Chosen
@@ -138,34 +127,25 @@ function NewFilter({ labels, selector, variables, add }: NewFilterProps) {
   const complete = operator.endsWith("~") ? references : [...references, ...values];
   if (label === "") {
     return (
-      <select
-        className={controls.input}
-        value=""
+      <Select<string>
         aria-label="Filter by"
-        onChange={(event) => setLabel(event.target.value)}
-      >
-        <option value="">any</option>
-        {labels.map((one) => (
-          <option key={one}>{one}</option>
-        ))}
-      </select>
+        options={[["", "any"], ...labels]}
+        value=""
+        change={setLabel}
+      />
     );
   }
   return (
     <>
       <span className="mono">{plainText(label)}</span>
-      <select
-        className={`${controls.input} mono`}
-        value={operator}
+      <Select
+        className="mono"
         aria-label="Operator"
-        onChange={(event) => setOperator(OPERATORS[event.target.selectedIndex])}
-      >
-        {OPERATORS.map((one) => (
-          <option key={one}>{one}</option>
-        ))}
-      </select>
-      <input
-        className={controls.input}
+        options={OPERATORS}
+        value={operator}
+        change={setOperator}
+      />
+      <Input
         list={listId}
         aria-label={`Value of ${plainText(label)}`}
         autoFocus

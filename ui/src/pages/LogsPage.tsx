@@ -116,13 +116,7 @@ export function LogsPage() {
         <FacetPanel {...facets} toggle={url.toggleFacet} />
         <section className={css.surface} aria-label="Results">
           <PartialStrip statistics={statistics} />
-          {newest.error && !problem && (
-            <Failure
-              what="The search failed"
-              error={newest.error}
-              retry={() => void newest.refetch()}
-            />
-          )}
+          {newest.error && !problem && <Failure what="The search failed" query={newest} />}
           {problem && (
             <Message title="Invalid query">
               <p>{problem.message}</p>

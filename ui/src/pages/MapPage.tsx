@@ -5,7 +5,7 @@ import { keepShared, type SharedSearch } from "../app/search";
 import { useSession } from "../app/session";
 import { useRemembered } from "../app/useRemembered";
 import { Accuracy, SERVICE_PERCENTILE_ERROR } from "../controls/Accuracy";
-import controls from "../controls/controls.module.css";
+import { Input, Segments } from "../controls/fields";
 import { Failure, LoadingBar, PartialStrip, Strip } from "../controls/states";
 import { Cost, StatusBar } from "../controls/StatusBar";
 import { OpenIncidents } from "../incidents/OpenIncidents";
@@ -61,22 +61,22 @@ export function MapPage() {
             `${formatCount(graph.nodes.size)} services, databases, queues and external hosts`}
         </span>
         <span className="grow" />
-        <input
-          className={controls.input}
+        <Input
           value={filter}
-          onChange={(event) => setFilter(event.target.value)}
+          change={setFilter}
           placeholder="Find by name"
           aria-label="Find by name"
           data-query
         />
-        <div className={controls.segments} role="group" aria-label="View">
-          <button type="button" aria-pressed={!asTable} onClick={() => setAsTable(false)}>
-            Map
-          </button>
-          <button type="button" aria-pressed={asTable} onClick={() => setAsTable(true)}>
-            Table
-          </button>
-        </div>
+        <Segments
+          label="View"
+          options={[
+            [false, "Map"],
+            [true, "Table"],
+          ]}
+          value={asTable}
+          change={setAsTable}
+        />
       </header>
       <OpenIncidents shared={shared} />
       <LoadingBar on={result.isFetching} />
@@ -89,11 +89,7 @@ export function MapPage() {
         </Strip>
       )}
       {result.error && !whole ? (
-        <Failure
-          what="Could not load the service map"
-          error={result.error}
-          retry={() => void result.refetch()}
-        />
+        <Failure what="Could not load the service map" query={result} />
       ) : whole?.nodes.size === 0 ? (
         <EmptyResult query={NOTHING} change={() => undefined} />
       ) : graph && asTable ? (

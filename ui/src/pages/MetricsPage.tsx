@@ -4,7 +4,7 @@ import type { Metric } from "../api/metrics";
 import { useKeys } from "../app/keys";
 import { useSession } from "../app/session";
 import { Button } from "../controls/Button";
-import controls from "../controls/controls.module.css";
+import { Segments } from "../controls/fields";
 import { Failure, LoadingBar, Message, Strip } from "../controls/states";
 import { StatisticsToggle, StatusBar } from "../controls/StatusBar";
 import { Tabs } from "../controls/Tabs";
@@ -70,7 +70,9 @@ export function MetricsPage() {
         <div className={css.page}>
           <MetricNames metrics={metrics} choose={choose} />
           <section className={`${css.surface} ${isStale ? css.stale : ""}`} aria-label="Results">
-            {failure && <Failure what="The query failed" error={failure} retry={retry} />}
+            {failure && (
+              <Failure what="The query failed" query={{ error: failure, refetch: retry }} />
+            )}
             {!failure && !joined && errors.some((one) => one !== null) && (
               <Message title="Invalid query">
                 <p>See the error above.</p>
@@ -104,13 +106,7 @@ function Beginning({
   const catalogue = useCatalogue();
   const isCardinality = url.view === "cardinality";
   if (catalogue.error) {
-    return (
-      <Failure
-        what="The metrics could not be listed"
-        error={catalogue.error}
-        retry={() => void catalogue.refetch()}
-      />
-    );
+    return <Failure what="The metrics could not be listed" query={catalogue} />;
   }
   if (catalogue.data?.metrics.length === 0) {
     return <EmptyMetrics />;
@@ -230,18 +226,7 @@ function Results({ url, answers, joined }: ResultsProps) {
               }))}
             />
             {joined.names.length > 0 && (
-              <div className={controls.segments} role="group" aria-label="Shape">
-                {SHAPES.map(([shape, name]) => (
-                  <button
-                    key={shape}
-                    type="button"
-                    aria-pressed={url.shape === shape}
-                    onClick={() => url.setShape(shape)}
-                  >
-                    {name}
-                  </button>
-                ))}
-              </div>
+              <Segments label="Shape" options={SHAPES} value={url.shape} change={url.setShape} />
             )}
           </div>
           <div className={css.charts}>

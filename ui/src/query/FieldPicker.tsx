@@ -1,5 +1,6 @@
 import { useId, useState, type KeyboardEvent } from "react";
-import controls from "../controls/controls.module.css";
+import { Button } from "../controls/Button";
+import { Input } from "../controls/fields";
 import { Popover } from "../controls/Popover";
 import { plainText } from "../controls/plainText";
 import { rank, type Suggestion } from "./completion";
@@ -66,17 +67,12 @@ export function FieldPicker({
         setText("");
         setActive(0);
       }}
-      renderTrigger={(button) => (
-        <button {...button} className={controls.button}>
-          {children}
-        </button>
-      )}
+      renderTrigger={(button) => <Button {...button}>{children}</Button>}
     >
-      <input
-        className={controls.input}
+      <Input
         value={text}
-        onChange={(event) => {
-          setText(event.target.value);
+        change={(value) => {
+          setText(value);
           setActive(0);
         }}
         onKeyDown={onKeyDown}

@@ -1,7 +1,7 @@
 import { Funnel } from "lucide-react";
 import { useId, useLayoutEffect, useRef, useState, type KeyboardEvent } from "react";
 import { Button } from "../controls/Button";
-import controls from "../controls/controls.module.css";
+import { Segments } from "../controls/fields";
 import { placeAt, type Suggestion } from "./completion";
 import { highlights, traceqlHighlights } from "./highlight";
 import { problemOf, type QueryProblem } from "./queryProblem";
@@ -138,22 +138,15 @@ export function FilterBar({ query, run, failure, children }: FilterBarProps) {
           </QueryText>
           <span className={css.hint}>? for syntax</span>
         </div>
-        <div className={controls.segments} role="group" aria-label="Language">
-          <button
-            type="button"
-            aria-pressed={language === "filter"}
-            onClick={() => speak("filter")}
-          >
-            Filter
-          </button>
-          <button
-            type="button"
-            aria-pressed={language === "traceql"}
-            onClick={() => speak("traceql")}
-          >
-            TraceQL
-          </button>
-        </div>
+        <Segments
+          label="Language"
+          options={[
+            ["filter", "Filter"],
+            ["traceql", "TraceQL"],
+          ]}
+          value={language}
+          change={speak}
+        />
         <Button variant="primary" onClick={submit}>
           Run
         </Button>

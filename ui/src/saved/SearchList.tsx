@@ -9,7 +9,8 @@ import { usePermissionError } from "../app/rights";
 import { useSession } from "../app/session";
 import { Button } from "../controls/Button";
 import { whoMade } from "../controls/Changed";
-import controls from "../controls/controls.module.css";
+import { Input } from "../controls/fields";
+import { ErrorMessage } from "../controls/states";
 import { GuardedButton } from "../controls/GuardedButton";
 import { plainText } from "../controls/plainText";
 import { forgetSearch, useBrowserSearches } from "./browserSearches";
@@ -51,11 +52,7 @@ export default function SearchList({ page, close }: SearchListProps) {
       ) : (
         <SaveForm page={page} save={(save) => changing.mutate(save)} />
       )}
-      {error && (
-        <p className="errorText" role="alert">
-          {error.message}
-        </p>
-      )}
+      <ErrorMessage error={error} />
       {page === "traces" && <BrowserSearches move={(move) => changing.mutate(move)} />}
       {groups.map(([name, owner]) => {
         const own = found.data?.filter((one) => one.key.owner === owner) ?? [];
@@ -118,10 +115,9 @@ function SaveForm({ page, save }: SaveFormProps) {
   };
   return (
     <form onSubmit={submit}>
-      <input
-        className={controls.input}
+      <Input
         value={title}
-        onChange={(event) => setTitle(event.target.value)}
+        change={setTitle}
         placeholder="Name of this search"
         aria-label="Name of this search"
       />

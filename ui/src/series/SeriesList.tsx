@@ -1,6 +1,6 @@
 import { ChevronDown, ChevronUp } from "lucide-react";
 import { useMemo, useState } from "react";
-import controls from "../controls/controls.module.css";
+import { Input } from "../controls/fields";
 import { plainText } from "../controls/plainText";
 import { VirtualRows } from "../rows/VirtualRows";
 import { formatCount } from "../time/format";
@@ -60,10 +60,9 @@ export function SeriesList({ set, names, units, choice }: SeriesListProps) {
       <div className={css.listHead}>
         <span>
           {head("name", "Series")}
-          <input
-            className={controls.input}
+          <Input
             value={wanted}
-            onChange={(event) => setWanted(event.target.value)}
+            change={setWanted}
             placeholder={`Search ${formatCount(names.length)} series`}
             aria-label="Find series"
             spellCheck={false}

@@ -16,10 +16,9 @@ import css from "./servers.module.css";
 /** The cluster's shards and servers: lag, backups, lease, Kafka status and store offsets. */
 export function ServersSection() {
   const result = useLiveStatus();
-  const retry = () => void result.refetch();
   if (result.data === undefined) {
     return result.error ? (
-      <Failure what="Could not load the cluster status" error={result.error} retry={retry} />
+      <Failure what="Could not load the cluster status" query={result} />
     ) : (
       <LoadingBar on />
     );
@@ -44,7 +43,7 @@ export function ServersSection() {
   const self = cluster.servers.find((one) => one.isSelf);
   return (
     <>
-      {result.error && <StaleStrip error={result.error} retry={retry} />}
+      {result.error && <StaleStrip query={result} />}
       <div className={css.problems}>
         {problemsOf(cluster, shards).map(({ text }) => (
           <Strip key={text}>{plainText(text)}</Strip>

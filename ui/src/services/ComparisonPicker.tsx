@@ -1,9 +1,9 @@
 import { useNavigate } from "@tanstack/react-router";
 import type { Comparison } from "../app/search";
-import controls from "../controls/controls.module.css";
+import { Segments } from "../controls/fields";
 
 const CHOICES: readonly (readonly [Comparison | undefined, string])[] = [
-  [undefined, "before"],
+  [undefined, "vs before"],
   ["day", "yesterday"],
   ["week", "last week"],
 ];
@@ -13,19 +13,5 @@ export function ComparisonPicker({ chosen }: { readonly chosen: Comparison | und
   const navigate = useNavigate();
   const choose = (cmp: Comparison | undefined) =>
     void navigate({ to: ".", search: (before: object) => ({ ...before, cmp }) });
-  return (
-    <div className={controls.segments} role="group" aria-label="Compare with">
-      {CHOICES.map(([value, name]) => (
-        <button
-          key={name}
-          type="button"
-          aria-pressed={chosen === value}
-          onClick={() => choose(value)}
-        >
-          {value === undefined ? "vs " : ""}
-          {name}
-        </button>
-      ))}
-    </div>
-  );
+  return <Segments label="Compare with" options={CHOICES} value={chosen} change={choose} />;
 }

@@ -64,13 +64,7 @@ export function OperationTable({ service, chosen, result, health, shared }: Oper
       operations[active] && void navigate({ to: "/traces", search: searchOf(operations[active]) }),
   });
   if (result.error && !result.data) {
-    return (
-      <Failure
-        what="The operations could not be listed"
-        error={result.error}
-        retry={() => void result.refetch()}
-      />
-    );
+    return <Failure what="The operations could not be listed" query={result} />;
   }
   if (result.data?.operations.length === 0) {
     return (

@@ -4,8 +4,8 @@ import { keepShared, type ServicesSearch } from "../app/search";
 import { useSession } from "../app/session";
 import { useLasting } from "../app/useLasting";
 import { Accuracy, SERVICE_PERCENTILE_ERROR } from "../controls/Accuracy";
+import { Input, Segments } from "../controls/fields";
 import { useHealth } from "./useHealth";
-import controls from "../controls/controls.module.css";
 import { plainText } from "../controls/plainText";
 import { Failure, LoadingBar, Message, PartialStrip, StaleStrip } from "../controls/states";
 import { Cost, StatusBar } from "../controls/StatusBar";
@@ -81,19 +81,16 @@ export function ServicesPage() {
       <LoadingBar on={result.isFetching || health.isFetching} />
       <HealthErrorStrip results={[health]} />
       <PartialStrip statistics={data?.statistics} />
-      {result.error && data && (
-        <StaleStrip error={result.error} retry={() => void result.refetch()} />
-      )}
+      {result.error && data && <StaleStrip query={result} />}
       <div className={css.page}>
         <section className={css.table}>
           <header className={css.head}>
             <h1>Services</h1>
             <span className="text3">{data ? formatCount(rows.length) : ""}</span>
             <span className="grow" />
-            <input
-              className={controls.input}
+            <Input
               value={filter}
-              onChange={(event) => setFilter(event.target.value)}
+              change={setFilter}
               placeholder="Filter by name"
               aria-label="Filter by name"
               data-query
@@ -102,11 +99,7 @@ export function ServicesPage() {
           </header>
           {deploys.length > 0 && <DeployLane deploys={deploys} shared={shared} />}
           {result.error && !data ? (
-            <Failure
-              what="The services could not be listed"
-              error={result.error}
-              retry={() => void result.refetch()}
-            />
+            <Failure what="The services could not be listed" query={result} />
           ) : isLoaded ? (
             <ServiceTable
               rows={rows}
@@ -143,7 +136,7 @@ interface MapPaneProps {
   readonly go: (change: Partial<ServicesSearch>) => void;
 }
 
-const DEPTHS = [undefined, "2", "3"] as const;
+const DEPTHS = [[undefined, "1"], "2", "3"] as const;
 
 function MapPane({ focus, search, go }: MapPaneProps) {
   const { range } = useSession();
@@ -188,28 +181,18 @@ function MapPane({ focus, search, go }: MapPaneProps) {
         </h2>
         <span className="grow" />
         <span className="text3">Depth</span>
-        <div className={controls.segments} role="group" aria-label="Depth">
-          {DEPTHS.map((depth) => (
-            <button
-              key={depth ?? "1"}
-              type="button"
-              aria-pressed={search.depth === depth}
-              onClick={() => go({ depth })}
-            >
-              {depth ?? "1"}
-            </button>
-          ))}
-        </div>
+        <Segments
+          label="Depth"
+          options={DEPTHS}
+          value={search.depth}
+          change={(depth) => go({ depth })}
+        />
         <Link to="/map" search={shared} className="accentText">
           Full map
         </Link>
       </header>
       {result.error && !whole ? (
-        <Failure
-          what="Could not load the service map"
-          error={result.error}
-          retry={() => void result.refetch()}
-        />
+        <Failure what="Could not load the service map" query={result} />
       ) : graph && graph.edges.length === 0 ? (
         <Message title="No calls from or to this service">
           <p>

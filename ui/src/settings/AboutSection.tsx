@@ -25,11 +25,7 @@ export function AboutSection() {
   const status = result.data;
   if (status === undefined) {
     return result.error ? (
-      <Failure
-        what="Could not load the server status"
-        error={result.error}
-        retry={() => void result.refetch()}
-      />
+      <Failure what="Could not load the server status" query={result} />
     ) : (
       <LoadingBar on />
     );

@@ -29,13 +29,7 @@ export function QueriesSection() {
   });
   const [open, setOpen] = useState<SlowQuery>();
   if (result.error) {
-    return (
-      <Failure
-        what="Could not load the slow queries"
-        error={result.error}
-        retry={() => void result.refetch()}
-      />
-    );
+    return <Failure what="Could not load the slow queries" query={result} />;
   }
   if (!result.data) {
     return <LoadingBar on />;

@@ -17,11 +17,7 @@ export function StorageSection() {
   const status = result.data;
   if (status === undefined) {
     return result.error ? (
-      <Failure
-        what="Could not load the server status"
-        error={result.error}
-        retry={() => void result.refetch()}
-      />
+      <Failure what="Could not load the server status" query={result} />
     ) : (
       <LoadingBar on />
     );

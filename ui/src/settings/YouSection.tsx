@@ -1,6 +1,6 @@
 import { useIdentity } from "../api/identity";
 import { setPrincipal, usePrincipal } from "../app/principal";
-import controls from "../controls/controls.module.css";
+import { Input } from "../controls/fields";
 import { plainText } from "../controls/plainText";
 import css from "../controls/sections.module.css";
 
@@ -24,13 +24,7 @@ export function YouSection() {
       <h1>Profile</h1>
       <label className={css.name}>
         <span>Your name</span>
-        <input
-          className={controls.input}
-          defaultValue={name}
-          maxLength={200}
-          autoComplete="name"
-          onChange={(event) => setPrincipal(event.target.value)}
-        />
+        <Input defaultValue={name} maxLength={200} autoComplete="name" change={setPrincipal} />
       </label>
       <p>
         This name is stored in your browser. It is shown on the dashboards and searches that you

@@ -1,6 +1,5 @@
 import { useNavigate } from "@tanstack/react-router";
-import controls from "../controls/controls.module.css";
-import { plainText } from "../controls/plainText";
+import { Select } from "../controls/fields";
 import { useServiceFigures } from "../services/useServiceFigures";
 import css from "./environment.module.css";
 
@@ -12,20 +11,14 @@ export default function EnvironmentSelect({ chosen }: { readonly chosen: string 
   const choose = (env: string) =>
     void navigate({ to: ".", search: (before: object) => ({ ...before, env: env || undefined }) });
   return names.length === 0 ? null : (
-    <select
-      className={`${controls.input} ${css.select}`}
+    <Select
+      className={css.select}
       aria-label="Environment"
       title="Environment"
       data-chosen={chosen !== "" || undefined}
+      options={[["", "All environments"], ...names]}
       value={chosen}
-      onChange={(event) => choose(event.target.value)}
-    >
-      <option value="">All environments</option>
-      {names.map((name) => (
-        <option key={name} value={name}>
-          {plainText(name)}
-        </option>
-      ))}
-    </select>
+      change={choose}
+    />
   );
 }

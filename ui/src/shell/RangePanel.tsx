@@ -3,7 +3,7 @@ import { useState, type FormEvent } from "react";
 import { useSession } from "../app/session";
 import { useZone } from "../app/useZone";
 import { Button } from "../controls/Button";
-import controls from "../controls/controls.module.css";
+import { Input } from "../controls/fields";
 import { formatIso } from "../time/format";
 import { DEFAULT_RANGE, rangeLabel, resolveTime, wallText, type RangeText } from "../time/range";
 import { resolveTyped } from "../time/typed";
@@ -89,11 +89,7 @@ function RangeForm({ range, choose }: RangeFormProps) {
   const field = (name: keyof RangeText, label: string) => (
     <label>
       {label}
-      <input
-        className={controls.input}
-        value={fields[name]}
-        onChange={(event) => setFields({ ...fields, [name]: event.target.value })}
-      />
+      <Input value={fields[name]} change={(value) => setFields({ ...fields, [name]: value })} />
     </label>
   );
   const today = dateOf(nowMillis);

@@ -1,7 +1,7 @@
 import { useState, type FormEvent } from "react";
 import { DEFAULT_TENANT, readableTenants, useIdentity } from "../api/identity";
 import { Button } from "../controls/Button";
-import controls from "../controls/controls.module.css";
+import { Input } from "../controls/fields";
 import { useSession } from "../app/session";
 import css from "../app/shell.module.css";
 
@@ -43,12 +43,7 @@ export function TenantForm({ choose, children }: TenantFormProps) {
       {isFree && (
         <label>
           Tenant
-          <input
-            className={controls.input}
-            value={name}
-            placeholder={DEFAULT_TENANT}
-            onChange={(event) => setName(event.target.value)}
-          />
+          <Input value={name} placeholder={DEFAULT_TENANT} change={setName} />
         </label>
       )}
       <p>

@@ -1,5 +1,5 @@
 import { useZone } from "../app/useZone";
-import controls from "../controls/controls.module.css";
+import { Select } from "../controls/fields";
 import { chooseZone } from "../time/zone";
 import css from "./range.module.css";
 
@@ -16,19 +16,15 @@ export function ZoneSelect() {
   return (
     <label className={css.zone}>
       Time zone
-      <select
-        className={controls.input}
+      <Select
+        options={[
+          "UTC",
+          ["local", `Browser (${BROWSER_ZONE})`],
+          ...ZONES.map(({ name, label }) => [name, label] as const),
+        ]}
         value={useZone()}
-        onChange={(event) => chooseZone(event.target.value)}
-      >
-        <option>UTC</option>
-        <option value="local">Browser ({BROWSER_ZONE})</option>
-        {ZONES.map(({ name, label }) => (
-          <option key={name} value={name}>
-            {label}
-          </option>
-        ))}
-      </select>
+        change={chooseZone}
+      />
     </label>
   );
 }

@@ -1,5 +1,6 @@
 import { useMutation } from "@tanstack/react-query";
 import { importSlos, type SloImport } from "../api/slos";
+import { ErrorMessage } from "../controls/states";
 import form from "../alerts/ruleDialog.module.css";
 import { useChange } from "../alerts/useAlertDocuments";
 import { Dialog } from "../app/Dialog";
@@ -35,11 +36,7 @@ export default function ImportDialog({ close }: { readonly close: () => void }) 
           />
         </label>
         {check.data && <DryRun result={check.data} />}
-        {error && (
-          <p role="alert" className="errorText">
-            {plainText(error.message)}
-          </p>
-        )}
+        <ErrorMessage error={error} />
         <footer>
           <Button
             variant="primary"

@@ -1,6 +1,6 @@
+import { Input, Select } from "../controls/fields";
 import form from "../alerts/ruleDialog.module.css";
 import controls from "../controls/controls.module.css";
-import { plainText } from "../controls/plainText";
 import type { SloDraft } from "./sloDraft";
 
 /** The thresholds that the span metrics count exactly. */
@@ -12,14 +12,7 @@ interface FieldsProps {
 }
 
 function options(names: readonly string[], chosen: string) {
-  return [...new Set([...names, chosen])]
-    .filter((name) => name !== "")
-    .sort()
-    .map((name) => (
-      <option key={name} value={name}>
-        {plainText(name)}
-      </option>
-    ));
+  return [...new Set([...names, chosen])].filter((name) => name !== "").sort();
 }
 
 export function RequestFields({
@@ -31,33 +24,26 @@ export function RequestFields({
     <div className={form.fields}>
       <label>
         Service
-        <select
-          className={controls.input}
+        <Select
+          options={[["", "choose a service"], ...options(choices.services, draft.service)]}
           value={draft.service}
-          onChange={(event) => change({ service: event.target.value, operation: "" })}
-        >
-          <option value="">choose a service</option>
-          {options(choices.services, draft.service)}
-        </select>
+          change={(service) => change({ service, operation: "" })}
+        />
       </label>
       <label>
         Operation
-        <select
-          className={controls.input}
+        <Select
+          options={[["", "all requests"], ...options(choices.operations, draft.operation)]}
           value={draft.operation}
-          onChange={(event) => change({ operation: event.target.value })}
-        >
-          <option value="">all requests</option>
-          {options(choices.operations, draft.operation)}
-        </select>
+          change={(operation) => change({ operation })}
+        />
       </label>
       {draft.indicator === "Latency" && (
         <label>
           Threshold in ms
-          <input
-            className={controls.input}
+          <Input
             value={draft.thresholdMillis}
-            onChange={(event) => change({ thresholdMillis: event.target.value })}
+            change={(value) => change({ thresholdMillis: value })}
             inputMode="decimal"
             list="slo-thresholds"
           />
@@ -97,23 +83,22 @@ export function IntervalFields({ draft, change }: FieldsProps) {
       <div className={form.fields}>
         <label>
           Threshold in µs
-          <input
-            className={controls.input}
+          <Input
             value={draft.thresholdMicros}
-            onChange={(event) => change({ thresholdMicros: event.target.value })}
+            change={(value) => change({ thresholdMicros: value })}
             inputMode="decimal"
           />
         </label>
         <label>
           Incomplete intervals
-          <select
-            className={controls.input}
-            value={draft.isIncompleteBad ? "bad" : "ignored"}
-            onChange={(event) => change({ isIncompleteBad: event.target.value === "bad" })}
-          >
-            <option value="ignored">do not count</option>
-            <option value="bad">count as bad</option>
-          </select>
+          <Select
+            options={[
+              [false, "do not count"],
+              [true, "count as bad"],
+            ]}
+            value={draft.isIncompleteBad}
+            change={(isIncompleteBad) => change({ isIncompleteBad })}
+          />
         </label>
       </div>
     </>
@@ -127,25 +112,25 @@ export function RatioFields({ draft, change }: FieldsProps) {
       <div className={form.fields}>
         <label>
           The first expression counts
-          <select
-            className={controls.input}
+          <Select
+            options={[
+              ["good", "good events"],
+              ["bad", "bad events"],
+            ]}
             value={draft.counts}
-            onChange={(event) => change({ counts: event.target.value === "bad" ? "bad" : "good" })}
-          >
-            <option value="good">good events</option>
-            <option value="bad">bad events</option>
-          </select>
+            change={(counts) => change({ counts })}
+          />
         </label>
         <label>
           The expressions are
-          <select
-            className={controls.input}
-            value={draft.isSampled ? "gauges" : "counters"}
-            onChange={(event) => change({ isSampled: event.target.value === "gauges" })}
-          >
-            <option value="counters">counters or their rates</option>
-            <option value="gauges">gauges, read once per minute</option>
-          </select>
+          <Select
+            options={[
+              [false, "counters or their rates"],
+              [true, "gauges, read once per minute"],
+            ]}
+            value={draft.isSampled}
+            change={(isSampled) => change({ isSampled })}
+          />
         </label>
       </div>
       {draft.counts === "good"

@@ -1,6 +1,7 @@
 import { useQuery } from "@tanstack/react-query";
 import { lazy, Suspense, useState } from "react";
 import { getAlertDocument, deleteAlertDocument } from "../api/alerting";
+import { ErrorMessage } from "../controls/states";
 import form from "../alerts/ruleDialog.module.css";
 import { useChange } from "../alerts/useAlertDocuments";
 import { Dialog } from "../app/Dialog";
@@ -59,11 +60,7 @@ export function SloActions({ name, owner, deleted }: SloActionsProps) {
           <div className={form.form}>
             <h2>Delete {plainText(stored.info.title)}?</h2>
             <p className="text2">Its alerts resolve. No telemetry is deleted.</p>
-            {deletion.error && (
-              <p role="alert" className="errorText">
-                {plainText(deletion.error.message)}
-              </p>
-            )}
+            <ErrorMessage error={deletion.error} />
             <footer>
               <Button variant="primary" onClick={() => deletion.mutate(undefined)}>
                 Delete

@@ -3,6 +3,8 @@ import { saveAlertDocument } from "../api/alerting";
 import type { DocumentVersion } from "../api/documents";
 import type { SloJson } from "../api/slos";
 import { badLabel } from "../alerts/ruleDraft";
+import { Input, Segments, Select } from "../controls/fields";
+import { ErrorMessage } from "../controls/states";
 import form from "../alerts/ruleDialog.module.css";
 import { useChange } from "../alerts/useAlertDocuments";
 import type { UnsavedReceiver } from "../alerts/ReceiverForm";
@@ -10,7 +12,6 @@ import { ReceiverSummary } from "../alerts/ReceiverSummary";
 import { Dialog } from "../app/Dialog";
 import { useSession } from "../app/session";
 import { Button } from "../controls/Button";
-import controls from "../controls/controls.module.css";
 import { plainText } from "../controls/plainText";
 import { IntervalFields, RatioFields, RequestFields } from "./IndicatorFields";
 import {
@@ -63,12 +64,7 @@ export default function SloDialog({ initial, version, saved, close }: SloDialogP
   });
   const heading = version ? "Edit SLO" : "Create an SLO";
   const input = (field: "target" | "timeZone" | "environment" | "title" | "labels", hint = "") => (
-    <input
-      className={controls.input}
-      value={draft[field]}
-      onChange={(event) => change({ [field]: event.target.value })}
-      placeholder={hint}
-    />
+    <Input value={draft[field]} change={(value) => change({ [field]: value })} placeholder={hint} />
   );
   return (
     <Dialog label={heading} close={close} isWide>
@@ -81,18 +77,12 @@ export default function SloDialog({ initial, version, saved, close }: SloDialogP
       >
         <header>
           <h2>{heading}</h2>
-          <div className={controls.segments} role="group" aria-label="Indicator">
-            {INDICATORS.map((indicator) => (
-              <button
-                key={indicator}
-                type="button"
-                aria-pressed={indicator === draft.indicator}
-                onClick={() => change({ indicator })}
-              >
-                {indicator}
-              </button>
-            ))}
-          </div>
+          <Segments
+            label="Indicator"
+            options={INDICATORS}
+            value={draft.indicator}
+            change={(indicator) => change({ indicator })}
+          />
         </header>
         {draft.indicator === "PromQL" ? (
           <RatioFields draft={draft} change={change} />
@@ -105,17 +95,14 @@ export default function SloDialog({ initial, version, saved, close }: SloDialogP
           <label>Target in %{input("target")}</label>
           <label>
             Window
-            <select
-              className={controls.input}
+            <Select
+              options={[...new Set([...WINDOWS, base.draft.window])].map((one) => [
+                one,
+                windowText(windowOf(one)),
+              ])}
               value={draft.window}
-              onChange={(event) => change({ window: event.target.value })}
-            >
-              {[...new Set([...WINDOWS, base.draft.window])].map((one) => (
-                <option key={one} value={one}>
-                  {windowText(windowOf(one))}
-                </option>
-              ))}
-            </select>
+              change={(window) => change({ window })}
+            />
           </label>
           <label>Environment{input("environment", "all")}</label>
           {windowOf(draft.window).calendar && (
@@ -127,14 +114,14 @@ export default function SloDialog({ initial, version, saved, close }: SloDialogP
           <label>Name{input("title", plainText(defaultTitle(draft)))}</label>
           <label>
             Burn rate alerts
-            <select
-              className={controls.input}
-              value={draft.hasAlerts ? "on" : "paused"}
-              onChange={(event) => change({ hasAlerts: event.target.value === "on" })}
-            >
-              <option>on</option>
-              <option>paused</option>
-            </select>
+            <Select
+              options={[
+                [true, "on"],
+                [false, "paused"],
+              ]}
+              value={draft.hasAlerts}
+              change={(hasAlerts) => change({ hasAlerts })}
+            />
           </label>
           <label>Alert labels{input("labels", "team=orders")}</label>
         </div>
@@ -144,11 +131,7 @@ export default function SloDialog({ initial, version, saved, close }: SloDialogP
           </p>
         )}
         {draft.hasAlerts && <ReceiverSummary unsaved={receiver} />}
-        {save.error && (
-          <p role="alert" className="errorText">
-            {plainText(save.error.message)}
-          </p>
-        )}
+        <ErrorMessage error={save.error} />
         <footer>
           <Button
             type="submit"

@@ -6,6 +6,7 @@ import { useKeys } from "../app/keys";
 import { keepShared, type SloSearch } from "../app/search";
 import { useSession } from "../app/session";
 import { Button } from "../controls/Button";
+import { Segments } from "../controls/fields";
 import controls from "../controls/controls.module.css";
 import { plainText } from "../controls/plainText";
 import { Failure, LoadingBar, Message, PartialStrip, Strip } from "../controls/states";
@@ -95,11 +96,7 @@ export function SloPage() {
       <div className={css.page} data-explaining={selection ? true : undefined}>
         <div className={css.main}>
           {result.error ? (
-            <Failure
-              what="The SLO could not be evaluated"
-              error={result.error}
-              retry={() => void result.refetch()}
-            />
+            <Failure what="The SLO could not be evaluated" query={result} />
           ) : (
             report && (
               <>
@@ -146,18 +143,15 @@ function History({ report: { status, history, burnRateQuery }, isOfRange, go }: 
         <p className="text2">
           {plainText(indicatorText(status.slo))}. {plainText(status.slo.description ?? "")}
         </p>
-        <div className={controls.segments} role="group" aria-label="History">
-          <button
-            type="button"
-            aria-pressed={!isOfRange}
-            onClick={() => go({ history: undefined })}
-          >
-            SLO window
-          </button>
-          <button type="button" aria-pressed={isOfRange} onClick={() => go({ history: "range" })}>
-            Time range
-          </button>
-        </div>
+        <Segments
+          label="History"
+          options={[
+            [false, "SLO window"],
+            [true, "Time range"],
+          ]}
+          value={isOfRange}
+          change={(isRange) => go({ history: isRange ? "range" : undefined })}
+        />
       </div>
       <SloFacts status={status} />
       {status.burn && (

@@ -1,5 +1,6 @@
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { previewSlo, type SloJson, type SloReport } from "../api/slos";
+import { ErrorMessage } from "../controls/states";
 import form from "../alerts/ruleDialog.module.css";
 import { useSession } from "../app/session";
 import { plainText } from "../controls/plainText";
@@ -34,9 +35,7 @@ export function SloPreview({ slo, missing }: SloPreviewProps) {
         {hasEvents ? (
           <HistoryChart history={report.history} figure="budgetRemaining" />
         ) : error && !missing ? (
-          <p role="alert" className="errorText">
-            {plainText(error.message)}
-          </p>
+          <ErrorMessage error={error} />
         ) : (
           <p className="text2">{missing ?? (report ? "No events in this window." : "Loading")}</p>
         )}

@@ -53,7 +53,7 @@ export function SlosPage() {
       <PartialStrip statistics={data?.statistics} />
       <div className={css.main}>
         {error ? (
-          <Failure what="The SLOs could not be loaded" error={error} retry={() => void refetch()} />
+          <Failure what="The SLOs could not be loaded" query={{ error, refetch }} />
         ) : data?.slos.length === 0 ? (
           <Message title="No SLOs yet">
             A service level objective (SLO) is a target for the share of good requests, such as 99.9

@@ -4,7 +4,7 @@ import { useState, type FormEvent } from "react";
 import { identify } from "../app/pasted";
 import { keepShared, type SharedSearch } from "../app/search";
 import { Button } from "../controls/Button";
-import controls from "../controls/controls.module.css";
+import { Input } from "../controls/fields";
 import { Popover } from "../controls/Popover";
 import { plainText } from "../controls/plainText";
 import { formatDuration } from "../time/format";
@@ -85,11 +85,10 @@ function OtherTrace({
     <form onSubmit={submit} className={css.form}>
       <label>
         Another trace
-        <input
-          className={controls.input}
+        <Input
           value={text}
-          onChange={(event) => {
-            setText(event.target.value);
+          change={(value) => {
+            setText(value);
             setRefused(false);
           }}
           placeholder="Trace ID or traceparent"

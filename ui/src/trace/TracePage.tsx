@@ -58,13 +58,7 @@ function LoadedPage({
     return <MissingTrace traceId={traceId} search={search} />;
   }
   if (query.error) {
-    return (
-      <Failure
-        what="The trace could not be loaded"
-        error={query.error}
-        retry={() => void query.refetch()}
-      />
-    );
+    return <Failure what="The trace could not be loaded" query={query} />;
   }
   return <Loading />;
 }

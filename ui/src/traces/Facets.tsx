@@ -10,6 +10,7 @@ import {
 } from "../api/traces";
 import { useSession } from "../app/session";
 import { useRemembered } from "../app/useRemembered";
+import { Input } from "../controls/fields";
 import controls from "../controls/controls.module.css";
 import { plainText } from "../controls/plainText";
 import { ServiceSquare } from "../controls/text";
@@ -81,10 +82,9 @@ export function Facets({ range, query, change }: FacetsProps) {
   return (
     <aside className={css.facets} aria-label="Facets" tabIndex={0}>
       <h2>
-        <input
-          className={controls.input}
+        <Input
           value={wanted}
-          onChange={(event) => setWanted(event.target.value)}
+          change={setWanted}
           placeholder="Find an attribute"
           aria-label="Find an attribute"
         />

@@ -76,13 +76,7 @@ export default function GroupList({ spans, by: chosen, marked, mark, narrow }: G
     "Shift+F": () => act(narrow, true),
   });
   if (result.error && !result.data) {
-    return (
-      <Failure
-        what="The groups could not be loaded"
-        error={result.error}
-        retry={() => void result.refetch()}
-      />
-    );
+    return <Failure what="The groups could not be loaded" query={result} />;
   }
   const head = (name: string, column: Order) => (
     <button

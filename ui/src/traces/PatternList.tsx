@@ -54,13 +54,7 @@ export default function PatternList({ request, order, shared }: PatternListProps
     Enter: () => patterns[active] && toggle(patterns[active].key),
   });
   if (result.error && !traces) {
-    return (
-      <Failure
-        what="The patterns could not be loaded"
-        error={result.error}
-        retry={() => void result.refetch()}
-      />
-    );
+    return <Failure what="The patterns could not be loaded" query={result} />;
   }
   const lines = patterns.flatMap((pattern): Line[] => [
     { pattern },

@@ -1,6 +1,6 @@
 import { lazy, Suspense } from "react";
 import { Button } from "../controls/Button";
-import controls from "../controls/controls.module.css";
+import { Segments } from "../controls/fields";
 import { Message, Strip } from "../controls/states";
 import { formatCount, formatRough, formatPercent } from "../time/format";
 import type { Box } from "./box";
@@ -38,53 +38,31 @@ export function PlotSection({ view, result, change, select, children }: PlotSect
       <div className={css.plotHead}>
         {heat && <Figures heat={heat} rootsOnly={view.rootsOnly} />}
         <span className="grow" />
-        <div className={controls.segments} role="group" aria-label="Spans to include">
-          <button
-            type="button"
-            aria-pressed={view.rootsOnly}
-            onClick={() => change({ rootsOnly: true })}
-            title="Root spans only, one per trace"
-          >
-            Traces
-          </button>
-          <button
-            type="button"
-            aria-pressed={!view.rootsOnly}
-            onClick={() => change({ rootsOnly: false })}
-            title="All matching spans"
-          >
-            All spans
-          </button>
-        </div>
-        <div className={controls.segments} role="group" aria-label="Plot">
-          {KINDS.map(([kind, name]) => (
-            <button
-              key={kind}
-              type="button"
-              aria-pressed={view.plot === kind}
-              onClick={() => change({ plot: kind })}
-            >
-              {name}
-            </button>
-          ))}
-        </div>
+        <Segments
+          label="Spans to include"
+          options={[
+            [true, "Traces", "Root spans only, one per trace"],
+            [false, "All spans", "All matching spans"],
+          ]}
+          value={view.rootsOnly}
+          change={(rootsOnly) => change({ rootsOnly })}
+        />
+        <Segments
+          label="Plot"
+          options={KINDS}
+          value={view.plot}
+          change={(plot) => change({ plot })}
+        />
         {(view.plot === "heatmap" || view.plot === "percentiles") && (
-          <div className={controls.segments} role="group" aria-label="Scale">
-            <button
-              type="button"
-              aria-pressed={view.axis === "linear"}
-              onClick={() => change({ axis: "linear" })}
-            >
-              Linear
-            </button>
-            <button
-              type="button"
-              aria-pressed={view.axis === "log"}
-              onClick={() => change({ axis: "log" })}
-            >
-              Log
-            </button>
-          </div>
+          <Segments
+            label="Scale"
+            options={[
+              ["linear", "Linear"],
+              ["log", "Log"],
+            ]}
+            value={view.axis}
+            change={(axis) => change({ axis })}
+          />
         )}
       </div>
       {result.error && !heat ? (

@@ -4,7 +4,7 @@ import { lazy, Suspense } from "react";
 import type { TraceSummary } from "../api/traces";
 import type { SharedSearch, TracesSearch } from "../app/search";
 import { Button } from "../controls/Button";
-import controls from "../controls/controls.module.css";
+import { Segments } from "../controls/fields";
 import { Failure, Message, PartialStrip, StaleStrip } from "../controls/states";
 import { Waiting } from "../controls/Waiting";
 import { KeyPicker } from "../query/KeyPicker";
@@ -96,7 +96,7 @@ export function Results({
     <section className={css.surface} aria-label="Results">
       {hint}
       <PartialStrip statistics={data?.pages.at(-1)?.statistics} />
-      {result.error && <StaleStrip error={result.error} retry={() => void result.refetch()} />}
+      {result.error && <StaleStrip query={result} />}
       <PlotSection view={view} result={heat} change={changePlot} select={select}>
         {children}
       </PlotSection>
@@ -153,22 +153,15 @@ export function Results({
           </Button>
         )}
         {view.list !== "groups" && (
-          <div className={controls.segments} role="group" aria-label="Order">
-            <button
-              type="button"
-              aria-pressed={view.order === "newest"}
-              onClick={() => go({ sort: undefined })}
-            >
-              Newest first
-            </button>
-            <button
-              type="button"
-              aria-pressed={view.order === "duration"}
-              onClick={() => go({ sort: "-duration" })}
-            >
-              Longest first
-            </button>
-          </div>
+          <Segments
+            label="Order"
+            options={[
+              ["newest", "Newest first"],
+              ["duration", "Longest first"],
+            ]}
+            value={view.order}
+            change={(order) => go({ sort: order === "duration" ? "-duration" : undefined })}
+          />
         )}
       </div>
       <Suspense fallback={<SkeletonRows />}>{list()}</Suspense>
@@ -190,13 +183,7 @@ export function Results({
       );
     }
     if (result.error) {
-      return (
-        <Failure
-          what="The search failed"
-          error={result.error}
-          retry={() => void result.refetch()}
-        />
-      );
+      return <Failure what="The search failed" query={result} />;
     }
     return (
       result.fetchStatus === "idle" && (

@@ -46,11 +46,7 @@ export default function SeriesResult({
         </div>
       )}
       {result.error ? (
-        <Failure
-          what="The series could not be loaded"
-          error={result.error}
-          retry={() => void result.refetch()}
-        />
+        <Failure what="The series could not be loaded" query={result} />
       ) : result.data && series.length === 0 ? (
         <Message title="No series">
           <p>No spans match this query in this time range.</p>

@@ -38,10 +38,9 @@ export function UsagePage() {
   });
   const usage = result.data;
   const tenant = http.tenant || DEFAULT_TENANT;
-  const retry = () => void result.refetch();
   if (!usage) {
     return result.error ? (
-      <Failure what="Could not load usage" error={result.error} retry={retry} />
+      <Failure what="Could not load usage" query={result} />
     ) : (
       <LoadingBar on />
     );
@@ -57,7 +56,7 @@ export function UsagePage() {
         </Link>
       </header>
       <LoadingBar on={result.isPlaceholderData} />
-      {result.error && <StaleStrip error={result.error} retry={retry} />}
+      {result.error && <StaleStrip query={result} />}
       {tenants.error && (
         <Strip>The list of tenants could not be read: {tenants.error.message}</Strip>
       )}

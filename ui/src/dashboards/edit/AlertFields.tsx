@@ -1,4 +1,4 @@
-import controls from "../../controls/controls.module.css";
+import { Input } from "../../controls/fields";
 import { defined, type AlertChoice } from "../model";
 import css from "./edit.module.css";
 
@@ -15,20 +15,19 @@ export function AlertFields({
     <>
       <label>
         <span>Rule name contains</span>
-        <input
-          className={controls.input}
+        <Input
           value={choice.name ?? ""}
           placeholder="all"
-          onChange={(event) => set({ name: event.target.value || undefined }, "alert name")}
+          change={(value) => set({ name: value || undefined }, "alert name")}
         />
       </label>
       <label>
         <span>Alert labels</span>
-        <input
-          className={`${controls.input} mono`}
+        <Input
+          className="mono"
           value={choice.labels ?? ""}
           placeholder='severity="page", job=~"$job"'
-          onChange={(event) => set({ labels: event.target.value || undefined }, "alert labels")}
+          change={(value) => set({ labels: value || undefined }, "alert labels")}
         />
       </label>
       <label className={css.check}>

@@ -1,7 +1,7 @@
 import { useQuery } from "@tanstack/react-query";
 import { useId } from "react";
 import { useSession } from "../../app/session";
-import controls from "../../controls/controls.module.css";
+import { Input } from "../../controls/fields";
 import type { Dashboard } from "../model";
 import { listDashboards } from "../stored";
 import css from "./edit.module.css";
@@ -24,19 +24,17 @@ export function Heading({ dashboard, change }: HeadingProps) {
   ];
   return (
     <h1 className={css.heading}>
-      <input
-        className={controls.input}
+      <Input
         aria-label="Title"
         value={dashboard.title}
-        onChange={(event) => change({ ...dashboard, title: event.target.value }, "title")}
+        change={(value) => change({ ...dashboard, title: value }, "title")}
       />
-      <input
-        className={controls.input}
+      <Input
         aria-label="Folder"
         placeholder="Folder"
         list={listId}
         value={dashboard.folder ?? ""}
-        onChange={(event) => change({ ...dashboard, folder: event.target.value }, "folder")}
+        change={(value) => change({ ...dashboard, folder: value }, "folder")}
       />
       <datalist id={listId}>
         {folders.map((one) => (

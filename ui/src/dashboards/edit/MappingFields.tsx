@@ -1,8 +1,8 @@
 import { Plus, X } from "lucide-react";
 import { Button } from "../../controls/Button";
-import controls from "../../controls/controls.module.css";
-import { defined, type Level, type Mapping } from "../model";
-import { LEVEL_NAMES } from "../names";
+import { Input, Select } from "../../controls/fields";
+import { defined, type Mapping } from "../model";
+import { LEVEL_OPTIONS } from "../names";
 import css from "./edit.module.css";
 
 interface MappingFieldsProps {
@@ -18,8 +18,7 @@ export function MappingFields({ list, change }: MappingFieldsProps) {
       `mapping ${index}`,
     );
   const bound = (index: number, end: "from" | "to") => (
-    <input
-      className={controls.input}
+    <Input
       type="number"
       step="any"
       aria-label={`Values ${end}`}
@@ -54,28 +53,18 @@ export function MappingFields({ list, change }: MappingFieldsProps) {
         </div>,
         <div key={index}>
           <span>Text</span>
-          <input
-            className={controls.input}
+          <Input
             aria-label="Display text"
             placeholder="Display text"
             value={one.text}
-            onChange={(event) => set(index, { text: event.target.value })}
+            change={(value) => set(index, { text: value })}
           />
-          <select
-            className={controls.input}
+          <Select
             aria-label="Mapping level"
-            value={one.level ?? ""}
-            onChange={(event) =>
-              set(index, { level: (event.target.value || undefined) as Level | undefined })
-            }
-          >
-            <option value="">Neutral</option>
-            {Object.entries(LEVEL_NAMES).map(([level, name]) => (
-              <option key={level} value={level}>
-                {name}
-              </option>
-            ))}
-          </select>
+            options={[[undefined, "Neutral"], ...LEVEL_OPTIONS]}
+            value={one.level}
+            change={(level) => set(index, { level })}
+          />
         </div>,
       ])}
       <Button

@@ -1,6 +1,6 @@
 import { useId } from "react";
+import { Input } from "../../controls/fields";
 import { isChosen } from "../../controls/isChosen";
-import controls from "../../controls/controls.module.css";
 import { startQuery } from "../../metrics/startQuery";
 import { useCatalogue } from "../../metrics/useMetrics";
 import css from "./edit.module.css";
@@ -20,8 +20,7 @@ export function MetricStart({ runQuery }: { readonly runQuery: (text: string) =>
   return (
     <label className={css.legend}>
       <span>Or choose a metric</span>
-      <input
-        className={controls.input}
+      <Input
         list={listId}
         aria-label="Metric"
         disabled={isLoading}

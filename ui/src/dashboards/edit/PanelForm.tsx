@@ -18,17 +18,16 @@ import {
 } from "lucide-react";
 import { useId } from "react";
 import { Button } from "../../controls/Button";
-import controls from "../../controls/controls.module.css";
+import { Input, Select } from "../../controls/fields";
 import {
   canBeMapped,
   supportsBaseline,
   SHOWN_AS,
-  type Level,
   type Panel,
   type ShownAs,
   type Threshold,
 } from "../model";
-import { LEVEL_NAMES, SHOWN_NAMES } from "../names";
+import { LEVEL_OPTIONS, SHOWN_NAMES } from "../names";
 import { titleOf } from "../panelTitle";
 import { AlertFields } from "./AlertFields";
 import { isSeries, shownAs } from "./kinds";
@@ -73,11 +72,10 @@ export function PanelForm({ panel, change }: PanelFormProps) {
     <>
       <label>
         <span>Title</span>
-        <input
-          className={controls.input}
+        <Input
           value={panel.title}
           placeholder={titleOf({ ...panel, title: "" })}
-          onChange={(event) => change({ ...panel, title: event.target.value }, "panel title")}
+          change={(value) => change({ ...panel, title: value }, "panel title")}
         />
       </label>
       <div className={css.kinds} role="group" aria-label="Visualization">
@@ -99,14 +97,11 @@ export function PanelForm({ panel, change }: PanelFormProps) {
       {isSeries(panel.show) && (
         <label>
           <span>Unit</span>
-          <input
-            className={controls.input}
+          <Input
             list={unitsId}
             value={panel.unit ?? ""}
             placeholder="Auto (from the metric name)"
-            onChange={(event) =>
-              change({ ...panel, unit: event.target.value || undefined }, "unit")
-            }
+            change={(value) => change({ ...panel, unit: value || undefined }, "unit")}
           />
           <datalist id={unitsId}>
             {UNITS.map(([unit, name]) => (
@@ -176,8 +171,7 @@ function Thresholds({ list, change }: ThresholdsProps) {
       {list.map((one, index) => (
         <div key={index}>
           <span>From</span>
-          <input
-            className={controls.input}
+          <Input
             type="number"
             step="any"
             aria-label="From"
@@ -187,18 +181,12 @@ function Thresholds({ list, change }: ThresholdsProps) {
               set(index, { from: event.target.valueAsNumber }, `threshold ${index}`)
             }
           />
-          <select
-            className={controls.input}
+          <Select
             aria-label="Threshold level"
+            options={LEVEL_OPTIONS}
             value={one.level}
-            onChange={(event) => set(index, { level: event.target.value as Level })}
-          >
-            {Object.entries(LEVEL_NAMES).map(([level, name]) => (
-              <option key={level} value={level}>
-                {name}
-              </option>
-            ))}
-          </select>
+            change={(level) => set(index, { level })}
+          />
           <Button
             variant="ghost"
             icon

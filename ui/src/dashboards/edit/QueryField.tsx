@@ -4,13 +4,13 @@ import { useMemo } from "react";
 import { useSession } from "../../app/session";
 import { ExactSwitch } from "../../controls/Accuracy";
 import { Button } from "../../controls/Button";
-import controls from "../../controls/controls.module.css";
+import { Input, Select } from "../../controls/fields";
 import { problemIn } from "../../editor/problem";
 import { QueryEditor } from "../../editor/QueryEditor";
 import { QueryBuilder, type BuilderVariables } from "../../metrics/QueryBuilder";
 import { useGrid } from "../../metrics/useMetrics";
 import { hasPercentiles, isExact, withExact } from "../../query/exactHint";
-import { LANGUAGES, type PanelLanguage, type PanelQuery, type ShownAs } from "../model";
+import { type PanelLanguage, type PanelQuery, type ShownAs } from "../model";
 import { LANGUAGE_NAMES } from "../names";
 import { seriesOf } from "../seriesOf";
 import { fittedTo, isSeries, languagesOf } from "./kinds";
@@ -63,24 +63,12 @@ export function QueryField({
     <div className={css.query}>
       <div className={css.queryText}>
         {languages.length > 1 && (
-          <select
-            className={controls.input}
+          <Select
             aria-label={`Language of ${label}`}
+            options={languages.map((one) => [one, LANGUAGE_NAMES[one]])}
             value={query.language}
-            onChange={(event) =>
-              change({
-                ...query,
-                language: LANGUAGES.find((one) => one === event.target.value) ?? query.language,
-                text: "",
-              })
-            }
-          >
-            {languages.map((one) => (
-              <option key={one} value={one}>
-                {LANGUAGE_NAMES[one]}
-              </option>
-            ))}
-          </select>
+            change={(one) => change({ ...query, language: one, text: "" })}
+          />
         )}
         <div className={css.box} data-wrong={problem !== undefined || undefined}>
           <QueryEditor
@@ -114,13 +102,11 @@ export function QueryField({
       {hasSeries && (
         <label className={css.legend}>
           <span>Legend</span>
-          <input
-            className={`${controls.input} mono`}
+          <Input
+            className="mono"
             value={query.legend ?? ""}
             placeholder="All labels, or a template such as {{job}}"
-            onChange={(event) =>
-              change({ ...query, legend: event.target.value || undefined }, `${label} legend`)
-            }
+            change={(value) => change({ ...query, legend: value || undefined }, `${label} legend`)}
           />
         </label>
       )}

@@ -1,7 +1,7 @@
 import { Plus, Trash2, X } from "lucide-react";
 import { useId } from "react";
 import { Button } from "../../controls/Button";
-import controls from "../../controls/controls.module.css";
+import { Input, Select } from "../../controls/fields";
 import { useLabelNames } from "../../metrics/useMetrics";
 import { defined, type Dashboard, type Variable } from "../model";
 import { labelValuesQuery, variableQueryOf } from "../variables/variableQuery";
@@ -105,38 +105,35 @@ function VariableForm({ variable, change, remove }: VariableFormProps) {
       <legend className="mono">${name}</legend>
       <label>
         <span>Name</span>
-        <input
-          className={`${controls.input} mono`}
+        <Input
+          className="mono"
           value={name}
-          onChange={(event) =>
-            change({ ...variable, name: event.target.value.replace(/\W/g, "") || name }, "name")
+          change={(value) =>
+            change({ ...variable, name: value.replace(/\W/g, "") || name }, "name")
           }
         />
       </label>
       <label>
         <span>Display name</span>
-        <input
-          className={controls.input}
+        <Input
           value={label ?? ""}
           placeholder={name}
-          onChange={(event) =>
-            change({ ...variable, label: event.target.value || undefined }, "label")
-          }
+          change={(value) => change({ ...variable, label: value || undefined }, "label")}
         />
       </label>
       <label>
         <span>Type</span>
-        <select
-          className={controls.input}
+        <Select
+          options={[
+            ["label", "Label values"],
+            ["result", "Query result"],
+            ["list", "Custom list"],
+            ["typed", "Text box"],
+            ["filters", "Ad hoc filters"],
+          ]}
           value={source}
-          onChange={(event) => choose(event.target.value as Source)}
-        >
-          <option value="label">Label values</option>
-          <option value="result">Query result</option>
-          <option value="list">Custom list</option>
-          <option value="typed">Text box</option>
-          <option value="filters">Ad hoc filters</option>
-        </select>
+          change={choose}
+        />
       </label>
       {query !== undefined && (
         <LabelFields
@@ -147,28 +144,25 @@ function VariableForm({ variable, change, remove }: VariableFormProps) {
       {query !== undefined && (
         <label>
           <span>Regex</span>
-          <input
-            className={`${controls.input} mono`}
+          <Input
+            className="mono"
             value={variable.regex ?? ""}
             placeholder={source === "result" ? '/job="([^"]+)/' : "all values"}
-            onChange={(event) =>
-              change({ ...variable, regex: event.target.value || undefined }, "regex")
-            }
+            change={(value) => change({ ...variable, regex: value || undefined }, "regex")}
           />
         </label>
       )}
       {source === "list" && (
         <label>
           <span>Values</span>
-          <input
-            className={controls.input}
+          <Input
             defaultValue={values?.join(", ")}
             placeholder="eu, us, asia"
-            onChange={(event) =>
+            change={(value) =>
               change(
                 {
                   ...variable,
-                  values: event.target.value
+                  values: value
                     .split(",")
                     .map((one) => one.trim())
                     .filter((one) => one !== ""),
@@ -182,17 +176,10 @@ function VariableForm({ variable, change, remove }: VariableFormProps) {
       {source === "typed" && (
         <label>
           <span>Default</span>
-          <input
-            className={controls.input}
+          <Input
             value={variable.chosen?.[0] ?? ""}
-            onChange={(event) =>
-              change(
-                {
-                  ...variable,
-                  chosen: event.target.value === "" ? undefined : [event.target.value],
-                },
-                "chosen",
-              )
+            change={(value) =>
+              change({ ...variable, chosen: value === "" ? undefined : [value] }, "chosen")
             }
           />
         </label>
@@ -263,11 +250,7 @@ function LabelFields({
     return (
       <label>
         <span>Query</span>
-        <input
-          className={`${controls.input} mono`}
-          value={query}
-          onChange={(event) => change(event.target.value)}
-        />
+        <Input className="mono" value={query} change={change} />
       </label>
     );
   }
@@ -275,13 +258,11 @@ function LabelFields({
     <>
       <label>
         <span>Label</span>
-        <input
-          className={`${controls.input} mono`}
+        <Input
+          className="mono"
           list={listId}
           value={parts.label}
-          onChange={(event) =>
-            change(labelValuesQuery(parts.selector, event.target.value.replace(/[^\w.]/g, "")))
-          }
+          change={(value) => change(labelValuesQuery(parts.selector, value.replace(/[^\w.]/g, "")))}
         />
       </label>
       <datalist id={listId}>
@@ -293,11 +274,11 @@ function LabelFields({
       </datalist>
       <label>
         <span>Selector</span>
-        <input
-          className={`${controls.input} mono`}
+        <Input
+          className="mono"
           value={parts.selector}
           placeholder="Optional, such as up"
-          onChange={(event) => change(labelValuesQuery(event.target.value, parts.label))}
+          change={(value) => change(labelValuesQuery(value, parts.label))}
         />
       </label>
     </>

@@ -3,7 +3,7 @@ import type { DocumentVersion } from "../../api/documents";
 import { useSession } from "../../app/session";
 import { whoMade } from "../../controls/Changed";
 import { GuardedButton } from "../../controls/GuardedButton";
-import { Message } from "../../controls/states";
+import { ErrorMessage, Message } from "../../controls/states";
 import { formatWall } from "../../time/format";
 import { restoreDashboard } from "../stored";
 import { dashboardKey } from "../useWorkingCopy";
@@ -34,11 +34,7 @@ export function DeletedDashboard({ last }: { readonly last: DocumentVersion }) {
       <p>
         {whoMade(last)} deleted it at {formatWall(last.changed)}.
       </p>
-      {restoring.error && (
-        <p className="errorText" role="alert">
-          {restoring.error.message}
-        </p>
-      )}
+      <ErrorMessage error={restoring.error} />
     </Message>
   );
 }

@@ -3,6 +3,7 @@ import { X } from "lucide-react";
 import { useSession } from "../../app/session";
 import { Button } from "../../controls/Button";
 import { Age, whoMade } from "../../controls/Changed";
+import { ErrorMessage } from "../../controls/states";
 import { useDashboardSearch } from "../DashboardFrame";
 import { listDashboardVersions } from "../stored";
 import css from "./history.module.css";
@@ -39,11 +40,7 @@ export default function HistoryPane({ name, shown, children }: HistoryPaneProps)
           <X size={14} aria-hidden="true" />
         </Button>
       </header>
-      {versions.error && (
-        <p className={`${css.none} errorText`} role="alert">
-          {versions.error.message}
-        </p>
-      )}
+      <ErrorMessage error={versions.error} className={css.none} />
       <ul className={css.versions}>
         {versions.data?.map((one) => (
           <li key={one.version}>

@@ -39,8 +39,10 @@ export default function OldVersion({ copy, version }: OldVersionProps) {
     return (
       <Failure
         what={`Version ${version} is no longer available`}
-        error={old.error ?? "The server keeps the last 50 versions."}
-        retry={() => change({ version: undefined })}
+        query={{
+          error: old.error ?? "The server keeps the last 50 versions.",
+          refetch: () => change({ version: undefined }),
+        }}
       />
     );
   }

@@ -6,6 +6,7 @@ import type { Documents, DocumentVersion } from "../../api/documents";
 import { keepShared, type DashboardsSearch } from "../../app/search";
 import { useSession } from "../../app/session";
 import { Button } from "../../controls/Button";
+import { Input, Segments } from "../../controls/fields";
 import controls from "../../controls/controls.module.css";
 import { GuardedButton } from "../../controls/GuardedButton";
 import { plainText } from "../../controls/plainText";
@@ -85,33 +86,26 @@ export function DashboardsPage() {
     <>
       <div className={dashboards.toolbar}>
         <h1>Dashboards</h1>
-        <input
-          className={`${controls.input} ${css.find}`}
+        <Input
+          className={css.find}
           data-query
           value={filter}
           placeholder="Find by title or folder"
           aria-label="Find dashboards"
-          onChange={(event) => {
-            setFilter(event.target.value);
-            go({ q: event.target.value || undefined });
+          change={(value) => {
+            setFilter(value);
+            go({ q: value || undefined });
           }}
         />
-        <div className={controls.segments} role="group" aria-label="Order">
-          <button
-            type="button"
-            aria-pressed={search.sort === undefined}
-            onClick={() => go({ sort: undefined })}
-          >
-            Folders
-          </button>
-          <button
-            type="button"
-            aria-pressed={search.sort === "changed"}
-            onClick={() => go({ sort: "changed" })}
-          >
-            Last changed
-          </button>
-        </div>
+        <Segments
+          label="Order"
+          options={[
+            [undefined, "Folders"],
+            ["changed", "Last changed"],
+          ]}
+          value={search.sort}
+          change={(sort) => go({ sort })}
+        />
         <span className="grow" />
         <FileButton take={importing.mutate} />
         {begin}
@@ -154,11 +148,7 @@ export function DashboardsPage() {
       {importing.isPending ? (
         <Message title="Importing…" />
       ) : found.error && !found.data ? (
-        <Failure
-          what="The dashboards could not be listed"
-          error={found.error}
-          retry={() => void found.refetch()}
-        />
+        <Failure what="The dashboards could not be listed" query={found} />
       ) : found.data && all.length === 0 && warnings.length === 0 && !isNewBegun ? (
         <Message title="No dashboards yet" actions={begin}>
           <p>

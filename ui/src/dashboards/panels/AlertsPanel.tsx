@@ -5,6 +5,7 @@ import { listRules } from "../../api/prometheus";
 import type { SharedSearch } from "../../app/search";
 import { useSession } from "../../app/session";
 import { plainText } from "../../controls/plainText";
+import { ErrorMessage } from "../../controls/states";
 import { formatAge } from "../../time/format";
 import { interpolate, type Chosen } from "../interpolate";
 import type { AlertChoice } from "../model";
@@ -38,11 +39,7 @@ export default function AlertsPanel({ choice, chosen, shared }: AlertsPanelProps
       alertLinesOf(await listRules(http, signal), criteria, extractInWorker),
   });
   if (error) {
-    return (
-      <p className={`${css.none} errorText`} role="alert">
-        {error.message}
-      </p>
-    );
+    return <ErrorMessage error={error} className={css.none} />;
   }
   if (data === undefined || data.length === 0) {
     return <p className={css.none}>{data ? "No alert is firing or pending" : "Loading"}</p>;

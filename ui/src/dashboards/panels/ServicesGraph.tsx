@@ -1,6 +1,7 @@
 import { useNavigate } from "@tanstack/react-router";
 import type { SharedSearch } from "../../app/search";
 import { useSession } from "../../app/session";
+import { ErrorMessage } from "../../controls/states";
 import { nodeLink } from "../../services/callQuery";
 import { ROOMY } from "../../services/mapVariant";
 import { ServiceMap } from "../../services/ServiceMap";
@@ -17,11 +18,7 @@ export default function ServicesGraph({ shared }: { readonly shared: SharedSearc
   const navigate = useNavigate();
   const { data, error } = useServiceGraph();
   if (error) {
-    return (
-      <p className={`${css.none} errorText`} role="alert">
-        {error.message}
-      </p>
-    );
+    return <ErrorMessage error={error} className={css.none} />;
   }
   if (data === undefined || data.graph.nodes.size === 0) {
     return <p className={css.none}>{data ? "No calls in this range" : "Loading"}</p>;

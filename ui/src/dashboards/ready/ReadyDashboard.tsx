@@ -30,7 +30,7 @@ export function ReadyDashboard() {
   }
   if (metrics === undefined) {
     return error ? (
-      <Failure what="The metrics could not be listed" error={error} retry={() => void refetch()} />
+      <Failure what="The metrics could not be listed" query={{ error, refetch }} />
     ) : (
       <LoadingBar on />
     );

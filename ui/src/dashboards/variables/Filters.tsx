@@ -3,7 +3,7 @@ import { Plus, X } from "lucide-react";
 import { useId, useState } from "react";
 import { useSession } from "../../app/session";
 import { Button } from "../../controls/Button";
-import controls from "../../controls/controls.module.css";
+import { Input, Select } from "../../controls/fields";
 import { Popover } from "../../controls/Popover";
 import { plainText } from "../../controls/plainText";
 import { useSettled } from "../../controls/useSettled";
@@ -49,14 +49,9 @@ export default function Filters({
         open={isOpen}
         setOpen={setOpen}
         renderTrigger={(button) => (
-          <button
-            {...button}
-            className={`${controls.button} ${controls.icon}`}
-            aria-label="Add a filter"
-            title="Add a filter"
-          >
+          <Button {...button} icon aria-label="Add a filter" title="Add a filter">
             <Plus size={13} aria-hidden="true" />
-          </button>
+          </Button>
         )}
       >
         <FilterForm language={variable.language} add={add} />
@@ -82,38 +77,32 @@ function FilterForm({
         add(matcher);
       }}
     >
-      <input
-        className={`${controls.input} mono`}
+      <Input
+        className="mono"
         aria-label="Label"
         placeholder="label"
         required
         list={`${id}names`}
         value={matcher.label}
-        onChange={(event) => setMatcher({ ...matcher, label: event.target.value.trim() })}
+        change={(value) => setMatcher({ ...matcher, label: value.trim() })}
       />
-      <select
-        className={controls.input}
+      <Select
         aria-label="Operator"
+        options={OPERATORS}
         value={matcher.operator}
-        onChange={(event) =>
-          setMatcher({ ...matcher, operator: event.target.value as Matcher["operator"] })
-        }
-      >
-        {OPERATORS.map((one) => (
-          <option key={one}>{one}</option>
-        ))}
-      </select>
-      <input
-        className={`${controls.input} mono`}
+        change={(operator) => setMatcher({ ...matcher, operator })}
+      />
+      <Input
+        className="mono"
         aria-label="Value"
         placeholder="value"
         list={`${id}values`}
         value={matcher.value}
-        onChange={(event) => setMatcher({ ...matcher, value: event.target.value })}
+        change={(value) => setMatcher({ ...matcher, value })}
       />
-      <button type="submit" className={`${controls.button} ${controls.primary}`}>
+      <Button type="submit" variant="primary">
         Add
-      </button>
+      </Button>
       <Suggestions id={`${id}names`} query="label_names()" language={language} />
       <Suggestions
         id={`${id}values`}

@@ -30,13 +30,7 @@ export function LogFields({ source, choose }: LogFieldsProps) {
     placeholderData: keepPreviousData,
   });
   if (result.error) {
-    return (
-      <Failure
-        what="Field statistics could not be loaded"
-        error={result.error}
-        retry={() => void result.refetch()}
-      />
-    );
+    return <Failure what="Field statistics could not be loaded" query={result} />;
   }
   if (!result.data) {
     return <LoadingBar on />;

@@ -32,13 +32,7 @@ export function LogPatterns({ source, choose }: LogPatternsProps) {
     placeholderData: keepPreviousData,
   });
   if (result.error) {
-    return (
-      <Failure
-        what="The patterns could not be loaded"
-        error={result.error}
-        retry={() => void result.refetch()}
-      />
-    );
+    return <Failure what="The patterns could not be loaded" query={result} />;
   }
   if (!result.data) {
     return <LoadingBar on />;

@@ -8,7 +8,7 @@ import {
   type SharedSearch,
   type TraceSearch,
 } from "../../app/search";
-import controls from "../../controls/controls.module.css";
+import { Segments } from "../../controls/fields";
 import { plainText } from "../../controls/plainText";
 import { Failure, LoadingBar, Message, PartialStrip } from "../../controls/states";
 import { StatusBar } from "../../controls/StatusBar";
@@ -28,13 +28,7 @@ export function ComparePage() {
   const search = useSearch({ from: "/compare/$traceId" });
   const query = useComparison(traceId, search.with);
   if (query.error) {
-    return (
-      <Failure
-        what="The traces could not be compared"
-        error={query.error}
-        retry={() => void query.refetch()}
-      />
-    );
+    return <Failure what="The traces could not be compared" query={query} />;
   }
   return query.data ? <Compared compared={query.data} search={search} /> : <LoadingBar on />;
 }
@@ -70,14 +64,15 @@ function Compared({
         <h1>Compare</h1>
         <Headline compared={compared} />
         <span className="grow" />
-        <div className={controls.segments}>
-          <button type="button" aria-pressed={!sorted} onClick={() => sort(undefined)}>
-            Call order
-          </button>
-          <button type="button" aria-pressed={sorted} onClick={() => sort("difference")}>
-            Largest difference first
-          </button>
-        </div>
+        <Segments
+          label="Order"
+          options={[
+            [false, "Call order"],
+            [true, "Largest difference first"],
+          ]}
+          value={sorted}
+          change={(isSorted) => sort(isSorted ? "difference" : undefined)}
+        />
       </div>
       <PartialStrip statistics={compared.statistics} />
       <div className={css.sides}>

@@ -6,7 +6,7 @@ import { messageOf } from "../../api/messageOf";
 import type { FileSearch } from "../../app/search";
 import { Button } from "../../controls/Button";
 import { plainText } from "../../controls/plainText";
-import { Failure, LoadingBar, Message } from "../../controls/states";
+import { ErrorMessage, Failure, LoadingBar, Message } from "../../controls/states";
 import { formatCount, formatWall } from "../../time/format";
 import { unixNanos } from "../../time/units";
 import { callWorker } from "../loadTrace";
@@ -35,13 +35,7 @@ function OpenTrace({ traceId, search }: { readonly traceId: string; readonly sea
     gcTime: 0,
   });
   if (query.error) {
-    return (
-      <Failure
-        what="The trace could not be read"
-        error={query.error}
-        retry={() => void query.refetch()}
-      />
-    );
+    return <Failure what="The trace could not be read" query={query} />;
   }
   return query.data ? (
     <SourceContext value={fileSource}>
@@ -122,11 +116,7 @@ function Chooser({ search }: { readonly search: FileSearch }) {
           OTLP protobuf, optionally gzipped. Files are read in the browser and are not uploaded.
         </p>
         {state.reading && <p role="status">Reading {plainText(state.reading)}</p>}
-        {state.failure && (
-          <p role="alert" className="errorText">
-            {plainText(state.failure)}
-          </p>
-        )}
+        <ErrorMessage error={state.failure} />
       </Message>
       <input
         ref={input}

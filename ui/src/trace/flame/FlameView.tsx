@@ -36,13 +36,7 @@ export function FlameView({ view, search, change }: FlameViewProps) {
   const calls = useCalls(view.trace);
   const flame = useMemo(() => calls.data && flameOf(calls.data), [calls.data]);
   if (calls.error) {
-    return (
-      <Failure
-        what="The flame graph could not be built"
-        error={calls.error}
-        retry={() => void calls.refetch()}
-      />
-    );
+    return <Failure what="The flame graph could not be built" query={calls} />;
   }
   if (flame === undefined) {
     return <LoadingBar on />;

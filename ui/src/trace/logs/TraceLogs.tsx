@@ -35,13 +35,7 @@ export function TraceLogs({ view, correlated }: TraceLogsProps) {
     [view, correlated.data, events.data],
   );
   if (correlated.error) {
-    return (
-      <Failure
-        what="The trace's logs could not be loaded"
-        error={correlated.error}
-        retry={() => void correlated.refetch()}
-      />
-    );
+    return <Failure what="The trace's logs could not be loaded" query={correlated} />;
   }
   if (correlated.isLoading || events.isLoading) {
     return <LoadingBar on />;

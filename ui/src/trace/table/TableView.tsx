@@ -4,7 +4,7 @@ import { ArrowDown, ArrowUp } from "lucide-react";
 import { useMemo, useRef } from "react";
 import { rankSpans } from "../../api/ranking";
 import type { TraceSearch } from "../../app/search";
-import controls from "../../controls/controls.module.css";
+import { Segments } from "../../controls/fields";
 import { plainText } from "../../controls/plainText";
 import { Failure, LoadingBar, Message } from "../../controls/states";
 import { ServiceSquare } from "../../controls/text";
@@ -34,10 +34,10 @@ const COLUMNS: readonly {
 ];
 
 type Grouping = "operation" | "service" | "unusual";
-const GROUPINGS: readonly { readonly key: Grouping; readonly name: string }[] = [
-  { key: "operation", name: "Operations" },
-  { key: "service", name: "Services" },
-  { key: "unusual", name: "Outlier spans" },
+const GROUPINGS: readonly (readonly [Grouping, string])[] = [
+  ["operation", "Operations"],
+  ["service", "Services"],
+  ["unusual", "Outlier spans"],
 ];
 
 interface TableViewProps {
@@ -49,22 +49,16 @@ interface TableViewProps {
 /** Statistics of the trace's spans by operation or service, or its outlier spans. */
 export function TableView({ view, search, change }: TableViewProps) {
   const { http } = useSource();
-  const grouping = GROUPINGS.find(({ key }) => key === search.group)?.key ?? "operation";
+  const grouping = GROUPINGS.find(([key]) => key === search.group)?.[0] ?? "operation";
   return (
     <>
       <div className={css.bar}>
-        <div className={controls.segments}>
-          {GROUPINGS.filter(({ key }) => http || key !== "unusual").map(({ key, name }) => (
-            <button
-              key={key}
-              type="button"
-              aria-pressed={key === grouping}
-              onClick={() => change({ group: key === "operation" ? undefined : key }, false)}
-            >
-              {name}
-            </button>
-          ))}
-        </div>
+        <Segments
+          label="Rows"
+          options={GROUPINGS.filter(([key]) => http || key !== "unusual")}
+          value={grouping}
+          change={(key) => change({ group: key === "operation" ? undefined : key }, false)}
+        />
       </div>
       {grouping === "unusual" ? (
         <OutlierSpans view={view} />
@@ -220,13 +214,7 @@ function OutlierSpans({ view }: { readonly view: WaterfallView }) {
     staleTime: Infinity,
   });
   if (query.error) {
-    return (
-      <Failure
-        what="The spans could not be compared"
-        error={query.error}
-        retry={() => void query.refetch()}
-      />
-    );
+    return <Failure what="The spans could not be compared" query={query} />;
   }
   if (query.data === undefined) {
     return <LoadingBar on />;

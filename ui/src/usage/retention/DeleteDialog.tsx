@@ -1,3 +1,4 @@
+import { ErrorMessage } from "../../controls/states";
 import form from "../../alerts/ruleDialog.module.css";
 import { saveRule, type SavedRule } from "../../api/retention";
 import { Dialog } from "../../app/Dialog";
@@ -27,11 +28,7 @@ export function DeleteDialog({ saved: { name, version, rule, error }, close }: D
       <div className={form.form}>
         <h2>Delete {plainText(rule.title || name)}?</h2>
         <ChangePreview preview={preview} />
-        {deletion.error && (
-          <p role="alert" className="errorText">
-            {plainText(deletion.error.message)}
-          </p>
-        )}
+        <ErrorMessage error={deletion.error} />
         <footer>
           <Button
             variant="primary"

@@ -33,10 +33,9 @@ function TenantRetention() {
   const permissionError = usePermissionError("administer");
   const [dialog, setDialog] = useState<OpenDialog>();
   const close = () => setDialog(undefined);
-  const retry = () => void refetch();
   if (!retention) {
     return error ? (
-      <Failure what="Could not load the retention rules" error={error} retry={retry} />
+      <Failure what="Could not load the retention rules" query={{ error, refetch }} />
     ) : (
       <LoadingBar on />
     );
@@ -60,7 +59,7 @@ function TenantRetention() {
           New rule
         </GuardedButton>
       </header>
-      {error && <StaleStrip error={error} retry={retry} />}
+      {error && <StaleStrip query={{ error, refetch }} />}
       {retention.warnings.map((one) => (
         <Strip key={one}>{one}</Strip>
       ))}

@@ -1,4 +1,6 @@
 import { useState } from "react";
+import { Segments } from "../../controls/fields";
+import { ErrorMessage } from "../../controls/states";
 import form from "../../alerts/ruleDialog.module.css";
 import { TextField } from "../../alerts/TextField";
 import { freeName } from "../../api/documents";
@@ -14,8 +16,6 @@ import { Dialog } from "../../app/Dialog";
 import { usePermissionError } from "../../app/rights";
 import { useSession } from "../../app/session";
 import { Button } from "../../controls/Button";
-import controls from "../../controls/controls.module.css";
-import { plainText } from "../../controls/plainText";
 import { useSettled } from "../../controls/useSettled";
 import editor from "../../dashboards/edit/edit.module.css";
 import { useEditorLanguage } from "../../dashboards/edit/useEditorLanguage";
@@ -81,18 +81,12 @@ export default function RuleDialog({ retention, initial, edited, saved, close }:
       <form className={form.form} onSubmit={(event) => event.preventDefault()}>
         <header>
           <h2>{heading}</h2>
-          <div className={controls.segments} role="group" aria-label="Signal">
-            {SIGNALS.map((signal) => (
-              <button
-                key={signal}
-                type="button"
-                aria-pressed={signal === draft.signal}
-                onClick={() => signal !== draft.signal && change({ signal, filter: "" })}
-              >
-                {signalText(signal).name}
-              </button>
-            ))}
-          </div>
+          <Segments
+            label="Signal"
+            options={SIGNALS.map((signal) => [signal, signalText(signal).name])}
+            value={draft.signal}
+            change={(signal) => signal !== draft.signal && change({ signal, filter: "" })}
+          />
         </header>
         <div className={editor.box}>
           <QueryEditor
@@ -123,11 +117,7 @@ export default function RuleDialog({ retention, initial, edited, saved, close }:
           preview={preview}
           placeholder={problem ?? (isCurrent ? undefined : "Estimating the effect")}
         />
-        {save.error && (
-          <p role="alert" className="errorText">
-            {plainText(save.error.message)}
-          </p>
-        )}
+        <ErrorMessage error={save.error} />
         <footer>
           <Button
             variant="primary"

@@ -2,6 +2,7 @@ import { undoRuleChange, type SavedRule, type SignalRetention } from "../../api/
 import { useSession } from "../../app/session";
 import { GuardedButton } from "../../controls/GuardedButton";
 import { plainText } from "../../controls/plainText";
+import { ErrorMessage } from "../../controls/states";
 import { formatMinute } from "../../time/format";
 import { percentOf, periodNanos, periodText } from "./ruleDraft";
 import { signalText } from "./signalText";
@@ -92,9 +93,7 @@ function Rule({ saved, open }: { readonly saved: SavedRule } & Pick<SignalRulesP
           </p>
         )}
         {errors.map((one) => (
-          <p key={one} role="alert" className="errorText">
-            {plainText(one)}
-          </p>
+          <ErrorMessage key={one} error={one} />
         ))}
       </div>
       <span>
