@@ -14,8 +14,11 @@ import java.time.Duration;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** {@code heliograph explain QUERY}. */
 @Command(
@@ -25,6 +28,8 @@ import picocli.CommandLine.Parameters;
 final class ExplainCommand extends ServerCommand {
 
   private static final Duration DEFAULT_RANGE = Duration.ofHours(1);
+
+  @Spec private CommandSpec spec = CommandSpec.create();
 
   @Mixin private final RangeOptions range;
 
@@ -40,6 +45,11 @@ final class ExplainCommand extends ServerCommand {
   private String baseline = "";
 
   @Option(
+      names = "--like-operations",
+      description = "compare only spans with the selection's most frequent names; needs --against")
+  private boolean likeOperations;
+
+  @Option(
       names = "--limit",
       paramLabel = "N",
       converter = LimitConverter.class,
@@ -53,12 +63,17 @@ final class ExplainCommand extends ServerCommand {
 
   @Override
   public Integer call() {
-    ExplainRequest request =
-        Selections.explain(query, baseline, range.boundedRange(DEFAULT_RANGE))
-            .setLimit(limit)
-            .build();
+    ExplainRequest.Builder request =
+        Selections.explain(query, baseline, range.boundedRange(DEFAULT_RANGE)).setLimit(limit);
+    if (likeOperations) {
+      if (!request.getSpans().hasBaseline()) {
+        throw new ParameterException(
+            spec.commandLine(), "--like-operations needs a TraceQL query and --against");
+      }
+      request.getSpansBuilder().setLikeOperations(true);
+    }
     try (HeliographClient client = server.connect()) {
-      ExplainResponse response = client.explain(request);
+      ExplainResponse response = client.explain(request.build());
       output.print(List.of(response), page -> ExplanationView.print(response, page));
       output.notices().incomplete(response.getStatistics());
       return ExitStatus.found(response.getAttributesCount() > 0);

@@ -1,5 +1,6 @@
 package io.heliograph.cli;
 
+import com.google.protobuf.Message;
 import io.heliograph.api.v1.GetOperationMetricsRequest;
 import io.heliograph.api.v1.GetOperationMetricsResponse;
 import io.heliograph.api.v1.GetServiceGraphRequest;
@@ -9,17 +10,20 @@ import io.heliograph.api.v1.ListServicesResponse;
 import io.heliograph.api.v1.QueryStatistics;
 import io.heliograph.api.v1.Service;
 import io.heliograph.api.v1.SpanMetrics;
+import io.heliograph.api.v1.SubjectState;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.cli.option.Environment;
 import io.heliograph.cli.option.RangeOptions;
 import io.heliograph.cli.option.ServerCommand;
 import io.heliograph.cli.query.States;
 import io.heliograph.cli.text.Formats;
+import io.heliograph.cli.text.Json;
 import io.heliograph.cli.view.ServiceTables;
 import io.heliograph.client.HeliographClient;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -76,19 +80,23 @@ final class ServicesCommand extends ServerCommand {
     TimeRange bounded = range.boundedRange(DEFAULT_RANGE);
     boolean listsAll = given.getStartUnixNano() == 0;
     ListServicesResponse listed = list(client, listsAll ? given : bounded);
+    States states = states(client, "");
     output.print(
         listed.getServicesList(),
+        one -> json(one, states.of(one)),
         page -> {
           if (listed.getServicesCount() > 0) {
             printRange(bounded, listsAll ? "; stored spans since the start of retention" : "");
           }
           page.table(
               ServiceTables.services(
-                  listsAll ? withRequestsOf(client, bounded, listed) : listed,
-                  states(client, ""),
-                  bounded));
+                  listsAll ? withRequestsOf(client, bounded, listed) : listed, states, bounded));
         });
     return conclude(listed.getServicesCount(), listed.getStatistics(), "no spans received");
+  }
+
+  private static String json(Message subject, Optional<SubjectState> state) {
+    return state.map(one -> Json.with(subject, "state", one)).orElseGet(() -> Json.of(subject));
   }
 
   private States states(HeliographClient client, String name) {
@@ -139,9 +147,11 @@ final class ServicesCommand extends ServerCommand {
                 .setRange(bounded)
                 .setEnvironment(deployment)
                 .build());
+    States states = states(client, name);
     output.print(
         response.getOperationsList(),
-        page -> page.table(ServiceTables.operations(response, states(client, name), bounded)));
+        one -> json(one, states.of(one)),
+        page -> page.table(ServiceTables.operations(response, states, bounded)));
     return conclude(
         response.getOperationsCount(),
         response.getStatistics(),

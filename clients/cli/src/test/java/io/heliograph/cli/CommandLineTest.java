@@ -45,6 +45,8 @@ class CommandLineTest {
         "logs --since soon | since: 'soon' (expected: a duration before now such as 15m",
         "changes --since 1m --until 2m | since: '1m' (expected: before the end",
         "metrics up --step 0s | '0s' (expected: a duration",
+        "explain a --against b --like-operations | needs a TraceQL query",
+        "explain {} --like-operations | and --against",
         "services -o xml | 'xml'",
         "services -o otlp | output: 'otlp' (expected: table or json",
         "services --server nowhere | 'nowhere' (expected: HOST:PORT, or a URL with http or https)",

@@ -39,6 +39,7 @@ import io.heliograph.api.v1.SearchTracesRequest;
 import io.heliograph.api.v1.SearchTracesResponse;
 import io.heliograph.api.v1.Service;
 import io.heliograph.api.v1.SpanMetrics;
+import io.heliograph.api.v1.SpanSets;
 import io.heliograph.api.v1.StateServiceGrpc;
 import io.heliograph.api.v1.SubjectState;
 import io.heliograph.api.v1.TimeRange;
@@ -269,6 +270,30 @@ class CommandsTest {
   }
 
   @Test
+  void services_as_json_have_their_state() {
+    ListServicesResponse.Builder services = ListServicesResponse.newBuilder();
+    services.addServicesBuilder().setName("ledger");
+    services.addServicesBuilder().setName("retired");
+    console.api.answer(TraceServiceGrpc.getListServicesMethod(), services.build());
+    ListStatesResponse.Builder states = ListStatesResponse.newBuilder();
+    states
+        .addStatesBuilder()
+        .setState(SubjectState.State.STATE_SILENT)
+        .getNodeBuilder()
+        .setName("ledger");
+    console.api.answer(StateServiceGrpc.getListStatesMethod(), states.build());
+
+    assertThat(console.run("services", "-o", "json")).isZero();
+
+    assertThat(console.out())
+        .isEqualTo(
+            """
+            {"name":"ledger","state":{"node":{"name":"ledger"},"state":"STATE_SILENT"}}
+            {"name":"retired"}
+            """);
+  }
+
+  @Test
   void changes_are_shown_beside_the_baseline() throws InterruptedException {
     console.api.answerBy(
         CorrelationServiceGrpc.getGetChangesMethod(),
@@ -339,6 +364,21 @@ class CommandsTest {
             "DIFFERS  ATTRIBUTE                 VALUE  SELECTED  OTHERS",
             "   90 %  resource.service.version  4.2.1     100 %    10 %",
             "                                   4.2.0       0 %    90 %");
+  }
+
+  @Test
+  void explanation_of_like_operations_names_them() throws InterruptedException {
+    console.api.answer(
+        CorrelationServiceGrpc.getExplainMethod(),
+        ExplainResponse.newBuilder().addOperations("book").addOperations("post").build());
+
+    console.run(
+        "explain", "{ duration > 1s }", "--against={ duration <= 1s }", "--like-operations");
+
+    SpanSets sets = ((ExplainRequest) console.api.takeRequest()).getSpans();
+    assertThat(sets.getLikeOperations()).isTrue();
+
+    assertThat(console.outLines()).contains("compared operations: book, post");
   }
 
   private static ValueDifference value(String text, int selected, int others) {

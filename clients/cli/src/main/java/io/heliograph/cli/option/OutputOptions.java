@@ -7,6 +7,7 @@ import io.heliograph.cli.text.TerminalPage;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -73,8 +74,14 @@ public final class OutputOptions {
    * @param view prints the human-readable output
    */
   public void print(List<? extends Message> messages, Consumer<Page> view) {
+    print(messages, Json::of, view);
+  }
+
+  /** Like {@link #print(List, Consumer)}, with a function that formats each line of JSON. */
+  public <M extends Message> void print(
+      List<M> messages, Function<M, String> json, Consumer<Page> view) {
     if (isJson()) {
-      messages.forEach(message -> line(Json.of(message)));
+      messages.forEach(message -> line(json.apply(message)));
     } else if (!messages.isEmpty()) {
       view.accept(page());
     }

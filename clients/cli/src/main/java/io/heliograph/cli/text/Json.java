@@ -12,6 +12,13 @@ public final class Json {
 
   private Json() {}
 
+  /** Formats a message with another as an additional member, whose name needs no escaping. */
+  public static String with(MessageOrBuilder message, String name, MessageOrBuilder member) {
+    String json = of(message);
+    String start = json.equals("{}") ? "{" : json.substring(0, json.length() - 1) + ",";
+    return start + '"' + name + "\":" + of(member) + "}";
+  }
+
   public static String of(MessageOrBuilder message) {
     try {
       return Formats.printableJson(PRINTER.print(message));

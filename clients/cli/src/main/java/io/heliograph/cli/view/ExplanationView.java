@@ -22,6 +22,11 @@ public final class ExplanationView {
             + (response.getSampledShare() < 1
                 ? "; the sample is " + SpanTotals.percent(response.getSampledShare()) + " of all"
                 : ""));
+    if (response.getOperationsCount() > 0) {
+      page.line(
+          "compared operations: "
+              + Formats.printable(String.join(", ", response.getOperationsList())));
+    }
     if (response.getAttributesCount() == 0) {
       page.line("no attribute distinguishes them");
       return;
