@@ -8,8 +8,8 @@ async function warning(json: object) {
 }
 
 test("the warning names each store that lags, and a log that rejects data", async () => {
-  const stores = [{ signal: "traces", lagNanos: "42000000000" }, { signal: "logs" }];
+  const stores = [{ signal: "traces", lagNanos: "142000000000" }, { signal: "logs" }];
   expect(await warning({ stores: stores.slice(1) })).toBe("");
-  expect(await warning({ stores })).toBe("traces 42.0 s behind");
-  expect(await warning({ stores, ingestLog: {} })).toBe("rejecting new data, traces 42.0 s behind");
+  expect(await warning({ stores })).toBe("traces 2 min behind");
+  expect(await warning({ stores, ingestLog: {} })).toBe("rejecting new data, traces 2 min behind");
 });

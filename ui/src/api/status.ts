@@ -1,4 +1,4 @@
-import { formatRough } from "../time/format";
+import { formatWhole } from "../time/format";
 import type { UnixNanos } from "../time/units";
 import { backlogOf, type Backlog } from "./cluster";
 import {
@@ -53,7 +53,7 @@ export function isEmpty(status: ServerStatus): boolean {
 export function warningOf({ ingestLog, stores }: ServerStatus): string {
   const lags = Object.values(stores)
     .filter((store) => store.lagNanos > 0)
-    .map((store) => `${store.signal} ${formatRough(store.lagNanos)} behind`);
+    .map((store) => `${store.signal} ${formatWhole(store.lagNanos)} behind`);
   return (ingestLog.accepting ? lags : ["rejecting new data", ...lags]).join(", ");
 }
 

@@ -45,7 +45,7 @@ test.each([
   [999_600, "1.00 ms"],
   [3_914_000, "3.91 ms"],
   [12_440_000_000, "12.4 s"],
-  [90e9, "1 min 30.0 s"],
+  [90e9, "1 min 30 s"],
 ])("roughly, %d ns is %s", (nanos, text) => expect(formatRough(nanos)).toBe(text));
 
 test("chosen durations have no zeros at their end", () => {
@@ -103,7 +103,7 @@ test("sizes, shares and ages", () => {
     formatBytes(15e12),
     formatPercent(4, 1000),
     formatPercent(0, 0),
-  ]).toEqual(["999 B", "1.8 MB", "15 TB", "0.40 %", "0 %"]);
+  ]).toEqual(["999 B", "1.8 MB", "15 TB", "0.40 %", "–"]);
   expect([formatAge(4e8), formatAge(42e9), formatAge(720e9), formatAge(3 * 3600e9)]).toEqual([
     "just now",
     "42 s ago",

@@ -41,7 +41,7 @@ export function formatRough(nanos: number): string {
           : [SECOND, "s"];
   const value = nanos / unit;
   return nanos >= MINUTE
-    ? formatDuration(nanos)
+    ? formatStep(Math.round(nanos / SECOND) * SECOND)
     : `${value.toFixed(unit === 1 || value >= 99.95 ? 0 : value >= 9.995 ? 1 : 2)} ${name}`;
 }
 
@@ -114,9 +114,10 @@ export function formatBytes(bytes: number): string {
   return `${(bytes / unit).toFixed(bytes / unit < 10 ? 1 : 0)} ${name}`;
 }
 
+/** A dash if `whole` is zero: a service without requests has no error ratio. */
 export function formatPercent(part: number, whole: number): string {
   if (whole === 0) {
-    return "0 %";
+    return "–";
   }
   const percent = (100 * part) / whole;
   const digits = percent === 0 || percent === 100 ? 0 : percent < 1 ? 2 : percent < 10 ? 2 : 1;
@@ -125,16 +126,18 @@ export function formatPercent(part: number, whole: number): string {
 
 /** `just now`, `4 s ago`, `12 min ago`, `3 h ago`. */
 export function formatAge(nanos: number): string {
-  if (nanos < SECOND) {
-    return "just now";
-  }
+  return nanos < SECOND ? "just now" : `${formatWhole(nanos)} ago`;
+}
+
+/** `4 s`, `12 min`, `3 h`: a whole number of one unit, for durations that keep changing. */
+export function formatWhole(nanos: number): string {
   if (nanos < MINUTE) {
-    return `${Math.round(nanos / SECOND)} s ago`;
+    return `${Math.max(1, Math.round(nanos / SECOND))} s`;
   }
   if (nanos < HOUR) {
-    return `${Math.round(nanos / MINUTE)} min ago`;
+    return `${Math.round(nanos / MINUTE)} min`;
   }
-  return nanos < 2 * DAY ? `${Math.round(nanos / HOUR)} h ago` : `${Math.round(nanos / DAY)} d ago`;
+  return nanos < 2 * DAY ? `${Math.round(nanos / HOUR)} h` : `${Math.round(nanos / DAY)} d`;
 }
 
 /** A time of day in the chosen zone, in the parts that are drawn with different weight. */
