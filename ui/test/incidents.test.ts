@@ -185,6 +185,36 @@ describe.skipIf(!hasChromium)("incidents", () => {
     ).toHaveLength(1);
   });
 
+  test("a team can neither label a shared incident nor expire the tenant's silence", async () => {
+    await openIncident();
+    await button("Silence").click();
+    await button("4 hours").click();
+    await page.getByText("Mute notifications about").waitFor({ state: "detached" });
+    let others = "";
+    await page.route("**/GetIncident", async (route) => {
+      const json = await (await route.fetch()).json();
+      json.incident.silence = "ledger";
+      json.incident.summary += others;
+      await route.fulfill({ json });
+    });
+    const expectEnabled = async (teams: string[], expected: boolean[]) => {
+      const grants = [{ tenants: ["default"], rights: ["RIGHT_WRITE"], teams }];
+      server.identity = { requiresAuthentication: true, principal: "Anna", grants };
+      await openIncident();
+      await button("Anna").waitFor();
+      await settle(page);
+      const names = ["Acknowledge", "Expire silence", /^Noise/, "Set as cause"];
+      await expect
+        .poll(() => Promise.all(names.map((name) => button(name).isEnabled())))
+        .toEqual(expected);
+    };
+
+    await expectEnabled([], [true, true, true, true]);
+    await expectEnabled(["books"], [true, false, true, true]);
+    others = "; also affected: a service outside your scope";
+    await expectEnabled(["books"], [true, false, false, false]);
+  });
+
   test("a service narrows the list", async () => {
     await page.goto(`${server.url}/incidents`);
     await page.getByRole("combobox", { name: "Service" }).selectOption("risk-check");

@@ -61,7 +61,7 @@ function ReceiverLine({ stored }: { readonly stored: AlertDocument<"alert-receiv
     .join(" · ");
   const [isEdited, setEdited] = useState(false);
   const trial = useMutation({ mutationFn: () => testReceiver(http, json) });
-  const change = useChange((isRemoved: boolean) =>
+  const change = useChange(async (isRemoved: boolean) =>
     isRemoved
       ? deleteAlertDocument(http, info)
       : saveAlertDocument(http, "alert-receiver", { ...json, paused: !json.paused }, info),

@@ -20,7 +20,7 @@ export function RuleActions({ stored, isStale }: RuleActionsProps) {
   const { info, json } = stored;
   // The dialog keeps the version that it opened, so that a concurrent change causes a conflict.
   const [edited, setEdited] = useState<typeof stored>();
-  const change = useChange((isRemoved: boolean) =>
+  const change = useChange(async (isRemoved: boolean) =>
     isRemoved
       ? deleteAlertDocument(http, info)
       : saveAlertDocument(http, "alert-rule", { ...json, paused: !json.paused }, info),

@@ -27,8 +27,8 @@ export function useRuleDocument(file: string) {
   });
 }
 
-/** Updates such a document, then invalidates all queries that may depend on it. */
-export function useChange<T>(change: (input: T) => Promise<unknown>) {
+/** Updates such a document or an incident, then invalidates all queries that may depend on it. */
+export function useChange<T, Result = unknown>(change: (input: T) => Promise<Result>) {
   const { http } = useSession();
   const queries = useQueryClient();
   return useMutation({

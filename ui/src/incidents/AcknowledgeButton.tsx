@@ -1,4 +1,4 @@
-import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { useChange } from "../alerts/useAlertDocuments";
 import { acknowledgeIncident, type Incident } from "../api/incidents";
 import { useSession } from "../app/session";
 import { GuardedButton } from "../controls/GuardedButton";
@@ -7,15 +7,8 @@ import { ErrorMessage } from "../controls/states";
 /** Acknowledges an incident, or withdraws its acknowledgement. */
 export function AcknowledgeButton({ incident }: { readonly incident: Incident }) {
   const { http } = useSession();
-  const queries = useQueryClient();
   const isAcknowledged = incident.acknowledgement?.principal !== undefined;
-  const change = useMutation({
-    mutationFn: () => acknowledgeIncident(http, incident.id, isAcknowledged),
-    onSuccess: () =>
-      Promise.all(
-        ["incident", "incidents"].map((key) => queries.invalidateQueries({ queryKey: [key] })),
-      ),
-  });
+  const change = useChange<void>(() => acknowledgeIncident(http, incident.id, isAcknowledged));
   return (
     <>
       <ErrorMessage error={change.error} />

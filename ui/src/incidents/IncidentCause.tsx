@@ -1,5 +1,6 @@
-import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
+import { useChange } from "../alerts/useAlertDocuments";
+import { isShared } from "../api/incidents";
 import { Input } from "../controls/fields";
 import { ErrorMessage } from "../controls/states";
 import { useScopedEvidence } from "./useScopedEvidence";
@@ -28,17 +29,9 @@ export function IncidentCause(props: { readonly cause: RootCause; readonly share
 /** Confirms one of an incident's suspects as its root cause, or names another. */
 export function CauseFeedback({ incident }: { readonly incident: Incident }) {
   const { http } = useSession();
-  const queries = useQueryClient();
   const [other, setOther] = useState("");
-  const label = useMutation({
-    mutationFn: (service: string) => labelRootCause(http, incident.id, service),
-    onSuccess: () =>
-      Promise.all(
-        ["incident", "incidents"].map((key) =>
-          queries.invalidateQueries({ queryKey: [key, http.tenant] }),
-        ),
-      ),
-  });
+  const label = useChange((service: string) => labelRootCause(http, incident.id, service));
+  const owner = isShared(incident) ? "" : undefined;
   const trueCause = incident.rootCauseLabel?.service ?? "";
   return (
     <div className={css.feedback}>
@@ -52,6 +45,7 @@ export function CauseFeedback({ incident }: { readonly incident: Incident }) {
                 <GuardedButton
                   key={index}
                   needs="write"
+                  owner={owner}
                   aria-label={`Confirm ${plainText(service)} as the root cause`}
                   onClick={() => label.mutate(service)}
                 >
@@ -73,7 +67,7 @@ export function CauseFeedback({ incident }: { readonly incident: Incident }) {
               maxLength={200}
               required
             />
-            <GuardedButton needs="write" type="submit">
+            <GuardedButton needs="write" owner={owner} type="submit">
               Set as cause
             </GuardedButton>
           </form>
@@ -83,7 +77,12 @@ export function CauseFeedback({ incident }: { readonly incident: Incident }) {
           <span>
             A user identified <b>{plainText(trueCause)}</b> as the root cause.
           </span>
-          <GuardedButton needs="write" variant="ghost" onClick={() => label.mutate("")}>
+          <GuardedButton
+            needs="write"
+            owner={owner}
+            variant="ghost"
+            onClick={() => label.mutate("")}
+          >
             Remove label
           </GuardedButton>
         </div>

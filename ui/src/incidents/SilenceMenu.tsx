@@ -1,16 +1,9 @@
 import { BellOff } from "lucide-react";
 import { useState } from "react";
-import {
-  getAlertDocument,
-  saveAlertDocument,
-  deleteAlertDocument,
-  silenceOf,
-} from "../api/alerting";
+import { saveAlertDocument, deleteAlertDocument, silenceOf } from "../api/alerting";
 import type { Incident } from "../api/incidents";
-import { useChange } from "../alerts/useAlertDocuments";
-import { usePermissionError } from "../app/rights";
+import { useAlertDocuments, useChange } from "../alerts/useAlertDocuments";
 import { useSession } from "../app/session";
-import { Button } from "../controls/Button";
 import { ErrorMessage } from "../controls/states";
 import { Popover } from "../controls/Popover";
 import { GuardedButton } from "../controls/GuardedButton";
@@ -36,39 +29,26 @@ export function SilenceMenu({
   readonly service: string;
 }) {
   const { http } = useSession();
-  const refusal = usePermissionError("write");
   const [isOpen, setOpen] = useState(false);
   const change = useChange(async (nanos: number) => {
-    if (nanos === 0) {
-      await deleteAlertDocument(
-        http,
-        (await getAlertDocument(http, "alert-silence", incident.silence)).info,
-      );
-    } else {
-      const { rule } = incident;
-      const labels: Readonly<Record<string, string>> = rule
-        ? { ...rule.labels, alertname: rule.name }
-        : { alertname: LEARNED_NAME, service };
-      await saveAlertDocument(
-        http,
-        "alert-silence",
-        silenceOf(
-          rule?.name ?? (service || "All incidents"),
-          labels,
-          unixNanosOfMillis(Date.now()),
-          nanos,
-        ),
-      );
-      setOpen(false);
-    }
+    const { rule } = incident;
+    const labels: Readonly<Record<string, string>> = rule
+      ? { ...rule.labels, alertname: rule.name }
+      : { alertname: LEARNED_NAME, service };
+    await saveAlertDocument(
+      http,
+      "alert-silence",
+      silenceOf(
+        rule?.name ?? (service || "All incidents"),
+        labels,
+        unixNanosOfMillis(Date.now()),
+        nanos,
+      ),
+    );
+    setOpen(false);
   });
   if (incident.silence !== "") {
-    return (
-      <GuardedButton needs="write" disabled={change.isPending} onClick={() => change.mutate(0)}>
-        <BellOff size={13} aria-hidden="true" />
-        Expire silence
-      </GuardedButton>
-    );
+    return <ExpireButton name={incident.silence} />;
   }
   return (
     <Popover
@@ -78,15 +58,10 @@ export function SilenceMenu({
       open={isOpen}
       setOpen={setOpen}
       renderTrigger={(button) => (
-        <Button
-          {...button}
-
-          disabled={refusal !== undefined}
-          title={refusal}
-        >
+        <GuardedButton {...button} needs="write">
           <BellOff size={13} aria-hidden="true" />
           Silence
-        </Button>
+        </GuardedButton>
       )}
     >
       <p>
@@ -110,5 +85,26 @@ export function SilenceMenu({
       ))}
       <ErrorMessage error={change.error} />
     </Popover>
+  );
+}
+
+function ExpireButton({ name }: { readonly name: string }) {
+  const { http } = useSession();
+  const silences = useAlertDocuments("alert-silence");
+  const info = silences.data?.find((one) => one.info.key.name === name)?.info;
+  const expire = useChange(async () => info && deleteAlertDocument(http, info));
+  return (
+    <>
+      <ErrorMessage error={expire.error ?? silences.error} />
+      <GuardedButton
+        needs="write"
+        owner={info?.team ?? ""}
+        disabled={!info || expire.isPending}
+        onClick={() => expire.mutate(undefined)}
+      >
+        <BellOff size={13} aria-hidden="true" />
+        Expire silence
+      </GuardedButton>
+    </>
   );
 }

@@ -1,6 +1,6 @@
-import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
-import { labelIncident, type Incident, type IncidentVerdict } from "../api/incidents";
+import { useChange } from "../alerts/useAlertDocuments";
+import { type Incident, type IncidentVerdict, isShared, labelIncident } from "../api/incidents";
 import { Dialog } from "../app/Dialog";
 import { usePermissionError } from "../app/rights";
 import { useSession } from "../app/session";
@@ -54,23 +54,12 @@ function effectOf(verdict: IncidentVerdict, { rule }: Incident, service: string)
 /** Three feedback buttons, each with its effect, and an undo button. */
 export function Verdicts({ incident, service, proposed, onClose, children }: VerdictsProps) {
   const { http } = useSession();
-  const queries = useQueryClient();
-  const refusal = usePermissionError("write");
+  const owner = isShared(incident) ? "" : undefined;
+  const refusal = usePermissionError("write", owner);
   const [open, setOpen] = useState<IncidentVerdict>();
-  const label = useMutation({
-    mutationFn: ({
-      verdict,
-      reason,
-    }: {
-      readonly verdict: IncidentVerdict | undefined;
-      readonly reason: string;
-    }) => labelIncident(http, incident.id, verdict, reason),
-    onSuccess: () =>
-      Promise.all([
-        queries.invalidateQueries({ queryKey: ["incident", http.tenant] }),
-        queries.invalidateQueries({ queryKey: ["incidents", http.tenant] }),
-      ]),
-  });
+  const label = useChange(({ verdict, reason }: { verdict?: IncidentVerdict; reason: string }) =>
+    labelIncident(http, incident.id, verdict, reason),
+  );
   const current = incident.label;
   const pending = open ?? proposed;
   const close = () => {
@@ -96,7 +85,12 @@ export function Verdicts({ incident, service, proposed, onClose, children }: Ver
           <span>{effectOf(verdict, incident, plainText(service))}</span>
         </button>
       ))}
-      {refusal && <p className="text2">{refusal}</p>}
+      {refusal && (
+        <p className="text2">
+          {isShared(incident) && "This incident also affects other teams' services. "}
+          {refusal}
+        </p>
+      )}
       {current && (
         <p role="status">
           {current.source === "rule"
@@ -105,7 +99,12 @@ export function Verdicts({ incident, service, proposed, onClose, children }: Ver
           marked this as {current.verdict}
           {current.reason !== "" && ` (${plainText(current.reason)})`} at{" "}
           {formatClock(current.time)}.
-          <GuardedButton needs="write" variant="ghost" onClick={() => submit(undefined)}>
+          <GuardedButton
+            needs="write"
+            owner={owner}
+            variant="ghost"
+            onClick={() => submit(undefined)}
+          >
             Undo
           </GuardedButton>
         </p>
