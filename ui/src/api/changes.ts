@@ -5,6 +5,7 @@ import type {
   GetChangesRequestJson,
   GetChangesResponseJson,
 } from "./generated/heliograph/v1/correlation_pb";
+import { readTimeRange } from "./generated/readers/common";
 import type { HttpClient } from "./http";
 import { readLogBatch, type LogRecord } from "./logs";
 import { readFigures, readKind, type SpanFigures, type SpanKind } from "./red";
@@ -95,9 +96,7 @@ export async function getExampleTraces(
   signal?: AbortSignal,
 ): Promise<Pick<Changes, "slowest" | "failed" | "statistics">> {
   const body: GetChangesRequestJson = { range: timeRangeJson(range), limit, onlyTraces: true };
-  return readTraces(
-    (await http.call("CorrelationService/GetChanges", body, signal)) as GetChangesResponseJson,
-  );
+  return readTraces(await http.call("CorrelationService/GetChanges", body, signal));
 }
 
 function readTraces(json: GetChangesResponseJson) {
@@ -126,19 +125,11 @@ export async function getChanges(
     withoutLogs: request.without?.includes("logs") ?? false,
     withoutMetrics: request.without?.includes("metrics") ?? false,
   };
-  const json = (await http.call(
-    "CorrelationService/GetChanges",
-    body,
-    signal,
-  )) as GetChangesResponseJson;
+  const json = await http.call("CorrelationService/GetChanges", body, signal);
   const examples = new Map(readLogBatch(json.examples).map((record) => [record.id, record]));
-  const range = (one: GetChangesResponseJson["range"]) => ({
-    start: readTime(one?.startUnixNano),
-    end: readTime(one?.endUnixNano),
-  });
   return {
-    range: range(json.range),
-    baseline: range(json.baseline),
+    range: readTimeRange(json.range),
+    baseline: readTimeRange(json.baseline),
     coverage: {
       isComplete: !json.baselineIncomplete,
       incompleteServices: json.incompleteBaselineServices ?? [],

@@ -1,14 +1,14 @@
 import type { ResolvedRange } from "../time/range";
-import type { UnixNanos } from "../time/units";
 import { typeOf, valueText, type AttributeType } from "./attribute";
 import type { AttributeLevelJson } from "./generated/heliograph/v1/common_pb";
 import type { LogFacetJson } from "./generated/heliograph/v1/log_pb";
 import { readAttributeKey } from "./generated/readers/common";
+import { type LogPattern as LogPatternMessage, readLogPattern } from "./generated/readers/log";
 import type { HttpClient } from "./http";
 import { readLogBatch, type LogRecord } from "./logs";
 import { readStatistics, type Statistics } from "./statistics";
 import { timeRangeJson, type KnownKey } from "./traces";
-import { readCount, readText, readTime } from "./wire";
+import { readCount, readText } from "./wire";
 
 interface FacetValue {
   readonly text: string;
@@ -86,16 +86,7 @@ export async function listLogFields(
 }
 
 /** Log records whose messages share a template. */
-export interface LogPattern {
-  /** Has <*> where the messages differ. */
-  readonly template: string;
-  readonly count: number;
-  /** In the order of SEVERITY_RANGES. */
-  readonly severityCounts: readonly number[];
-  /** One count per time bucket. */
-  readonly timeCounts: readonly number[];
-  readonly first: UnixNanos;
-  readonly last: UnixNanos;
+export interface LogPattern extends LogPatternMessage {
   readonly example: LogRecord | undefined;
 }
 
@@ -121,12 +112,7 @@ export async function getLogPatterns(
   const examples = new Map(readLogBatch(json.examples).map((one) => [one.id, one]));
   return {
     patterns: (json.patterns ?? []).map((one) => ({
-      template: readText(one.template),
-      count: readCount(one.count),
-      severityCounts: (one.severityCounts ?? []).map(readCount),
-      timeCounts: (one.timeCounts ?? []).map(readCount),
-      first: readTime(one.firstUnixNano),
-      last: readTime(one.lastUnixNano),
+      ...readLogPattern(one),
       example: examples.get(readText(one.exampleId)),
     })),
     kinds: readCount(json.kinds),

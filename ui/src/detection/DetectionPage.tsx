@@ -19,6 +19,7 @@ import { ServiceSquare } from "../controls/text";
 import { formatQuantity } from "../series/quantity";
 import { formatCount, formatMinute, formatWall } from "../time/format";
 import { detectsText, driftText, limitText, smallestText } from "./healthText";
+import sections from "../controls/sections.module.css";
 import css from "./detection.module.css";
 
 const CalendarDialog = lazy(() => import("./CalendarDialog"));
@@ -53,7 +54,7 @@ export function DetectionPage() {
   }
   return (
     <>
-      <header className={css.head}>
+      <header className={sections.titleBar}>
         <h1>Detection</h1>
         <span className="text3">training status and sensitivity per service</span>
         <span className="grow" />

@@ -163,6 +163,7 @@ function FacetSection({ facet, open, toggle, range, query, change }: FacetSectio
             </span>
             <input
               type="checkbox"
+              className={controls.checkbox}
               checked={chosen.includes(value.text)}
               onChange={() => change(withToggledValue(query, facet.key, value.text))}
             />

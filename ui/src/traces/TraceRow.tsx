@@ -6,6 +6,7 @@ import { ErrorCount, ServiceSquare, Timestamp } from "../controls/text";
 import { serviceColour } from "../styles/serviceColours";
 import { formatCount, formatDuration, formatPercent } from "../time/format";
 import { warmUp } from "../trace/loadTrace";
+import controls from "../controls/controls.module.css";
 import css from "./traces.module.css";
 
 const SERVICES_NAMED = 2;
@@ -47,6 +48,7 @@ export const TraceRow = memo(function TraceRow({
         <label className={css.mark} title="Select (x)">
           <input
             type="checkbox"
+            className={controls.checkbox}
             tabIndex={-1}
             checked={mark.isMarked}
             onChange={() => mark.toggle(trace.traceId)}

@@ -14,6 +14,7 @@ import { Propose, type ProposedRule } from "./parts";
 import { Projection } from "./retention/Projection";
 import { LargestAttributes, UnreadMetrics } from "./savings";
 import { Services, Tenants } from "./stored";
+import sections from "../controls/sections.module.css";
 import css from "./usage.module.css";
 
 const Proposal = lazy(() => import("./Proposal"));
@@ -47,7 +48,7 @@ export function UsagePage() {
   }
   return (
     <Propose value={propose}>
-      <header className={css.head}>
+      <header className={sections.titleBar}>
         <h1>Usage</h1>
         <span className="text3 cut">of tenant {tenant}</span>
         <span className="grow" />

@@ -5,6 +5,7 @@ import { ServiceSquare } from "../../controls/text";
 import { formatShort } from "../../time/format";
 import type { Facet, FacetValue } from "./facet";
 import type { Facets } from "./useFacets";
+import controls from "../../controls/controls.module.css";
 import css from "./facets.module.css";
 
 /** Facets that are open until someone closes them. */
@@ -100,7 +101,12 @@ function FacetSection({ facet, isOpen, turn, toggle }: FacetSectionProps) {
             <span className={css.share}>
               <i style={{ width: `${(100 * value.count) / most}%` }} />
             </span>
-            <input type="checkbox" checked={value.isChosen} onChange={() => toggle(value.text)} />
+            <input
+              type="checkbox"
+              className={controls.checkbox}
+              checked={value.isChosen}
+              onChange={() => toggle(value.text)}
+            />
             {isService && <ServiceSquare service={value.text} />}
             {facet.field === "severity" && (
               <i className={css.severity} data-severity={value.text} />

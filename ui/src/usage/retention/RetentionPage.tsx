@@ -7,6 +7,7 @@ import { useSession } from "../../app/session";
 import controls from "../../controls/controls.module.css";
 import { GuardedButton } from "../../controls/GuardedButton";
 import { Failure, LoadingBar, StaleStrip, Strip } from "../../controls/states";
+import sections from "../../controls/sections.module.css";
 import css from "../usage.module.css";
 import { DeleteDialog } from "./DeleteDialog";
 import { KeptTraces } from "./KeptTraces";
@@ -45,7 +46,7 @@ function TenantRetention() {
   const sectionOf = ({ rule }: SavedRule) => Math.max(0, signals.indexOf(rule.signal));
   return (
     <>
-      <header className={css.head}>
+      <header className={sections.titleBar}>
         <h1>Retention</h1>
         <span className="grow" />
         <Link to="/usage" search={shared} className={controls.button}>
