@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { hasChromium, openBrowser, type OpenBrowser } from "./support/browser";
+import { chooseInChartMenu } from "./support/chartMenu";
 import { testPage } from "./support/pageCheck";
 
 const url = process.env.HELIOGRAPH_URL;
@@ -143,10 +144,10 @@ describe.skipIf(!hasChromium || url === undefined)("analysis on a running server
       ["ada", "1700", "4335000", "2550"],
       [FORMULA, "851", "2164953", "2544"],
     ]);
-    await page.getByRole("button", { name: "Create alert" }).first().click();
+    await chooseInChartMenu(page, "Create alert");
     await page.getByRole("dialog").getByText("[5m]").first().waitFor();
     await page.keyboard.press("Escape");
-    await page.getByRole("button", { name: "Add to dashboard" }).first().click();
+    await chooseInChartMenu(page, "Add to dashboard");
     await page.getByRole("button", { name: "New dashboard" }).click();
     await page.getByRole("region", { name: "count by" }).getByText(FORMULA).waitFor();
   });

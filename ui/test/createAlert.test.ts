@@ -3,6 +3,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { FixtureServer } from "./fixture/server";
 import { tradingStore } from "./fixture/store";
 import { DIST, hasChromium, openBrowser, type OpenBrowser } from "./support/browser";
+import { chooseInChartMenu } from "./support/chartMenu";
 import { allowStatus } from "./support/console";
 import { holdBack } from "./support/holdBack";
 import { outOfReach } from "./support/reach";
@@ -28,7 +29,7 @@ describe.skipIf(!hasChromium)("creating an alert", () => {
     await page.goto(
       `${server.url}/metrics/explore?expr=${encodeURIComponent("sum by (job) (rate(orders_accepted_total[5m]))")}`,
     );
-    await button("Create alert").click();
+    await chooseInChartMenu(page, "Create alert");
   };
 
   test("from a chart, with a limit that can be dragged and when it would have fired", async () => {
@@ -94,7 +95,7 @@ describe.skipIf(!hasChromium)("creating an alert", () => {
     ["a service", "/services/ledger", "traces_spanmetrics_calls_total"],
   ])("from %s", async (_name, path, query) => {
     await page.goto(server.url + path);
-    await button("Create alert").first().click();
+    await chooseInChartMenu(page, "Create alert");
     expect(await page.getByRole("textbox", { name: /^Query in/ }).inputValue()).toContain(query);
     await page.keyboard.press("Escape");
   });

@@ -3,6 +3,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { FixtureServer } from "./fixture/server";
 import { FixtureStore, tradingStore } from "./fixture/store";
 import { DIST, hasChromium, openBrowser, screenshot, type OpenBrowser } from "./support/browser";
+import { chooseInChartMenu } from "./support/chartMenu";
 import { testPage } from "./support/pageCheck";
 import { sampleOf } from "./support/tier";
 
@@ -25,7 +26,7 @@ describe.skipIf(!hasChromium)("pages of data", () => {
 
   const openFields = (page: Page) => page.getByLabel("Fields of the record").nth(3).click();
   const createAlert = async (page: Page) => {
-    await page.getByRole("button", { name: "Create alert" }).click();
+    await chooseInChartMenu(page, "Create alert");
     await page.getByText("It would have fired").waitFor();
   };
   const newReceiver = async (page: Page) => {

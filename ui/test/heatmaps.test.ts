@@ -1,6 +1,7 @@
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { hasChromium, openBrowser, screenshot, settle, type OpenBrowser } from "./support/browser";
+import { chooseInChartMenu } from "./support/chartMenu";
 import { drawnText, recordDrawnText } from "./support/drawnText";
 import { holdBack } from "./support/holdBack";
 import { hasServer, NO_HOOK_TIMEOUT, startServer, type Program } from "./support/programs";
@@ -67,7 +68,7 @@ describe.skipIf(!hasChromium || !hasServer)("heatmap panels on a real server", (
 
   test("Traces adds its heatmap or its list to a dashboard, with a title and a legend", async () => {
     await page.goto(`${server.url}/traces`);
-    await button("Add to dashboard").click();
+    await chooseInChartMenu(page, "Add to dashboard");
     await button("New dashboard").click();
     await page.getByRole("heading", { name: "Trace duration" }).waitFor();
     await expect
@@ -75,7 +76,7 @@ describe.skipIf(!hasChromium || !hasServer)("heatmap panels on a real server", (
       .toEqual(expect.arrayContaining(["9 per 5 s", "10 ms", "1 s"]));
 
     await page.goto(`${server.url}/traces`);
-    await button("Add to dashboard").click();
+    await chooseInChartMenu(page, "Add to dashboard");
     await page.getByRole("radio", { name: "Traces" }).check();
     await button("New dashboard").click();
     await page.getByRole("region", { name: "Traces" }).getByText("post").first().waitFor();

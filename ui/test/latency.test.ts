@@ -2,6 +2,7 @@ import type { Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { pointText, wholeOperation } from "../src/query/intervalPoint";
 import { hasChromium, openBrowser, screenshot, settle, type OpenBrowser } from "./support/browser";
+import { chooseInChartMenu } from "./support/chartMenu";
 import { testPage } from "./support/pageCheck";
 import {
   hasServer,
@@ -199,9 +200,17 @@ describe.skipIf(!hasChromium || !hasServer)("latency on a real server", () => {
     await textOf(region("Intervals")).toContain("All 40");
   });
 
+  test("the chart of counts becomes a dashboard panel", async () => {
+    await open("/analyze/latency", QUOTES);
+    const header = page.locator("header", { hasText: "Intervals per" });
+    await chooseInChartMenu(header, "Add to dashboard");
+    await button("New dashboard").click();
+    await page.getByRole("region", { name: "Intervals" }).locator(".uplot canvas").waitFor();
+  });
+
   test("the view becomes an alert, an SLO and a dashboard panel", async () => {
     await open("/analyze/latency", { ...QUOTES, tail: "0.99" });
-    await button("Create alert").click();
+    await chooseInChartMenu(page, "Create alert");
     await page.getByRole("dialog").locator(".uplot canvas").waitFor();
     await button("Save").click();
     await page.getByRole("heading", { name: /p99, quote.* is saved/ }).waitFor();
@@ -213,7 +222,7 @@ describe.skipIf(!hasChromium || !hasServer)("latency on a real server", () => {
     await textOf(page.locator("main")).toContain("27 µs");
 
     await open("/analyze/latency", { ...QUOTES, tail: "0.99" });
-    await button("Add to dashboard").click();
+    await chooseInChartMenu(page, "Add to dashboard");
     await button("New dashboard").click();
     await textOf(region("p99, quote")).toContain("Exact percentiles");
   });

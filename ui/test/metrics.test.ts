@@ -3,6 +3,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest"
 import { FixtureServer } from "./fixture/server";
 import { tradingStore } from "./fixture/store";
 import { DIST, hasChromium, openBrowser, screenshot, type OpenBrowser } from "./support/browser";
+import { chooseInChartMenu } from "./support/chartMenu";
 import { frameTimes } from "./support/frames";
 import { holdBack } from "./support/holdBack";
 
@@ -117,7 +118,7 @@ describe.skipIf(!hasChromium)("metrics", () => {
     await screenshot(page, "metrics-usual-dark");
     await page.emulateMedia({ colorScheme: "light" });
     await screenshot(page, "metrics-usual-light");
-    await page.getByRole("button", { name: "Create alert" }).click();
+    await chooseInChartMenu(page, "Create alert");
     const side = page.getByRole("combobox", { name: "Condition" });
     expect(await side.inputValue()).toBe("usual outside");
     expect(await page.getByRole("textbox", { name: "Threshold" }).count()).toBe(0);

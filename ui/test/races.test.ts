@@ -3,6 +3,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest"
 import { FixtureServer } from "./fixture/server";
 import { tradingStore } from "./fixture/store";
 import { DIST, hasChromium, openBrowser, settle, type OpenBrowser } from "./support/browser";
+import { chooseInChartMenu } from "./support/chartMenu";
 import { pageWithClock } from "./support/clock";
 import { holdBack } from "./support/holdBack";
 
@@ -116,7 +117,7 @@ describe.skipIf(!hasChromium)("late content", () => {
     await open(CHART);
     await page.locator(".uplot canvas").waitFor();
     const release = await holdBack(page, "**/{PreviewRule,Query,ListDocuments}");
-    await button("Create alert").click();
+    await chooseInChartMenu(page, "Create alert");
     await field("Threshold").focus();
     const places = () =>
       Promise.all(["Save", "Add a receiver"].map((name) => boundsOf(button(name))));
@@ -162,7 +163,7 @@ describe.skipIf(!hasChromium)("late content", () => {
     await open(CHART);
     await page.locator(".uplot canvas").waitFor();
     await button("Live").click();
-    await button("Create alert").click();
+    await chooseInChartMenu(page, "Create alert");
     await field("Name").fill("Half done");
     await holdBack(page, "**/MetricService/Query");
     await page.clock.fastForward(60_000);

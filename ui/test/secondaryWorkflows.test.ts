@@ -4,6 +4,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest"
 import { interpolateSearch } from "../src/dashboards/variables/interpolateSearch";
 import { testTelemetry } from "../src/home/testTrace";
 import { hasChromium, openBrowser, settle, type OpenBrowser } from "./support/browser";
+import { chooseInChartMenu } from "./support/chartMenu";
 import { pageWithClock } from "./support/clock";
 import { holdBack } from "./support/holdBack";
 import { hasServer, NO_HOOK_TIMEOUT, startServer, type Program } from "./support/programs";
@@ -317,7 +318,7 @@ describe.skipIf(!hasChromium || !hasServer)("secondary workflows on a real serve
     const metrics = [{ name: "queue.delay", unit: "s", gauge: { dataPoints } }];
     await send("metrics", { resourceMetrics: [{ scopeMetrics: [{ metrics }] }] });
     await page.goto(`${server.url}/metrics/explore?expr=queue_delay_seconds`);
-    await button("Create alert").click();
+    await chooseInChartMenu(page, "Create alert");
     const threshold = page.getByRole("textbox", { name: "Threshold" });
     await expect.poll(() => threshold.inputValue()).toBe("600ms");
     await page.getByText("It would not have fired in the last day").waitFor();

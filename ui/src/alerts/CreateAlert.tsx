@@ -8,25 +8,16 @@ const RuleDialog = lazy(() => import("./RuleDialog"));
 interface CreateAlertProps {
   /** Candidate queries; the first is the default. */
   readonly queries: readonly RuleQuery[];
-  /** Shows only the icon. */
-  readonly isIcon?: boolean;
 }
 
 /** Creates an alert rule from a page's query. */
-export function CreateAlert({ queries, isIcon = false }: CreateAlertProps) {
+export function CreateAlert({ queries }: CreateAlertProps) {
   const [isOpen, setOpen] = useState(false);
   return (
     <>
-      <GuardedButton
-        needs="write"
-        variant="ghost"
-        icon={isIcon}
-        onClick={() => setOpen(true)}
-        aria-label="Create alert"
-        title="Create alert"
-      >
-        <BellPlus size={isIcon ? 15 : 13} aria-hidden="true" />
-        {!isIcon && "Create alert"}
+      <GuardedButton needs="write" variant="ghost" onClick={() => setOpen(true)}>
+        <BellPlus size={13} aria-hidden="true" />
+        Create alert
       </GuardedButton>
       {isOpen && (
         <Suspense>

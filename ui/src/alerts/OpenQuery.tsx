@@ -1,4 +1,4 @@
-import { Link } from "@tanstack/react-router";
+import { Link, useLocation } from "@tanstack/react-router";
 import type { SharedSearch } from "../app/search";
 import type { RuleLanguage } from "./ruleDraft";
 
@@ -9,11 +9,10 @@ interface OpenQueryProps {
     readonly text: string;
   }[];
   readonly shared: SharedSearch;
-  readonly className?: string;
 }
 
-/** A link to the page of the queries' language. */
-export function OpenQuery({ queries, shared, className }: OpenQueryProps) {
+/** A link to the page of the queries' language, unless that page is open. */
+export function OpenQuery({ queries, shared }: OpenQueryProps) {
   const [q, expr2, expr3, expr4] = queries.map((one) => one.text);
   const pages = {
     promql: ["Metrics", "/metrics/explore", { expr: q, expr2, expr3, expr4 }],
@@ -23,8 +22,8 @@ export function OpenQuery({ queries, shared, className }: OpenQueryProps) {
     clocks: ["Hosts", "/hosts", {}],
   } as const;
   const [name, to, search] = pages[queries[0].language];
-  return (
-    <Link to={to} search={{ ...shared, ...search }} className={className}>
+  return useLocation({ select: (one) => one.pathname.endsWith(to) }) ? null : (
+    <Link to={to} search={{ ...shared, ...search }}>
       Open in {name}
     </Link>
   );

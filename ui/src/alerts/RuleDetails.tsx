@@ -9,7 +9,6 @@ import type { SharedSearch } from "../app/search";
 import { useSession } from "../app/session";
 import { usePalette } from "../app/theme";
 import { Button } from "../controls/Button";
-import buttons from "../controls/controls.module.css";
 import { LinkedText } from "../controls/LinkedText";
 import { plainText } from "../controls/plainText";
 import { Strip } from "../controls/states";
@@ -22,9 +21,8 @@ import { useSeriesChoice } from "../series/useSeriesChoice";
 import { baselineGround, useBaselines } from "../series/useBaselines";
 import { formatAge, formatDuration, formatStep } from "../time/format";
 import { ownLabels, type PlacedRule } from "./board";
-import { OpenQuery } from "./OpenQuery";
 import { RuleActions } from "./RuleActions";
-import { draftOfRule, limitOf, unitOf, type RuleLanguage } from "./ruleDraft";
+import { draftOfRule, limitOf, type RuleLanguage, type RuleQuery, unitOf } from "./ruleDraft";
 import { RuleState } from "./RuleState";
 import { thresholdOf } from "./threshold";
 import { useRuleDocument } from "./useAlertDocuments";
@@ -38,6 +36,8 @@ interface RuleDetailsProps {
   readonly shared: SharedSearch;
   /** When the rule was fetched. */
   readonly nowMillis: number;
+  /** Renders the menu of the chart. */
+  readonly renderMenu: (query: RuleQuery) => React.ReactNode;
   readonly close: () => void;
 }
 
@@ -46,6 +46,7 @@ export function RuleDetails({
   placed: { rule, group },
   shared,
   nowMillis,
+  renderMenu,
   close,
 }: RuleDetailsProps) {
   const stored = useRuleDocument(group.file);
@@ -72,7 +73,7 @@ export function RuleDetails({
         <h2>
           <RuleState rule={rule} /> <span className="cut">{plainText(rule.name)}</span>
           <span className="grow" />
-          <OpenQuery queries={[query]} shared={shared} className={buttons.button} />
+          {renderMenu({ language: query.language, text: query.text, name: rule.name, unit })}
           <Button variant="ghost" icon onClick={close} aria-label="Close">
             <X size={14} aria-hidden="true" />
           </Button>

@@ -47,9 +47,7 @@ interface SecondsFieldProps {
 
 function SecondsField({ label, byDefault, title, choices, value, choose }: SecondsFieldProps) {
   const all = [...new Set([...choices, value ?? choices[0]])].sort((a, b) => a - b);
-  const options = all.map(
-    (one) => [one, one < 60 ? `${one} s` : formatStep(one * SECOND)] as const,
-  );
+  const options = all.map((one) => [one, one === 0 ? "0 s" : formatStep(one * SECOND)] as const);
   return (
     <label title={title}>
       {label}

@@ -4,19 +4,19 @@ import { useZoom } from "../dashboards/useZoom";
 import { TimeChart } from "../series/TimeChart";
 import { formatStep } from "../time/format";
 import { coveredBy } from "./evaluate";
+import { CalculationMenu, type GeneratedQueriesProps } from "./GeneratedQueries";
 import type { GroupSeries } from "./groupSeries";
-import { keyOf, nameOf, unitOf, valueName, type Analysis } from "./model";
+import { keyOf, nameOf, unitOf, valueName } from "./model";
 import css from "./analysis.module.css";
 
-interface GroupChartsProps {
-  readonly analysis: Analysis;
+interface GroupChartsProps extends GeneratedQueriesProps {
   readonly series: GroupSeries;
   /** By group key. */
   readonly colours: ReadonlyMap<string, string>;
 }
 
 /** One chart per calculation. The table of groups is their legend. */
-export function GroupCharts({ analysis, series, colours }: GroupChartsProps) {
+export function GroupCharts({ analysis, series, colours, ...queries }: GroupChartsProps) {
   const zoomTo = useZoom();
   const range = useMemo(() => coveredBy(series.grid), [series]);
   const lines = useMemo(
@@ -34,10 +34,13 @@ export function GroupCharts({ analysis, series, colours }: GroupChartsProps) {
     <div className={css.charts}>
       {[...analysis.calculations.entries()].map(([index, calculation]) => (
         <div key={index}>
-          <h2>
-            {plainText(nameOf(calculation))}{" "}
-            <span className="text3">per {formatStep(series.grid.stepNanos)}</span>
-          </h2>
+          <header>
+            <h2>
+              {plainText(nameOf(calculation))}{" "}
+              <span className="text3">per {formatStep(series.grid.stepNanos)}</span>
+            </h2>
+            <CalculationMenu {...queries} analysis={analysis} calculation={calculation} />
+          </header>
           <TimeChart
             label={`${nameOf(calculation)} over time`}
             grid={series.grid}

@@ -64,7 +64,15 @@ export function GroupResults({ builder }: { readonly builder: QueryBuilder }) {
         ) : (
           table.data && (
             <>
-              {series && <GroupCharts analysis={analysis} series={series} colours={colours} />}
+              {series && (
+                <GroupCharts
+                  builder={builder}
+                  hasMany={hasMany}
+                  analysis={analysis}
+                  series={series}
+                  colours={colours}
+                />
+              )}
               <div className={css.bar}>
                 <span className="text3 grow">
                   {formatCount(rows.length)} {rows.length === 1 ? "group" : "groups"}.

@@ -19,10 +19,12 @@ interface ChartMenuProps {
   readonly queries: readonly RuleQuery[];
   /** Default: the queries as lines. */
   readonly panel?: Omit<Panel, "at">;
+  /** Another panel that the user can choose instead. */
+  readonly alternative?: Omit<Panel, "at">;
 }
 
 /** The actions of every chart: open its query, add it to a dashboard, or create an alert. */
-export function ChartMenu({ queries, panel = linesOf(queries) }: ChartMenuProps) {
+export function ChartMenu({ queries, panel = linesOf(queries), alternative }: ChartMenuProps) {
   const shared = keepShared(useSearch({ strict: false }) as SharedSearch);
   const [shown, show] = useState<"menu" | "dashboards" | "alert">();
   const close = () => show(undefined);
@@ -48,7 +50,12 @@ export function ChartMenu({ queries, panel = linesOf(queries) }: ChartMenuProps)
       >
         {shown === "dashboards" ? (
           <Suspense>
-            <DashboardChoice panel={panel} shared={shared} close={close} />
+            <DashboardChoice
+              panel={panel}
+              alternative={alternative}
+              shared={shared}
+              close={close}
+            />
           </Suspense>
         ) : (
           <>

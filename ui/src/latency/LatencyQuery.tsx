@@ -4,6 +4,7 @@ import { lazy, Suspense, useState } from "react";
 import { QueryLine } from "../analysis/QueryLine";
 import type { LatencyDistribution } from "../api/latency";
 import { GuardedButton } from "../controls/GuardedButton";
+import { ChartMenu } from "../dashboards/ChartMenu";
 import { withExact } from "../query/exactHint";
 import { pointName, readPoint } from "../query/intervalPoint";
 import { percentileName } from "./percentiles";
@@ -28,12 +29,8 @@ export function LatencyQuery({ distribution }: { readonly distribution: LatencyD
   const thresholdNanos = distribution.percentiles.find((one) => one.quantile >= quantile)?.nanos;
   return (
     <ul aria-label="Generated queries">
-      <QueryLine
-        query={query}
-        panelQuery={query}
-        rule={{ language: "traceql", name, unit: "s", text: query }}
-        shared={shared}
-      >
+      <QueryLine query={query}>
+        <ChartMenu queries={[{ language: "traceql", name, unit: "s", text: query }]} />
         <GuardedButton
           needs="write"
           variant="ghost"

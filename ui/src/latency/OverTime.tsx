@@ -7,6 +7,7 @@ import { useSession } from "../app/session";
 import { usePalette } from "../app/theme";
 import { Accuracy } from "../controls/Accuracy";
 import { Failure, LoadingBar, PartialStrip } from "../controls/states";
+import { ChartMenu } from "../dashboards/ChartMenu";
 import { useZoom } from "../dashboards/useZoom";
 import explain from "../explain/explain.module.css";
 import { TimeChart } from "../series/TimeChart";
@@ -39,13 +40,13 @@ export function OverTime({ distribution }: { readonly distribution: LatencyDistr
       {result.error ? (
         <Failure what="The query failed" query={result} />
       ) : (
-        result.data && <Charts steps={result.data} />
+        result.data && <Charts intervals={distribution.query} steps={result.data} />
       )}
     </section>
   );
 }
 
-function Charts({ steps }: { readonly steps: Steps }) {
+function Charts({ intervals, steps }: { readonly intervals: string; readonly steps: Steps }) {
   const { open } = useLatencyUrl();
   const palette = usePalette();
   const zoomTo = useZoom();
@@ -84,6 +85,10 @@ function Charts({ steps }: { readonly steps: Steps }) {
           ))}
         </p>
         {steps.relativeError > 0 && <Accuracy error={steps.relativeError} />}
+        <span className="grow" />
+        <ChartMenu
+          queries={[{ language: "traceql", name: "Latency", unit: "s", text: steps.query }]}
+        />
       </header>
       <PartialStrip statistics={steps.statistics} />
       <div className={css.durations}>
@@ -95,7 +100,15 @@ function Charts({ steps }: { readonly steps: Steps }) {
           pick={(step, nanos) => list(step, leastNear(steps, step, nanos))}
         />
       </div>
-      <h3>Intervals per {formatStep(grid.stepNanos)}</h3>
+      <header>
+        <h3>Intervals per {formatStep(grid.stepNanos)}</h3>
+        <span className="grow" />
+        <ChartMenu
+          queries={[
+            { language: "traceql", name: "Intervals", text: `${intervals} | count_over_time()` },
+          ]}
+        />
+      </header>
       <div className={css.counts}>
         <TimeChart
           {...chart}

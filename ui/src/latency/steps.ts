@@ -8,6 +8,8 @@ import { SECOND } from "../time/units";
 
 /** Intervals by time step. */
 export interface Steps {
+  /** The TraceQL of the percentiles. */
+  readonly query: string;
   readonly grid: TimeGrid;
   /** In nanoseconds, by quantile and step; NaN where a step has too few values. */
   readonly percentiles: readonly { readonly quantile: number; readonly values: Float64Array }[];
@@ -52,7 +54,7 @@ export async function loadSteps(
     return { quantile, values };
   });
   const relativeError = percentileAccuracy?.maxRelativeError ?? 0;
-  return { grid, percentiles, counts, relativeError, statistics };
+  return { query, grid, percentiles, counts, relativeError, statistics };
 }
 
 /**

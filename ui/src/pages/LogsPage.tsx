@@ -3,10 +3,9 @@ import { useKeys } from "../app/keys";
 import { useHoldsClock, useSession } from "../app/session";
 import { Failure, LoadingBar, Message, PartialStrip } from "../controls/states";
 import { Cost, StatusBar } from "../controls/StatusBar";
-import { CreateAlert } from "../alerts/CreateAlert";
 import { logRule } from "../alerts/logRule";
 import { AnalyzeLink } from "../analysis/AnalyzeLink";
-import { AddToDashboard } from "../dashboards/AddToDashboard";
+import { ChartMenu } from "../dashboards/ChartMenu";
 import { problemIn } from "../editor/problem";
 import { SavedSearches } from "../saved/SavedSearches";
 import type { ResolvedRange } from "../time/range";
@@ -97,17 +96,13 @@ export function LogsPage() {
           />
         )}
         <SavedSearches page="logs" />
-        <AddToDashboard
-          isIcon
-          shared={url.shared}
+        <ChartMenu
           panel={{
             title: "",
             show: newest.data?.series ? "lines" : "logs",
             queries: [{ language, text: query }],
           }}
-        />
-        <CreateAlert
-          isIcon
+
           queries={[logRule(language, query, newest.data?.series !== undefined)]}
         />
       </LogQueryBar>

@@ -8,9 +8,8 @@ import { Segments } from "../controls/fields";
 import { Failure, LoadingBar, Message, Strip } from "../controls/states";
 import { StatisticsToggle, StatusBar } from "../controls/StatusBar";
 import { Tabs } from "../controls/Tabs";
-import { CreateAlert } from "../alerts/CreateAlert";
 import type { RuleQuery } from "../alerts/ruleDraft";
-import { AddToDashboard } from "../dashboards/AddToDashboard";
+import { ChartMenu } from "../dashboards/ChartMenu";
 import { problemIn } from "../editor/problem";
 import { BaselineLegend } from "../incidents/BaselineLegend";
 import { SeriesList } from "../series/SeriesList";
@@ -208,16 +207,14 @@ function Results({ url, answers, joined }: ResultsProps) {
                   {one.name}
                 </Button>
               ))}
-            <AddToDashboard
-              shared={url.shared}
+            <ChartMenu
               panel={{
                 title: "",
                 show: joined.names.length === 0 ? "heatmap" : url.shape,
                 queries: answers.map((one) => ({ language: "promql", text: one.text })),
                 ...(url.showsBaseline && { usual: true }),
               }}
-            />
-            <CreateAlert
+
               queries={answers.map((one): RuleQuery => ({
                 language: "promql",
                 text: withDefaultWindow(one.text),

@@ -6,10 +6,9 @@ import { useHoldsClock, useSession } from "../app/session";
 import { useLasting } from "../app/useLasting";
 import { Accuracy, BUCKET_PERCENTILE_ERROR } from "../controls/Accuracy";
 import { Button } from "../controls/Button";
-import { CreateAlert } from "../alerts/CreateAlert";
 import { traceRule } from "../alerts/traceRule";
 import { AnalyzeLink } from "../analysis/AnalyzeLink";
-import { AddToDashboard } from "../dashboards/AddToDashboard";
+import { ChartMenu } from "../dashboards/ChartMenu";
 import type { Panel } from "../dashboards/model";
 import { traceCondition } from "../explain/condition";
 import { LoadingBar } from "../controls/states";
@@ -161,13 +160,9 @@ export function TracesPage() {
       >
         {!isSeries && <AnalyzeLink search={{ ...shared, q: search.q, lang: search.lang }} />}
         <SavedSearches page="traces" />
-        <AddToDashboard
-          isIcon
-          shared={shared}
+        <ChartMenu
           {...panelsOf(view, plotted(view, range).query, isSeries)}
-        />
-        <CreateAlert
-          isIcon
+
           queries={[traceRule(inLanguage(view.query, "traceql", "").text || "{}", isSeries)]}
         />
       </FilterBar>

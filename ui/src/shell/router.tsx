@@ -190,7 +190,7 @@ const alerts = createRoute({
   getParentRoute: () => root,
   path: "/alerts",
   validateSearch: readAlertsSearch,
-  component: lazyRouteComponent(() => import("../alerts/AlertsPage"), "AlertsPage"),
+  component: lazyRouteComponent(() => import("../pages/AlertsPage"), "AlertsPage"),
 });
 const incidents = createRoute({
   getParentRoute: () => root,

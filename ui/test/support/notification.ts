@@ -1,5 +1,6 @@
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
+import { chooseInChartMenu } from "./chartMenu";
 import type { MockReceivers } from "./receivers";
 
 interface Receiver {
@@ -22,7 +23,7 @@ export async function expectNotification(
   const button = (name: string) => page.getByRole("button", { name, exact: true });
   const tenant = `notification-${Date.now()}`;
   await page.goto(`${url}/metrics/explore?expr=vector(1)&tenant=${tenant}`);
-  await button("Create alert").click();
+  await chooseInChartMenu(page, "Create alert");
   await page.getByRole("textbox", { name: "Threshold" }).fill("0");
   await page.getByRole("textbox", { name: "Name", exact: true }).fill("Always firing");
   await button("Add a receiver").click();

@@ -1,24 +1,25 @@
 import { useQuery } from "@tanstack/react-query";
 import { Link, useNavigate, useSearch } from "@tanstack/react-router";
+import { AlertList } from "../alerts/AlertList";
+import { boardOf, type PlacedRule } from "../alerts/board";
+import { CreateAlert } from "../alerts/CreateAlert";
+import { ReceiverList } from "../alerts/ReceiverList";
+import { servicesOfRule } from "../alerts/rows";
+import { RuleDetails } from "../alerts/RuleDetails";
+import type { RuleQuery } from "../alerts/ruleDraft";
+import { ServiceFilter } from "../alerts/ServiceFilter";
+import { SilenceList } from "../alerts/SilenceList";
 import { listRules } from "../api/prometheus";
 import { useKeys } from "../app/keys";
 import { keepShared } from "../app/search";
 import { useSession } from "../app/session";
+import { ChartMenu } from "../dashboards/ChartMenu";
 import controls from "../controls/controls.module.css";
 import { Failure, LoadingBar, Message } from "../controls/states";
 import { StatusBar } from "../controls/StatusBar";
 import { Tabs } from "../controls/Tabs";
 import { formatCount } from "../time/format";
-import { AlertList } from "./AlertList";
-import { boardOf, type PlacedRule } from "./board";
-import { CreateAlert } from "./CreateAlert";
-import { ReceiverList } from "./ReceiverList";
-import { RuleDetails } from "./RuleDetails";
-import type { RuleQuery } from "./ruleDraft";
-import { servicesOfRule } from "./rows";
-import { ServiceFilter } from "./ServiceFilter";
-import { SilenceList } from "./SilenceList";
-import css from "./alerts.module.css";
+import css from "../alerts/alerts.module.css";
 
 const KEYS = [
   { keys: ["j", "k"], does: "move" },
@@ -140,6 +141,7 @@ function Alerts({ isRecording }: { readonly isRecording: boolean }) {
               placed={chosen}
               shared={shared}
               nowMillis={rules.dataUpdatedAt}
+              renderMenu={(query) => <ChartMenu queries={[query]} />}
               close={() => choose(undefined)}
             />
           )}
