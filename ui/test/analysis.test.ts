@@ -144,7 +144,10 @@ describe.skipIf(!hasChromium || url === undefined)("analysis on a running server
       ["ada", "1700", "4335000", "2550"],
       [FORMULA, "851", "2164953", "2544"],
     ]);
-    await chooseInChartMenu(page, "Create alert");
+    await page.getByRole("button", { name: "Chart menu" }).first().click();
+    const link = await page.getByRole("link", { name: "Open in Logs" }).getAttribute("href");
+    expect(decodeURIComponent(link!)).toContain("[5m]");
+    await page.getByRole("button", { name: "Create alert" }).click();
     await page.getByRole("dialog").getByText("[5m]").first().waitFor();
     await page.keyboard.press("Escape");
     await chooseInChartMenu(page, "Add to dashboard");

@@ -210,7 +210,7 @@ describe.skipIf(!hasChromium || !hasServer)("latency on a real server", () => {
 
   test("the view becomes an alert, an SLO and a dashboard panel", async () => {
     await open("/analyze/latency", { ...QUOTES, tail: "0.99" });
-    await chooseInChartMenu(page, "Create alert");
+    await chooseInChartMenu(page.getByRole("list", { name: "Generated queries" }), "Create alert");
     await page.getByRole("dialog").locator(".uplot canvas").waitFor();
     await button("Save").click();
     await page.getByRole("heading", { name: /p99, quote.* is saved/ }).waitFor();
@@ -222,7 +222,10 @@ describe.skipIf(!hasChromium || !hasServer)("latency on a real server", () => {
     await textOf(page.locator("main")).toContain("27 µs");
 
     await open("/analyze/latency", { ...QUOTES, tail: "0.99" });
-    await chooseInChartMenu(page, "Add to dashboard");
+    await chooseInChartMenu(
+      page.getByRole("list", { name: "Generated queries" }),
+      "Add to dashboard",
+    );
     await button("New dashboard").click();
     await textOf(region("p99, quote")).toContain("Exact percentiles");
   });

@@ -132,5 +132,7 @@ function formatValue(value: number, unit: string, hasAllDigits: boolean): string
   if (hasAllDigits) {
     return String(value);
   }
-  return Math.abs(value) >= 10_000 ? formatCount(value) : String(Number(value.toPrecision(6)));
+  return Math.abs(value) >= 10_000
+    ? formatCount(value)
+    : value.toLocaleString("en-US", { maximumSignificantDigits: 6 });
 }

@@ -29,6 +29,8 @@ export function ChartMenu({ queries, panel = linesOf(queries), alternative }: Ch
   const [shown, show] = useState<"menu" | "dashboards" | "alert">();
   const close = () => show(undefined);
   const denial = usePermissionError("write");
+  // Only a dashboard resolves its variables.
+  const resolved = panel.queries.filter((one) => !one.text.includes("$__interval"));
   const item = (label: string, next: typeof shown) => (
     <button type="button" disabled={denial !== undefined} title={denial} onClick={() => show(next)}>
       {label}
@@ -59,10 +61,7 @@ export function ChartMenu({ queries, panel = linesOf(queries), alternative }: Ch
           </Suspense>
         ) : (
           <>
-            <OpenQuery
-              queries={panel.queries.length > 0 ? panel.queries : queries}
-              shared={shared}
-            />
+            <OpenQuery queries={resolved.length > 0 ? resolved : queries} shared={shared} />
             {panel.queries.length > 0 && item("Add to dashboard", "dashboards")}
             {item("Create alert", "alert")}
           </>
