@@ -28,7 +28,7 @@ export const SHOWN_AS = [
 export type ShownAs = (typeof SHOWN_AS)[number];
 
 /** `search` is the search box of logs. */
-export const LANGUAGES = ["promql", "logql", "traceql", "search"] as const;
+const LANGUAGES = ["promql", "logql", "traceql", "search"] as const;
 export type PanelLanguage = (typeof LANGUAGES)[number];
 
 export interface PanelQuery {
