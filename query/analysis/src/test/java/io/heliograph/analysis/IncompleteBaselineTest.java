@@ -151,12 +151,13 @@ class IncompleteBaselineTest {
 
   @ParameterizedTest
   @ValueSource(ints = {16, 1})
-  void pattern_ratios_are_right_whether_or_not_records_are_sampled_with_their_traces(int thinning) {
+  void pattern_ratios_are_right_whether_or_not_records_are_sampled_with_their_traces(
+      int samplingFactor) {
     Resource ledger = ChangeStory.pod("ledger", "ledger-1");
     SeverityNumber info = SeverityNumber.SEVERITY_NUMBER_INFO;
-    ChangeStory story = sampledBaseline("thinned-" + thinning, ledger);
+    ChangeStory story = sampledBaseline("sampled-" + samplingFactor, ledger);
     for (String body : List.of("booked order %d", "the cache has %d entries", "retrying")) {
-      story.records(ChangeStory.When.BEFORE, ledger, info, body, 800 / thinning);
+      story.records(ChangeStory.When.BEFORE, ledger, info, body, 800 / samplingFactor);
       story.records(
           ChangeStory.When.AFTER, ledger, info, body, body.equals("retrying") ? 4_000 : 800);
     }

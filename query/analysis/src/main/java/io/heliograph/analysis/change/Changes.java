@@ -108,8 +108,8 @@ public final class Changes {
       boolean isCovered = coverage.isCompleteFor(now.value());
       OperationChanges operations = operationChanges(call, now, before);
       if (!request.getWithoutLogs()) {
-        LogThinning thinning = new LogThinning(operations.metrics(), operations.baselineMetrics());
-        others.add(beginPatterns(parts, query, isCovered, thinning));
+        LogSampling sampling = new LogSampling(operations.metrics(), operations.baselineMetrics());
+        others.add(beginPatterns(parts, query, isCovered, sampling));
       }
       GetChangesResponse.Builder response =
           response(compared, operations, coverage, since, request.getWithHistograms())
@@ -205,12 +205,12 @@ public final class Changes {
   }
 
   private PendingPart beginPatterns(
-      ParallelParts parts, ChangeQuery query, boolean isCoveredBySpans, LogThinning thinning) {
+      ParallelParts parts, ChangeQuery query, boolean isCoveredBySpans, LogSampling sampling) {
     Part<PatternChanges> patterns =
         parts.begin(
             "log records",
             PatternChanges.NONE,
-            () -> PatternChanges.find(logs, query, isCoveredBySpans, thinning));
+            () -> PatternChanges.find(logs, query, isCoveredBySpans, sampling));
     return response ->
         response
             .addAllPatterns(patterns.value().patterns())

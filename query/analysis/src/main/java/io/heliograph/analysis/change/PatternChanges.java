@@ -38,7 +38,7 @@ record PatternChanges(List<PatternChange> patterns, LogBatch examples, boolean h
    * @param isCoveredBySpans whether the selected services sent spans throughout the baseline
    */
   static Found<PatternChanges> find(
-      Logs logs, ChangeQuery query, boolean isCoveredBySpans, LogThinning thinning) {
+      Logs logs, ChangeQuery query, boolean isCoveredBySpans, LogSampling sampling) {
     ComparedRanges ranges = query.ranges();
     AtomicDouble weight = new AtomicDouble(1);
     PatternComparison comparison =
@@ -47,7 +47,7 @@ record PatternChanges(List<PatternChange> patterns, LogBatch examples, boolean h
             ranges.baseline(),
             query.scope().ofResources(),
             patterns -> {
-              weight.set(thinning.baselineWeight(patterns));
+              weight.set(sampling.baselineWeight(patterns));
               return increased(patterns, query, weight.get());
             });
     LogPatterns found = logs.patterns(query.call(), comparison);

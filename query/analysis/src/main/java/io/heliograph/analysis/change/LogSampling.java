@@ -11,7 +11,7 @@ import java.util.List;
  * @param now the spans of the range
  * @param before the spans of the baseline
  */
-record LogThinning(SpanMetrics now, SpanMetrics before) {
+record LogSampling(SpanMetrics now, SpanMetrics before) {
 
   /** A smaller difference between the sampling rates is ignored. */
   private static final double MIN_LOG_RATIO = Math.log(1.2);
@@ -33,10 +33,10 @@ record LogThinning(SpanMetrics now, SpanMetrics before) {
     double typical = ratios[ratios.length / 2];
     double traffic = (double) now.getSpanCount() / before.getSpanCount();
     double stored = (double) now.getStoredSpanCount() / before.getStoredSpanCount();
-    boolean isThinned =
+    boolean isSampled =
         distance(stored, traffic) >= MIN_LOG_RATIO
             && distance(typical, stored) < distance(typical, traffic);
-    return isThinned ? stored / traffic : 1;
+    return isSampled ? stored / traffic : 1;
   }
 
   private static double distance(double ratio, double other) {
