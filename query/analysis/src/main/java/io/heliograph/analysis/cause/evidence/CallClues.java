@@ -119,8 +119,7 @@ final class CallClues {
             addFailures(route, compared);
             compared
                 .groupBy(CallClues::hasServerSpan)
-                .forEach((hasServerSpan, group) ->
-                    addTimes(route, hasServerSpan, !statement.isEmpty(), group));
+                .forEach((hasServerSpan, group) -> addTimes(route, hasServerSpan, group));
           }
         });
   }
@@ -129,8 +128,7 @@ final class CallClues {
     return !call.isProducer() && call.callee().isPresent();
   }
 
-  private void addTimes(
-      CallRoute route, boolean hasServerSpan, boolean isKnownStatement, Compared<SpanNode> calls) {
+  private void addTimes(CallRoute route, boolean hasServerSpan, Compared<SpanNode> calls) {
     if (!calls.hasBoth()) {
       return;
     }
@@ -153,9 +151,7 @@ final class CallClues {
       // Requests that queue for a worker do not delay the calls that their service makes.
       side = Side.TARGET_UNLESS_REACHABLE;
     } else if (!hasServerSpan && !mayPoll && isWaiting(slow, calls.before())) {
-      boolean isShared = isKnownStatement || route.target().type() == GraphNode.Type.EXTERNAL;
-
-      side = isConnecting(route, slow) ? Side.CALLER : isShared ? Side.TARGET : Side.EITHER;
+      side = isConnecting(route, slow) ? Side.CALLER : afterDeploy(route, Side.TARGET);
     }
     add(
         times,
@@ -224,7 +220,7 @@ final class CallClues {
           route,
           calls,
           failed,
-          waitsForPool ? Side.CALLER : afterDeploy(route, failure.side, calls, failed),
+          waitsForPool ? Side.CALLER : afterDeploy(route, failure.side),
           strength,
           () ->
               route.clue(
@@ -234,17 +230,10 @@ final class CallClues {
     }
   }
 
-  /**
-   * If exactly one end has a new version, that end has probably broken the calls. A target that
-   * refuses the same calls as before remains the suspect.
-   */
-  private Side afterDeploy(
-      CallRoute route, Side side, Compared<SpanNode> calls, List<SpanNode> failed) {
+  /** If exactly one end has a new version, that end has probably broken the calls. */
+  private Side afterDeploy(CallRoute route, Side side) {
     boolean isCallerNew = conditions.hasNewVersion(route.caller());
-    String statement = failed.getFirst().statement();
-    if (isCallerNew == conditions.hasNewVersion(route.target())
-        || (side == Side.TARGET
-            && calls.before().stream().anyMatch(call -> call.statement().equals(statement)))) {
+    if (isCallerNew == conditions.hasNewVersion(route.target())) {
       return side;
     }
     return isCallerNew ? Side.CALLER : Side.TARGET;

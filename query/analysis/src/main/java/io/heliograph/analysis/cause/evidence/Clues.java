@@ -1,6 +1,7 @@
 package io.heliograph.analysis.cause.evidence;
 
 import com.google.common.collect.Maps;
+import io.heliograph.analysis.cause.evidence.Inheritance.Link;
 import io.heliograph.analysis.cause.sample.Instance;
 import io.heliograph.analysis.cause.sample.RangeSample;
 import io.heliograph.analysis.cause.sample.SampledRecord;
@@ -98,7 +99,8 @@ public final class Clues {
                 !request.hasFailedDependency()
                     && !request.entry().isRejected()
                     && !request.entry().isAbandoned());
-    UnreachableDependencies dependencies = new UnreachableDependencies(regular, targets, exposure);
+    UnreachableDependencies dependencies =
+        new UnreachableDependencies(regular, targets, conditions, exposure);
     List<Clue> failures = FailureClues.find(requests, dependencies, conditions);
     List<Clue> errorLogs = ErrorLogClues.find(now, before, requests, dependencies);
     List<Clue> unreachable = dependencies.silences();
@@ -120,12 +122,9 @@ public final class Clues {
             .flatMap(List::stream)
             .map(clue -> clue.adding(clue.addedSeconds() / exposure.seconds()))
             .toList();
-    Set<Waits.Blocked> waits = new HashSet<>(Waits.find(requests, targets, exposure));
-    Stream.concat(failures.stream(), unreachable.stream())
-        .map(clue -> new Waits.Blocked(clue.observer(), clue.suspect()))
-        .filter(wait -> !wait.caller().equals(wait.target()))
-        .forEach(waits::add);
-    return Inheritance.resolve(clues, waits);
+    Set<Link> links = new HashSet<>(Waits.find(requests, targets, exposure));
+    failures.forEach(clue -> links.add(new Link(clue.observer(), clue.suspect())));
+    return Inheritance.discount(clues, links);
   }
 
   /** The latest start of a request whose data has probably all arrived. */
@@ -133,7 +132,7 @@ public final class Clues {
     LongSummaryStatistics starts =
         requests.now().stream().mapToLong(ServiceRequest::startUnixNanos).summaryStatistics();
     Slices slices = now.spans().slices();
-    long newest = slices.isThinned() ? slices.range().endUnixNanos() : starts.getMax();
+    long newest = slices.isSparse() ? slices.range().endUnixNanos() : starts.getMax();
     return newest - Math.min(EXPORT_DELAY_NANOS, (newest - starts.getMin()) / 4);
   }
 

@@ -23,7 +23,22 @@ final class EarlyEndClues {
         .groupBy(call -> List.of(call.request, call.target, call.span.type().name()))
         .values()
         .forEach(calls -> compare(calls, clues));
-    return clues;
+    return clues.stream().map(clue -> confirmed(clue, clues)).toList();
+  }
+
+  /**
+   * One caller's early end may be its own fault, so half of the strength comes from a second
+   * caller.
+   */
+  private static Clue confirmed(Clue end, List<Clue> all) {
+    double second =
+        all.stream()
+            .filter(other ->
+                other.suspect().equals(end.suspect()) && !other.observer().equals(end.observer()))
+            .mapToDouble(Clue::strength)
+            .max()
+            .orElse(0);
+    return end.withStrength((end.strength() + Math.min(end.strength(), second)) / 2);
   }
 
   private static List<Call> calls(ServiceRequest request, CallTargets targets) {

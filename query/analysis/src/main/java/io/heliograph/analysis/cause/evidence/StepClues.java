@@ -1,10 +1,7 @@
 package io.heliograph.analysis.cause.evidence;
 
-import io.heliograph.analysis.cause.evidence.ShareShift.Share;
 import io.heliograph.analysis.cause.evidence.StepCounts.Row;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -22,6 +19,9 @@ final class StepClues {
 
   /** A new step can also indicate a recovery or different input. */
   private static final double APPEARED_WEIGHT = 0.4;
+
+  /** The share of the baseline that may take a step less often than its minimum. */
+  private static final double MINIMUM_QUANTILE = 0.1;
 
   /** Candidates with more than this fraction of the highest strength count as equally strong. */
   private static final double TIE_FRACTION = 0.9;
@@ -80,85 +80,35 @@ final class StepClues {
   }
 
   private void compareSteps() {
-    BitSet[] having = new BitSet[steps.size()];
-    Arrays.setAll(having, _ -> new BitSet());
-    for (int i = 0; i < rows.before().size(); i++) {
-      for (int step = 0; step < having.length; step++) {
-        having[step].set(i, rows.before().get(i).has(step));
-      }
-    }
+
     ShareShift all = ShareShift.of(rows, Row::span, _ -> true);
     for (int step = 0; step < steps.size(); step++) {
-      for (int reference = Invariant.EXECUTION; reference < steps.size(); reference++) {
-        if (reference != step) {
-          Invariant.learn(step, reference, rows.before(), having).ifPresent(this::check);
-        }
-      }
+      compareMinimum(step, all);
       compareShares(step, all);
       compareRepetitions(step);
     }
   }
 
-  /** A fault may start within the range, so each violation is tried as its start. */
-  private void check(Invariant rule) {
-    if (rows.now().stream().noneMatch(rule::isBrokenBy)) {
-      return;
-    }
-    Compared<Row> applicable = rows.filter(rule::appliesTo);
-    ShareShift overall = ShareShift.of(applicable, Row::span, rule::isBrokenBy);
-    List<Row> now = applicable.now();
-    double independence = overall.now().independent() / overall.now().count();
-    double references = rule.reference() == Invariant.EXECUTION ? 1 : steps.size();
-    ShareShift best = overall;
-    double bestStrength = strength(overall, references);
-    int broken = 0;
-    for (int count = 1; count < now.size(); count++) {
-      if (rule.isBrokenBy(now.get(now.size() - count))) {
-        ShareShift since =
-            new ShareShift(new Share(++broken, count, independence * count), overall.before());
-        double strength = strength(since, references * Math.sqrt(now.size()));
-        if (strength > bestStrength) {
-          best = since;
-          bestStrength = strength;
-        }
-      }
-    }
-    ShareShift shift = best;
-    candidates.add(
-        new Candidate(
-            bestStrength,
-            steps.get(rule.step()),
-            () -> text(rule, shift, now.size()),
-            now,
-            rule::isBrokenBy));
-  }
-
-  /** A step that vanishes only sometimes is more often caused by the input than by a fault. */
-  private static double strength(ShareShift violations, double attempts) {
-    double share = violations.now().value();
-    return share * share * Clue.strength(violations.deviations(attempts));
-  }
-
-  private Phrase text(Invariant rule, ShareShift violations, int spans) {
-    boolean isGone =
-        rows.now().stream().filter(rule::isBrokenBy).noneMatch(row -> row.has(rule.step()));
-    String condition =
-        rule.reference() == Invariant.EXECUTION
-            ? ""
-            : " in which it " + steps.get(rule.reference()).text();
-    SpanStep step = steps.get(rule.step());
-    return new Phrase(
-        isGone
-            ? "does not " + step.verb() + " " + step.object()
-            : step.text() + " fewer times than usual",
-        "%s of %s%s%s, up from %s"
-            .formatted(
-                Wording.percent(violations.now().value()),
-                violations.now().count() < spans ? "the last " : "",
-                Wording.count(violations.now().count(), "span"),
-                condition,
-                Wording.percent(violations.before().value())),
-        "");
+  /**
+   * Finds a step that occurs less often than in nearly all executions of the baseline. If that
+   * happens only sometimes, the input is a likelier cause than a fault.
+   */
+  private void compareMinimum(int step, ShareShift all) {
+    int[] counts = rows.before().stream().mapToInt(row -> row.counts()[step]).sorted().toArray();
+    int minimum = counts[(int) (MINIMUM_QUANTILE * counts.length)];
+    Predicate<Row> lacks = row -> row.counts()[step] < minimum;
+    ShareShift shift = all.withHits(rows, lacks);
+    double strength = Math.pow(shift.now().value(), 2) * Clue.strength(shift.deviations());
+    SpanStep missing = steps.get(step);
+    Supplier<Phrase> text =
+        () ->
+            new Phrase(
+                rows.now().stream().filter(lacks).noneMatch(row -> row.has(step))
+                    ? "does not " + missing.verb() + " " + missing.object()
+                    : missing.text() + " fewer times than usual",
+                Wording.shares(shift, "span"),
+                "");
+    candidates.add(new Candidate(strength, missing, text, rows.now(), lacks));
   }
 
   private void compareShares(int step, ShareShift all) {

@@ -3,19 +3,13 @@ package io.heliograph.analysis.cause.evidence;
 import com.google.common.collect.LinkedHashMultiset;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.Multisets;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * How often each execution of an operation took each of its most frequent steps.
- *
- * @param rows the rows in the range, sorted by start time
- */
+/** How often each execution of an operation took each of its most frequent steps. */
 record StepCounts(List<SpanStep> steps, Compared<Row> rows) {
 
-  /** All pairs of steps are compared. */
   private static final int STEPS_MAX = 48;
 
   /**
@@ -44,10 +38,7 @@ record StepCounts(List<SpanStep> steps, Compared<Row> rows) {
             .toList();
     Map<SpanStep, Integer> numbers = new HashMap<>();
     steps.forEach(step -> numbers.put(step, numbers.size()));
-    Compared<Row> rows = executions.map(execution -> row(execution, numbers));
-    Comparator<Row> byStart = Comparator.comparingLong(row -> row.span.span.startUnixNanos());
-    return new StepCounts(
-        steps, new Compared<>(rows.now().stream().sorted(byStart).toList(), rows.before()));
+    return new StepCounts(steps, executions.map(execution -> row(execution, numbers)));
   }
 
   private static Row row(Execution execution, Map<SpanStep, Integer> numbers) {

@@ -1,7 +1,5 @@
 package io.heliograph.analysis.cause.evidence;
 
-import com.google.common.collect.HashMultiset;
-import com.google.common.collect.Multiset;
 import io.heliograph.api.v1.Evidence;
 import io.heliograph.tracestore.red.GraphNode;
 import java.util.Comparator;
@@ -32,11 +30,6 @@ final class UnreachableDependencies {
       Pattern.compile(
           "(?i)connection refused|ECONNREFUSED|(failed to|cannot|could not|unable to) connect");
 
-  /** A server that reports this still serves the connections that it has. */
-  private static final Pattern NO_MORE_CONNECTIONS =
-      Pattern.compile(
-          "(?i)too many (clients|connections)|connection slots|max number of clients|not currently accepting connections");
-
   /** A caller has lost a dependency if at most this part of the usual requests still call it. */
   private static final double LOST_SHARE_MAX = 0.5;
 
@@ -60,6 +53,8 @@ final class UnreachableDependencies {
     }
   }
 
+  private final ServiceConditions conditions;
+
   /** By service, in the order in which its requests call them. */
   private final Map<String, List<Use>> uses = new TreeMap<>();
 
@@ -70,7 +65,11 @@ final class UnreachableDependencies {
    * @param requests those without a failed dependency, which would explain missing calls
    */
   UnreachableDependencies(
-      Compared<ServiceRequest> requests, CallTargets targets, Exposure exposure) {
+      Compared<ServiceRequest> requests,
+      CallTargets targets,
+      ServiceConditions conditions,
+      Exposure exposure) {
+    this.conditions = conditions;
     requests
         .groupBy(request -> request.entry().service())
         .forEach(
@@ -79,21 +78,12 @@ final class UnreachableDependencies {
 
   private static List<Use> uses(
       String service, Compared<ServiceRequest> requests, CallTargets targets, double growth) {
-    Map<GraphNode, Double> positions = new TreeMap<>();
-    Multiset<GraphNode> counts = HashMultiset.create();
-    for (ServiceRequest request : requests.before()) {
-      for (int i = 0; i < request.calls().size(); i++) {
-        SpanNode call = request.calls().get(i);
-        if (call.callee().isEmpty() && !call.isProducer() && !targets.of(call).isService()) {
-          positions.merge(call.type().peer(), (double) i, Double::sum);
-          counts.add(call.type().peer());
-        }
-      }
-    }
-    return positions.entrySet().stream()
-        .sorted(
-            Comparator.comparingDouble(entry -> entry.getValue() / counts.count(entry.getKey())))
-        .map(Map.Entry::getKey)
+    return requests.before().stream()
+        .flatMap(request -> request.calls().stream())
+        .filter(
+            call -> call.callee().isEmpty() && !call.isProducer() && !targets.of(call).isService())
+        .map(call -> call.type().peer())
+        .distinct()
         .map(node ->
             new Use(
                 service,
@@ -118,7 +108,9 @@ final class UnreachableDependencies {
     // A pool also runs empty if it cannot connect, and then its error has that cause.
     boolean isPoolBusy =
         CallFailure.reportsEmptyPool(message) && !NO_CONNECTION.matcher(message).find();
-    if (isPoolBusy || CallFailure.rejectsCredentials(message)) {
+    if (isPoolBusy
+        || CallFailure.rejectsCredentials(message)
+        || conditions.hasNewVersion(clue.suspect())) {
       return clue;
     }
     Optional<Use> use = named(service, message).or(() -> unnamed(service, message));
@@ -156,13 +148,7 @@ final class UnreachableDependencies {
   }
 
   private Optional<Use> unnamed(String service, String message) {
-    if (NO_MORE_CONNECTIONS.matcher(message).find()) {
-      return firstLost(service)
-          .or(() ->
-              uses.getOrDefault(service, List.of()).stream()
-                  .filter(use -> use.dependency.type() == GraphNode.Type.DATABASE)
-                  .min(Comparator.comparingDouble(Use::remaining)));
-    }
+
     return firstLost(service)
         .filter(use -> NO_CONNECTION.matcher(message).find() && isLostByAll(use.dependency));
   }

@@ -2,8 +2,8 @@ package io.heliograph.analysis.cause.evidence;
 
 import com.google.common.collect.Lists;
 import com.google.common.math.DoubleMath;
+import io.heliograph.analysis.cause.evidence.Inheritance.Link;
 import io.heliograph.analysis.cause.sample.SampledSpan;
-import io.heliograph.tracestore.red.GraphNode;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -13,9 +13,6 @@ import java.util.Set;
  * become slow. Such a service queues or rejects its other work, and so looks faulty itself.
  */
 final class Waits {
-
-  /** A caller that cannot do its work because of a target. */
-  record Blocked(GraphNode caller, GraphNode target) {}
 
   /** One worker that waits for half of the time. */
   private static final double CONCURRENCY_MIN = 0.5;
@@ -86,9 +83,8 @@ final class Waits {
    * By Little's law, the time in calls per second is the mean number of concurrent calls. A caller
    * is blocked if a target adds more of them than the caller used to have requests.
    */
-  static Set<Blocked> find(
-      Compared<ServiceRequest> requests, CallTargets targets, Exposure exposure) {
-    Set<Blocked> found = new HashSet<>();
+  static Set<Link> find(Compared<ServiceRequest> requests, CallTargets targets, Exposure exposure) {
+    Set<Link> found = new HashSet<>();
     served(requests)
         .groupBy(request -> request.entry().service())
         .forEach((service, own) -> {
@@ -101,7 +97,7 @@ final class Waits {
               .forEach((target, calls) -> {
                 if (calls.hasBoth()
                     && blocks(calls, Math.max(CONCURRENCY_MIN, usual) * exposure.seconds())) {
-                  found.add(new Blocked(Clue.service(service), target));
+                  found.add(new Link(Clue.service(service), target));
                 }
               });
         });

@@ -34,7 +34,7 @@ public record LogSampler(Shards shards, int sliceRecords) {
   /** The approximate memory per sampled record, including its share of the analysis. */
   private static final long RECORD_BYTES = 200;
 
-  /** See {@link Slices#cutAndThin}. */
+  /** See {@link Slices#cutOrSkip}. */
   private static final long DENSE_NANOS = Duration.ofMillis(250).toNanos();
 
   private static final Comparator<SampledRecord> ORDER =
@@ -67,7 +67,7 @@ public record LogSampler(Shards shards, int sliceRecords) {
   /** A slice ends before the time of its last record, because that time may have more records. */
   private Sliced first(Call call, Slices slices, Filter filter, int limit) {
     Slices cut =
-        slices.cutAndThin(
+        slices.cutOrSkip(
             DENSE_NANOS,
             some -> {
               TimesRequest request = new TimesRequest(some, filter, limit);

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
  * The parts of a time range that a sample covers. The range is divided into equal strata. A slice
  * starts with its stratum and ends when it has enough items. At low traffic, the slices cover the
  * whole range. At high traffic, a slice's items are spread over many pages, which cost more to read
- * than the items do. The slices are then <i>thinned</i>: all but three are empty.
+ * than the items do. The slices are then <i>sparse</i>: all but three are empty.
  *
  * @param all one slice per stratum
  */
@@ -23,7 +23,7 @@ public record Slices(TimeRange range, List<TimeRange> all) {
   /** A prime, so that strata do not align with jobs that run every minute or hour. */
   static final int STRATA = 11;
 
-  /** The strata that thinning retains, evenly spaced. */
+  /** The strata of sparse slices, evenly spaced. */
   private static final Set<Integer> RETAINED = Set.of(1, 5, 9);
 
   /** The slices that cover a range: its strata. */
@@ -59,7 +59,7 @@ public record Slices(TimeRange range, List<TimeRange> all) {
   }
 
   /** Whether the slices omit strata, among them the last. */
-  public boolean isThinned() {
+  public boolean isSparse() {
     return nanos(all.getLast()) == 0;
   }
 
@@ -100,12 +100,13 @@ public record Slices(TimeRange range, List<TimeRange> all) {
   }
 
   /**
-   * Shortens the slices, and thins them if the traffic is high in most of the retained strata.
+   * Shortens the slices, and makes them sparse if the traffic is high in most of the retained
+   * strata.
    *
    * @param denseNanos the traffic is high if a slice is cut to less than this
    * @param cut ends each slice when it has enough items
    */
-  Slices cutAndThin(long denseNanos, UnaryOperator<Slices> cut) {
+  Slices cutOrSkip(long denseNanos, UnaryOperator<Slices> cut) {
     Slices retained = cut.apply(only(RETAINED::contains));
     long dense =
         RETAINED.stream()

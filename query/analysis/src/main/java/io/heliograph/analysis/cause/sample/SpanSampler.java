@@ -43,7 +43,7 @@ public record SpanSampler(Shards shards, int sliceSpans, int spansMax) {
   /** Children may start this long outside the range, because of long requests or clock offsets. */
   private static final long MARGIN_NANOS = Duration.ofMinutes(1).toNanos();
 
-  /** See {@link Slices#cutAndThin}. */
+  /** See {@link Slices#cutOrSkip}. */
   private static final long DENSE_NANOS = Duration.ofMillis(500).toNanos();
 
   public SpanSampler(Shards shards) {
@@ -71,7 +71,7 @@ public record SpanSampler(Shards shards, int sliceSpans, int spansMax) {
             .distinct()
             .sorted(TraceCollector.HASH_ORDER)
             .toList();
-    int limit = slices.isThinned() || 2 * slices.cutCount() > Slices.STRATA ? spans / 2 : spans;
+    int limit = slices.isSparse() || 2 * slices.cutCount() > Slices.STRATA ? spans / 2 : spans;
     TraceCollector collector = new TraceCollector(limit);
     if (ids.size() > TRACES_MAX) {
       collector.add(new Collected(List.of(), TraceCollector.hash(ids.get(TRACES_MAX))));
@@ -112,7 +112,7 @@ public record SpanSampler(Shards shards, int sliceSpans, int spansMax) {
   }
 
   private Slices cut(Call call, Slices slices, Filter filter, int spans) {
-    return slices.cutAndThin(
+    return slices.cutOrSkip(
         DENSE_NANOS,
         some -> {
           TimesRequest request = new TimesRequest(some, filter, spans);
