@@ -99,8 +99,7 @@ final class CauseRequests {
     TimeRange period = period(incident, worst, arrived);
     TimeRange known = incident.getRootCause().getRange();
     long added = period.getEndUnixNano() - known.getEndUnixNano();
-    if (!lacksTraces(incident.getRootCause())
-        && overlap(known, period)
+    if (overlap(known, period)
         && (worst.getEndUnixNano() == 0 ? added < NEW_NANOS_MIN : added == 0)) {
       return Optional.empty();
     }
@@ -116,11 +115,6 @@ final class CauseRequests {
             .setRange(range(ranges.start(), ranges.end()))
             .setBaseline(range(ranges.baselineStart(), ranges.baselineEnd()))
             .build());
-  }
-
-  /** The trace store can lag behind the span metrics, so such a result is provisional. */
-  static boolean lacksTraces(RootCause cause) {
-    return cause.getSuspectsCount() == 0 && cause.getBaselineTraceCount() == 0;
   }
 
   /** The whole of a symptom that has ended, else the time since its latest pause. */

@@ -238,9 +238,7 @@ public final class IncidentCauses implements AutoCloseable {
     RootCause cause =
         CauseRequests.run(first, job.request, request -> analysis.run(job.tenant, request));
     for (String id : ids) {
-      if (!CauseRequests.lacksTraces(cause)) {
-        attempted.put(Map.entry(job, id), Instant.MAX);
-      }
+      attempted.put(Map.entry(job, id), Instant.MAX);
       var _ =
           incidents.change(
               job.tenant, id, "", known -> CauseUpdates.analysed(known, cause, clock.instant()));

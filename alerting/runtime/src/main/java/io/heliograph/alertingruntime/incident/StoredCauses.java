@@ -32,20 +32,19 @@ public final class StoredCauses implements IncidentCauses.Analysis {
     this.watermark = watermark;
   }
 
-  /**
-   * Span metrics open an incident before its spans are indexed. A longer lag is left to revisions.
-   */
-  private void awaitIndexing() {
+  /** Span metrics open an incident before its spans are indexed. Returns whether they are now. */
+  private boolean awaitIndexing() {
     try {
-      var _ = watermark.awaitApplied(watermark.acknowledged(), INDEXING_TIMEOUT);
+      return watermark.awaitApplied(watermark.acknowledged(), INDEXING_TIMEOUT);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+      return false;
     }
   }
 
   @Override
   public RootCause run(String tenant, FindRootCauseRequest request) {
-    awaitIndexing();
+    boolean isIndexed = awaitIndexing();
     try (SearchBudget budget =
         new SearchBudget(LIMITS, new MemoryBudget(MEMORY_BYTES), System::nanoTime)) {
       FindRootCauseResponse response =
@@ -53,11 +52,13 @@ public final class StoredCauses implements IncidentCauses.Analysis {
               .find(new Call(TenantScope.all(tenant), budget), request);
       RootCause cause = response.getRootCause();
       // A sample that could not be read must not look like a range without traces.
-      if (!response.getStatistics().getComplete()
+      if (!(isIndexed && response.getStatistics().getComplete())
           && Math.min(cause.getTraceCount(), cause.getBaselineTraceCount()) == 0) {
         throw Status.UNAVAILABLE
             .withDescription(
-                "reading the traces failed: " + response.getStatistics().getWarningsList())
+                isIndexed
+                    ? "reading the traces failed: " + response.getStatistics().getWarningsList()
+                    : "the traces are not indexed yet")
             .asRuntimeException();
       }
       return cause;

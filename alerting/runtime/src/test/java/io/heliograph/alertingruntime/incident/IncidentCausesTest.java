@@ -258,19 +258,16 @@ class IncidentCausesTest {
   }
 
   @Test
-  void finalAnalysis_isRetried_ifItFailsOrFindsNoTraces() throws Exception {
+  void finalAnalysis_isRetried_ifItFails() throws Exception {
     open("a", Incident.newBuilder().addFindings(symptom("shop", -40, 0).setEndUnixNano(at(0))));
     result =
         () -> {
           throw Status.UNAVAILABLE.asRuntimeException();
         };
     causes.analyseNext();
-    result = () -> RootCause.newBuilder().setWeak(true);
-
+    result = () -> cause("risk", false);
     assertThat(lookAfter(Duration.ofMinutes(1))).isFalse();
     assertThat(lookAfter(Duration.ofMinutes(1))).isTrue();
-    result = () -> cause("risk", false);
-    assertThat(lookAfter(Duration.ofMinutes(2))).isTrue();
     assertThat(lookAfter(Duration.ofMinutes(2))).isFalse();
   }
 
