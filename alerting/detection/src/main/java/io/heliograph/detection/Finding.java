@@ -92,20 +92,20 @@ public record Finding(
         };
   }
 
-  /**
-   * Failed and lost calls are worse than slow ones, unless there are very few. Among symptoms of
-   * the same kind, those of an operation come first. 0 is the worst.
-   */
+  /** Among symptoms of the same {@link #kind}, those of an operation come first. 0 is the worst. */
   public int rank() {
-    int kind =
-        switch (signal) {
-          case TRAFFIC -> 0;
-          case ERRORS -> seen >= MAJOR_ERRORS ? 0 : 2;
-          case DURATION -> seen >= MAJOR_SLOWDOWN * baselineHigh ? 1 : 3;
-          case TAIL -> 3;
-          case SURGE, CLIMB -> 4;
-        };
-    return 2 * kind + (operation.role() == Operation.Role.SPANS ? 0 : 1);
+    return 2 * kind() + (operation.role() == Operation.Role.SPANS ? 0 : 1);
+  }
+
+  /** Failed and lost calls are worse than slow ones, unless there are very few. 0 is the worst. */
+  public int kind() {
+    return switch (signal) {
+      case TRAFFIC -> 0;
+      case ERRORS -> seen >= MAJOR_ERRORS ? 0 : 2;
+      case DURATION -> seen >= MAJOR_SLOWDOWN * baselineHigh ? 1 : 3;
+      case TAIL -> 3;
+      case SURGE, CLIMB -> 4;
+    };
   }
 
   public Finding since(String newVersion, long sinceUnixSeconds) {

@@ -126,6 +126,30 @@ class GrossFailureTest {
   }
 
   @Test
+  void ownErrorsThatFollowInheritedOnes_getTheirOwnIncident() {
+    traffic
+        .with("tax", "get", 20)
+        .with("rates", "get", 20)
+        .calling("shop", "tax")
+        .calling("tax", "rates");
+    Operation database = Operation.Role.CALL.of("rates", "database");
+    Change failing = new Change(1, 0.3, 1);
+    for (int i = -16 * MINUTE; i < 3 * MINUTE; i++) {
+      boolean isDatabaseDown = i >= 0 && i < 8;
+      traffic.change("tax", "get", i >= 0 ? failing : Change.NONE);
+      traffic.change("shop", "buy", isDatabaseDown || i >= 10 ? failing : Change.NONE);
+      Step step = traffic.next();
+      List<Step.Counts> counts = new ArrayList<>(step.counts());
+      counts.add(new Step.Counts(database, 200, isDatabaseDown ? 60 : 0, 0));
+      detector.step(step.with(counts, List.of()));
+    }
+
+    assertThat(detector.incidents())
+        .extracting(Incident::root, one -> one.endUnixSeconds() == 0)
+        .containsExactly(tuple("rates", false), tuple("tax", true));
+  }
+
+  @Test
   void faultDuringALongSlowdown_getsItsOwnIncident_withItsCallersErrors() {
     traffic.with("tax", "get", 20).calling("shop", "tax");
     traffic.feed(detector, 15 * MINUTE);
@@ -140,6 +164,35 @@ class GrossFailureTest {
                 .map(finding -> finding.service() + " " + finding.signal())
                 .toList())
         .containsExactly(List.of("shop DURATION"), List.of("tax ERRORS", "shop ERRORS"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1", "26"})
+  void silenceDuringAFault_isTheOnlyOngoingIncident_untilSpansReturn(int historyHours) {
+    traffic.feed(detector, historyHours * HOUR);
+    String fault = buy(new Change(1, 0.3, 1), 10 * MINUTE).getFirst().id();
+    long silence = traffic.unixSeconds();
+
+    traffic.pause(3 * MINUTE);
+    detector.step(Step.empty(traffic.unixSeconds() - Step.SECONDS));
+
+    assertThat(detector.incidents())
+        .extracting(Incident::root, Incident::endUnixSeconds)
+        .containsExactly(tuple("shop", silence), tuple("", 0L));
+    assertThat(detector.incidents().getLast().startUnixSeconds()).isEqualTo(silence);
+
+    traffic.feed(detector, MINUTE);
+    assertThat(detector.incidents())
+        .extracting(Incident::id, Incident::endUnixSeconds)
+        .containsExactly(tuple(fault, 0L));
+  }
+
+  @Test
+  void silenceOfAHealthyTenant_looksLikeAMarketsClose() {
+    traffic.feed(detector, HOUR);
+    traffic.pause(HOUR);
+
+    assertThat(traffic.feed(detector, MINUTE)).isEmpty();
   }
 
   @Test

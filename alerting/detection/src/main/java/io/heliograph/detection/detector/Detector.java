@@ -13,7 +13,6 @@ import io.heliograph.detection.Step;
 import io.heliograph.detection.calendar.BusinessCalendar;
 import io.heliograph.detection.calendar.CalendarHistory;
 import io.heliograph.detection.calendar.LocalStep;
-import io.heliograph.detection.model.OperationModel;
 import io.heliograph.detection.model.State;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -150,10 +149,7 @@ public final class Detector {
 
   /** Reports missing spans as an incident without a service. Training pauses meanwhile. */
   private void watchIngest(LocalStep time, long spans) {
-    List<MissingSpansDetector.Load> loads =
-        services.all().stream()
-            .map(one -> one.models().load(one.name(), time, settings.of(one.name())))
-            .toList();
+    List<MissingSpansDetector.Load> loads = loads(time, spans);
     LongFunction<List<Finding>> since =
         start ->
             List.of(
@@ -179,11 +175,33 @@ public final class Detector {
     }
   }
 
+  /**
+   * Without a seasonal baseline, a silence looks like a market's close, unless it interrupts a
+   * fault. The traffic before it is then its baseline.
+   */
+  private List<MissingSpansDetector.Load> loads(LocalStep time, long spans) {
+    boolean usesRecentTraffic =
+        spans == 0
+            && !time.isClosed()
+            && (ingest.isUnusable() || incidents.hasOngoingFault(unixSeconds))
+            && services.all().stream()
+                .noneMatch(one -> one.models().hasSeasonalBaseline(time, settings.of(one.name())));
+    return services.all().stream()
+        .map(one ->
+            usesRecentTraffic
+                ? new MissingSpansDetector.Load(one.name(), one.baselineCalls(), 0)
+                : one.models().load(one.name(), time, settings.of(one.name())))
+        .toList();
+  }
+
   private void discardAsMissing(ServiceDetector service) {
-    service.operations().forEach(OperationModel::discardAsMissing);
-    service.models().discardCounts();
+    DetectorSettings serviceSettings = settings.of(service.name());
+    service.models().discardAsMissing(unixSeconds, serviceSettings);
     if (service.skip(1) == AlertState.Change.CLOSED) {
       close(service, unixSeconds);
+    } else if (ingest.reportsSilence() && (service.isAlerting() || service.isFollowing())) {
+      service.interruptSymptoms();
+      updateAlert(service, serviceSettings);
     }
   }
 

@@ -41,11 +41,26 @@ record FaultBoundary(Finding before, List<Finding> later, Finding after) {
   }
 
   private static boolean leads(Finding one, Finding other, CallGraph calls) {
-    if (one.rank() != other.rank()) {
-      return one.rank() < other.rank();
-    }
-    return !one.service().equals(other.service())
+    return explains(one, other, calls)
+        || (one.rank() < other.rank() && !explains(other, one, calls));
+  }
+
+  private static boolean explains(Finding one, Finding other, CallGraph calls) {
+    return one.kind() == other.kind()
+        && !one.service().equals(other.service())
         && calls.explains(one.service(), one.isLoss(), other.service(), other.isLoss());
+  }
+
+  /**
+   * The symptoms of the later fault. One that explains them and has outlasted the earlier fault is
+   * among them, even if it had no pause.
+   */
+  List<Finding> ofLaterFault(List<Finding> findings, CallGraph calls) {
+    return findings.stream()
+        .filter(one ->
+            later.contains(one)
+                || (one.isAnomalous() && !before.isAnomalous() && explains(one, after, calls)))
+        .toList();
   }
 
   /** Whether the later symptoms are those of the earlier fault, and the same service leads them. */

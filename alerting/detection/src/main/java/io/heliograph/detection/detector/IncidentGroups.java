@@ -3,6 +3,7 @@ package io.heliograph.detection.detector;
 import io.heliograph.detection.Finding;
 import io.heliograph.detection.Incident;
 import io.heliograph.detection.ServiceAlert;
+import io.heliograph.detection.Step;
 import io.heliograph.detection.model.State;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,6 +89,14 @@ final class IncidentGroups {
     }
   }
 
+  /** Whether a symptom was anomalous in one of the last two steps, of which one may be partial. */
+  boolean hasOngoingFault(long unixSeconds) {
+    return open.stream()
+        .flatMap(incident -> incident.findings().stream())
+        .anyMatch(one ->
+            one.isAnomalous() && one.latest().endUnixSeconds() >= unixSeconds - Step.SECONDS);
+  }
+
   private List<OpenIncident> withAlertOf(String service) {
     return open.stream().filter(incident -> incident.openAlert(service).isPresent()).toList();
   }
@@ -124,7 +133,7 @@ final class IncidentGroups {
         if (known.isPresent() || boundary.isNewFault(calls)) {
           OpenIncident target = known.orElseGet(() -> create(unixSeconds, incident.id()));
           boundary
-              .later()
+              .ofLaterFault(incident.findings(), calls)
               .forEach(
                   finding -> move(finding, divide.apply(finding), incident, target, unixSeconds));
           break;

@@ -54,6 +54,10 @@ final class MissingSpansDetector {
     return isMissing;
   }
 
+  boolean reportsSilence() {
+    return isMissing && silentSteps > 0;
+  }
+
   /** Whether the last step must not be scored: spans are missing, or a silence has begun. */
   boolean isUnusable() {
     return isMissing || silentSteps > 0;

@@ -332,6 +332,11 @@ final class ServiceDetector {
     symptoms.remove(finding, models.all());
   }
 
+  /** See {@link Symptoms#interrupt}. */
+  void interruptSymptoms() {
+    symptoms.interrupt();
+  }
+
   /** Ends the symptoms of an alert that closes, and returns their final findings. */
   List<Finding> endSymptoms(long unixSeconds, DetectorSettings settings) {
     isFollowing = false;

@@ -162,6 +162,25 @@ final class ServiceModels {
     all().forEach(Monitor::discardCounts);
   }
 
+  /** Discards a step in which spans are missing. It does not count as training time. */
+  void discardAsMissing(long unixSeconds, DetectorSettings settings) {
+    for (OperationModel operation : operations) {
+      operation.discardAsMissing();
+      if (!operation.isTrained(unixSeconds, settings.learningSeconds())) {
+        operation.postponeTraining(Step.SECONDS);
+      }
+    }
+    discardCounts();
+  }
+
+  /** Whether a trained operation has a baseline for this time of day. */
+  boolean hasSeasonalBaseline(LocalStep time, DetectorSettings settings) {
+    return operations.stream()
+        .anyMatch(one ->
+            one.hasSeasonalBaseline()
+                && one.isTrained(time.unixSeconds(), settings.learningSeconds()));
+  }
+
   /** The baseline and the count of the current step. Operations in training have no baseline. */
   MissingSpansDetector.Load load(String service, LocalStep time, DetectorSettings settings) {
     double baseline = 0;

@@ -1,5 +1,6 @@
 package io.heliograph.detection.detector;
 
+import io.heliograph.detection.DetectionSignal;
 import io.heliograph.detection.DetectorSettings;
 import io.heliograph.detection.Finding;
 import io.heliograph.detection.Operation;
@@ -56,6 +57,15 @@ final class Symptoms {
         add(monitor.operation(), new Symptom(model, unixSeconds));
       }
     }
+  }
+
+  /** Ends the symptoms that need calls, because there are none. They resume like a relapse. */
+  void interrupt() {
+    byOperation.values().stream()
+        .flatMap(List::stream)
+        .filter(
+            one -> one.signal() != DetectionSignal.TRAFFIC && one.signal() != DetectionSignal.CLIMB)
+        .forEach(Symptom::end);
   }
 
   static boolean isAnomalous(SignalModel model, DetectorSettings settings) {

@@ -222,6 +222,11 @@ public final class OperationModel extends Monitor {
     return weight.weight();
   }
 
+  /** Whether the time of day of the current step is trained. */
+  public boolean hasSeasonalBaseline() {
+    return season.isKnown();
+  }
+
   /** The calls that the current step should have at least; 0 if its time of day is untrained. */
   public double leastCalls() {
     return traffic.leastCalls(season);

@@ -109,9 +109,14 @@ public final class Symptom {
       }
     }
     if (!isRecovered && after.steps() >= MINUTE_STEPS && isBackToBaseline(model, after)) {
-      isRecovered = true;
-      window.clear();
+      end();
     }
+  }
+
+  /** Ends the anomaly with its last anomalous step so far. */
+  public void end() {
+    isRecovered = true;
+    window.clear();
   }
 
   private void slide(SignalModel model, Observation step) {
