@@ -11,8 +11,8 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * The service level objectives of the trading system. Without the fault, about 0.12 %, 2 % and 0.9
- * % of their events are bad, so each target leaves about half of the error budget.
+ * The service level objectives of the trading system. Without the fault, no posting fails, and the
+ * orders spend about half of their error budgets.
  */
 final class DemoSlos {
 
@@ -24,7 +24,7 @@ final class DemoSlos {
           "ledger-availability",
           """
           {"title": "Ledger postings succeed", "service": "ledger", "requests": {},
-           "description": "The fault scenario burns this error budget.", "targetPercent": 99.8}
+           "description": "The fault scenario burns this error budget.", "targetPercent": 99.9}
           """,
           "order-latency",
           """

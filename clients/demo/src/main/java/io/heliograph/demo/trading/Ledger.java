@@ -23,13 +23,17 @@ final class Ledger {
   private static final long BACKOFF_NANOS = 25_000_000;
   private static final int CONNECTIONS = 10;
   private static final Latency VALIDATE = Latency.ofMicros(18);
+
+  /** The history is sampled, so one random failure would spend much of the SLO's error budget. */
   private static final Statement INSERT_ENTRY =
       Statement.of(
-          "INSERT",
-          "ledger_entries",
-          "INSERT INTO ledger_entries (execution_id, account, symbol, quantity, price, booked_at)"
-              + " VALUES (?, ?, ?, ?, ?, ?)",
-          Latency.ofMicros(560));
+              "INSERT",
+              "ledger_entries",
+              "INSERT INTO ledger_entries (execution_id, account, symbol, quantity, price, booked_at)"
+                  + " VALUES (?, ?, ?, ?, ?, ?)",
+              Latency.ofMicros(560))
+          .reliable();
+
   private static final Statement UPDATE_BALANCE =
       Statement.of(
           "UPDATE",

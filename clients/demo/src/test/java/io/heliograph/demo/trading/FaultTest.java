@@ -18,7 +18,7 @@ class FaultTest {
   void ledger_withoutFault_isFastAndReliable() {
     Postings postings = postings(new SimulatedMarket(3, false).trade(TIME).close(), "4.2.0");
 
-    assertThat(postings.failedShare()).isLessThan(0.02);
+    assertThat(postings.failedShare()).isZero();
     assertThat(postings.medianMillis()).isLessThan(10);
   }
 
