@@ -151,7 +151,9 @@ final class CallClues {
       // Requests that queue for a worker do not delay the calls that their service makes.
       side = Side.TARGET_UNLESS_REACHABLE;
     } else if (!hasServerSpan && !mayPoll && isWaiting(slow, calls.before())) {
-      side = isConnecting(route, slow) ? Side.CALLER : afterDeploy(route, Side.TARGET);
+      String statement = slow.getFirst().statement();
+boolean isKnown = calls.before().stream().anyMatch(call -> call.statement().equals(statement));
+side = isConnecting(route, slow) ? Side.CALLER : isKnown ? Side.TARGET : afterDeploy(route, Side.EITHER);
     }
     add(
         times,
@@ -220,7 +222,7 @@ final class CallClues {
           route,
           calls,
           failed,
-          waitsForPool ? Side.CALLER : afterDeploy(route, failure.side),
+          waitsForPool || failure == CallFailure.ABANDONED ? Side.CALLER : afterDeploy(route, failure.side),
           strength,
           () ->
               route.clue(
