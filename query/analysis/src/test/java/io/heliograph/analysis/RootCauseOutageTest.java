@@ -11,8 +11,6 @@ import static io.heliograph.analysis.FaultSpan.send;
 import static io.heliograph.analysis.FaultSpan.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import io.heliograph.api.v1.CorrelationServiceGrpc.CorrelationServiceBlockingStub;
 import io.heliograph.api.v1.RootCause;
 import io.heliograph.api.v1.Suspect;
@@ -25,6 +23,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Injects the faults that postmortems describe into a clinic's system. Each test describes one
@@ -345,16 +345,34 @@ class RootCauseOutageTest {
         .contains("is abandoned after 5 ms", "make this call 6 times, up from 1");
   }
 
-  @Test void timeoutThatIsTooShort_isNotBlamedOnTheCalleesDeploy() {
-assertThat(change("visits", _ -> portal(visits(call("insurance", insurance().takes(20)))), _ -> failing(visits(call("insurance", insurance().version("2").takes(20)).timesOutAfter(5))))).endsWith("times out after only 5 ms"); }
+  @Test
+  void timeoutThatIsTooShort_isNotBlamedOnTheCalleesDeploy() {
+    assertThat(
+            change(
+                "visits",
+                _ -> portal(visits(call("insurance", insurance().takes(20)))),
+                _ ->
+                    failing(
+                        visits(
+                            call("insurance", insurance().version("2").takes(20))
+                                .timesOutAfter(5)))))
+        .endsWith("times out after only 5 ms");
+  }
 
-@ParameterizedTest @CsvSource({"day, records", "doctor, visits"})
-void slowStatementAfterADeploy_isBlamedOnTheDeploy_onlyIfItIsNew(String column, String cause) {
-String text = "SELECT * FROM slots WHERE " + column + " = ?";
+  @ParameterizedTest
+  @CsvSource({"day, records", "doctor, visits"})
+  void slowStatementAfterADeploy_isBlamedOnTheDeploy_onlyIfItIsNew(String column, String cause) {
+    String text = "SELECT * FROM slots WHERE " + column + " = ?";
 
-assertThat(change(cause, i -> portal(visits(slots(i))), _ -> portal(visits(query(text).takes(60)).version("2")))).contains(text); }
+    assertThat(
+            change(
+                cause,
+                i -> portal(visits(slots(i))),
+                _ -> portal(visits(query(text).takes(60)).version("2"))))
+        .contains(text);
+  }
 
-/** The broker's client has a span of its own. */
+  /** The broker's client has a span of its own. */
   private static FaultSpan reminder(FaultSpan... consumers) {
     return portal(visits(send("reminders", consumers).then(call("broker.test"))));
   }

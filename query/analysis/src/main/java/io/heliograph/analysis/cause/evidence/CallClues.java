@@ -141,7 +141,7 @@ final class CallClues {
             blocking,
             mayPoll ? POLL_STRENGTH_MAX : Double.MAX_VALUE);
     if (strength == 0) {
-      times.addUnchanged(route.caller(), route.target(), calls);
+      times.addUnchanged(route.caller(), route.target());
       return;
     }
     List<SpanNode> slow =
@@ -152,8 +152,12 @@ final class CallClues {
       side = Side.TARGET_UNLESS_REACHABLE;
     } else if (!hasServerSpan && !mayPoll && isWaiting(slow, calls.before())) {
       String statement = slow.getFirst().statement();
-boolean isKnown = calls.before().stream().anyMatch(call -> call.statement().equals(statement));
-side = isConnecting(route, slow) ? Side.CALLER : isKnown ? Side.TARGET : afterDeploy(route, Side.EITHER);
+      boolean isKnown =
+          calls.before().stream().anyMatch(call -> call.statement().equals(statement));
+      side =
+          isConnecting(route, slow)
+              ? Side.CALLER
+              : isKnown ? Side.TARGET : afterDeploy(route, Side.EITHER);
     }
     add(
         times,
@@ -192,7 +196,7 @@ side = isConnecting(route, slow) ? Side.CALLER : isKnown ? Side.TARGET : afterDe
   }
 
   private void addFailures(CallRoute route, Compared<SpanNode> calls) {
-    failures.addUnchanged(route.caller(), route.target(), calls);
+    failures.addUnchanged(route.caller(), route.target());
     if (calls.now().stream().noneMatch(call -> call.type().isFailed())) {
       return;
     }
@@ -222,7 +226,9 @@ side = isConnecting(route, slow) ? Side.CALLER : isKnown ? Side.TARGET : afterDe
           route,
           calls,
           failed,
-          waitsForPool || failure == CallFailure.ABANDONED ? Side.CALLER : afterDeploy(route, failure.side),
+          waitsForPool || failure == CallFailure.ABANDONED
+              ? Side.CALLER
+              : afterDeploy(route, failure.side),
           strength,
           () ->
               route.clue(
@@ -259,7 +265,6 @@ side = isConnecting(route, slow) ? Side.CALLER : isKnown ? Side.TARGET : afterDe
     edges.add(
         route.caller(),
         route.target(),
-        calls,
         isFromOneInstance(affected, calls.now())
             ? Side.CALLER
             : condition.isPresent() ? Side.TARGET : side,

@@ -167,9 +167,7 @@ enum CallFailure {
     if (!callee.entry().outlasts(call)) {
       return Optional.empty();
     }
-    if (Math.max(nanos, calleeNanos) <= usualNanos) {
-      return Optional.of(ABANDONED);
-    }
+
     boolean waitsForDependency =
         !startsAfter(callee, call, usualNanos) && 2 * (calleeNanos - callee.selfNanos()) > nanos;
     return waitsForDependency ? Optional.empty() : Optional.of(UNANSWERED);

@@ -4,6 +4,7 @@ import io.heliograph.tracestore.red.GraphNode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,9 +18,6 @@ import java.util.function.Supplier;
  * Confined to one thread.
  */
 final class EdgeBlame {
-
-  /** An edge with fewer calls may be unchanged by chance. */
-  private static final double CALLS_FOR_CERTAINTY = 5;
 
   /** The factor for the end that explains an edge less well. */
   private static final double OTHER_END_WEIGHT = 0.4;
@@ -48,16 +46,13 @@ final class EdgeBlame {
     }
   }
 
-  /** From 0 to 1 for each edge: whether there are enough calls to show a change. */
-  private final Map<Ends, Double> certainties = new LinkedHashMap<>();
+  private final Set<Ends> edges = new LinkedHashSet<>();
 
   private final Map<Ends, Change> changes = new LinkedHashMap<>();
 
   /** Adds calls that show no change. Other calls of the same edge may show one. */
-  void addUnchanged(GraphNode caller, GraphNode target, Compared<?> calls) {
-    double certainty =
-        Math.min(1, Math.min(calls.now().size(), calls.before().size()) / CALLS_FOR_CERTAINTY);
-    certainties.merge(new Ends(caller, target), certainty, Math::max);
+  void addUnchanged(GraphNode caller, GraphNode target) {
+    edges.add(new Ends(caller, target));
   }
 
   /**
@@ -66,14 +61,9 @@ final class EdgeBlame {
    * @param strength above 0
    * @param clue describes the change; its suspect and strength are replaced
    */
-  void add(
-      GraphNode caller,
-      GraphNode target,
-      Compared<?> calls,
-      Side side,
-      double strength,
-      Supplier<Clue> clue) {
-    addUnchanged(caller, target, calls);
+  void add(GraphNode caller, GraphNode target, Side side, double strength, Supplier<Clue> clue) {
+
+    addUnchanged(caller, target);
     changes.merge(
         new Ends(caller, target),
         new Change(side, strength, clue),
@@ -83,7 +73,7 @@ final class EdgeBlame {
   /** One clue for each end of each changed edge. */
   List<Clue> blamed() {
     Map<GraphNode, List<Ends>> byNode = new HashMap<>();
-    for (Ends ends : certainties.keySet()) {
+    for (Ends ends : edges) {
       for (GraphNode end : Set.copyOf(List.of(ends.caller, ends.target))) {
         byNode.computeIfAbsent(end, _ -> new ArrayList<>()).add(ends);
       }
@@ -91,9 +81,9 @@ final class EdgeBlame {
     List<Clue> clues = new ArrayList<>();
     changes.forEach((ends, change) -> {
       Side side = change.side;
-      Fit caller =
+      double caller =
           fit(change, byNode.getOrDefault(ends.caller, List.of()), _ -> side != Side.CALLER);
-      Fit target =
+      double target =
           fit(
               change,
               byNode.getOrDefault(ends.target, List.of()).stream()
@@ -104,48 +94,33 @@ final class EdgeBlame {
                       || side == Side.CALLER
                       || (side == Side.TARGET_UNLESS_REACHABLE
                           && other.target.equals(ends.target)));
-      boolean blamesCaller =
-          side == Side.CALLER
-              ? caller.balance() >= target.balance()
-              : caller.balance() > target.balance();
+      boolean blamesCaller = side == Side.CALLER ? caller >= target : caller > target;
       boolean agrees = side != Side.EITHER && blamesCaller == (side == Side.CALLER);
       double otherWeight = agrees ? CLEARED_END_WEIGHT : OTHER_END_WEIGHT;
       Clue clue = change.clue.get();
       clues.add(
           clue.against(ends.caller)
-              .withStrength(caller.strength(change, blamesCaller ? 1 : otherWeight)));
+              .withStrength(change.strength * (blamesCaller ? 1 : otherWeight)));
       clues.add(
           clue.against(ends.target)
-              .withStrength(target.strength(change, blamesCaller ? otherWeight : 1)));
+              .withStrength(change.strength * (blamesCaller ? otherWeight : 1)));
     });
     return clues;
   }
 
   /**
+   * The number of a node's edges that changed like a given edge, minus that of the others.
+   *
    * @param clears selects the edges that count for the node if they are unchanged
    */
-  private Fit fit(Change reference, List<Ends> edges, Predicate<Ends> clears) {
-    double changed = 0;
-    double unchanged = 0;
-    for (Ends ends : edges) {
+  private double fit(Change reference, List<Ends> own, Predicate<Ends> clears) {
+    double balance = 0;
+    for (Ends ends : own) {
       Change change = changes.get(ends);
       double similarity =
           change == null ? 0 : Math.min(1, 2 * change.strength / reference.strength);
-      changed += similarity;
-      unchanged += clears.test(ends) ? (1 - similarity) * certainties.getOrDefault(ends, 0.0) : 0;
+      balance += similarity - (clears.test(ends) ? 1 - similarity : 0);
     }
-    return new Fit(changed, unchanged);
-  }
-
-  /** The weights of a node's edges that changed like a given edge, and of those that did not. */
-  private record Fit(double changed, double unchanged) {
-
-    double balance() {
-      return changed - unchanged;
-    }
-
-    double strength(Change change, double weight) {
-      return change.strength * Math.sqrt(changed / (changed + unchanged)) * weight;
-    }
+    return balance;
   }
 }
