@@ -46,7 +46,7 @@ public final class IncidentCauses implements AutoCloseable {
 
   /**
    * After an analysis, the thread pauses for this many times its duration unless a notification
-   * waits.
+   * waits. The idle interval limits the pause, since that duration includes the wait for indexing.
    */
   private static final int PAUSE_FACTOR = 4;
 
@@ -169,7 +169,10 @@ public final class IncidentCauses implements AutoCloseable {
         boolean isAwaited = nanoTime.getAsLong() - busyUntilNanos < 0;
         var _ =
             wake.tryAcquire(
-                isAwaited ? BUSY_POLL_INTERVAL.toNanos() : pauseNanos, TimeUnit.NANOSECONDS);
+                isAwaited
+                    ? BUSY_POLL_INTERVAL.toNanos()
+                    : Math.min(pauseNanos, IDLE_POLL_INTERVAL.toNanos()),
+                TimeUnit.NANOSECONDS);
         wake.drainPermits();
         long start = nanoTime.getAsLong();
         pauseNanos =
