@@ -67,6 +67,7 @@ final class Investigation {
     String text = TEXTS.get(random.nextInt(TEXTS.size()));
     int duration = random.nextInt(40, 400);
     Map<String, String> paths = new LinkedHashMap<>();
+    paths.put("home", API + "states");
     paths.put("services", API + "services" + all + "&with_metrics=true");
     paths.put("map", API + "service-graph" + all);
     paths.put("changes", API + "changes" + recent + "&without_root_cause=true");
@@ -190,7 +191,7 @@ final class Investigation {
 
   /** The slowest median of the pages that a user opens first. */
   double overviewMedianSeconds() {
-    return Stream.of("services", "map", "errors")
+    return Stream.of("home", "services", "map", "errors")
         .map(seconds::get)
         .mapToDouble(Quantiles.median()::compute)
         .max()
