@@ -75,6 +75,7 @@ final class Schedule {
   private final long nowUnixNanos;
   private final long changedUnixNanos;
   private final Duration longest;
+  private final Duration shortestKept;
   private final boolean outlivesRules;
 
   /** The ages that size limits request, by last offset or by the start of a day. */
@@ -86,6 +87,7 @@ final class Schedule {
     this.nowUnixNanos = rules.nowUnixNanos();
     this.changedUnixNanos = rules.changedUnixNanos();
     this.longest = policy.longest();
+    this.shortestKept = rules.shortestKept(signal);
     this.outlivesRules = rules.outlivesRules(signal);
     for (EarlyThinning request : requests) {
       // The store may have had other rules.
@@ -128,10 +130,19 @@ final class Schedule {
         .filter(stage -> run.decidedNanos < stage.toNanos() && age(run).compareTo(stage) < 0);
   }
 
-  /** The last rewrite is reserved for the highest age. */
+  /**
+   * The last rewrite is reserved for the highest age. That must not remove kept data without the
+   * alert that precedes a request to do so.
+   */
   private Optional<Duration> early(long position, int rewrites) {
-    return Optional.ofNullable(earlyAges.get(position))
-        .map(age -> ages.contains(age) ? reached(age, rewrites).orElse(ages.getLast()) : age);
+    Duration requested = earlyAges.get(position);
+    if (requested == null) {
+      return Optional.empty();
+    }
+    Duration age =
+        ages.contains(requested) ? reached(requested, rewrites).orElse(ages.getLast()) : requested;
+    boolean skipsAlert = requested.compareTo(shortestKept) < 0 && age.compareTo(shortestKept) >= 0;
+    return skipsAlert ? Optional.empty() : Optional.of(age);
   }
 
   /** Splits the due units into lists of consecutive ones, each of which one decision can cover. */
@@ -164,7 +175,7 @@ final class Schedule {
       // Only kept traces remain. They expire at different times, so this is repeated daily.
       boolean isDue =
           unit.decidedNanos < longest.toNanos() || age.toNanos() - unit.decidedNanos >= DAY_NANOS;
-      return Optional.of(longest).filter(_ -> outlivesRules && isDue);
+      return outlivesRules && isDue ? Optional.of(longest) : Optional.empty();
     }
     return early(unit)
         .or(() ->

@@ -145,16 +145,28 @@ record TenantRules(
     return new RulePeriods.Period(
         Comparators.max(longestRule, citedPeriod(signal)),
         longestRule,
+        shortestKept(signal),
         Stream.concat(policy.ages().stream(), last).toList());
+  }
+
+  /** The shortest period of a rule that lasts at least as long as the retention; else endless. */
+  Duration shortestKept(RuleSignal signal) {
+    return rulePeriods(signal)
+        .filter(period -> period.compareTo(limits.retention(signal)) >= 0)
+        .reduce(Duration.ofNanos(Long.MAX_VALUE), Comparators::min);
+  }
+
+  private Stream<Duration> rulePeriods(RuleSignal signal) {
+    return rules.stream()
+        .flatMap(this::versions)
+        .filter(rule -> rule.keeps(signal))
+        .map(Rule::period);
   }
 
   /** The longest period of the known rules and kept traces; zero without any. */
   Duration longestRule(RuleSignal signal) {
     return Stream.concat(
-            rules.stream()
-                .flatMap(this::versions)
-                .filter(rule -> rule.keeps(signal))
-                .map(Rule::period),
+            rulePeriods(signal),
             keptTraces().filter(_ -> signal != RuleSignal.METRICS).map(this::lifetime))
         .reduce(Duration.ZERO, Comparators::max);
   }

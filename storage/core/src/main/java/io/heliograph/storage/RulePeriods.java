@@ -27,10 +27,13 @@ public record RulePeriods(long readUnixNanos, ImmutableTable<String, String, Per
   /**
    * @param expiry data must not expire before this age
    * @param longestRule the longest period of a rule or a kept trace; zero without any
+   * @param shortestKept thinning at this age or above removes items that a rule keeps
    * @param thinningAges the ages at which thinning removes items, ascending
    */
-  public record Period(Duration expiry, Duration longestRule, List<Duration> thinningAges) {
-    public static final Period NONE = new Period(Duration.ZERO, Duration.ZERO, List.of());
+  public record Period(
+      Duration expiry, Duration longestRule, Duration shortestKept, List<Duration> thinningAges) {
+    public static final Period NONE =
+        new Period(Duration.ZERO, Duration.ZERO, Duration.ZERO, List.of());
   }
 
   public boolean isKnown() {
@@ -57,6 +60,7 @@ public record RulePeriods(long readUnixNanos, ImmutableTable<String, String, Per
       out.string(cell.getColumnKey());
       out.varint(period.expiry.toNanos());
       out.varint(period.longestRule.toNanos());
+      out.varint(period.shortestKept.toNanos());
       out.varint(period.thinningAges.size());
       period.thinningAges.forEach(age -> out.varint(age.toNanos()));
     }
@@ -71,6 +75,7 @@ public record RulePeriods(long readUnixNanos, ImmutableTable<String, String, Per
           in.string(),
           in.string(),
           new Period(
+              duration.get(),
               duration.get(),
               duration.get(),
               Stream.generate(duration).limit(in.count()).toList()));

@@ -48,6 +48,11 @@ public record Lifetime(
         || rules.of(signal, tenant).longestRule().compareTo(retention(tenant)) >= 0;
   }
 
+  /** Whether thinning at an age removes items that a rule keeps. */
+  boolean thinsKept(String tenant, Duration age) {
+    return age.isPositive() && age.compareTo(rules.of(signal, tenant).shortestKept()) >= 0;
+  }
+
   /** The first thinning age above another. */
   Optional<Duration> thinningAfter(String tenant, long ageNanos) {
     return rules.of(signal, tenant).thinningAges().stream()

@@ -10,10 +10,15 @@ import java.util.Optional;
  *
  * @param isKept whether it may have items that a rule keeps
  * @param nextThinning the age at which thinning would shrink it; zero if that is in progress
+ * @param thinsKept whether that thinning removes items that a rule keeps
  * @param longest the longest period of its items
  */
 record RankedUnit<T>(
-    StoredUnit<T> unit, boolean isKept, Optional<Duration> nextThinning, Duration longest) {
+    StoredUnit<T> unit,
+    boolean isKept,
+    Optional<Duration> nextThinning,
+    boolean thinsKept,
+    Duration longest) {
 
   /** The order in which units are thinned or dropped while there is time for thinning. */
   static final Comparator<RankedUnit<?>> THINNING_ORDER =
@@ -41,9 +46,11 @@ record RankedUnit<T>(
           case SEALED -> lifetime.thinningAfter(tenant, unit.thinnedAgeNanos());
           case THINNING -> Optional.of(Duration.ZERO);
         };
+    boolean isKept = lifetime.isKeptByRule(tenant);
+    boolean thinsKept = isKept && next.isPresent() && lifetime.thinsKept(tenant, next.get());
     return unit.state() == State.EMPTY
-        ? new RankedUnit<>(unit, false, next, lifetime.retention(tenant))
-        : new RankedUnit<>(unit, lifetime.isKeptByRule(tenant), next, lifetime.expiry(tenant));
+        ? new RankedUnit<>(unit, false, next, false, lifetime.retention(tenant))
+        : new RankedUnit<>(unit, isKept, next, thinsKept, lifetime.expiry(tenant));
   }
 
   boolean isOpen() {
@@ -52,7 +59,12 @@ record RankedUnit<T>(
 
   /** Whether no space can be freed without items that a rule keeps. */
   boolean hasOnlyKept() {
-    return isKept && nextThinning.isEmpty();
+    return thinsKept || (isKept && nextThinning.isEmpty());
+  }
+
+  /** Whether thinning after the delay can still spare the items with longer periods. */
+  boolean canThinAfterDelay() {
+    return thinsKept || (isKept && unit.state() == State.THINNING);
   }
 
   boolean isDroppedAtOnce() {

@@ -18,18 +18,21 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Applies one store's size limits. Items with shorter periods go first, so a unit that has several
- * periods is thinned early instead of dropped. A unit with items that a rule keeps is dropped only
- * after that risk has been reported for a delay, which a full disk shortens. Confined to one
- * thread.
+ * periods is thinned early instead of dropped. Items that a rule keeps are removed only after that
+ * risk has been reported for a delay, which a full disk shortens. Confined to one thread.
  *
  * @param <T> the store's partitions or blocks
  */
 public final class SizeLimits<T> {
 
-  /** Thinning has this fraction of the delay, as a divisor, before a risk is reported. */
+  /**
+   * Thinning has this fraction of the delay, as a divisor, before a risk is reported. Thinning of
+   * kept items has as long after the delay.
+   */
   private static final int THINNING_DIVISOR = 12;
 
   /** A running leader provides the rules, and repeats a cutoff, well within this time. */
@@ -168,7 +171,10 @@ public final class SizeLimits<T> {
           continueWait(
               scope, risksKept, isDiskFull || preferred.stream().anyMatch(RankedUnit::hasOnlyKept));
       long since = risksKept ? wait.reportedUnixNanos.orElse(now) : wait.sinceUnixNanos;
-      boolean isOverdue = now - since >= delayNanos();
+      long lateNanos = now - since - delayNanos();
+      boolean canThin =
+          risksKept && !isDiskFull && preferred.stream().anyMatch(RankedUnit::canThinAfterDelay);
+      boolean isOverdue = lateNanos >= (canThin ? delayNanos() / THINNING_DIVISOR : 0);
       for (RankedUnit<T> unit : isOverdue || isDiskFull ? fallback : preferred) {
         if (excessBytes <= 0) {
           break;
@@ -176,13 +182,14 @@ public final class SizeLimits<T> {
         if (isOverdue || unit.isDroppedAtOnce() || (isDiskFull && !unit.isKept())) {
           excessBytes -= drop(unit, units, scope.reason);
         } else {
-          excessBytes -= postpone(unit);
+          excessBytes -= postpone(unit, scope.reason, lateNanos >= 0);
           nextWaits.put(scope, wait);
         }
       }
       if (nextWaits.containsKey(scope) && wait.reportedUnixNanos.isPresent()) {
         long deadline = LongMath.saturatedAdd(since, delayNanos());
-        fallback.forEach(unit -> risk(unit, scope.reason, deadline, false).ifPresent(risks::add));
+        Stream.concat(fallback.stream(), preferred.stream().filter(RankedUnit::thinsKept))
+            .forEach(unit -> risk(unit, scope.reason, deadline, false).ifPresent(risks::add));
       }
     }
 
@@ -204,9 +211,15 @@ public final class SizeLimits<T> {
     }
 
     /** Requests thinning if it can help, and returns the most bytes that it can free. */
-    private long postpone(RankedUnit<T> ranked) {
+    private long postpone(RankedUnit<T> ranked, DropReason reason, boolean isDelayOver) {
       StoredUnit<T> unit = ranked.unit();
       selected.add(ranked);
+      if (ranked.thinsKept()) {
+        if (!isDelayOver) {
+          return unit.sizeBytes();
+        }
+        reportLoss(ranked, reason);
+      }
       ranked
           .nextThinning()
           .filter(Duration::isPositive)
@@ -218,7 +231,7 @@ public final class SizeLimits<T> {
 
     /** Returns the freed bytes. The store itself trims open units. */
     private long drop(RankedUnit<T> unit, List<RankedUnit<T>> units, DropReason reason) {
-      risk(unit, reason, now, true).ifPresent(loss -> losses.put(loss.tenant(), loss));
+      reportLoss(unit, reason);
       if (unit.isOpen() || !selected.add(unit)) {
         return 0;
       }
@@ -233,6 +246,10 @@ public final class SizeLimits<T> {
         }
       }
       return freedBytes;
+    }
+
+    private void reportLoss(RankedUnit<T> unit, DropReason reason) {
+      risk(unit, reason, now, true).ifPresent(loss -> losses.put(loss.tenant(), loss));
     }
 
     private Optional<Risk> risk(

@@ -32,7 +32,8 @@ class SizeLimitsTest {
           ImmutableTable.of(
               "logs",
               "audit",
-              new RulePeriods.Period(ofDays(365), ofDays(365), List.of(ofDays(1), ofDays(7)))));
+              new RulePeriods.Period(
+                  ofDays(365), ofDays(365), ofDays(365), List.of(ofDays(1), ofDays(7)))));
 
   private final List<StoredUnit<Integer>> units = new ArrayList<>();
   private long now;
@@ -105,6 +106,28 @@ class SizeLimitsTest {
     now += ofDays(2).toNanos();
     assertThat(dropped(10)).isEmpty();
     assertThat(risks()).isEmpty();
+  }
+
+  @Test
+  void shorterOfTwoKeptPeriods_isThinnedOnlyAfterTheDelay_andBeforeAnyDrop() {
+    var period =
+        new RulePeriods.Period(
+            ofDays(365), ofDays(365), ofDays(90), List.of(ofDays(7), ofDays(90)));
+    rules = new RulePeriods(1, ImmutableTable.of("logs", "audit", period));
+    add("audit", 90);
+    add("audit", 7);
+
+    assertThat(dropped(10)).isEmpty();
+    assertThat(thinned()).isEmpty();
+    assertThat(risks()).singleElement().returns(false, Risk::isDropped);
+
+    now += DELAY.toNanos();
+    assertThat(dropped(10)).isEmpty();
+    assertThat(thinned()).containsExactly(1L);
+    assertThat(risks()).anyMatch(Risk::isDropped);
+
+    now += DELAY.dividedBy(12).toNanos();
+    assertThat(dropped(10)).containsExactly(1);
   }
 
   @Test

@@ -163,6 +163,27 @@ class RegressionIT {
   }
 
   @Test
+  void size_limit_alerts_before_it_thins_the_shorter_of_two_long_rules() {
+    SINGLE_SERVER.run(
+        new LimitSize(LOGS, "8KiB"),
+        new SaveRule(LOGS, AUDIT, "60d"),
+        new SaveRule(LOGS, DEBUG, "90d"),
+        new Send(1, AUDIT, "0s"),
+        new PassTime("2d"),
+        new Send(2, AUDIT, "0s"),
+        new PassTime("2d"),
+        world -> {
+          Waits.until(
+              "the alert",
+              () -> {
+                world.runRounds(1);
+                return world.alerts().contains("HeliographKeptDataAtRisk");
+              });
+          assertThat(world.read(world.client(), LOGS).values().keySet()).contains(1, 2);
+        });
+  }
+
+  @Test
   void expiry_pauses_with_an_alert_while_the_rules_are_not_read() {
     String alert = "HeliographExpiryPaused";
     SINGLE_SERVER.run(
