@@ -16,12 +16,20 @@ final class DiskHeadroom {
 
   private static final long SLOW_FSYNC_NANOS = Duration.ofMillis(25).toNanos();
 
+  /**
+   * A single slow fsync may have waited for a CPU, or for another file. The disk is busy once such
+   * fsyncs have taken this much more than half of the time.
+   */
+  private static final long EXCESS_NANOS_MAX = Duration.ofMillis(250).toNanos();
+
   /** Compression makes groups fast, so a single fast one does not show that the disk has time. */
-  private static final long BUSY_NANOS = Duration.ofSeconds(1).toNanos();
+  private static final long BUSY_NANOS = Duration.ofSeconds(5).toNanos();
 
   private volatile boolean hasSpace;
   private volatile boolean isBusy;
   private long lastSlowNanos;
+  private long lastBusyNanos;
+  private long excessNanos;
 
   boolean isLeft() {
     return hasSpace && !isBusy;
@@ -36,9 +44,17 @@ final class DiskHeadroom {
 
   void measuredFsync(long groupBytes, long startNanos, long endNanos) {
     if (groupBytes > LARGE_GROUP_BYTES && endNanos - startNanos > SLOW_FSYNC_NANOS) {
+      long idleNanos = Math.max(0, startNanos - lastSlowNanos);
+      excessNanos =
+          Math.clamp(excessNanos - idleNanos / 2, 0, EXCESS_NANOS_MAX)
+              + (endNanos - startNanos) / 2;
       lastSlowNanos = endNanos;
-      isBusy = true;
-    } else if (isBusy && endNanos - lastSlowNanos > BUSY_NANOS) {
+      if (excessNanos > EXCESS_NANOS_MAX) {
+        lastBusyNanos = endNanos;
+        isBusy = true;
+      }
+    }
+    if (isBusy && endNanos - lastBusyNanos > BUSY_NANOS) {
       isBusy = false;
     }
   }

@@ -53,20 +53,24 @@ class AdaptiveCompressionTest {
   }
 
   @Test
-  void headroom_endsForASecondAfterALargeAndSlowFsync() {
+  void headroom_endsWhileLargeAndSlowFsyncsTakeMostOfTheTime() {
     long milli = 1_000_000;
     DiskHeadroom headroom = new DiskHeadroom();
     headroom.measuredSpace(0, BUDGET_BYTES);
 
-    headroom.measuredFsync(SMALL, 0, 100 * milli);
-    headroom.measuredFsync(1 << 20, 100 * milli, 110 * milli);
+    headroom.measuredFsync(SMALL, 0, 1_000 * milli);
+    for (long start = 1_000; start < 10_000; start += 250) {
+      headroom.measuredFsync(1 << 20, start * milli, (start + 100) * milli);
+    }
     assertThat(headroom.isLeft()).isTrue();
 
-    headroom.measuredFsync(1 << 20, 200 * milli, 300 * milli);
-    headroom.measuredFsync(SMALL, 1_200 * milli, 1_201 * milli);
+    for (long start = 10_000; start < 11_000; start += 100) {
+      headroom.measuredFsync(1 << 20, start * milli, (start + 90) * milli);
+    }
+    headroom.measuredFsync(SMALL, 15_900 * milli, 15_901 * milli);
     assertThat(headroom.isLeft()).isFalse();
 
-    headroom.measuredFsync(SMALL, 1_300 * milli, 1_301 * milli);
+    headroom.measuredFsync(SMALL, 16_000 * milli, 16_001 * milli);
     assertThat(headroom.isLeft()).isTrue();
   }
 
