@@ -41,15 +41,17 @@ public final class RollupUpdates implements AutoCloseable {
   private final CountDownLatch closing = new CountDownLatch(1);
   private final List<Thread> threads =
       List.of(
-          thread("rollups", Rollups::update), thread("rollups-on-demand", Rollups::updateOnDemand));
+          thread("rollups", CpuPriority.INDEXING, Rollups::update),
+          // The first query starts a backlog of all stored pages, which must not delay new ones.
+          thread("rollups-on-demand", CpuPriority.LOW, Rollups::updateOnDemand));
 
   private RollupUpdates(List<Store> stores, ServerClock clock) {
     this.stores = stores;
     this.clock = clock;
   }
 
-  private Thread thread(String name, Update update) {
-    return CpuPriority.INDEXING
+  private Thread thread(String name, CpuPriority priority, Update update) {
+    return priority
         .threads(Thread.ofPlatform().name(name).daemon().factory())
         .newThread(() -> run(update));
   }
