@@ -15,6 +15,7 @@
   <modules>
     <module>testing/compiler</module>
     <module>proto</module>
+    <module>otlp</module>
     <module>testing/testkit</module>
     <module>storage/regex</module>
     <module>storage/core</module>

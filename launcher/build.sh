@@ -155,7 +155,7 @@ version() {
 ui_sources() {
   find "$root/ui" \( -name node_modules -o -name dist -o -name test-output \
     -o -path "$root/ui/src/api/generated" \) -prune -o -type f "$@" -print
-  find "$root/proto" -name target -prune -o \( -name '*.proto' -o -name Convention.java \) "$@" -print
+  find "$root/proto" "$root/otlp" -name target -prune -o \( -name '*.proto' -o -name Convention.java \) "$@" -print
   [ $# -gt 0 ] || sed -n '/<opentelemetry-proto.version>/p' "$root/pom.xml"
 }
 

@@ -19,7 +19,7 @@ stub_java() {
 # A clone whose build leaves jars and class paths and counts how often it ran.
 stub_clone() {
   rm -rf "$work/clone"
-  mkdir -p "$work/clone/proto/heliograph"
+  mkdir -p "$work/clone/proto/heliograph" "$work/clone/otlp"
   cp -R "$repository/heliograph" "$repository/launcher" "$work/clone/"
   echo '  <version>1</version>' >"$work/clone/pom.xml"
   for module in server/app clients/demo clients/cli bench testing/kafka-brokers; do
@@ -294,6 +294,7 @@ ui_is_built_when_its_inputs_change() (
   echo '{"packages": {"node_modules/a": {"version": "1"}}}' >ui/package-lock.json
   ui_build_runs "ci run" && ui_build_runs "" &&
     touch proto/heliograph/a.proto && ui_build_runs run &&
+    touch otlp/Convention.java && ui_build_runs run &&
     echo '<opentelemetry-proto.version>2' >>pom.xml && ui_build_runs run && ui_build_runs "" &&
     touch -t 203001010000 ui/package-lock.json && ui_build_runs run &&
     echo '{"packages": {"node_modules/a": {"version": "2"}}}' >ui/package-lock.json &&

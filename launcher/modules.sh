@@ -52,7 +52,7 @@ owning_modules() {
     case $file in
       pom.xml | .mvn/*) java_modules ;;
       heliograph | .ci/* | testing/slow-tests.txt) echo launcher ;;
-      proto/heliograph/* | proto/*/Convention.java) echo ui ;;
+      proto/heliograph/* | otlp/*/Convention.java) echo ui ;;
     esac
     for module in $known; do
       case $file in "$module"/*) echo "$module" ;; esac

@@ -3,11 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <parent><groupId>io.heliograph</groupId><artifactId>heliograph</artifactId><version>0.1.0-SNAPSHOT</version></parent>
   <artifactId>heliograph-proto</artifactId>
-  <description>OTLP and Heliograph's own API: .proto files, generated classes, and the allocation-free OTLP wire reader and validator</description>
-
-  <properties>
-    <test.forks>2</test.forks>
-  </properties>
+  <description>Heliograph's query API: the .proto files and their generated classes</description>
 
   <dependencies>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-protobuf</artifactId></dependency>
@@ -15,7 +11,6 @@
     <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId></dependency>
     <dependency><groupId>io.opentelemetry.proto</groupId><artifactId>opentelemetry-proto</artifactId></dependency>
     <dependency><groupId>com.google.api.grpc</groupId><artifactId>proto-google-common-protos</artifactId></dependency>
-    <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer-junit</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>
@@ -23,16 +18,6 @@
       <extension><groupId>kr.motd.maven</groupId><artifactId>os-maven-plugin</artifactId><version>1.7.1</version></extension>
     </extensions>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <includes>
-            <include>**/*Test.java</include>
-            <!-- Runs the seeds only, unless JAZZER_FUZZ is set. -->
-            <include>**/*Fuzzer.java</include>
-          </includes>
-        </configuration>
-      </plugin>
       <plugin>
         <groupId>org.xolstice.maven.plugins</groupId><artifactId>protobuf-maven-plugin</artifactId><version>0.6.1</version>
         <configuration>

@@ -19,7 +19,7 @@ import { readerFiles } from "./api-readers.mjs";
 // All paths are relative to the repository.
 process.chdir(resolve(import.meta.dirname, "../.."));
 const API = "proto/heliograph";
-const CONVENTIONS = "proto/src/main/java/io/heliograph/wire/Convention.java";
+const CONVENTIONS = "otlp/src/main/java/io/heliograph/wire/Convention.java";
 const OUTPUT = "ui/src/api/generated";
 const STAMP = join(OUTPUT, "inputs.sha256");
 

@@ -53,6 +53,7 @@ const FOREIGN_FORMATS = [
 
 const MODULES = [
   "proto",
+  "otlp",
   "otlp-receiver",
   "trace-store",
   "log-index",

@@ -6,7 +6,7 @@ import { rootIndex } from "./rootCause";
 import { parseStackTrace } from "./stackTrace";
 
 /** Each has a trace, a line of equals signs and the result. The Java parser's test shares them. */
-const DIRECTORY = join(import.meta.dirname, "../../../../proto/src/test/resources/stack-traces");
+const DIRECTORY = join(import.meta.dirname, "../../../../otlp/src/test/resources/stack-traces");
 const EXAMPLES = readdirSync(DIRECTORY).map((name) => {
   const [text, expected] = readFileSync(join(DIRECTORY, name), "utf8").split("====\n");
   return { name, text, expected };

@@ -27,6 +27,7 @@ class ForeignApiHomesTest {
   private static final List<String> MODULES =
       List.of(
           "proto",
+          "otlp",
           "otlp-receiver",
           "alerting/rules",
           "alerting/runtime",
