@@ -11,7 +11,7 @@ updates:
     groups:
       javascript: { update-types: [minor, patch] }
   - package-ecosystem: gomod
-    directories: [/bench/otlpload, /clients/go, /clients/collector]
+    directories: [/bench/otlpload, /clients/go, /testing/clients/collector]
     schedule: { interval: monthly }
     groups:
       go: { patterns: ["*"] }

@@ -2,7 +2,7 @@
 # Runs the commands that the page "Send data" shows for a language, as they are copied, in an empty directory, and
 # looks for the span that they send. The clients' libraries are preinstalled, in exact versions.
 #
-# usage: clients/copied.sh LANGUAGE LIBRARIES WHAT OTLP_ENDPOINT QUERY_ENDPOINT
+# usage: testing/clients/copied.sh LANGUAGE LIBRARIES WHAT OTLP_ENDPOINT QUERY_ENDPOINT
 #     prints "ok ..." or "not ok ..." as its last line; LANGUAGE is curl, go, node or python, LIBRARIES where its
 #     libraries are. NEEDS lists the port's requirements, as shown.sh takes it, with the variables that the page names.
 set -eu
@@ -11,7 +11,7 @@ language=$1
 libraries=$2
 endpoint=$4
 query=$5
-clients=$(dirname -- "$(readlink -f -- "$0")")
+tests=$(dirname -- "$(readlink -f -- "$0")")
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 folder=$work/hello-otel
@@ -40,7 +40,7 @@ case $language in
 esac
 
 # shellcheck disable=SC2086 # needs are separated by spaces
-sh "$clients/shown.sh" "$language.sh" "$endpoint" ${NEEDS:-} >"$work/commands"
+sh "$tests/shown.sh" "$language.sh" "$endpoint" ${NEEDS:-} >"$work/commands"
 (cd "$work" && PATH="$work/bin:$PATH" sh <commands >&2) || true
 
 case $language in

@@ -3,21 +3,25 @@
 # own proto/. Prints what test.sh prints, and fails when one is not ok. Leaves out a client whose
 # sources equal the current ones, which test.sh runs, or those of a release that has already run.
 #
-# usage: clients/released.sh OTLP_GRPC_ENDPOINT OTLP_HTTP_ENDPOINT QUERY_ENDPOINT
+# usage: testing/clients/released.sh OTLP_GRPC_ENDPOINT OTLP_HTTP_ENDPOINT QUERY_ENDPOINT
 #     the endpoints are URLs such as http://127.0.0.1:4317
-#     or: clients/released.sh --build, which only builds the Java clients for a later run
+#     or: testing/clients/released.sh --build, which only builds the Java clients for a later run
 set -eu
 
 [ $# -eq 3 ] || [ "$*" = --build ] || {
   sed -n '6,8s/^# //p' "$0" >&2
   exit 2
 }
-clients=$(dirname -- "$(readlink -f -- "$0")")
-root=$(dirname -- "$clients")
+root=$(readlink -f -- "$(dirname -- "$0")/../..")
 failed=
 tested_releases=
 # Maven runs for seconds: the second compiler would cost more than it gains. Nobody debugs these programs.
 export MAVEN_OPTS="${MAVEN_OPTS:-} -XX:TieredStopAtLevel=1" GOFLAGS="${GOFLAGS:-} -ldflags=-w"
+
+# The directory of a release's test.sh. Up to f3fa060, it was beside the clients.
+tests_of() {
+  if git -C "$root" cat-file -e "$1:testing/clients" 2>/dev/null; then echo testing/clients; else echo clients; fi
+}
 
 # Extracts a release's clients and their build inputs from Git history, once.
 unpack() {
@@ -25,7 +29,7 @@ unpack() {
   mkdir -p "$2.new"
   # The clients' tests also run the commands that the UI shows, in releases that have them.
   shown=$(git -C "$root" ls-tree -d --name-only "$1" ui/src/home/commands)
-  git -C "$root" archive "$1" -- .mvn mvnw proto clients ${shown:+"$shown"} ':(glob)**/pom.xml' |
+  git -C "$root" archive "$1" -- .mvn mvnw proto clients "$tests" ${shown:+"$shown"} ':(glob)**/pom.xml' |
     tar -x -C "$2.new"
   # Its sources have passed their checks, which take longer than all the rest.
   git -C "$root" show "$1:pom.xml" | sed '/-Xplugin:ErrorProne/d' >"$2.new/pom.xml"
@@ -71,14 +75,15 @@ has_same_sources() {
     *) inputs=. ;;
   esac
   # shellcheck disable=SC2086 # no path has a blank
-  git -C "$root" diff --quiet "$2" ${3:+"$3"} -- "clients/$1" clients/test.sh clients/copied.sh clients/shown.sh $inputs
+  git -C "$root" diff --quiet "$2" ${3:+"$3"} -- "clients/$1" "$tests/$1" "$tests/test.sh" "$tests/copied.sh" \
+    "$tests/shown.sh" $inputs
 }
 
 # Sets selected to the clients of a release that no other tested version has.
 select_clients() {
-  all=$(git -C "$root" show "$1:clients/test.sh" | sed -n 's/^for client in \(.*\); do$/\1/p')
+  all=$(git -C "$root" show "$1:$tests/test.sh" | sed -n 's/^for client in \(.*\); do$/\1/p')
   [ -n "$all" ] || {
-    echo "not ok $1: clients/test.sh has no line 'for client in ...; do'; adapt clients/released.sh"
+    echo "not ok $1: $tests/test.sh has no line 'for client in ...; do'; adapt testing/clients/released.sh"
     failed=yes
   }
   selected=
@@ -99,6 +104,7 @@ for directory in "$root"/clients/query-client/src/test/resources/released/*/; do
     echo "skipped: clients of $release: this clone's history does not have it"
     continue
   fi
+  tests=$(tests_of "$release")
   select_clients "$release"
   tested_releases="$tested_releases $release"
   [ -n "$selected" ] || continue
@@ -112,8 +118,8 @@ for directory in "$root"/clients/query-client/src/test/resources/released/*/; do
   fi
   lend_libraries "$tree"
   results=$tree/results.txt
-  sed "s/^for client in .*; do\$/for client in$selected; do/" "$tree/clients/test.sh" >"$tree/clients/selected.sh"
-  if ! sh "$tree/clients/selected.sh" "$@" >"$results"; then
+  sed "s/^for client in .*; do\$/for client in$selected; do/" "$tree/$tests/test.sh" >"$tree/$tests/selected.sh"
+  if ! sh "$tree/$tests/selected.sh" "$@" >"$results"; then
     failed=yes
     grep -q '^not ok ' "$results" || echo "not ok clients: exited early" >>"$results"
   fi

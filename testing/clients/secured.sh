@@ -3,7 +3,7 @@
 # the exporters of every client that test.sh has built, configured by the lines that the page "Send data" shows for such
 # a server. Prints lines as test.sh does.
 #
-# usage: clients/secured.sh JAVA SERVER_CLASS_PATH CLI_CLASS_PATH
+# usage: testing/clients/secured.sh JAVA SERVER_CLASS_PATH CLI_CLASS_PATH
 set -eu
 
 [ $# -eq 3 ] || {
@@ -13,8 +13,9 @@ set -eu
 java=$1
 server_class_path=$2
 cli_class_path=$3
-clients=$(dirname -- "$(readlink -f -- "$0")")
-root=$(dirname -- "$clients")
+root=$(readlink -f -- "$(dirname -- "$0")/../..")
+clients=$root/clients
+tests=$root/testing/clients
 built=$root/target/clients
 log=$built/secured.txt
 failed=
@@ -95,7 +96,7 @@ run() {
 # Runs a command with the exporter's variables of one of the page's files, but for the protocol and the endpoint.
 as_shown() (
   # shellcheck disable=SC2086 # needs are separated by spaces
-  eval "$(sh "$clients/shown.sh" "$1" "$grpc" $NEEDS | grep '^export OTEL_EXPORTER_OTLP_[CH]')"
+  eval "$(sh "$tests/shown.sh" "$1" "$grpc" $NEEDS | grep '^export OTEL_EXPORTER_OTLP_[CH]')"
   shift
   "$@"
 )
@@ -129,12 +130,12 @@ export HELIOGRAPH_TOKEN
 
 # If the server accepted these, the other checks would prove nothing.
 for lesser in "tls certificate" "token tls"; do
-  case $(NEEDS=$lesser sh "$clients/copied.sh" curl none copied "$http" "$query" 2>>"$log") in
+  case $(NEEDS=$lesser sh "$tests/copied.sh" curl none copied "$http" "$query" 2>>"$log") in
     *"no span has arrived") echo "ok secured: curl: is refused with $lesser alone" ;;
     *) give_up "curl: is not refused with $lesser alone" ;;
   esac
 done
-run curl copied "$http" sh "$clients/copied.sh" curl none
+run curl copied "$http" sh "$tests/copied.sh" curl none
 
 if is_built java "$clients/java/target/classpath.txt"; then
   run_both java java.sh "$java" -XX:+UseSerialGC \
@@ -144,20 +145,20 @@ if is_built python "$built/python/requirements.txt"; then
   # The library requests would trust these instead of the exporter's CA certificate, as the page says.
   unset REQUESTS_CA_BUNDLE CURL_CA_BUNDLE
   run_both python python.sh "$built/python/bin/python" "$clients/python/client.py"
-  run python copied "$http" sh "$clients/copied.sh" python "$built/python"
+  run python copied "$http" sh "$tests/copied.sh" python "$built/python"
 fi
 if is_built go "$built/go-client"; then
   run_both go go.sh "$built/go-client"
-  run go copied "$grpc" sh "$clients/copied.sh" go "$clients/go"
+  run go copied "$grpc" sh "$tests/copied.sh" go "$clients/go"
 fi
 if is_built javascript "$clients/javascript/node_modules/.package-lock.json"; then
   run_both javascript node.sh node "$clients/javascript/client.js"
   run javascript http/json "$http" as_shown node.sh node "$clients/javascript/client.js"
-  run javascript copied "$http" sh "$clients/copied.sh" node "$clients/javascript"
+  run javascript copied "$http" sh "$tests/copied.sh" node "$clients/javascript"
 fi
 if is_built collector "$built/collector-client"; then
   # shellcheck disable=SC2086 # needs are separated by spaces
-  sh "$clients/shown.sh" collector.yaml "$grpc" $NEEDS >"$work/collector.yaml"
+  sh "$tests/shown.sh" collector.yaml "$grpc" $NEEDS >"$work/collector.yaml"
   run collector copied "$grpc" "$built/collector-client" <"$work/collector.yaml"
 fi
 

@@ -1,11 +1,11 @@
 #!/bin/sh
 # Prints what the page "Send data" shows for a client. ui/src/home/languages.test.ts compares the two.
 #
-# usage: clients/shown.sh FILE ENDPOINT [NEED...]
+# usage: testing/clients/shown.sh FILE ENDPOINT [NEED...]
 #     FILE is one of ui/src/home/commands, ENDPOINT the URL of its port, a NEED token, tls or certificate
 set -eu
 
-file=$(dirname -- "$(readlink -f -- "$0")")/../ui/src/home/commands/$1
+file=$(dirname -- "$(readlink -f -- "$0")")/../../ui/src/home/commands/$1
 endpoint=$2
 shift 2
 case " $* " in

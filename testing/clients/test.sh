@@ -3,9 +3,9 @@
 # back what it has sent and compares. Prints a line "ok ...", "not ok ..." or "skipped: ..." for
 # each client and protocol, and fails when one is not ok.
 #
-# usage: clients/test.sh OTLP_GRPC_ENDPOINT OTLP_HTTP_ENDPOINT QUERY_ENDPOINT
+# usage: testing/clients/test.sh OTLP_GRPC_ENDPOINT OTLP_HTTP_ENDPOINT QUERY_ENDPOINT
 #     the endpoints are URLs such as http://127.0.0.1:4317
-#     or: clients/test.sh --build, which only installs and builds what a later run needs
+#     or: testing/clients/test.sh --build, which only installs and builds what a later run needs
 set -eu
 
 [ $# -eq 3 ] || [ "$*" = --build ] || {
@@ -15,8 +15,9 @@ set -eu
 grpc=$1
 http=${2:-}
 query=${3:-}
-clients=$(dirname -- "$(readlink -f -- "$0")")
-root=$(dirname -- "$clients")
+root=$(readlink -f -- "$(dirname -- "$0")/../..")
+clients=$root/clients
+tests=$root/testing/clients
 # Libraries, built programs, and build logs.
 work=$root/target/clients
 failed=
@@ -136,34 +137,34 @@ test_python() {
   build_python || return 0
   run python grpc "$grpc" "$venv/bin/python" "$clients/python/client.py"
   run python http/protobuf "$http" "$venv/bin/python" "$clients/python/client.py"
-  run python copied "$http" sh "$clients/copied.sh" python "$venv"
+  run python copied "$http" sh "$tests/copied.sh" python "$venv"
   export PYTHON="$venv/bin/python" PYTHONPATH="$work/python-api"
   generate python "$PYTHONPATH" || return 0
   ask python "$PYTHON" "$clients/python/ask.py"
 }
 
-# Builds a program in Go: its directory.
+# Builds a program in Go: its name and its directory.
 build_go() {
   has go || {
     skip "no go (for $1)"
     return 1
   }
   export GOTOOLCHAIN=local
-  prepare go -C "$clients/$1" mod download || {
+  prepare go -C "$2" mod download || {
     no_libraries go
     return 1
   }
-  prepare go -C "$clients/$1" build -o "$work/$1-client" . || {
+  prepare go -C "$2" build -o "$work/$1-client" . || {
     not_ok "$1: the build failed: $(tail -n 1 "$log")"
     return 1
   }
 }
 
 test_go() {
-  build_go go || return 0
+  build_go go "$clients/go" || return 0
   run go grpc "$grpc" "$work/go-client"
   run go http/protobuf "$http" "$work/go-client"
-  run go copied "$grpc" sh "$clients/copied.sh" go "$clients/go"
+  run go copied "$grpc" sh "$tests/copied.sh" go "$clients/go"
   test_go_asking
 }
 
@@ -181,11 +182,11 @@ test_go_asking() {
 }
 
 test_collector() {
-  build_go collector || return 0
+  build_go collector "$tests/collector" || return 0
   for format in otlp/gzip otlp/zstd; do
     run collector "$format" "$grpc" "$work/collector-client"
   done
-  sh "$clients/shown.sh" collector.yaml "$grpc" >"$work/collector.yaml"
+  sh "$tests/shown.sh" collector.yaml "$grpc" >"$work/collector.yaml"
   run collector copied "$grpc" "$work/collector-client" <"$work/collector.yaml"
   for format in otlp_http/gzip otlp_http/zstd otlp_http/json file; do
     run collector "$format" "$http" "$work/collector-client"
@@ -214,19 +215,19 @@ test_javascript() {
   run javascript grpc "$grpc" node "$clients/javascript/client.js"
   run javascript http/protobuf "$http" node "$clients/javascript/client.js"
   run javascript http/json "$http" node "$clients/javascript/client.js"
-  run javascript copied "$http" sh "$clients/copied.sh" node "$clients/javascript"
+  run javascript copied "$http" sh "$tests/copied.sh" node "$clients/javascript"
 }
 
 test_curl() {
-  run curl copied "$http" sh "$clients/copied.sh" curl none
+  run curl copied "$http" sh "$tests/copied.sh" curl none
 }
 
 # The test run retries and reports anything that fails here.
 if [ "$1" = --build ]; then
   log=$work/build.txt
   : >"$log"
-  build_go collector || true
-  build_go go && prepare env GOBIN="$work/bin" go -C "$clients/go" install tool || true
+  build_go collector "$tests/collector" || true
+  build_go go "$clients/go" && prepare env GOBIN="$work/bin" go -C "$clients/go" install tool || true
   build_python || true
   build_javascript || true
   exit 0

@@ -2,7 +2,7 @@
 # "done". Leaves nothing behind.
 set -eu
 
-repository=$(dirname -- "$(dirname -- "$(readlink -f -- "$0")")")
+repository=$(readlink -f -- "$(dirname -- "$0")/../..")
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 unset JAVA_HOME HELIOGRAPH_JAVA_HOME HELIOGRAPH_JAVA_OPTS JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS || true
@@ -26,6 +26,7 @@ stub_clone() {
     mkdir -p "$work/clone/$module/src/main" "$work/clone/$module/target/unchecked"
     touch "$work/clone/$module/pom.xml" "$work/clone/$module/src/main/A.java"
   done
+  cp -R "$repository/testing/runner" "$work/clone/testing/"
   cat >"$work/clone/mvnw" <<'END'
 #!/bin/sh
 here=$(dirname -- "$0")

@@ -1,18 +1,17 @@
 # Tests that the launcher takes every call that a release took: released.txt has them, a line each.
 # Prints a line "ok" or "not ok". Starts a stub instead of Java, and nothing else.
 #
-# usage: sh launcher/released-test.sh
+# usage: sh testing/launcher/released-test.sh
 set -eu
 
-parts=$(dirname -- "$(readlink -f -- "$0")")
-repository=$(dirname -- "$parts")
+repository=$(readlink -f -- "$(dirname -- "$0")/../..")
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 unset JAVA_HOME HELIOGRAPH_JAVA_OPTS || true
 
 # A distribution, which has nothing to build, and a Java that does nothing.
 mkdir -p "$work/bin" "$work/lib" "$work/java/bin"
-cp -R "$repository/heliograph" "$parts" "$work/bin/"
+cp -R "$repository/heliograph" "$repository/launcher" "$work/bin/"
 for module in server demo cli; do
   echo "$module.jar" >"$work/lib/$module.classpath"
 done
@@ -38,6 +37,6 @@ lost=
 while IFS= read -r call; do
   # shellcheck disable=SC2086 # words are separated by spaces
   is_taken $call || lost="$lost, '$call': $(head -n 1 "$work/output")"
-done <"$parts/released.txt"
+done <"$repository/testing/launcher/released.txt"
 name="every call that a release took is taken"
 if [ -z "$lost" ]; then echo "ok launcher: $name"; else echo "not ok launcher: $name$lost"; fi

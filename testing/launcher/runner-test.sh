@@ -1,21 +1,21 @@
 # Tests "heliograph test" on a copy of this repository's POMs, with a stub of Maven. Prints
 # a line "ok" or "not ok" for each test.
 #
-# usage: sh launcher/runner-test.sh
+# usage: sh testing/launcher/runner-test.sh
 set -eu
 
-parts=$(dirname -- "$(readlink -f -- "$0")")
-repository=$(dirname -- "$parts")
+repository=$(readlink -f -- "$(dirname -- "$0")/../..")
 root=$(mktemp -d)
 trap 'rm -rf "$root"' EXIT
-# shellcheck source=launcher/modules.sh
-. "$parts/modules.sh"
+# shellcheck source=testing/runner/modules.sh
+. "$repository/testing/runner/modules.sh"
 
-cp -R "$repository/pom.xml" "$repository/heliograph" "$parts" "$root/"
+cp -R "$repository/pom.xml" "$repository/heliograph" "$repository/launcher" "$root/"
 for module in $(java_modules); do
   mkdir -p "$root/$module"
   cp "$repository/$module/pom.xml" "$root/$module/"
 done
+cp -R "$repository/testing/runner" "$root/testing/"
 
 # Takes the test's name, the expected words, then a command that prints one per line.
 prints() {
@@ -41,6 +41,7 @@ prints "a folder names its modules" "ingest-log/core ingest-log/kafka" modules_n
 prints "an unknown name selects nothing" "" modules_named 'prom*'
 prints "a change selects its module" query/gateway affected_by query/gateway/src/A.java
 prints "changes of the UI and the launcher select them" "launcher ui" affected_by ui/a.ts heliograph
+prints "a change of the test runner selects the launcher" launcher affected_by testing/runner/stages.sh
 prints "a change of the docs selects nothing" "" affected_by docs/alerts.md
 prints "a change of the root POM selects every Java module" "$(java_modules | sort | xargs)" affected_by pom.xml
 
@@ -77,8 +78,8 @@ touch "$root/testing/system/src/test/AIT.java"
 
 # Prints what "heliograph test" selects for the given options, with "java" for all Java modules.
 plan_of() (
-  . "$parts/say.sh"
-  . "$parts/test.sh"
+  . "$repository/launcher/say.sh"
+  . "$repository/testing/runner/test.sh"
   changed_files() { printf '%s\n' testing/system/A.java ui/a.ts; }
   read_test_options "$@" 2>&1
   plan_tests 2>/dev/null
@@ -172,14 +173,15 @@ trap 'kill $!; exit 0' TERM
 echo 'INFO ready otlp_grpc="1" otlp_http="2" query="3"'
 wait
 END
+mkdir "$root/testing/clients"
 # shellcheck disable=SC2016 # the stubs' variables
-echo 'echo "ok $3"' >"$root/clients/test.sh" && echo 'exit $TESTS' >"$root/clients/secured.sh"
+echo 'echo "ok $3"' >"$root/testing/clients/test.sh" && echo 'exit $TESTS' >"$root/testing/clients/secured.sh"
 prints "a stage gets a server" "ok http://127.0.0.1:3 2 passed, 0 failed, 0 skipped" summary 'http|ailed' 0 --slow clients
 prints "a script that exits early fails its stage" "failed stage: clients status 1" summary '^failed' 1 --slow clients
 
 mkdir -p "$root/testing/lint"
 echo "printf '%s\n' 'ok a' 'not ok b' 'skipped: c'" >"$root/testing/lint/lint.sh"
-echo "test_launcher() { :; }" >>"$root/launcher/stages.sh"
+echo "test_launcher() { :; }" >>"$root/testing/runner/stages.sh"
 prints "the results of scripts are counted" "1 passed, 2 failed, 1 skipped status 1" \
   summary passed '' launcher --allowed-skips "$root/allowed"
 

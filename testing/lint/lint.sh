@@ -9,11 +9,8 @@ tools=target/lint
 # The Python sources.
 set -- .ci/slow_tests.py bench/lab testing/data testing/docs testing/corpus/errors/*.py
 
-check() {
-  name=$1
-  shift
-  if "$@" >&2; then echo "ok lint: $name"; else echo "not ok lint: $name"; fi
-}
+# shellcheck source=testing/runner/check.sh
+. testing/runner/check.sh
 
 is_formatted_go() {
   ! gofmt -l "$1" | grep .
@@ -28,16 +25,16 @@ install_python_tools() {
 }
 
 if command -v go >/dev/null; then
-  check "gofmt of otlpload" is_formatted_go bench/otlpload
-  check "go vet of otlpload" go -C bench/otlpload vet .
+  check "lint: gofmt of otlpload" is_formatted_go bench/otlpload
+  check "lint: go vet of otlpload" go -C bench/otlpload vet .
 else
   echo "skipped: lint: no go"
 fi
 
 if command -v python3 >/dev/null && install_python_tools >&2; then
-  check "ruff check" "$tools/bin/ruff" check --quiet --no-cache --line-length 100 "$@" .ci/*_test.py
-  check "ruff format" "$tools/bin/ruff" format --quiet --no-cache --line-length 100 --diff "$@" .ci/*_test.py
-  check mypy "$tools/bin/mypy" --strict --no-error-summary --cache-dir "$tools/cache" "$@"
+  check "lint: ruff check" "$tools/bin/ruff" check --quiet --no-cache --line-length 100 "$@" .ci/*_test.py
+  check "lint: ruff format" "$tools/bin/ruff" format --quiet --no-cache --line-length 100 --diff "$@" .ci/*_test.py
+  check "lint: mypy" "$tools/bin/mypy" --strict --no-error-summary --cache-dir "$tools/cache" "$@"
 else
   echo "skipped: lint: no python3 with venv"
 fi

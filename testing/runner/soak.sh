@@ -80,8 +80,8 @@ run_soak() {
   require_java
   if [ -z "$zones_only" ]; then
     soak_crashes
-    # shellcheck source=launcher/explore.sh
-    . "$parts/explore.sh"
+    # shellcheck source=testing/runner/explore.sh
+    . "$root/testing/runner/explore.sh"
     soak_seeds "$seeds"
     soak_fuzzers "$fuzz_seconds"
     soak_ui
@@ -89,8 +89,8 @@ run_soak() {
   if [ "$zone_rounds" -gt 0 ]; then
     # shellcheck source=launcher/brokers.sh
     . "$parts/brokers.sh"
-    # shellcheck source=launcher/zones.sh
-    . "$parts/zones.sh"
+    # shellcheck source=testing/runner/zones.sh
+    . "$root/testing/runner/zones.sh"
     soak_zones "$zone_rounds"
   fi
 }

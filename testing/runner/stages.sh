@@ -77,13 +77,6 @@ test_java() {
   grep -q '^\[INFO] BUILD SUCCESS' "$results/java.log"
 }
 
-# Prints the result of a command as that of a test: its name, then the command.
-check() {
-  checked=$1
-  shift
-  if ("$@") >&2; then echo "ok $checked"; else echo "not ok $checked"; fi
-}
-
 lint_modules() {
   [ -z "$linted_java" ] || check "lint: format of Java" \
     "$root/mvnw" -f "$root/pom.xml" --batch-mode --quiet --fail-at-end -pl "$(joined , $linted_java)" spotless:check
@@ -104,7 +97,9 @@ has_python_for() {
 
 test_launcher() {
   ! has_python_for "CI's selection" || check "CI's selection of slow tests" python3 -B "$root/.ci/slow_tests_test.py"
-  sh "$parts/released-test.sh" && sh "$parts/runner-test.sh" && sh "$parts/launcher-test.sh"
+  for subject in released runner launcher; do
+    sh "$root/testing/launcher/$subject-test.sh" || return
+  done
 }
 
 # Makes each package of the tested jars, installs it and runs it.
@@ -132,18 +127,18 @@ test_ui() {
 
 # The clients' tests repeat and report a build that fails here.
 build_clients() {
-  sh "$root/clients/test.sh" --build >&2 || true
-  ! is_planned released-clients || sh "$root/clients/released.sh" --build >&2 || true
+  sh "$root/testing/clients/test.sh" --build >&2 || true
+  ! is_planned released-clients || sh "$root/testing/clients/released.sh" --build >&2 || true
 }
 
 run_clients() {
-  sh "$root/clients/$1" \
+  sh "$root/testing/clients/$1" \
     "http://127.0.0.1:$(server_port otlp_grpc)" "http://127.0.0.1:$(server_port otlp_http)" "$query_url"
 }
 
 test_clients() {
   export PROTO_IS_BUILT=yes
-  run_clients test.sh && sh "$root/clients/secured.sh" "$java" "$(class_path_of server)" "$(class_path_of cli)"
+  run_clients test.sh && sh "$root/testing/clients/secured.sh" "$java" "$(class_path_of server)" "$(class_path_of cli)"
 }
 
 # Runs a stage's command beside an empty server on free ports, which must last and then stop cleanly.

@@ -145,10 +145,12 @@ omitted_tests() {
 }
 
 run_test() {
-  for script in modules reports stages package; do
-    # shellcheck disable=SC1090 # a script in launcher/
-    . "$parts/$script.sh"
+  for script in check modules reports stages; do
+    # shellcheck disable=SC1090 # a script beside this one
+    . "$root/testing/runner/$script.sh"
   done
+  # shellcheck source=launcher/package.sh
+  . "$parts/package.sh"
   read_test_options "$@"
   plan_tests
   require_java

@@ -1,4 +1,4 @@
-module heliograph.io/clients/collector
+module heliograph.io/testing/clients/collector
 
 go 1.26.0
 

@@ -134,7 +134,7 @@ test.each([
   for (const needs of NEEDS) {
     const { stdout } = spawnSync(
       "/bin/sh",
-      [join(import.meta.dirname, "../../../clients/shown.sh"), file, url, ...needs],
+      [join(import.meta.dirname, "../../../testing/clients/shown.sh"), file, url, ...needs],
       { encoding: "utf8" },
     );
     expect(

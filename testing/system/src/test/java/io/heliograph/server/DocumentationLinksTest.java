@@ -33,6 +33,8 @@ class DocumentationLinksTest {
             "bench",
             "bench/results",
             "clients",
+            "testing",
+            "testing/clients",
             "ui")) {
       pages.addAll(pagesIn(directory));
     }

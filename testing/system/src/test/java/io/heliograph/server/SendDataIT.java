@@ -59,7 +59,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Tests Prometheus, the Collector and Grafana against a server with tokens and mTLS, configured as
  * on the "Send data" page. Their wire requests are always tested; Prometheus and the Collector also
- * run if installed. {@code clients/secured.sh} does the same for SDKs.
+ * run if installed. {@code testing/clients/secured.sh} does the same for SDKs.
  */
 @Timeout(180)
 class SendDataIT {

@@ -31,7 +31,7 @@ record ShownConfiguration(String text) {
   private static ShownConfiguration show(String... arguments)
       throws IOException, InterruptedException {
     ProcessBuilder command =
-        new ProcessBuilder("sh", Repository.resolve("clients/shown.sh").toString());
+        new ProcessBuilder("sh", Repository.resolve("testing/clients/shown.sh").toString());
     command.command().addAll(List.of(arguments));
     Process shown = command.redirectErrorStream(true).start();
     String text = new String(shown.getInputStream().readAllBytes(), UTF_8);

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The part of {@code ./heliograph soak} that has three zones lose their network, brokers and
- * servers under load. It runs in the clients' network namespace of {@code launcher/zones.sh}.
+ * servers under load. It runs in the clients' network namespace of {@code testing/runner/zones.sh}.
  *
  * <p>Arguments: what the namespaces' names begin with, a directory (see {@link Zone}), rounds, the
  * file to write, and the rows that describe the run. {@code -Dheliograph.test.faults} chooses among
