@@ -50,6 +50,7 @@
     <module>clients/java</module>
     <module>testing/system</module>
     <module>bench</module>
+    <module>evaluation</module>
     <module>packaging</module>
   </modules>
 

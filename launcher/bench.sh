@@ -1,8 +1,8 @@
-# The command bench: runs the benchmarks of a clone. bench/README.md describes them.
+# The command bench: runs the benchmarks of a clone. bench/README.md and evaluation/README.md describe them.
 
 run_bench() {
   require_java
-  program_modules=$program_modules,bench
+  program_modules=$program_modules,evaluation
   stamps=$root/target/launcher/bench
   build_java
   # Measure servers with the AOT cache, which they have from their second start.
@@ -16,5 +16,5 @@ run_bench() {
   exec "$java" -XX:+UseSerialGC -Xmx1g --enable-native-access=ALL-UNNAMED \
     -XX:+UseCompactObjectHeaders \
     "-Dheliograph.root=$root" "-Dheliograph.bench.server-command=$command_file" \
-    -cp "$(class_path_of bench)" io.heliograph.bench.Bench "$@"
+    -cp "$(class_path_of evaluation)" io.heliograph.evaluation.Evaluation "$@"
 }

@@ -22,7 +22,7 @@ stub_clone() {
   mkdir -p "$work/clone/proto/heliograph" "$work/clone/otlp"
   cp -R "$repository/heliograph" "$repository/launcher" "$work/clone/"
   echo '  <version>1</version>' >"$work/clone/pom.xml"
-  for module in server/app clients/demo clients/cli bench testing/kafka-brokers; do
+  for module in server/app clients/demo clients/cli evaluation testing/kafka-brokers; do
     mkdir -p "$work/clone/$module/src/main" "$work/clone/$module/target/unchecked"
     touch "$work/clone/$module/pom.xml" "$work/clone/$module/src/main/A.java"
   done
@@ -33,7 +33,7 @@ here=$(dirname -- "$0")
 echo "$JAVA_HOME" >>"$here/builds"
 echo "$*" >"$here/last-build"
 touch "$here/lib.jar"
-for module in server/app clients/demo clients/cli bench testing/kafka-brokers; do
+for module in server/app clients/demo clients/cli evaluation testing/kafka-brokers; do
   touch "$here/$module/target/unchecked/heliograph-$(basename "$module" | sed s/app/server/)-1.jar"
   echo "$here/lib.jar" >"$here/$module/target/classpath.txt"
 done
@@ -136,7 +136,7 @@ test_that "a result that goes to a file is not fitted to a terminal" output_to_a
 
 bench_is_told_how_the_server_starts() {
   heliograph bench jmh --quick >"$work/out"
-  [ "$(tail -n 3 "$work/out" | tr '\n' '|')" = "io.heliograph.bench.Bench|jmh|--quick|" ] &&
+  [ "$(tail -n 3 "$work/out" | tr '\n' '|')" = "io.heliograph.evaluation.Evaluation|jmh|--quick|" ] &&
     command_file=$(sed -n 's/^-Dheliograph.bench.server-command=//p' "$work/out") &&
     [ "$(head -n 1 "$command_file")" = "$work/jdk 25/bin/java" ] &&
     [ "$(tail -n 1 "$command_file")" = io.heliograph.server.Heliograph ]

@@ -3,10 +3,10 @@ package io.heliograph.bench;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** The benchmark program, with one subcommand per benchmark. */
+/** The command {@code bench}, with one subcommand per benchmark. */
 @Command(
     name = "heliograph bench",
-    description = "Runs benchmarks and writes the results to bench/results.",
+    description = "Runs benchmarks and writes the results to bench/results or evaluation/results.",
     mixinStandardHelpOptions = true,
     subcommands = {
       MicroCommand.class,
@@ -30,12 +30,6 @@ import picocli.CommandLine.Command;
       ServicePagesCommand.class,
       RemoteWriteCommand.class,
       TransferCommand.class,
-      DetectionBenchCommand.class,
-      GaugesCommand.class,
-      PatternsBenchCommand.class,
-      RootCauseBenchCommand.class,
-      FitRankingCommand.class,
-      LabCommand.class,
       AllCommand.class,
       ReadmeCommand.class
     })
@@ -43,12 +37,12 @@ public final class Bench {
 
   private Bench() {}
 
-  /** Runs one command and exits. */
-  public static void main(String[] arguments) {
-    System.exit(commandLine().execute(arguments));
-  }
-
-  static CommandLine commandLine() {
-    return new CommandLine(new Bench()).setCaseInsensitiveEnumValuesAllowed(true);
+  /** Returns the benchmarks of this module, followed by the given picocli commands. */
+  public static CommandLine commandLine(Object... moreCommands) {
+    CommandLine bench = new CommandLine(new Bench());
+    for (Object command : moreCommands) {
+      bench.addSubcommand(command);
+    }
+    return bench.setCaseInsensitiveEnumValuesAllowed(true);
   }
 }

@@ -25,7 +25,7 @@ import picocli.CommandLine.Spec;
  * The options that all commands take, and their directories. Filled by picocli, then confined to
  * one thread.
  */
-final class BenchOptions {
+public final class BenchOptions {
 
   @Spec(Spec.Target.MIXEE)
   private @Nullable CommandSpec command;
@@ -44,7 +44,7 @@ final class BenchOptions {
       names = "--results",
       paramLabel = "DIR",
       description =
-          "where results are written (bench/results; bench/target/results for a quick or partial run, or with --no-wait)")
+          "where results are written (bench/results or evaluation/results; bench/target/results for a quick or partial run, or with --no-wait)")
   private @Nullable Path results;
 
   @Option(
@@ -67,13 +67,23 @@ final class BenchOptions {
   @Option(names = "--no-wait", description = "start even if the machine is busy")
   private boolean skipsWait;
 
+  private final String publishedResults;
   private boolean isPartial;
 
-  boolean isQuick() {
+  BenchOptions() {
+    this(ReadmeTable.RESULTS);
+  }
+
+  /** Takes the directory of published results, relative to the repository's root. */
+  public BenchOptions(String publishedResults) {
+    this.publishedResults = publishedResults;
+  }
+
+  public boolean isQuick() {
     return isQuick;
   }
 
-  long seed() {
+  public long seed() {
     return seed;
   }
 
@@ -82,7 +92,7 @@ final class BenchOptions {
   }
 
   /** Reads the server's command line from the file that the launcher wrote. */
-  static ServerCommandLine server() throws IOException {
+  public static ServerCommandLine server() throws IOException {
     String file = System.getProperty("heliograph.bench.server-command");
     if (file == null) {
       throw new IllegalStateException("no server command: run with ./heliograph bench");
@@ -91,14 +101,14 @@ final class BenchOptions {
   }
 
   /** Returns an empty directory with this name, on the disk under test. */
-  Path workDirectory(String name) throws IOException {
+  public Path workDirectory(String name) throws IOException {
     Path directory = keptDirectory(name);
     DirectoryTree.delete(directory);
     return Files.createDirectories(directory);
   }
 
   /** Returns the work directory with this name, keeping the files of an earlier run. */
-  Path keptDirectory(String name) throws IOException {
+  public Path keptDirectory(String name) throws IOException {
     Path base = work == null ? root().resolve("bench/target/bench") : work;
     return Files.createDirectories(base.toAbsolutePath().resolve(name));
   }
@@ -113,7 +123,7 @@ final class BenchOptions {
   }
 
   /** The directory of third-party data sets, if one was given. */
-  Optional<Path> thirdParty() {
+  public Optional<Path> thirdParty() {
     return Optional.ofNullable(thirdParty).map(Path::toAbsolutePath);
   }
 
@@ -139,7 +149,7 @@ final class BenchOptions {
   }
 
   /** Waits until the machine is idle, and captures the environment of a run that starts then. */
-  RunEnvironment runEnvironment(String data) throws IOException, InterruptedException {
+  public RunEnvironment runEnvironment(String data) throws IOException, InterruptedException {
     awaitIdleMachine();
     List<String> arguments =
         command == null ? List.of() : command.root().commandLine().getParseResult().originalArgs();
@@ -155,7 +165,7 @@ final class BenchOptions {
   /**
    * Marks the run as covering only part of a benchmark, so that it replaces no published result.
    */
-  void markPartial() {
+  public void markPartial() {
     isPartial = true;
   }
 
@@ -171,7 +181,7 @@ final class BenchOptions {
   }
 
   /** Writes a result's two files, prints the Markdown, and updates the README's table. */
-  void write(String name, String title, RunEnvironment runEnvironment, List<Section> sections)
+  public void write(String name, String title, RunEnvironment runEnvironment, List<Section> sections)
       throws IOException {
     String shownTitle = isQuick ? title + " (quick: not to be quoted)" : title;
     Result result = new Result(name, shownTitle, runEnvironment, sections);
@@ -188,6 +198,6 @@ final class BenchOptions {
       return results;
     }
     return root()
-        .resolve(isQuick || skipsWait || isPartial ? "bench/target/results" : ReadmeTable.RESULTS);
+        .resolve(isQuick || skipsWait || isPartial ? "bench/target/results" : publishedResults);
   }
 }

@@ -1,7 +1,7 @@
 /**
- * Heliograph's benchmarks. No module depends on them.
+ * Heliograph's benchmarks. Only the module {@code evaluation} depends on them.
  *
- * <p>Start with {@link io.heliograph.bench.Bench}, the program behind {@code ./heliograph bench},
+ * <p>Start with {@link io.heliograph.bench.Bench}, the command behind {@code ./heliograph bench},
  * which has one command per benchmark. JMH benchmarks are in {@code micro}, the whole server and
  * its peers in {@code ingest}, scaling with data size in {@code growth}, queries in {@code query},
  * and startup in {@code start}. Shared code is in {@code data} (requests), {@code load} (sending),

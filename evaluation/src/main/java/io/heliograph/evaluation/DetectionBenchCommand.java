@@ -1,5 +1,6 @@
-package io.heliograph.bench;
+package io.heliograph.evaluation;
 
+import io.heliograph.bench.BenchOptions;
 import io.heliograph.bench.detection.DetectionBench;
 import io.heliograph.bench.result.RunEnvironment;
 import io.heliograph.detection.DetectorSettings;
@@ -22,7 +23,7 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true)
 final class DetectionBenchCommand implements Callable<Integer> {
 
-  @Mixin private BenchOptions options = new BenchOptions();
+  @Mixin private BenchOptions options = new BenchOptions(Evaluation.RESULTS);
 
   @Option(
       names = "--fleets",

@@ -1,6 +1,7 @@
-package io.heliograph.bench;
+package io.heliograph.evaluation;
 
 import io.heliograph.api.v1.LabelledCause;
+import io.heliograph.bench.BenchOptions;
 import io.heliograph.bench.cause.CaseFile;
 import io.heliograph.bench.cause.RankingValidation;
 import java.nio.file.Files;
@@ -21,7 +22,7 @@ import picocli.CommandLine.Parameters;
     mixinStandardHelpOptions = true)
 final class FitRankingCommand implements Callable<Integer> {
 
-  @Mixin private BenchOptions options = new BenchOptions();
+  @Mixin private BenchOptions options = new BenchOptions(Evaluation.RESULTS);
 
   @Parameters(
       paramLabel = "FILE",

@@ -1,5 +1,6 @@
-package io.heliograph.bench;
+package io.heliograph.evaluation;
 
+import io.heliograph.bench.BenchOptions;
 import io.heliograph.bench.gauge.GaugeBench;
 import io.heliograph.bench.gauge.LabelledSeries;
 import io.heliograph.bench.result.RunEnvironment;
@@ -17,7 +18,7 @@ import picocli.CommandLine.Mixin;
     mixinStandardHelpOptions = true)
 final class GaugesCommand implements Callable<Integer> {
 
-  @Mixin private BenchOptions options = new BenchOptions();
+  @Mixin private BenchOptions options = new BenchOptions(Evaluation.RESULTS);
 
   @Override
   public Integer call() throws Exception {

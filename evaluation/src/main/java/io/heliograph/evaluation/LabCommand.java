@@ -1,5 +1,6 @@
-package io.heliograph.bench;
+package io.heliograph.evaluation;
 
+import io.heliograph.bench.BenchOptions;
 import io.heliograph.bench.cause.CaseFile;
 import io.heliograph.bench.lab.LabBench;
 import io.heliograph.bench.result.RunEnvironment;
@@ -18,7 +19,7 @@ import picocli.CommandLine.Parameters;
 /** Scores recordings of the fault lab. */
 @Command(
     name = "lab",
-    description = "Root causes and incidents for recordings of the fault lab (bench/lab).",
+    description = "Root causes and incidents for recordings of the fault lab (evaluation/lab).",
     mixinStandardHelpOptions = true)
 final class LabCommand implements Callable<Integer> {
 
@@ -27,7 +28,7 @@ final class LabCommand implements Callable<Integer> {
     INCIDENTS
   }
 
-  @Mixin private BenchOptions options = new BenchOptions();
+  @Mixin private BenchOptions options = new BenchOptions(Evaluation.RESULTS);
 
   @Parameters(
       arity = "1..*",

@@ -1,5 +1,6 @@
-package io.heliograph.bench;
+package io.heliograph.evaluation;
 
+import io.heliograph.bench.BenchOptions;
 import io.heliograph.bench.pattern.PatternBench;
 import io.heliograph.bench.result.RunEnvironment;
 import java.nio.file.Files;
@@ -18,7 +19,7 @@ final class PatternsBenchCommand implements Callable<Integer> {
 
   private static final String DATA = "data/loghub";
 
-  @Mixin private BenchOptions options = new BenchOptions();
+  @Mixin private BenchOptions options = new BenchOptions(Evaluation.RESULTS);
 
   @Override
   public Integer call() throws Exception {

@@ -1,5 +1,6 @@
-package io.heliograph.bench;
+package io.heliograph.evaluation;
 
+import io.heliograph.bench.BenchOptions;
 import io.heliograph.bench.cause.CaseFile;
 import io.heliograph.bench.cause.RootCauseBench;
 import io.heliograph.bench.result.RunEnvironment;
@@ -24,7 +25,7 @@ final class RootCauseBenchCommand implements Callable<Integer> {
   private static final int COPIES = 200;
   private static final int QUICK_COPIES = 5;
 
-  @Mixin private BenchOptions options = new BenchOptions();
+  @Mixin private BenchOptions options = new BenchOptions(Evaluation.RESULTS);
 
   @Option(
       names = "--speed",

@@ -24,7 +24,7 @@ public record DetectorSettings(
     int learningSeconds,
     int maxOperations) {
 
-  /** Measured in {@code bench/results/detection.md}. */
+  /** Measured in {@code evaluation/results/detection.md}. */
   public static final DetectorSettings STANDARD =
       new DetectorSettings(5.8, 4.4, 2, 2.5, 2, 24 * 3_600, 10_000);
 

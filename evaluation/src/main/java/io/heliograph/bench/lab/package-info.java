@@ -1,6 +1,6 @@
 /**
  * Scores root-cause analysis and anomaly detection on recordings of the fault lab, {@code
- * bench/lab}.
+ * evaluation/lab}.
  *
  * <p>Starting point: {@link io.heliograph.bench.lab.LabBench}, confined to one thread.
  */

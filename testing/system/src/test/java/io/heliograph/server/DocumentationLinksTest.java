@@ -33,6 +33,9 @@ class DocumentationLinksTest {
             "bench",
             "bench/results",
             "clients",
+            "evaluation",
+            "evaluation/lab",
+            "evaluation/results",
             "testing",
             "testing/clients",
             "ui")) {

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Scores the statements of real ORMs and drivers, which testing/corpus/statements records. */
+/** Scores the statements of real ORMs and drivers, which evaluation/corpus/statements records. */
 class StatementCorpusTest {
 
   private static final ObjectMapper JSON = new ObjectMapper();

@@ -31,8 +31,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Scores the grouping, without tenant settings, on the exceptions of the programs in {@code
- * testing/corpus/errors}. The figures are published in {@code
- * bench/results/accuracy-error-groups.md}.
+ * evaluation/corpus/errors}. The figures are published in {@code
+ * evaluation/results/accuracy-error-groups.md}.
  */
 class ErrorCorpusTest {
 
