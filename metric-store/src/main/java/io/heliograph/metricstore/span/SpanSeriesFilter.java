@@ -9,6 +9,7 @@ import io.heliograph.storage.filter.Value;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.wire.Slice;
+import io.heliograph.wire.metric.SpanMetricsScope;
 import io.heliograph.wire.trace.EnvironmentKeys;
 import io.heliograph.wire.trace.SpanLabel;
 import java.util.ArrayList;
@@ -32,7 +33,7 @@ public final class SpanSeriesFilter {
   public static final String ERROR_PATTERN = OpenStep.ERROR_PATTERN;
 
   /** Matches all generated series. */
-  public static final Filter GENERATED = Filter.equal(SCOPE_NAME, Value.of(StepMetrics.SCOPE));
+  public static final Filter GENERATED = Filter.equal(SCOPE_NAME, Value.of(SpanMetricsScope.NAME));
 
   private final Predicate<Map<String, Bytes>> matches;
   private final TimeRange range;
@@ -112,7 +113,7 @@ public final class SpanSeriesFilter {
         return value != null && values.contains(new Value.Text(value));
       };
     }
-    boolean isOurScope = field.equals(SCOPE_NAME) && values.contains(Value.of(StepMetrics.SCOPE));
+    boolean isOurScope = field.equals(SCOPE_NAME) && values.contains(Value.of(SpanMetricsScope.NAME));
     return _ -> isOurScope;
   }
 

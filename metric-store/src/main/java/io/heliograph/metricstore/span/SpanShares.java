@@ -11,6 +11,7 @@ import io.heliograph.storage.filter.Value;
 import io.heliograph.wire.OtlpTag;
 import io.heliograph.wire.WireWriter;
 import io.heliograph.wire.metric.ExemplarView;
+import io.heliograph.wire.metric.SpanMetricsScope;
 import java.util.Arrays;
 
 /**
@@ -24,14 +25,14 @@ public final class SpanShares {
 
   /** Selects the span metrics. */
   public static final Filter SERIES =
-      Filter.equal(Field.intrinsic("scope_name"), Value.of(StepMetrics.SCOPE));
+      Filter.equal(Field.intrinsic("scope_name"), Value.of(SpanMetricsScope.NAME));
 
   private static final byte[] SCOPE = scopeMessage();
 
   private SpanShares() {}
 
   private static byte[] scopeMessage() {
-    return new WireWriter(32).string(OtlpTag.Scope.NAME, StepMetrics.SCOPE).toByteArray();
+    return new WireWriter(32).string(OtlpTag.Scope.NAME, SpanMetricsScope.NAME).toByteArray();
   }
 
   /** Whether a series with this scope part is a span metric. */

@@ -2,6 +2,7 @@ package io.heliograph.metricstore.span;
 
 import io.heliograph.wire.OtlpTag;
 import io.heliograph.wire.WireWriter;
+import io.heliograph.wire.metric.SpanMetricsScope;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 
@@ -12,7 +13,6 @@ import java.util.function.IntConsumer;
  */
 final class StepMetrics {
 
-  static final String SCOPE = "heliograph.spanmetrics";
 
   private final WireWriter out = new WireWriter(1 << 16);
   private OpenStep step = new OpenStep(0);
@@ -24,7 +24,7 @@ final class StepMetrics {
     points = new PointWriter(out, step);
     out.reset();
     out.begin(OtlpTag.Request.RESOURCE).begin(OtlpTag.ResourceItems.SCOPE_ITEMS);
-    out.begin(OtlpTag.ScopeItems.SCOPE).string(OtlpTag.Scope.NAME, SCOPE).end();
+    out.begin(OtlpTag.ScopeItems.SCOPE).string(OtlpTag.Scope.NAME, SpanMetricsScope.NAME).end();
     points.sum("traces_spanmetrics_calls", "Spans by operation and status", true, this::calls);
     points.histogram(
         "traces_spanmetrics_latency", "Durations of spans in seconds", "", this::latency);

@@ -3,6 +3,7 @@ package io.heliograph.receiver.ingest;
 import io.heliograph.wire.OtlpTag;
 import io.heliograph.wire.Slice;
 import io.heliograph.wire.WireCursor;
+import io.heliograph.wire.metric.SpanMetricsScope;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -12,7 +13,6 @@ import java.util.stream.IntStream;
  * detection by their name and delta temporality.
  */
 final class SentSpanMetrics {
-  private static final String SCOPE = "heliograph.spanmetrics";
   private static final int DELTA = 1;
 
   private SentSpanMetrics() {}
@@ -28,7 +28,7 @@ final class SentSpanMetrics {
   }
 
   private static boolean isReservedScope(WireCursor scope) {
-    return anyField(scope, OtlpTag.Scope.NAME, name -> text(name).equals(SCOPE));
+    return anyField(scope, OtlpTag.Scope.NAME, name -> text(name).equals(SpanMetricsScope.NAME));
   }
 
   private static boolean isReadByDetection(WireCursor metric) {

@@ -1,0 +1,10 @@
+package io.heliograph.wire.metric;
+
+/** The instrumentation scope of the metrics that the server derives from spans. */
+public final class SpanMetricsScope {
+
+  /** Stored in the identity of their series, so it must not change. */
+  public static final String NAME = "heliograph.spanmetrics";
+
+  private SpanMetricsScope() {}
+}
