@@ -4,7 +4,6 @@ import io.heliograph.bench.data.DataSet;
 import io.heliograph.bench.data.RequestItemCount;
 import io.heliograph.bench.growth.GrowthBench;
 import io.heliograph.bench.result.RunEnvironment;
-import io.heliograph.ingestlog.Signal;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -47,12 +46,7 @@ final class GrowthCommand implements Callable<Integer> {
 
   @Mixin private BenchOptions options = new BenchOptions();
 
-  @Option(
-      names = "--signal",
-      paramLabel = "S",
-      split = ",",
-      description = "traces, logs, metrics (all)")
-  private List<Signal> signals = List.of(Signal.values());
+  @Mixin private SignalOption signals = new SignalOption();
 
   @Option(
       names = "--items",
@@ -74,7 +68,7 @@ final class GrowthCommand implements Callable<Integer> {
             sizes(),
             options.isQuick() ? QUICK_READS : READS);
     options.writeEach(
-        "growth", "How cost grows with the number of items", runEnvironment, bench.run(signals));
+        "growth", "How cost grows with the number of items", runEnvironment, bench.run(signals.selected()));
     return 0;
   }
 

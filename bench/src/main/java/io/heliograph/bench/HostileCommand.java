@@ -3,9 +3,7 @@ package io.heliograph.bench;
 import io.heliograph.bench.data.DataSet;
 import io.heliograph.bench.query.HostileBench;
 import io.heliograph.bench.result.RunEnvironment;
-import io.heliograph.ingestlog.Signal;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -23,12 +21,7 @@ final class HostileCommand implements Callable<Integer> {
 
   @Mixin private BenchOptions options = new BenchOptions();
 
-  @Option(
-      names = "--signal",
-      paramLabel = "S",
-      split = ",",
-      description = "traces, logs, metrics (all)")
-  private List<Signal> signals = List.of(Signal.values());
+  @Mixin private SignalOption signals = new SignalOption();
 
   @Option(
       names = "--queries",
@@ -49,7 +42,7 @@ final class HostileCommand implements Callable<Integer> {
             new HostileBench.Options(
                 queries, options.isQuick() ? QUICK_PHASE : PHASE, options.seed()));
     options.writeEach(
-        "hostile", "Ingest under hostile queries", runEnvironment, bench.run(signals));
+        "hostile", "Ingest under hostile queries", runEnvironment, bench.run(signals.selected()));
     return 0;
   }
 }

@@ -6,10 +6,8 @@ import io.heliograph.bench.ingest.IngestBench;
 import io.heliograph.bench.ingest.IngestOptions;
 import io.heliograph.bench.ingest.WarmCostBench;
 import io.heliograph.bench.result.RunEnvironment;
-import io.heliograph.ingestlog.Signal;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -40,12 +38,7 @@ final class IngestCommand implements Callable<Integer> {
 
   @Mixin private BenchOptions options = new BenchOptions();
 
-  @Option(
-      names = "--signal",
-      paramLabel = "S",
-      split = ",",
-      description = "traces, logs, metrics (all)")
-  private List<Signal> signals = List.of(Signal.values());
+  @Mixin private SignalOption signals = new SignalOption();
 
   @Option(names = "--http", description = "send to Heliograph over HTTP instead of gRPC")
   private boolean isHttp;
@@ -93,7 +86,7 @@ final class IngestCommand implements Callable<Integer> {
     RunEnvironment runEnvironment = options.runEnvironment(data.origin());
     IngestBench bench =
         new IngestBench(BenchOptions.server(), data, options.workDirectory("ingest"), ingest);
-    options.writeEach("ingest", "Ingest and reads, end to end", runEnvironment, bench.run(signals));
+    options.writeEach("ingest", "Ingest and reads, end to end", runEnvironment, bench.run(signals.selected()));
   }
 
   private void measureWarmCost(IngestOptions ingest, int items)
@@ -111,6 +104,6 @@ final class IngestCommand implements Callable<Integer> {
         "ingest-" + items + "-items",
         "Requests of " + items + " items, warm",
         runEnvironment,
-        bench.run(data, signals));
+        bench.run(data, signals.selected()));
   }
 }

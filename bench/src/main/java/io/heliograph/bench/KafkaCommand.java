@@ -34,12 +34,7 @@ final class KafkaCommand implements Callable<Integer> {
 
   @Mixin private BenchOptions options = new BenchOptions();
 
-  @Option(
-      names = "--signal",
-      paramLabel = "S",
-      split = ",",
-      description = "traces, logs, metrics (all); a subset writes separate result files")
-  private List<Signal> signals = List.of(Signal.values());
+  @Mixin private SignalOption signals = new SignalOption();
 
   @Option(
       names = "--partition-only",
@@ -53,7 +48,7 @@ final class KafkaCommand implements Callable<Integer> {
     try (Brokers brokers = Brokers.start(options.workDirectory("kafka-brokers"))) {
       if (!isPartitionOnly) {
         options.write(
-            "kafka", "A server on Kafka", runEnvironment, servers(brokers).run(data, signals));
+            "kafka", "A server on Kafka", runEnvironment, servers(brokers).run(data, signals.selected()));
       }
       // Last, when the brokers' JVM is warm.
       RequestFile traces = data.open(Signal.TRACES);
@@ -74,6 +69,6 @@ final class KafkaCommand implements Callable<Integer> {
         options.workDirectory("kafka-servers"),
         options.isQuick()
             ? KafkaServerBench.Phases.QUICK
-            : KafkaServerBench.Phases.FULL.forSignals(signals.size()));
+            : KafkaServerBench.Phases.FULL.forSignals(signals.selected().size()));
   }
 }

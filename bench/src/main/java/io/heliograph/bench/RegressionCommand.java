@@ -37,12 +37,7 @@ final class RegressionCommand implements Callable<Integer> {
 
   @Mixin private BenchOptions options = new BenchOptions();
 
-  @Option(
-      names = "--signal",
-      paramLabel = "S",
-      split = ",",
-      description = "traces, logs, metrics (all)")
-  private List<Signal> signals = List.of(Signal.values());
+  @Mixin private SignalOption signals = new SignalOption();
 
   @Option(
       names = "--release",
@@ -52,7 +47,7 @@ final class RegressionCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    if (release != null || signals.size() < Signal.values().length) {
+    if (release != null || signals.selected().size() < Signal.values().length) {
       options.markPartial();
     }
     Path root = BenchOptions.root();
@@ -64,7 +59,7 @@ final class RegressionCommand implements Callable<Integer> {
     ServerCommandLine released =
         ReleaseBuild.server(root, commit, options.keptDirectory("release"));
     List<RequestFile> files = new ArrayList<>();
-    for (Signal signal : signals) {
+    for (Signal signal : signals.selected()) {
       files.add(data.open(signal));
     }
     Path work = options.workDirectory("regression");
