@@ -6,7 +6,7 @@ import java.util.Optional;
  * The receipts for alerts that each server sends by itself, without the lease and the log.
  * Immutable.
  */
-final class NoReceipts implements Receipts {
+public final class NoReceipts implements Receipts {
 
   @Override
   public long epoch() {

@@ -12,9 +12,9 @@ import io.heliograph.alerting.evaluation.Alert;
 import io.heliograph.alerting.evaluation.RuleAlerts;
 import io.heliograph.alerting.message.UiLinks;
 import io.heliograph.alerting.notification.CauseLookup;
+import io.heliograph.alerting.notification.NoReceipts;
 import io.heliograph.alerting.notification.Notifier;
 import io.heliograph.alerting.notification.NotifierConfig;
-import io.heliograph.alerting.notification.Receipts;
 import io.heliograph.alerting.notification.TenantNotifier;
 import io.heliograph.api.v1.AlertRule;
 import java.io.IOException;
@@ -91,7 +91,7 @@ class FastAlertsTest {
     UiLinks pages = new UiLinks(config.externalUrl(), "");
     try (Notifier common = Notifier.open(config);
         TenantNotifier notifier =
-            new TenantNotifier(common, pages, new UnstoredReceipts(), (_, alert) -> alert)) {
+            new TenantNotifier(common, pages, new NoReceipts(), (_, alert) -> alert)) {
       notifier.explainWith(new PendingCauses());
       RuleFixture.Live rule =
           server.start(above(language, query, 0, 1).setEvaluationDelayNanos(0), notifier);
@@ -150,20 +150,5 @@ class FastAlertsTest {
         URI.create("http://localhost"),
         new DeliveryPolicy(Duration.ofSeconds(30), Duration.ZERO, 1, 100),
         Optional.empty());
-  }
-
-  private static final class UnstoredReceipts implements Receipts {
-    @Override
-    public long epoch() {
-      return 1;
-    }
-
-    @Override
-    public Optional<String> find(String name) {
-      return Optional.empty();
-    }
-
-    @Override
-    public void put(String name, String json, long epoch) {}
   }
 }

@@ -13,9 +13,9 @@ import io.heliograph.alerting.message.UiLinks;
 import io.heliograph.alerting.notification.CauseLookup;
 import io.heliograph.alerting.notification.ErrorNotice;
 import io.heliograph.alerting.notification.IncidentNotice;
+import io.heliograph.alerting.notification.NoReceipts;
 import io.heliograph.alerting.notification.Notifier;
 import io.heliograph.alerting.notification.NotifierConfig;
-import io.heliograph.alerting.notification.Receipts;
 import io.heliograph.alerting.notification.ReceiverDraft;
 import io.heliograph.alerting.notification.Silence;
 import io.heliograph.alerting.notification.TenantNotifier;
@@ -48,26 +48,11 @@ class TeamNotificationsTest {
           new DeliveryPolicy(Duration.ofSeconds(30), Duration.ZERO, 1, 100),
           Optional.empty());
 
-  private record Leader() implements Receipts {
-    @Override
-    public long epoch() {
-      return 1;
-    }
-
-    @Override
-    public Optional<String> find(String name) {
-      return Optional.empty();
-    }
-
-    @Override
-    public void put(String name, String json, long epoch) {}
-  }
-
   private final TenantNotifier tenant =
       new TenantNotifier(
           Notifier.open(CONFIG),
           new UiLinks(CONFIG.externalUrl(), ""),
-          new Leader(),
+          new NoReceipts(),
           (_, alert) -> alert);
   private final TeamNotifications teams = new TeamNotifications(tenant, _ -> CauseLookup.NONE);
 
