@@ -145,16 +145,16 @@ keeps_shard_zero() {
 test_that "released values render no shards, and shard 0 keeps its selector" keeps_shard_zero
 
 # Whether a value is rejected with the given message.
-refuses() {
-  ! helm template shop "$chart" --set "$1" >"$work/refusal" 2>&1 &&
-    grep -F "$2" "$work/refusal"
+rejects() {
+  ! helm template shop "$chart" --set "$1" >"$work/rejection" 2>&1 &&
+    grep -F "$2" "$work/rejection"
 }
 
-refuses_mistakes() {
-  refuses replicas=2 'expected: 1, or set kafka.brokers' && refuses replicaCount=2 replicaCount &&
-    refuses shards=2 'shards: 2 (expected: 1, or set kafka.brokers' &&
-    refuses 'drainingShards={0}' 'drainingShards: [0]' &&
-    refuses 'kafka.brokers={kafka:9092},shards=2,drainingShards={2}' 'drainingShards: [2]' &&
-    refuses 'config.auth\.enabled=false' 'config: auth.enabled'
+rejects_mistakes() {
+  rejects replicas=2 'expected: 1, or set kafka.brokers' && rejects replicaCount=2 replicaCount &&
+    rejects shards=2 'shards: 2 (expected: 1, or set kafka.brokers' &&
+    rejects 'drainingShards={0}' 'drainingShards: [0]' &&
+    rejects 'kafka.brokers={kafka:9092},shards=2,drainingShards={2}' 'drainingShards: [2]' &&
+    rejects 'config.auth\.enabled=false' 'config: auth.enabled'
 }
-test_that "it rejects several servers without Kafka, and other invalid values" refuses_mistakes
+test_that "it rejects several servers without Kafka, and other invalid values" rejects_mistakes

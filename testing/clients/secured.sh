@@ -131,8 +131,8 @@ export HELIOGRAPH_TOKEN
 # If the server accepted these, the other checks would prove nothing.
 for lesser in "tls certificate" "token tls"; do
   case $(NEEDS=$lesser sh "$tests/copied.sh" curl none copied "$http" "$query" 2>>"$log") in
-    *"no span has arrived") echo "ok secured: curl: is refused with $lesser alone" ;;
-    *) give_up "curl: is not refused with $lesser alone" ;;
+    *"no span has arrived") echo "ok secured: curl: is rejected with $lesser alone" ;;
+    *) give_up "curl: is not rejected with $lesser alone" ;;
   esac
 done
 run curl copied "$http" sh "$tests/copied.sh" curl none

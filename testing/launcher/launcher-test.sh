@@ -526,14 +526,14 @@ own_runtime_comes_first() {
 test_that "a distribution uses its own runtime, unless another is configured or it is on another platform" \
   own_runtime_comes_first
 
-package_refuses_before_it_builds() {
+package_rejects_before_it_builds() {
   stub_clone
   ! heliograph package rpm && grep -q "package: 'rpm' (expected: archive," "$work/stderr" &&
     ! heliograph package image --base && grep -q -e '--base: missing' "$work/stderr" &&
     ! heliograph package deb --base debian && grep -q -e '--base applies only to the image' "$work/stderr" &&
     [ ! -e "$work/clone/builds" ]
 }
-test_that "package rejects unknown arguments before it builds" package_refuses_before_it_builds
+test_that "package rejects unknown arguments before it builds" package_rejects_before_it_builds
 
 # The JVM silently ignores a pattern that matches no method.
 compile_commands_name_what_is_there() {

@@ -33,8 +33,8 @@ zones_obstacle() {
     echo "network namespaces need root"
   elif ! command -v ip >/dev/null 2>&1; then
     echo "no command ip (expected: Linux with iproute2)"
-  elif ! refusal=$(ip netns add "${namespaces}trial" 2>&1 && ip netns delete "${namespaces}trial" 2>&1); then
-    echo "ip netns: $refusal"
+  elif ! netns_error=$(ip netns add "${namespaces}trial" 2>&1 && ip netns delete "${namespaces}trial" 2>&1); then
+    echo "ip netns: $netns_error"
   else
     return 0
   fi

@@ -75,9 +75,9 @@ describe.skipIf(!hasChromium)("usage", () => {
     await page.route("**/AdminService/ListTenantUsage", (route) =>
       route.fulfill({ status: 403, json: { error: { message: "not an administrator" } } }),
     );
-    const refused = page.waitForResponse("**/AdminService/ListTenantUsage");
+    const rejected = page.waitForResponse("**/AdminService/ListTenantUsage");
     await page.goto(`${server.url}/usage`);
-    await refused;
+    await rejected;
     const row = (name: string) => page.getByRole("row", { name }).last().innerText();
     expect(await row("95.0 %")).toMatch(/Series\s+950\s+1.000\s+95.0 %/);
     expect(await row("checkout")).toMatch(/4.000\s+600 kB\s+9.000\s+400 kB\s+950\s+1.0 MB\s+100 %/);

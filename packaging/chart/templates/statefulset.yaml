@@ -30,7 +30,7 @@ spec:
         {{- end }}
     spec:
       serviceAccountName: {{ $name }}
-      # A Service named heliograph would make variables that the server refuses as unknown settings.
+      # A Service named heliograph would make variables that the server rejects as unknown settings.
       enableServiceLinks: false
       terminationGracePeriodSeconds: 90
       securityContext: {{- toYaml .Values.podSecurityContext | nindent 8 }}

@@ -97,8 +97,8 @@ class BlockStubTest {
 
   /** Uses a valid checksum, so that the bytes reach the parser. */
   @Test
-  void stub_ofRandomBytes_isOpenedOrRefused() throws IOException {
-    SplittableRandom random = Seeds.random("stub_ofRandomBytes_isOpenedOrRefused");
+  void stub_ofRandomBytes_isOpenedOrRejected() throws IOException {
+    SplittableRandom random = Seeds.random("stub_ofRandomBytes_isOpenedOrRejected");
     byte[] sound = golden("stub/" + BLOCK);
     int rejected = 0;
     for (int i = 0; i < MUTATIONS; i++) {

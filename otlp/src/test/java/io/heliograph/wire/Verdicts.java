@@ -38,7 +38,7 @@ public final class Verdicts {
   // protobuf-java accepts some varints whose tenth byte has the continuation bit set.
   private static void assertRejectedForVarint(MalformedOtlpException malformed, byte[] bytes) {
     assertThat(malformed)
-        .as("refusal of %s, which the generated classes accept", hex(bytes))
+        .as("rejection of %s, which the generated classes accept", hex(bytes))
         .hasMessageContaining("varint overflow");
   }
 
@@ -56,10 +56,10 @@ public final class Verdicts {
     }
     boolean byUtf8 = String.valueOf(rejection.getMessage()).contains("UTF-8");
     assertThat(validatorRejects || byUtf8 || tooDeep)
-        .as("refusal of %s: %s", hex(bytes), rejection.getMessage())
+        .as("rejection of %s: %s", hex(bytes), rejection.getMessage())
         .isTrue();
     assertThat(viewsReject(signal, bytes) && !validatorRejects && !tooDeep)
-        .as("the validator passes what the views refuse: %s", hex(bytes))
+        .as("the validator passes what the views reject: %s", hex(bytes))
         .isFalse();
   }
 

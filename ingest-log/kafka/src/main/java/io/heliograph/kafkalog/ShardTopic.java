@@ -48,9 +48,9 @@ final class ShardTopic implements ShardWriter {
   private volatile @Nullable Verdict verdict;
 
   /**
-   * @param refusal why the topic must not be used; empty if it may be
+   * @param admissionError why the topic must not be used; empty if it may be
    */
-  private record Verdict(TopicOrigin origin, Optional<String> refusal) {}
+  private record Verdict(TopicOrigin origin, Optional<String> admissionError) {}
 
   private record Connection(
       UUID topicId, OffsetMapping numbering, TopicWriter writer, Faults faults) {}
@@ -86,7 +86,7 @@ final class ShardTopic implements ShardWriter {
 
   private void send(IngestFrame frame, AppendListener listener) {
     Connection open = connection;
-    if (open == null || open.faults().broken() != null || refusal().isPresent()) {
+    if (open == null || open.faults().broken() != null || admissionError().isPresent()) {
       listener.completed(TopicWriter.FAILING);
       return;
     }
@@ -101,7 +101,7 @@ final class ShardTopic implements ShardWriter {
       return Optional.empty();
     }
     Connection open = connection;
-    return open == null || refusal().isPresent()
+    return open == null || admissionError().isPresent()
         ? Optional.of(TopicWriter.FAILING)
         : open.writer().rejection();
   }
@@ -113,14 +113,14 @@ final class ShardTopic implements ShardWriter {
         ? Optional.of(connectError).filter(error -> !error.isEmpty())
         : Optional.ofNullable(open.faults().broken())
             .or(open.writer()::writeError)
-            .or(this::refusal)
+            .or(this::admissionError)
             .map(reason -> config + ": " + reason);
   }
 
-  /** Why the admission has refused the topic; empty if it has not. */
-  Optional<String> refusal() {
+  /** Why the admission has rejected the topic; empty if it has not. */
+  Optional<String> admissionError() {
     Verdict known = verdict;
-    return known == null ? Optional.empty() : known.refusal();
+    return known == null ? Optional.empty() : known.admissionError();
   }
 
   /** Empty until the topic has been read. */
@@ -135,18 +135,18 @@ final class ShardTopic implements ShardWriter {
     if (known == null) {
       return Optional.of(connectError.isEmpty() ? config + ": not read yet" : connectError);
     }
-    return known.refusal().map(reason -> config + ": " + reason);
+    return known.admissionError().map(reason -> config + ": " + reason);
   }
 
   private void judge(TopicOrigin origin) {
-    Optional<String> refusal = admission.refusal(config.topic(), origin);
-    if (refusal.isPresent() && !refusal.equals(refusal())) {
+    Optional<String> admissionError = admission.check(config.topic(), origin);
+    if (admissionError.isPresent() && !admissionError.equals(admissionError())) {
       LOG.atError()
           .addKeyValue("topic", config.topic())
-          .addKeyValue("why", refusal.get())
+          .addKeyValue("why", admissionError.get())
           .log("not using a shard's topic");
     }
-    verdict = new Verdict(origin, refusal);
+    verdict = new Verdict(origin, admissionError);
   }
 
   /**

@@ -48,7 +48,7 @@ public final class ShardTopics implements AutoCloseable {
     Admission ALL = (_, _) -> Optional.empty();
 
     /** Why the topic must not be used; empty if it may be. */
-    Optional<String> refusal(String topic, TopicOrigin origin);
+    Optional<String> check(String topic, TopicOrigin origin);
   }
 
   /** A topic and the virtual thread that maintains its connection. */
@@ -95,9 +95,9 @@ public final class ShardTopics implements AutoCloseable {
     return watched(topic).topic().admissionFailure();
   }
 
-  /** Whether a topic was read, and its admission refused. */
-  public boolean isRefused(String topic) {
-    return watched(topic).topic().refusal().isPresent();
+  /** Whether a topic was read, and was not admitted. */
+  public boolean hasAdmissionError(String topic) {
+    return watched(topic).topic().admissionError().isPresent();
   }
 
   /** The origin of a topic as it was last read; empty if it has not been. */

@@ -11,7 +11,7 @@ import io.heliograph.query.shard.ShardRound;
 import io.heliograph.query.shard.ShardSession;
 import io.heliograph.query.shard.ShardStream;
 import io.heliograph.query.shard.codec.ShardCodecs;
-import io.heliograph.query.shard.transport.Roster;
+import io.heliograph.query.shard.transport.ReplicaReport;
 import io.heliograph.query.shard.transport.ShardProtocol;
 import io.heliograph.query.shard.transport.ShardRequest;
 import io.heliograph.query.shard.transport.ShardResponse;
@@ -59,9 +59,9 @@ class ReleasedShardProtocolTest {
     WireSchemaBuilder schema = new WireSchemaBuilder();
     ShardCodecs plain = ShardCodecs.DEFAULT;
     String call = ShardProtocol.CALL.getFullMethodName();
-    String roster = ShardProtocol.ROSTER.getFullMethodName();
+    String probe = ShardProtocol.PROBE.getFullMethodName();
     schema.method(call, "grpc", ShardRequest.class, ShardResponse.class, plain);
-    schema.method(roster, "grpc", Roster.class, Roster.class, plain);
+    schema.method(probe, "grpc", ReplicaReport.class, ReplicaReport.class, plain);
     for (ShardMethod method : methods) {
       ShardMethod.Signature<?, ?> wire = method.signature();
       schema.method(wire.name(), kind(method), wire.request(), wire.result(), wire.codecs());

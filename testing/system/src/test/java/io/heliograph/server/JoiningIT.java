@@ -212,7 +212,7 @@ class JoiningIT {
       ClusterFixture overTls = new ClusterFixture(secured, directory);
 
       keys.put("tls.ca-file", TestCa.create("others").write(directory, "others").toString());
-      assertThatThrownBy(() -> overTls.start("doubting", keys))
+      assertThatThrownBy(() -> overTls.start("untrusting", keys))
           .isInstanceOf(ConfigException.class)
           .hasMessageContaining("certification path");
 

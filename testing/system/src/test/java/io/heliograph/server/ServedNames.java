@@ -117,7 +117,7 @@ final class ServedNames {
     Matcher known = KNOWN_PARAMETERS.matcher(rejection.body());
     if (!known.find()) {
       throw new IllegalStateException(
-          path + ": " + rejection.body() + " (expected: a refusal that names the parameters)");
+          path + ": " + rejection.body() + " (expected: a rejection that names the parameters)");
     }
     for (String parameter : known.group(1).split(", ")) {
       if (!parameter.equals("none")) {

@@ -150,7 +150,7 @@ class ShardNetworkIT {
 
   /** The gRPC status of an empty request to the internal service. */
   private String probe(HeliographServer server, String token) throws Exception {
-    String path = "/" + ShardProtocol.ROSTER.getFullMethodName();
+    String path = "/" + ShardProtocol.PROBE.getFullMethodName();
     return send(request(server, path, "", token).header("content-type", "application/grpc"))
         .headers()
         .firstValue("grpc-status")

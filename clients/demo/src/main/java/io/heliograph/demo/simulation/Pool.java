@@ -13,7 +13,7 @@ public final class Pool {
   private final Simulation simulation;
   private final int size;
   private final int waitingMax;
-  private final Queue<Turn> waiters = new ArrayDeque<>();
+  private final Queue<Wakeup> waiters = new ArrayDeque<>();
   private final AtomicInteger used = new AtomicInteger();
   private final AtomicInteger waiting = new AtomicInteger();
 
@@ -32,16 +32,16 @@ public final class Pool {
     if (waiters.size() >= waitingMax) {
       return false;
     }
-    Turn turn = new Turn(Thread.currentThread());
-    waiters.add(turn);
+    Wakeup wakeup = new Wakeup(Thread.currentThread());
+    waiters.add(wakeup);
     waiting.set(waiters.size());
-    simulation.yieldUntil(turn);
+    simulation.yieldUntil(wakeup);
     return true;
   }
 
   /** Releases a resource and passes it to the longest-waiting process, if any. */
   public void release() {
-    Turn next = waiters.poll();
+    Wakeup next = waiters.poll();
     if (next == null) {
       used.decrementAndGet();
     } else {

@@ -14,15 +14,15 @@ import org.jspecify.annotations.Nullable;
 public final class Simulation {
   /*
    * Only the running process may access the simulation's state. Control changes hands only in
-   * passOn(), which advances the clock to the earliest queued turn and grants that turn. A process
-   * that pauses queues a turn for itself first. If no other turn is due earlier, the process only
+   * passOn(), which advances the clock to the earliest queued wakeup and grants that wakeup. A process
+   * that pauses queues a wakeup for itself first. If no other wakeup is due earlier, the process only
    * advances the clock and keeps running. This is the common case and needs no thread switch.
    */
 
   private final Pace pace;
   private final SimulationClock clock;
-  private final PriorityQueue<Turn> turns = new PriorityQueue<>();
-  private long turnsScheduled;
+  private final PriorityQueue<Wakeup> wakeups = new PriorityQueue<>();
+  private long wakeupsScheduled;
   private int processCount;
   private @Nullable Throwable failure;
 
@@ -43,14 +43,14 @@ public final class Simulation {
   /** Lets {@code nanos} of simulated time pass for the calling process. */
   public void pause(long nanos) {
     long untilUnixNanos = clock.now() + Math.max(0, nanos);
-    Turn next = turns.peek();
+    Wakeup next = wakeups.peek();
     if (next == null || next.dueUnixNanos() > untilUnixNanos) {
       clock.advanceTo(pace.reach(untilUnixNanos));
       return;
     }
-    Turn ownTurn = new Turn(Thread.currentThread());
-    schedule(ownTurn, untilUnixNanos);
-    yieldUntil(ownTurn);
+    Wakeup ownWakeup = new Wakeup(Thread.currentThread());
+    schedule(ownWakeup, untilUnixNanos);
+    yieldUntil(ownWakeup);
   }
 
   /**
@@ -83,7 +83,7 @@ public final class Simulation {
   /** Like {@link #start}, for a process that runs as long as the simulation. */
   public void startInBackground(String name, Runnable body) {
     Thread thread = Thread.ofVirtual().name(name).unstarted(() -> run(body));
-    schedule(new Turn(thread), clock.now());
+    schedule(new Wakeup(thread), clock.now());
   }
 
   /** Starts a process that returns a result. */
@@ -105,23 +105,23 @@ public final class Simulation {
     }
   }
 
-  /** Blocks the calling process until another one calls {@link #wake} with the turn. */
-  void yieldUntil(Turn turn) {
+  /** Blocks the calling process until another one calls {@link #wake} with the wakeup. */
+  void yieldUntil(Wakeup wakeup) {
     passOn();
-    turn.await();
+    wakeup.await();
   }
 
-  void wake(Turn turn) {
-    schedule(turn, clock.now());
+  void wake(Wakeup wakeup) {
+    schedule(wakeup, clock.now());
   }
 
-  private void schedule(Turn turn, long dueUnixNanos) {
-    turn.schedule(dueUnixNanos, turnsScheduled++);
-    turns.add(turn);
+  private void schedule(Wakeup wakeup, long dueUnixNanos) {
+    wakeup.schedule(dueUnixNanos, wakeupsScheduled++);
+    wakeups.add(wakeup);
   }
 
   private void passOn() {
-    Turn next = turns.poll();
+    Wakeup next = wakeups.poll();
     if (next == null) {
       throw new IllegalStateException("simulation deadlock: every process waits for another one");
     }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 public final class Task<T extends @Nullable Object> {
   private final Simulation simulation;
   private @Nullable Supplier<T> outcome;
-  private @Nullable Turn waiting;
+  private @Nullable Wakeup waiting;
 
   Task(Simulation simulation) {
     this.simulation = simulation;
@@ -38,9 +38,9 @@ public final class Task<T extends @Nullable Object> {
   /** Waits for the process to end, then returns its result or rethrows its exception. */
   public T join() {
     if (outcome == null) {
-      Turn turn = new Turn(Thread.currentThread());
-      waiting = turn;
-      simulation.yieldUntil(turn);
+      Wakeup wakeup = new Wakeup(Thread.currentThread());
+      waiting = wakeup;
+      simulation.yieldUntil(wakeup);
     }
     if (outcome == null) {
       throw new IllegalStateException("a waiting process was woken before the task has ended");

@@ -47,7 +47,7 @@ final class TestLogs {
   static long append(IngestLog log, long id) {
     return switch (log.append(TestFrames.frame(id)).join()) {
       case Appended(LogPosition position) -> position.offset();
-      case Rejected rejected -> throw new AssertionError("refused: " + rejected);
+      case Rejected rejected -> throw new AssertionError("rejected: " + rejected);
     };
   }
 

@@ -38,7 +38,7 @@ final class WorkerPool {
 
   /**
    * @param starter must accept tasks until this pool is closed
-   * @param backoff waits after the operating system has refused a thread
+   * @param backoff waits after the operating system has rejected a thread
    */
   WorkerPool(int threadsMax, ThreadFactory factory, Executor starter, Runnable backoff) {
     this.threadsMax = threadsMax;

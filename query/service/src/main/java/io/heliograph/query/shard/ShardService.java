@@ -43,9 +43,9 @@ public final class ShardService implements BindableService {
     return ServerServiceDefinition.builder(ShardProtocol.SERVICE)
         .addMethod(ShardProtocol.CALL, ServerCalls.asyncBidiStreamingCall(this::serve))
         .addMethod(
-            ShardProtocol.ROSTER,
-            ServerCalls.asyncUnaryCall((callerRoster, response) -> {
-              response.onNext(shards.directory().exchange(callerRoster));
+            ShardProtocol.PROBE,
+            ServerCalls.asyncUnaryCall((callerReport, response) -> {
+              response.onNext(shards.directory().exchange(callerReport));
               response.onCompleted();
             }))
         .build();

@@ -13,10 +13,10 @@ import org.junit.jupiter.api.Test;
 final class WorkerPoolTest {
 
   @Test
-  void runsATaskAfterTheOperatingSystemRefusedThreads() throws Exception {
+  void runsATaskAfterTheOperatingSystemRejectedThreads() throws Exception {
     var attempts = new AtomicInteger();
     var backoffs = new AtomicInteger();
-    ThreadFactory refusingTwice =
+    ThreadFactory rejectingTwice =
         work -> {
           if (attempts.incrementAndGet() <= 2) {
             throw new OutOfMemoryError("unable to create native thread");
@@ -24,7 +24,7 @@ final class WorkerPoolTest {
           return Thread.ofPlatform().daemon().unstarted(work);
         };
     Queue<Runnable> starts = new ArrayDeque<>();
-    var pool = new WorkerPool(1, refusingTwice, starts::add, backoffs::incrementAndGet);
+    var pool = new WorkerPool(1, rejectingTwice, starts::add, backoffs::incrementAndGet);
     var done = new CompletableFuture<Boolean>();
 
     assertThat(pool.offer(() -> done.complete(true))).isTrue();

@@ -47,7 +47,7 @@ final class ShardHistories {
   }
 
   /** Why the topic of a shard in the map must not be used; empty if it may be. */
-  Optional<String> refusal(String topic, TopicOrigin origin) {
+  Optional<String> admissionError(String topic, TopicOrigin origin) {
     return map.get().shards().stream()
         .filter(shard -> shard.topic().equals(topic) && !hasHistory(shard.number(), origin))
         .findFirst()

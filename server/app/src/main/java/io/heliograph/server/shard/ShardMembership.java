@@ -3,8 +3,8 @@ package io.heliograph.server.shard;
 import io.heliograph.cluster.Member;
 import io.heliograph.cluster.Membership;
 import io.heliograph.query.shard.Shards;
-import io.heliograph.query.shard.transport.Roster;
-import io.heliograph.query.shard.transport.RosterDirectory;
+import io.heliograph.query.shard.transport.ReplicaReport;
+import io.heliograph.query.shard.transport.ProbingDirectory;
 import io.heliograph.query.shard.transport.ShardDirectory;
 import io.heliograph.server.config.ConfigKey;
 import io.heliograph.server.config.Role;
@@ -30,7 +30,7 @@ public record ShardMembership(
     Membership membership,
     Readiness readiness,
     Optional<Sharding> sharding)
-    implements RosterDirectory.Owner {
+    implements ProbingDirectory.Owner {
 
   /**
    * Connects this server's stores with those of the other shards.
@@ -55,10 +55,10 @@ public record ShardMembership(
               running.sharedLog().get().membership(),
               readiness,
               sharding);
-      RosterDirectory rosters =
-          open.add(new RosterDirectory(self, new ShardChannels(settings), System::nanoTime));
-      rosters.start();
-      directory = rosters;
+      ProbingDirectory probing =
+          open.add(new ProbingDirectory(self, new ShardChannels(settings), System::nanoTime));
+      probing.start();
+      directory = probing;
     }
     return new Shards(
         shard, storage.traces(), storage.logs(), storage.metrics(), directory, System::nanoTime);
@@ -70,8 +70,8 @@ public record ShardMembership(
   }
 
   @Override
-  public Roster roster() {
-    return new Roster(
+  public ReplicaReport report() {
+    return new ReplicaReport(
         shard,
         zone,
         readiness.queryErrors().isEmpty(),

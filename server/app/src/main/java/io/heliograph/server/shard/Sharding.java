@@ -174,9 +174,9 @@ public final class Sharding implements AutoCloseable {
     return errors;
   }
 
-  /** A refusal of the topic has its own advice. */
+  /** An admission error has its own advice. */
   private String withAdvice(String failure, int shard) {
-    return map().shard(shard).filter(known -> topics().isRefused(known.topic())).isPresent()
+    return map().shard(shard).filter(known -> topics().hasAdmissionError(known.topic())).isPresent()
         ? failure
         : "%s; check Kafka, or run 'heliograph shards add %d' if the shard has moved to another topic"
             .formatted(failure, shard);
@@ -258,7 +258,7 @@ public final class Sharding implements AutoCloseable {
     synchronized (topicsLock) {
       topics =
           topics == null
-              ? ShardTopics.open(dependencies.log().topic().config(), histories::refusal)
+              ? ShardTopics.open(dependencies.log().topic().config(), histories::admissionError)
               : topics;
       return topics;
     }

@@ -43,14 +43,14 @@ final class Pacer {
    *
    * @throws CancellationException if the server is stopping, or the time is used up
    */
-  void awaitTurn() {
+  void awaitNextStep() {
     await(Duration.ZERO);
     if (isBusy.getAsBoolean()) {
       awaitIdle();
     }
   }
 
-  /** Like {@link #awaitTurn}, as if the server had been found busy. */
+  /** Like {@link #awaitNextStep}, as if the server had been found busy. */
   void awaitIdle() {
     Duration lastBusy = elapsed();
     do {

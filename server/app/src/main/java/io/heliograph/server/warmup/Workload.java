@@ -101,7 +101,7 @@ final class Workload {
         servers.start(settings, InstantSource.offset(now, SEALED_AGE.negated()))) {
       fill(client(earlier), 0, SEALED_SLICES);
     }
-    pacer.awaitTurn();
+    pacer.awaitNextStep();
     try (WarmUp.ScratchServer server = servers.start(settings, now)) {
       ScratchClient client = client(server);
       fill(client, SEALED_SLICES, SLICES);
@@ -122,7 +122,7 @@ final class Workload {
     for (int round = 0; round < Math.min(roundsMax, queries.rounds()); round++) {
       long compiledMillis = compiler.getTotalCompilationTime();
       for (QueryList.Request request : queries.round(round, time)) {
-        pacer.awaitTurn();
+        pacer.awaitNextStep();
         // A real cache starts empty, so the code that fills it must be compiled too.
         if (++requests % REQUESTS_PER_CACHE_FILL == 0) {
           cache.clear();
@@ -152,12 +152,12 @@ final class Workload {
   private void fill(ScratchClient client, int fromSlice, int toSlice) throws IOException {
     for (int i = fromSlice; i < toSlice; i++) {
       TimeSlice slice = time.part(i, SLICES);
-      pacer.awaitTurn();
+      pacer.awaitNextStep();
       client.export(
           "traces", SyntheticSpans.request(slice, ROWS_PER_SLICE, (long) i * ROWS_PER_SLICE));
-      pacer.awaitTurn();
+      pacer.awaitNextStep();
       client.export("logs", SyntheticLogs.request(slice, ROWS_PER_SLICE));
-      pacer.awaitTurn();
+      pacer.awaitNextStep();
       client.export("metrics", metrics.request(slice));
       if (i >= UNFLUSHED_SLICES && i < SLICES - 1) {
         client.flush();

@@ -131,7 +131,7 @@ class SettingSpellingsTest {
         "data-dir: “/data” | typographic quotes | line 1",
         "limits.series:;  a: | limits.series: 'a=' from | line 1"
       })
-  void doubtfulValue_isRejectedWithItsLine(String lines, String problem, String line) {
+  void ambiguousValue_isRejectedWithItsLine(String lines, String problem, String line) {
     assertThatThrownBy(() -> yaml(lines))
         .isInstanceOf(ConfigException.class)
         .hasMessageContainingAll(problem, line);

@@ -23,7 +23,7 @@ class PacerTest {
 
   @Test
   void idleServer_isNotWaitedFor() {
-    pacer.awaitTurn();
+    pacer.awaitNextStep();
 
     assertThat(now).isZero();
   }
@@ -32,7 +32,7 @@ class PacerTest {
   void busyServer_isWaitedForUntilItHasBeenIdleForASecond() {
     busyUntil = Duration.ofSeconds(30);
 
-    pacer.awaitTurn();
+    pacer.awaitNextStep();
 
     assertThat(now).isBetween(Duration.ofMillis(30_900), Duration.ofSeconds(31));
   }
@@ -41,14 +41,14 @@ class PacerTest {
   void constantLoad_allowsAStepPerSecondAfterTheFirstMinutes_untilTheTimeIsUsedUp() {
     busyUntil = Duration.ofDays(1);
 
-    pacer.awaitTurn();
+    pacer.awaitNextStep();
     Duration first = now;
-    pacer.awaitTurn();
+    pacer.awaitNextStep();
 
     assertThat(first).isGreaterThan(Pacer.WAIT_FOR_IDLE_MAX);
     assertThat(now.minus(first)).isEqualTo(Pacer.IDLE_TIME);
     now = Pacer.RUN_TIME_MAX;
-    assertThatThrownBy(pacer::awaitTurn).isInstanceOf(CancellationException.class);
+    assertThatThrownBy(pacer::awaitNextStep).isInstanceOf(CancellationException.class);
   }
 
   @Test
@@ -56,7 +56,7 @@ class PacerTest {
     busyUntil = Duration.ofDays(1);
     stopsAt = Duration.ofSeconds(5);
 
-    assertThatThrownBy(pacer::awaitTurn).isInstanceOf(CancellationException.class);
+    assertThatThrownBy(pacer::awaitNextStep).isInstanceOf(CancellationException.class);
     assertThat(now).isEqualTo(stopsAt);
   }
 }

@@ -132,7 +132,7 @@ class SealedPartitionTest {
         .as(what)
         .isNotEmpty()
         .anySatisfy(corruption -> assertThat(corruption).contains(file.toString()));
-    assertThat(answers()).as(what).isIn("right", "refused");
+    assertThat(answers()).as(what).isIn("right", "rejected");
   }
 
   private String answers() {
@@ -140,7 +140,7 @@ class SealedPartitionTest {
     try {
       sealed = SealedPartition.open(directory, true);
     } catch (IOException | CorruptFileException e) {
-      return "refused";
+      return "rejected";
     }
     try {
       Candidates wanted = new Candidates.Term("text", Bytes.utf8("page-1"));
@@ -150,7 +150,7 @@ class SealedPartitionTest {
           ? "right"
           : "wrong";
     } catch (CorruptFileException e) {
-      return "refused";
+      return "rejected";
     } finally {
       sealed.close();
     }

@@ -35,7 +35,7 @@ final class ProbedReplica {
   final Replica replica;
   private final int shard;
   private final ManagedChannel channel;
-  private @Nullable Future<Roster> probe;
+  private @Nullable Future<ReplicaReport> probe;
   private long probedNanos;
   private boolean isLate;
 
@@ -55,8 +55,8 @@ final class ProbedReplica {
    *
    * @return the addresses that the replica reported, if its probe has just succeeded
    */
-  Optional<List<String>> tick(long nowNanos, Supplier<Roster> own) throws InterruptedException {
-    Future<Roster> outstanding = probe;
+  Optional<List<String>> tick(long nowNanos, Supplier<ReplicaReport> own) throws InterruptedException {
+    Future<ReplicaReport> outstanding = probe;
     long sinceNanos = nowNanos - probedNanos;
     if (outstanding == null) {
       boolean isDown = replica.health() == Health.DOWN;
@@ -75,7 +75,7 @@ final class ProbedReplica {
     return Optional.empty();
   }
 
-  private void start(long nowNanos, Roster own, boolean isDown) {
+  private void start(long nowNanos, ReplicaReport own, boolean isDown) {
     if (isDown) {
       // Skips the channel's reconnection backoff, and resolves the name again.
       channel.enterIdle();
@@ -83,33 +83,33 @@ final class ProbedReplica {
     probedNanos = nowNanos;
     isLate = false;
     CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(DOWN_AFTER);
-    probe = ClientCalls.futureUnaryCall(channel.newCall(ShardProtocol.ROSTER, options), own);
+    probe = ClientCalls.futureUnaryCall(channel.newCall(ShardProtocol.PROBE, options), own);
   }
 
-  private Optional<List<String>> finish(Future<Roster> done, String ownZone)
+  private Optional<List<String>> finish(Future<ReplicaReport> done, String ownZone)
       throws InterruptedException {
-    Roster roster;
+    ReplicaReport report;
     try {
-      roster = done.get();
+      report = done.get();
     } catch (ExecutionException e) {
       down(ShardProtocol.describe(Status.fromThrowable(e)));
       return Optional.empty();
     }
-    if (roster.shard() != shard) {
-      down("it belongs to shard " + roster.shard());
+    if (report.shard() != shard) {
+      down("it belongs to shard " + report.shard());
       return Optional.empty();
     }
     if (replica.health() == Health.DOWN) {
       log.info("replica is reachable again: shard={} address={}", shard, replica.name());
     }
-    topicId = roster.topicId();
-    replica.inZone(!ownZone.isEmpty() && roster.zone().equals(ownZone));
-    if (!roster.isReady()) {
+    topicId = report.topicId();
+    replica.inZone(!ownZone.isEmpty() && report.zone().equals(ownZone));
+    if (!report.isReady()) {
       replica.health(Health.BEHIND);
       return Optional.empty();
     }
     replica.health(isLate ? Health.SUSPECT : Health.READY);
-    return Optional.of(roster.addresses());
+    return Optional.of(report.addresses());
   }
 
   /** Whether the replica has reported that it consumes another topic. */

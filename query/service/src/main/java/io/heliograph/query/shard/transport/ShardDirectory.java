@@ -37,7 +37,7 @@ public interface ShardDirectory {
   default void learn(ShardMap map) {}
 
   /** Responds to another server's probe. */
-  default Roster exchange(Roster callerRoster) {
+  default ReplicaReport exchange(ReplicaReport callerReport) {
     throw Status.UNIMPLEMENTED
         .withDescription("this server is not in a cluster")
         .asRuntimeException();

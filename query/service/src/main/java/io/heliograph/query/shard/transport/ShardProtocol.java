@@ -33,10 +33,11 @@ public final class ShardProtocol {
           .setFullMethodName(SERVICE + "/Call")
           .build();
 
-  /** The health probe: the caller sends its roster and receives the replica's. */
-  public static final MethodDescriptor<Roster, Roster> ROSTER =
-      MethodDescriptor.newBuilder(new Encoding<>(Roster.class), new Encoding<>(Roster.class))
+  /** The health probe: the caller sends its report and receives the replica's. */
+  public static final MethodDescriptor<ReplicaReport, ReplicaReport> PROBE =
+      MethodDescriptor.newBuilder(new Encoding<>(ReplicaReport.class), new Encoding<>(ReplicaReport.class))
           .setType(MethodDescriptor.MethodType.UNARY)
+          // Released servers call it by this name.
           .setFullMethodName(SERVICE + "/Roster")
           .build();
 

@@ -25,7 +25,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class RosterDirectoryTest implements RosterDirectory.Owner {
+class ProbingDirectoryTest implements ProbingDirectory.Owner {
 
   private static final long TICK_NANOS = 100_000_000;
 
@@ -34,10 +34,10 @@ class RosterDirectoryTest implements RosterDirectory.Owner {
   private final Map<String, Server> servers = new HashMap<>();
 
   /** A server without an entry does not respond. */
-  private final Map<String, Roster> rosters = new ConcurrentHashMap<>();
+  private final Map<String, ReplicaReport> reports = new ConcurrentHashMap<>();
 
-  private final RosterDirectory directory =
-      new RosterDirectory(
+  private final ProbingDirectory directory =
+      new ProbingDirectory(
           this,
           address -> InProcessChannelBuilder.forName(network + address).directExecutor().build(),
           nanos::get);
@@ -54,8 +54,8 @@ class RosterDirectoryTest implements RosterDirectory.Owner {
   }
 
   @Override
-  public Roster roster() {
-    return new Roster(0, "east", true, List.of(), "");
+  public ReplicaReport report() {
+    return new ReplicaReport(0, "east", true, List.of(), "");
   }
 
   @Override
@@ -79,14 +79,14 @@ class RosterDirectoryTest implements RosterDirectory.Owner {
     servers.values().forEach(Server::shutdownNow);
   }
 
-  private void start(String address, Roster roster) throws IOException {
-    rosters.put(address, roster);
+  private void start(String address, ReplicaReport report) throws IOException {
+    reports.put(address, report);
     ServerServiceDefinition service =
         ServerServiceDefinition.builder(ShardProtocol.SERVICE)
             .addMethod(
-                ShardProtocol.ROSTER,
+                ShardProtocol.PROBE,
                 ServerCalls.asyncUnaryCall((_, response) -> {
-                  Roster now = rosters.get(address);
+                  ReplicaReport now = reports.get(address);
                   if (now != null) {
                     response.onNext(now);
                     response.onCompleted();
@@ -119,25 +119,25 @@ class RosterDirectoryTest implements RosterDirectory.Owner {
 
   @Test
   void shard_is_untrusted_while_a_replica_consumes_another_topic() throws Exception {
-    start("a", new Roster(1, "", true, List.of("a", "old"), "id-1"));
-    start("old", new Roster(1, "", true, List.of("a", "old"), ""));
+    start("a", new ReplicaReport(1, "", true, List.of("a", "old"), "id-1"));
+    start("old", new ReplicaReport(1, "", true, List.of("a", "old"), ""));
     tickUntil(() -> health().equals(List.of(Health.READY, Health.READY)));
     assertThat(directory.untrusted()).isEmpty();
 
-    rosters.put("a", new Roster(1, "", true, List.of("a", "old"), "other"));
+    reports.put("a", new ReplicaReport(1, "", true, List.of("a", "old"), "other"));
     tickUntil(() -> !directory.untrusted().isEmpty());
     assertThat(directory.untrusted().get(1)).startsWith("a consumes another topic");
 
-    rosters.remove("a");
+    reports.remove("a");
     requireNonNull(servers.get("a")).shutdownNow();
     tickUntil(() -> directory.untrusted().isEmpty());
   }
 
   @Test
   void replicas_are_discovered_from_a_seed_and_the_one_in_the_zone_comes_first() throws Exception {
-    start("a", new Roster(1, "west", true, List.of("a", "b", "c"), ""));
-    start("b", new Roster(1, "east", true, List.of("a", "b", "c"), ""));
-    start("c", new Roster(1, "east", false, List.of(), ""));
+    start("a", new ReplicaReport(1, "west", true, List.of("a", "b", "c"), ""));
+    start("b", new ReplicaReport(1, "east", true, List.of("a", "b", "c"), ""));
+    start("c", new ReplicaReport(1, "east", false, List.of(), ""));
 
     tickUntil(() -> health().equals(List.of(Health.READY, Health.READY, Health.BEHIND)));
 
@@ -148,10 +148,10 @@ class RosterDirectoryTest implements RosterDirectory.Owner {
 
   @Test
   void silent_replica_is_suspect_within_three_seconds() throws Exception {
-    start("a", new Roster(1, "", true, List.of("a"), ""));
+    start("a", new ReplicaReport(1, "", true, List.of("a"), ""));
     tickUntil(() -> health().equals(List.of(Health.READY)));
 
-    rosters.clear();
+    reports.clear();
     long silentNanos = nanos.get();
     tickUntil(() -> health().equals(List.of(Health.SUSPECT)));
 
@@ -162,11 +162,11 @@ class RosterDirectoryTest implements RosterDirectory.Owner {
   void replica_is_down_until_a_server_of_its_shard_responds() throws Exception {
     tickUntil(() -> health().equals(List.of(Health.DOWN)));
 
-    start("a", new Roster(2, "", true, List.of("x"), ""));
+    start("a", new ReplicaReport(2, "", true, List.of("x"), ""));
     tickUntil(() -> directory.replicas(1).getFirst().failure().equals("it belongs to shard 2"));
     assertThat(health()).containsExactly(Health.DOWN);
 
-    rosters.put("a", new Roster(1, "", true, List.of("a"), ""));
+    reports.put("a", new ReplicaReport(1, "", true, List.of("a"), ""));
     tickUntil(() -> health().equals(List.of(Health.READY)));
   }
 }

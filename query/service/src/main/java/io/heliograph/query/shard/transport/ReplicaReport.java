@@ -3,12 +3,12 @@ package io.heliograph.query.shard.transport;
 import java.util.List;
 
 /**
- * A server's report on itself and its shard. Servers exchange rosters as a health probe.
+ * A server's report on itself and its shard. Servers exchange reports as a health probe.
  *
  * @param zone its availability zone; empty if unknown
  * @param isReady whether it has caught up with its log and can serve queries
  * @param addresses the running servers of its shard, from their heartbeats
- * @param topicId the ID of the topic that it consumes; empty in the roster of release 77075f8
+ * @param topicId the ID of the topic that it consumes; empty in the report of release 77075f8
  */
-public record Roster(
+public record ReplicaReport(
     int shard, String zone, boolean isReady, List<String> addresses, String topicId) {}

@@ -26,9 +26,9 @@ import org.slf4j.LoggerFactory;
  * recently, because probes between all shards would grow with the square of their number.
  * Thread-safe.
  */
-public final class RosterDirectory implements ShardDirectory, AutoCloseable {
+public final class ProbingDirectory implements ShardDirectory, AutoCloseable {
 
-  private static final Logger log = LoggerFactory.getLogger(RosterDirectory.class);
+  private static final Logger log = LoggerFactory.getLogger(ProbingDirectory.class);
 
   private static final Duration TICK = Duration.ofMillis(100);
   private static final Duration UNUSED_MAX = Duration.ofMinutes(5);
@@ -41,7 +41,7 @@ public final class RosterDirectory implements ShardDirectory, AutoCloseable {
     /** The map in this server's log; {@link ShardMap#SINGLE} on a shard server. */
     ShardMap map();
 
-    Roster roster();
+    ReplicaReport report();
 
     Optional<String> lagWarning();
 
@@ -62,7 +62,7 @@ public final class RosterDirectory implements ShardDirectory, AutoCloseable {
   private final Function<String, ManagedChannel> channels;
   private final LongSupplier nanoTime;
   private final CountDownLatch closing = new CountDownLatch(1);
-  private final Thread prober = Thread.ofVirtual().name("shard-rosters").unstarted(this::run);
+  private final Thread prober = Thread.ofVirtual().name("shard-prober").unstarted(this::run);
   private volatile ShardMap learned = ShardMap.SINGLE;
 
   /** This map and the next are guarded by this. */
@@ -73,7 +73,7 @@ public final class RosterDirectory implements ShardDirectory, AutoCloseable {
   /**
    * @param channels opens a channel to an address
    */
-  public RosterDirectory(
+  public ProbingDirectory(
       Owner owner, Function<String, ManagedChannel> channels, LongSupplier nanoTime) {
     this.owner = owner;
     this.channels = channels;
@@ -116,12 +116,12 @@ public final class RosterDirectory implements ShardDirectory, AutoCloseable {
         continue;
       }
       for (ProbedReplica replica : known.byAddress.values()) {
-        replica.tick(nowNanos, owner::roster).ifPresent(running -> reported.put(shard, running));
+        replica.tick(nowNanos, owner::report).ifPresent(running -> reported.put(shard, running));
       }
     }
   }
 
-  /** Updates a shard's replicas to the addresses in the map and in the latest roster. */
+  /** Updates a shard's replicas to the addresses in the map and in the latest report. */
   private Tracked track(int shard) {
     Set<String> addresses =
         new LinkedHashSet<>(map().shard(shard).map(Shard::addresses).orElse(List.of()));
@@ -175,13 +175,13 @@ public final class RosterDirectory implements ShardDirectory, AutoCloseable {
 
   /** A shard server gets the current addresses of front servers from their probes. */
   @Override
-  public Roster exchange(Roster callerRoster) {
-    if (callerRoster.shard() == 0 && callerRoster.isReady()) {
+  public ReplicaReport exchange(ReplicaReport callerReport) {
+    if (callerReport.shard() == 0 && callerReport.isReady()) {
       synchronized (this) {
-        reported.put(0, callerRoster.addresses());
+        reported.put(0, callerReport.addresses());
       }
     }
-    return owner.roster();
+    return owner.report();
   }
 
   @Override
