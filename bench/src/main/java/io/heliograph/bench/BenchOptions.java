@@ -181,7 +181,8 @@ public final class BenchOptions {
   }
 
   /** Writes a result's two files, prints the Markdown, and updates the README's table. */
-  public void write(String name, String title, RunEnvironment runEnvironment, List<Section> sections)
+  public void write(
+      String name, String title, RunEnvironment runEnvironment, List<Section> sections)
       throws IOException {
     String shownTitle = isQuick ? title + " (quick: not to be quoted)" : title;
     Result result = new Result(name, shownTitle, runEnvironment, sections);

@@ -68,7 +68,10 @@ final class GrowthCommand implements Callable<Integer> {
             sizes(),
             options.isQuick() ? QUICK_READS : READS);
     options.writeEach(
-        "growth", "How cost grows with the number of items", runEnvironment, bench.run(signals.selected()));
+        "growth",
+        "How cost grows with the number of items",
+        runEnvironment,
+        bench.run(signals.selected()));
     return 0;
   }
 

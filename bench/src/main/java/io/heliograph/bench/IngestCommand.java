@@ -86,7 +86,8 @@ final class IngestCommand implements Callable<Integer> {
     RunEnvironment runEnvironment = options.runEnvironment(data.origin());
     IngestBench bench =
         new IngestBench(BenchOptions.server(), data, options.workDirectory("ingest"), ingest);
-    options.writeEach("ingest", "Ingest and reads, end to end", runEnvironment, bench.run(signals.selected()));
+    options.writeEach(
+        "ingest", "Ingest and reads, end to end", runEnvironment, bench.run(signals.selected()));
   }
 
   private void measureWarmCost(IngestOptions ingest, int items)

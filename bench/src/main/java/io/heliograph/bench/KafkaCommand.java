@@ -48,7 +48,10 @@ final class KafkaCommand implements Callable<Integer> {
     try (Brokers brokers = Brokers.start(options.workDirectory("kafka-brokers"))) {
       if (!isPartitionOnly) {
         options.write(
-            "kafka", "A server on Kafka", runEnvironment, servers(brokers).run(data, signals.selected()));
+            "kafka",
+            "A server on Kafka",
+            runEnvironment,
+            servers(brokers).run(data, signals.selected()));
       }
       // Last, when the brokers' JVM is warm.
       RequestFile traces = data.open(Signal.TRACES);

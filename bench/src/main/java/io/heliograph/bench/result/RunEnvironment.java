@@ -76,7 +76,15 @@ public record RunEnvironment(List<Fact> facts) {
       return "unknown";
     }
     String commit = git("rev-parse", "--short=12", "HEAD");
-    String changes = git("status", "--porcelain", "--", ".", ":!bench/results", ":!evaluation/results", ":!README.md");
+    String changes =
+        git(
+            "status",
+            "--porcelain",
+            "--",
+            ".",
+            ":!bench/results",
+            ":!evaluation/results",
+            ":!README.md");
     return commit + (changes.isEmpty() ? "" : "-dirty");
   }
 

@@ -113,7 +113,8 @@ public final class SpanSeriesFilter {
         return value != null && values.contains(new Value.Text(value));
       };
     }
-    boolean isOurScope = field.equals(SCOPE_NAME) && values.contains(Value.of(SpanMetricsScope.NAME));
+    boolean isOurScope =
+        field.equals(SCOPE_NAME) && values.contains(Value.of(SpanMetricsScope.NAME));
     return _ -> isOurScope;
   }
 

@@ -13,7 +13,6 @@ import java.util.function.IntConsumer;
  */
 final class StepMetrics {
 
-
   private final WireWriter out = new WireWriter(1 << 16);
   private OpenStep step = new OpenStep(0);
   private PointWriter points = new PointWriter(out, step);

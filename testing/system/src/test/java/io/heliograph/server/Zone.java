@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * A host with a broker and a server, in a network namespace that {@code testing/runner/zones.sh} has
- * made. Its processes are confined to the soak's thread; the addresses are for any.
+ * A host with a broker and a server, in a network namespace that {@code testing/runner/zones.sh}
+ * has made. Its processes are confined to the soak's thread; the addresses are for any.
  */
 final class Zone implements AutoCloseable {
 

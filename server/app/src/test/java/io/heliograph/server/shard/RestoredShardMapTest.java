@@ -82,11 +82,16 @@ class RestoredShardMapTest {
     UUID id = new UUID(7, 7);
     Optional<Instant> between = Optional.of(ADDED.plusSeconds(60));
 
-    assertThat(histories.admissionError("old-shard-1", new TopicOrigin(id, false, between)).orElseThrow())
+    assertThat(
+            histories
+                .admissionError("old-shard-1", new TopicOrigin(id, false, between))
+                .orElseThrow())
         .startsWith("shard 1 lacks its history");
     assertThat(histories.admissionError("custom", new TopicOrigin(id, false, between))).isEmpty();
-    assertThat(histories.admissionError("old-shard-1", new TopicOrigin(id, true, between))).isEmpty();
-    assertThat(histories.admissionError("old-shard-1", new TopicOrigin(id, false, Optional.empty())))
+    assertThat(histories.admissionError("old-shard-1", new TopicOrigin(id, true, between)))
+        .isEmpty();
+    assertThat(
+            histories.admissionError("old-shard-1", new TopicOrigin(id, false, Optional.empty())))
         .isEmpty();
   }
 }

@@ -55,7 +55,8 @@ final class ProbedReplica {
    *
    * @return the addresses that the replica reported, if its probe has just succeeded
    */
-  Optional<List<String>> tick(long nowNanos, Supplier<ReplicaReport> own) throws InterruptedException {
+  Optional<List<String>> tick(long nowNanos, Supplier<ReplicaReport> own)
+      throws InterruptedException {
     Future<ReplicaReport> outstanding = probe;
     long sinceNanos = nowNanos - probedNanos;
     if (outstanding == null) {

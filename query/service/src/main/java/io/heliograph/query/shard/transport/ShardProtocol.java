@@ -35,7 +35,8 @@ public final class ShardProtocol {
 
   /** The health probe: the caller sends its report and receives the replica's. */
   public static final MethodDescriptor<ReplicaReport, ReplicaReport> PROBE =
-      MethodDescriptor.newBuilder(new Encoding<>(ReplicaReport.class), new Encoding<>(ReplicaReport.class))
+      MethodDescriptor.newBuilder(
+              new Encoding<>(ReplicaReport.class), new Encoding<>(ReplicaReport.class))
           .setType(MethodDescriptor.MethodType.UNARY)
           // Released servers call it by this name.
           .setFullMethodName(SERVICE + "/Roster")
