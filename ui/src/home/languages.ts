@@ -67,8 +67,8 @@ export function needsOf(language: Language, guards: Guards | undefined): readonl
 
 /**
  * A language's commands with this server's address. A line that ends in `# if A` or `# if A or B`
- * is included only for those needs; `plain` means no `tls`. testing/clients/shown.sh does the same for the
- * tests that run the commands.
+ * is included only for those needs; `plain` means no `tls`. testing/clients/shown.sh does the same
+ * for the tests that run the commands.
  */
 export function linesOf(
   language: Language,
