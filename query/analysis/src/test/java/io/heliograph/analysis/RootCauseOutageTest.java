@@ -281,6 +281,30 @@ class RootCauseOutageTest {
         .contains("UNAUTHENTICATED");
   }
 
+  @ParameterizedTest
+  @CsvSource({"503, sms.test", "404, visits"})
+  void providersErrorsAfterADeploy_areBlamedByTheirStatus(int status, String cause) {
+    assertThat(
+            culprit(
+                cause,
+                _ -> portal(visits(call("sms.test"))),
+                _ -> failing(visits(call("sms.test").failsWith(HTTP_STATUS, status)).version("2"))))
+        .contains("status " + status);
+  }
+
+  @Test
+  void connectionLimit_isBlamedOnTheDatabase() {
+    assertThat(
+            change(
+                "records",
+                i -> portal(visits(slots(i))),
+                i ->
+                    i % 3 == 0
+                        ? failing(visits()).withMessages("Error 1040: Too many connections")
+                        : portal(visits(slots(i)))))
+        .contains("Too many connections");
+  }
+
   @Test
   void deployThatCallsAWrongAddress_isBlamedOnTheDeploy() {
     assertThat(

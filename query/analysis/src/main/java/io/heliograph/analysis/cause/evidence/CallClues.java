@@ -151,13 +151,11 @@ final class CallClues {
       // Requests that queue for a worker do not delay the calls that their service makes.
       side = Side.TARGET_UNLESS_REACHABLE;
     } else if (!hasServerSpan && !mayPoll && isWaiting(slow, calls.before())) {
-      String statement = slow.getFirst().statement();
-      boolean isKnown =
-          calls.before().stream().anyMatch(call -> call.statement().equals(statement));
+
       side =
           isConnecting(route, slow)
               ? Side.CALLER
-              : isKnown ? Side.TARGET : afterDeploy(route, Side.EITHER);
+              : isKnown(slow, calls) ? Side.TARGET : afterDeploy(route, Side.EITHER);
     }
     add(
         times,
@@ -219,7 +217,11 @@ final class CallClues {
     double strength = Clue.strength(shift.deviations());
     if (strength > 0) {
       List<SpanNode> failed = calls.now().stream().filter(fails).toList();
-
+      // A new version can break a known statement with its data or transactions.
+      boolean isTargetsFault =
+          failure.side == Side.TARGET
+              && route.target().type() != GraphNode.Type.DATABASE
+              && isKnown(failed, calls);
       boolean waitsForPool = isConnecting(route, failed) && isWaiting(failed, calls.before());
       add(
           failures,
@@ -228,7 +230,7 @@ final class CallClues {
           failed,
           waitsForPool || failure == CallFailure.ABANDONED
               ? Side.CALLER
-              : afterDeploy(route, failure.side),
+              : isTargetsFault ? Side.TARGET : afterDeploy(route, failure.side),
           strength,
           () ->
               route.clue(
@@ -236,6 +238,12 @@ final class CallClues {
                   route.failed(failure, calls, failed, shift),
                   Affected.of(calls.now(), call -> call, fails)));
     }
+  }
+
+  /** Whether the baseline has the same calls, so that a deploy has not introduced them. */
+  private static boolean isKnown(List<SpanNode> affected, Compared<SpanNode> calls) {
+    String statement = affected.getFirst().statement();
+    return calls.before().stream().anyMatch(call -> call.statement().equals(statement));
   }
 
   /** If exactly one end has a new version, that end has probably broken the calls. */

@@ -11,6 +11,9 @@ enum CallFailure {
   /** The response rejects the caller's credentials or its request. */
   REJECTED(Side.CALLER),
 
+  /** Either the caller names the wrong thing, or the target has lost it. */
+  NOT_FOUND(Side.TARGET_UNLESS_REACHABLE),
+
   /** The response has another error code, such as that of a rate limit. */
   REFUSED(Side.TARGET),
 
@@ -37,6 +40,8 @@ enum CallFailure {
           "INVALID_ARGUMENT",
           "PERMISSION_DENIED",
           "UNAUTHENTICATED");
+
+  private static final Set<String> ABSENCES = Set.of("404", "405", "NOT_FOUND", "UNIMPLEMENTED");
 
   /** An RPC client sets these codes itself if it gets no response. */
   private static final Set<String> NO_RESPONSE =
@@ -89,7 +94,7 @@ enum CallFailure {
       return Optional.of(POOL_EXHAUSTED);
     }
     if (!NO_RESPONSE.contains(code)) {
-      return Optional.of(REFUSED);
+      return Optional.of(ABSENCES.contains(code) ? NOT_FOUND : REFUSED);
     }
     return callee.isPresent()
         ? ofTimeout(call, callee.get(), usualNanos)

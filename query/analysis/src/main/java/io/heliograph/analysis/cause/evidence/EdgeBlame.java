@@ -62,7 +62,6 @@ final class EdgeBlame {
    * @param clue describes the change; its suspect and strength are replaced
    */
   void add(GraphNode caller, GraphNode target, Side side, double strength, Supplier<Clue> clue) {
-
     addUnchanged(caller, target);
     changes.merge(
         new Ends(caller, target),

@@ -80,7 +80,6 @@ final class StepClues {
   }
 
   private void compareSteps() {
-
     ShareShift all = ShareShift.of(rows, Row::span, _ -> true);
     for (int step = 0; step < steps.size(); step++) {
       compareMinimum(step, all);

@@ -30,6 +30,10 @@ final class UnreachableDependencies {
       Pattern.compile(
           "(?i)connection refused|ECONNREFUSED|(failed to|cannot|could not|unable to) connect");
 
+  /** A server that reports this still serves the connections that it has. */
+  private static final Pattern NO_MORE_CONNECTIONS =
+      Pattern.compile("(?i)too many (clients|connections)|connection slots|max number of clients");
+
   /** A caller has lost a dependency if at most this part of the usual requests still call it. */
   private static final double LOST_SHARE_MAX = 0.5;
 
@@ -148,7 +152,13 @@ final class UnreachableDependencies {
   }
 
   private Optional<Use> unnamed(String service, String message) {
-
+    if (NO_MORE_CONNECTIONS.matcher(message).find()) {
+      return firstLost(service)
+          .or(() ->
+              uses.getOrDefault(service, List.of()).stream()
+                  .filter(use -> use.dependency.type() == GraphNode.Type.DATABASE)
+                  .min(Comparator.comparingDouble(Use::remaining)));
+    }
     return firstLost(service)
         .filter(use -> NO_CONNECTION.matcher(message).find() && isLostByAll(use.dependency));
   }
