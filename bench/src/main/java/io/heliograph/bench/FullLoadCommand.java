@@ -97,10 +97,7 @@ final class FullLoadCommand implements Callable<Integer> {
             : FullLoad.run(
                 server, replay, isQuick ? QUICK_MINUTES : minutes, options.seed(), directory);
     options.write(
-        share == 1 ? name : name + "-x" + share,
-        isSpike ? "A tenfold spike" : "The planned load",
-        runEnvironment,
-        verdict.sections());
+        name, isSpike ? "A tenfold spike" : "The planned load", runEnvironment, verdict.sections());
     DirectoryTree.delete(directory.resolve("data"));
     return verdict;
   }

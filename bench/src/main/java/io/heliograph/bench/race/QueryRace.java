@@ -140,7 +140,7 @@ public final class QueryRace {
       throws IOException, InterruptedException {
     List<RaceQuery> queries =
         chosen(isHeldOut ? HeldOutQueries.of(signal) : RaceQueries.of(signal));
-    RaceTable first = table(signal, "≥ 0.3x");
+    RaceTable first = table(signal, "≥ 0.5x");
     for (RaceQuery query : queries) {
       first.add(query.name(), costs(signal, query, range, servers, first, false));
     }
@@ -148,7 +148,7 @@ public final class QueryRace {
     for (RaceQuery query : queries) {
       repeated.add(query.name(), costs(signal, query, range, servers, repeated, true));
     }
-    List<Section> sections = new ArrayList<>(List.of(repeated.section(title(signal), "≥ 2x")));
+    List<Section> sections = new ArrayList<>(List.of(repeated.section(title(signal), "≥ 2.5x")));
     if (signal == Signal.LOGS && !isHeldOut) {
       sections.add(LogsPage.measure(servers.getFirst(), range, options));
     }

@@ -32,59 +32,42 @@ class ReadmeTableTest {
   void readme_showsThePublishedResults() throws IOException {
     assertThat(Files.readString(Repository.resolve("README.md")))
         .as("README.md is stale: run ./heliograph bench readme")
-        .isEqualTo(ReadmeTable.updated(Repository.resolve("")));
+        .isEqualTo(new ReadmeTable(copy).readme());
+    assertThat(Files.readString(Repository.resolve(ReadmeTable.CHART)))
+        .isEqualTo(new ReadmeTable(copy).chart());
   }
 
   @Test
-  void ingestRow_hasUnfavourableAndMissingFigures_andFlagsABusyMachine() throws IOException {
-    publish(
-        "ingest-logs",
-        "1.95",
-        Figure.of("Heliograph", "CPU per item", 13.64, "µs"),
-        Figure.of("Heliograph", "disk per item, after the stop", 48, "B"),
-        Figure.of("Heliograph", "peak RSS", 708, "MB"),
-        Figure.of("Peer", "CPU per item", Double.NaN, "µs"),
-        Figure.of("Peer", "peak RSS", 292, "MB"));
+  void resultOfAnotherRun_addsItsConditions_andShowsBadAndMissingFigures() throws IOException {
+    publish("spike", "1.95", Figure.of("Heliograph", "lost", 5120, "items"));
 
-    assertThat(ReadmeTable.updated(copy))
-        .contains(
-            "ingest-logs.md) | 13.6 µs CPU, 48.0 B disk, 708 MB memory"
-                + " | Peer: n/a CPU, n/a disk, 292 MB memory"
-                + " | 2 cores of Abacus, 2027-01-02, 01234567-dirty, busy (load 1.95) |\n");
+    assertThat(new ReadmeTable(copy).readme())
+        .contains("**5,120** items are lost; an alert arrives after n/a s")
+        .contains("; and on 2 busy cores of Abacus, at commit 01234567-dirty.");
   }
 
   @Test
-  void queryRow_countsTheSlowerQueries() throws IOException {
+  void chart_hasADotPerQuery_andTheTableTheirMean() throws IOException {
     publish(
-        "queries-logs",
+        "first-queries-logs-held-out",
         "0.10",
-        Figure.of("Peer", "first", 1, "ms"),
-        Figure.of("Peer CPU", "first", 1, "ms"),
-        Figure.of("speedup", "first", 0.5, Figure.RATIO),
-        Figure.of("speedup", "second", 8, Figure.RATIO),
-        Figure.of("speedup", "geometric mean", 2, Figure.RATIO));
+        Figure.of("Peer", "a < b", 1, "ms"),
+        Figure.of("speedup", "a < b", 0.5, Figure.RATIO),
+        Figure.of("speedup", "rare", 32, Figure.RATIO),
+        Figure.of("speedup", "geometric mean", 4, Figure.RATIO));
 
-    assertThat(ReadmeTable.updated(copy))
-        .contains(
-            "queries-logs.md) | speedup 2.00, from 0.500 to 8.00; slower in 1 of 2 queries | Peer"
-                + " | 2 cores of Abacus, 2027-01-02, 01234567-dirty |\n");
+    assertThat(new ReadmeTable(copy).readme()).contains("records | **4.00x** the speed");
+    assertThat(new ReadmeTable(copy).chart().lines().filter(line -> line.contains("cy='84'")))
+        .satisfiesExactly(
+            slower -> assertThat(slower).contains("cx='295'", "a &lt; b"),
+            beyondTheAxis -> assertThat(beyondTheAxis).contains("cx='675'"));
   }
 
   @Test
   void queryRow_withoutAPeer_claimsNoSpeedup() throws IOException {
-    publish("queries-logs", "0.10", Figure.of("Heliograph", "first", 1, "ms"));
+    publish("first-queries-logs-held-out", "0.10", Figure.of("Heliograph", "first", 1, "ms"));
 
-    assertThat(ReadmeTable.updated(copy)).contains("queries-logs.md) | not compared | none ran |");
-  }
-
-  @Test
-  void rowAppears_onlyWithItsResult() throws IOException {
-    Files.deleteIfExists(copy.resolve(ReadmeTable.RESULTS).resolve("spike.json"));
-    assertThat(ReadmeTable.updated(copy)).doesNotContain("spike.md) |");
-
-    publish("spike", "0.10", Figure.of("Heliograph", "lost", 512, "items"));
-    assertThat(ReadmeTable.updated(copy))
-        .contains("spike.md) | lost: 512 items; failed requests: n/a;");
+    assertThat(new ReadmeTable(copy).readme()).contains("records | n/a the speed");
   }
 
   private void publish(String name, String load, Figure... figures) throws IOException {
