@@ -6,6 +6,13 @@ import io.heliograph.storage.DiskSpace;
 import io.heliograph.storage.GuardedClock;
 import io.heliograph.storage.Retention;
 import io.heliograph.storage.RetentionGuard;
+import io.heliograph.storage.budget.SearchBudget;
+import io.heliograph.storage.file.StorageUnavailableException;
+import io.heliograph.storage.index.Candidates;
+import io.heliograph.storage.page.PageReader;
+import io.heliograph.storage.page.RowSet;
+import io.heliograph.storage.partition.PageSink;
+import io.heliograph.storage.partition.maintenance.PageEdit;
 import io.heliograph.storage.remote.RemoteObjects;
 import io.heliograph.testkit.VirtualClock;
 import io.heliograph.testkit.fs.FaultFileSystem;
@@ -72,6 +79,48 @@ class GuardedRetentionTest {
 
   private void leaveFree(long bytes) {
     files.limitCapacity(files.usedBytes() + bytes);
+  }
+
+  @Test
+  void deletion_continuesIfItsPartitionExpiresAndCanNoLongerBeRead() {
+    TextDeletion texts = new TextDeletion(0);
+    PageEdit failingInTheOldPartition =
+        new PageEdit() {
+          @Override
+          public Candidates candidates() {
+            return texts.candidates();
+          }
+
+          @Override
+          public RowSet deleted(PageReader page, SearchBudget budget) {
+            if (page.longs(TextRows.OFFSET).at(0) < FRAMES) {
+              throw new StorageUnavailableException("dropped", new IOException());
+            }
+            return texts.deleted(page, budget);
+          }
+
+          @Override
+          public void rewrite(PageReader page, RowSet kept, PageSink sink) {
+            texts.rewrite(page, kept, sink);
+          }
+        };
+    try (TextStore store = open(ONE_DAY)) {
+      fill(store, "a", 0);
+      clock.advance(Duration.ofHours(20));
+      fill(store, "a", FRAMES);
+      settle(store);
+      var outcome = store.delete("a", failingInTheOldPartition);
+      store.workWhenIdle();
+
+      clock.advance(Duration.ofHours(10));
+      store.pass(clock.unixNanos());
+      for (int round = 0; round < 5; round++) {
+        settle(store);
+      }
+
+      assertThat(outcome).isCompleted();
+      assertThat(store.all("a")).isNotEmpty().noneMatch(row -> texts.deletes(row.text()));
+    }
   }
 
   @Test

@@ -156,11 +156,19 @@ public final class Deletion {
   /** Installs the written result. Returns empty if the next part can begin. */
   private Optional<Step> takeOver(Stripe<?> stripe) {
     DeletionPart current = part;
-    if (current == null || (isWritten && failure != null)) {
+    if (current == null) {
       return Optional.empty();
     }
     if (!isWritten) {
       return Optional.of(Step.IN_PROGRESS);
+    }
+    if (failure != null) {
+      // A drop removes the files that the write has not opened yet.
+      if (current.discardIfDropped(stripe)) {
+        failure = null;
+        closePart();
+      }
+      return Optional.empty();
     }
     DeletionPart.Progress progress = current.takeOver(stripe);
     deletedRows += current.deletedRows();

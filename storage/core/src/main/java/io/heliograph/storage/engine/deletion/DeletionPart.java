@@ -60,6 +60,11 @@ sealed interface DeletionPart permits DeletionPart.Sealed, DeletionPart.Live, Ev
   /** Replaces the old data with the written result. Must be called on the consumer thread. */
   Progress takeOver(Stripe<?> stripe);
 
+  /** Discards a failed write if retention has dropped its partition, and returns whether it has. */
+  default boolean discardIfDropped(Stripe<?> stripe) {
+    return false;
+  }
+
   /** The number of rows that the last {@link #takeOver} removed. */
   long deletedRows();
 
@@ -114,6 +119,15 @@ sealed interface DeletionPart permits DeletionPart.Sealed, DeletionPart.Live, Ev
     public Progress takeOver(Stripe<?> stripe) {
       deletedRows = install(stripe, partition, deleter.edit(), rewritten);
       return Progress.DONE;
+    }
+
+    @Override
+    public boolean discardIfDropped(Stripe<?> stripe) {
+      if (stripe.history().partitions().contains(partition)) {
+        return false;
+      }
+      PartitionRewriter.discard(partition);
+      return true;
     }
 
     @Override
