@@ -19,6 +19,9 @@ import { summaryOf, type Summary } from "./summary";
 import { WhatChanged } from "./WhatChanged";
 import css from "./overview.module.css";
 
+/** Longer than the export interval of metrics. */
+const SILENT_MILLIS = 90_000;
+
 const REFRESH_MILLIS = 15_000;
 const KEYS = [
   { keys: ["g"], does: "+ letter: go to page" },
@@ -73,7 +76,12 @@ export function Overview({ status, fetchedMillis }: OverviewProps) {
         <StateLine summary={isLoading && summary.tone !== "error" ? undefined : summary} />
         <IncidentCards open={open} shared={shared} />
         {(isLosingData || (health.data && !hasRequests)) && (
-          <StatusLights status={status} fetchedMillis={fetchedMillis} feed={undefined} />
+          <StatusLights
+            status={status}
+            fetchedMillis={fetchedMillis}
+            feed={undefined}
+            sinceMillis={fetchedMillis - SILENT_MILLIS}
+          />
         )}
         <div className={css.columns}>
           <div>

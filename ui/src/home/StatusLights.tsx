@@ -39,10 +39,12 @@ interface StatusLightsProps {
   /** When the status was fetched. */
   readonly fetchedMillis: number;
   readonly feed: Feed | undefined;
+  /** A signal without items since this time is off. By default, any item counts. */
+  readonly sinceMillis?: number;
 }
 
 /** One indicator per signal: off, amber if data was rejected, or green. */
-export function StatusLights({ status, fetchedMillis, feed }: StatusLightsProps) {
+export function StatusLights({ status, fetchedMillis, feed, sinceMillis = 0 }: StatusLightsProps) {
   return (
     <div className={css.lamps}>
       {SIGNALS.map(({ signal, name, items, waiting }) => {
@@ -56,8 +58,8 @@ export function StatusLights({ status, fetchedMillis, feed }: StatusLightsProps)
           signal === "metrics" &&
           status !== undefined &&
           isDroppingPoints(status, unixNanosOfMillis(fetchedMillis));
-        const state =
-          store?.failure || isDropping || rejected > 0 ? "warn" : count > 0 ? "on" : "off";
+        const isOn = count > 0 && (store?.newest ?? 0n) >= unixNanosOfMillis(sinceMillis);
+        const state = store?.failure || isDropping || rejected > 0 ? "warn" : isOn ? "on" : "off";
         return (
           <section key={signal} className={css.lamp} data-state={state}>
             <h2>
