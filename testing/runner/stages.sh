@@ -20,6 +20,7 @@ run_stages() {
     renice -n 19 -p "$(exec sh -c 'echo $PPID')" >/dev/null || true
     [ -z "$linted" ] || stage lint lint_modules
     ! is_planned clients released-clients || stage client-builds build_clients
+    ! is_planned slow-browser || install_checkout
   ) &
   planned browser with_server test_ui --only=smoke &
   [ -z "$unit_tests$integration_tests" ] || stage java test_java
@@ -129,6 +130,13 @@ test_ui() {
 build_clients() {
   sh "$root/testing/clients/test.sh" --build >&2 || true
   ! is_planned released-clients || sh "$root/testing/clients/released.sh" --build >&2 || true
+}
+
+# Some browser tests run this application. They report a skip if its installation fails.
+install_checkout() {
+  checkout=$root/clients/javascript
+  [ -d "$checkout" ] && [ ! -d "$checkout/node_modules" ] || return 0
+  npm --prefix "$checkout" ci --prefer-offline --no-audit --no-fund --loglevel=error >&2 || true
 }
 
 run_clients() {
