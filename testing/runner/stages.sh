@@ -136,7 +136,7 @@ build_clients() {
 install_checkout() {
   checkout=$root/clients/javascript
   [ -d "$checkout" ] && [ ! -d "$checkout/node_modules" ] || return 0
-  npm --prefix "$checkout" ci --prefer-offline --no-audit --no-fund --loglevel=error >&2 || true
+  npm --prefix "$checkout" ci --ignore-scripts --prefer-offline --no-audit --no-fund --loglevel=error >&2 || true
 }
 
 run_clients() {
