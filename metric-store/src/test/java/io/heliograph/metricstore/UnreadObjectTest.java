@@ -3,6 +3,7 @@ package io.heliograph.metricstore;
 import static io.heliograph.metricstore.EvictedDay.TENANT;
 import static io.heliograph.metricstore.StoreHarness.budget;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.heliograph.metricstore.read.SelectedSeries;
 import io.heliograph.metricstore.read.SeriesScan;
@@ -27,7 +28,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
@@ -287,12 +287,12 @@ class UnreadObjectTest {
 
   @Test
   void request_thatHangs_blocksNeitherFramesNorCheckpoints() {
-    Semaphore requested = new Semaphore(0);
+    CompletableFuture<Boolean> requested = new CompletableFuture<>();
     CompletableFuture<Boolean> answer = new CompletableFuture<>();
     day.store().close();
     objects.isUnavailable =
         () -> {
-          requested.release();
+          requested.complete(true);
           return answer.join();
         };
     try (ExecutorService threads = Executors.newFixedThreadPool(MetricStore.BACKGROUND_THREADS)) {
@@ -303,7 +303,7 @@ class UnreadObjectTest {
       CompletableFuture<DeletedSeries> outcome =
           harness.requestDeletion(TENANT, Filter.ALL, 0, END);
       try {
-        requested.acquireUninterruptibly();
+        tickUntilDone(harness, requested);
         harness.send(TENANT, Points.gauge("a", "m", Points.point(harness.clock.unixNanos(), 1)));
         CompletableFuture.runAsync(harness.store()::checkpoint)
             .orTimeout(1, TimeUnit.MINUTES)
@@ -312,8 +312,19 @@ class UnreadObjectTest {
       } finally {
         answer.complete(false);
       }
+      tickUntilDone(harness, outcome);
       assertThat(outcome.join().count()).isEqualTo(2);
       harness.store().close();
     }
+  }
+
+  /** Work that was requested during a checkpoint or a compaction starts at a later tick. */
+  private static void tickUntilDone(StoreHarness harness, CompletableFuture<?> result) {
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> {
+          harness.tick();
+          return result.isDone();
+        });
   }
 }
