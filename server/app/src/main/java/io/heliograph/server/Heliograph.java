@@ -88,7 +88,7 @@ public final class Heliograph implements Runnable {
                   // The JVM would report the signal that ended it; a clean stop is a success.
                   Runtime.getRuntime().halt(status);
                 }));
-    warmUp.start(IdleMemory.start()::release);
+    warmUp.start(IdleMemory.start(server.columnCache()::sizeBytes)::release);
     try {
       stopped.await();
     } catch (InterruptedException e) {

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /**
  * Returns memory to the operating system when the process has become idle. An idle server allocates
@@ -22,8 +23,8 @@ final class IdleMemory {
   /** The process is idle if it used less CPU time in an interval: 5% of a core. */
   private static final Duration IDLE_CPU_MAX = INTERVAL.dividedBy(20);
 
-  /** A collection is worth its pause once the heap has grown by a quarter, and by this much. */
-  private static final long GROWTH_BYTES_MIN = 16L << 20;
+  /** A collection is worth its pause once the heap is too large by a quarter, and by this much. */
+  private static final long EXCESS_BYTES_MIN = 16L << 20;
 
   /** The process whose memory is returned. */
   interface Jvm {
@@ -38,19 +39,24 @@ final class IdleMemory {
 
   private final Object lock = new Object();
   private final Jvm jvm;
+  private final LongSupplier cachedBytes;
   private Duration cpuTime = Duration.ZERO;
 
   /** The least size of the heap since it was last shrunk in an idle process. */
   private long retainedBytes;
 
-  IdleMemory(Jvm jvm) {
+  /** The size of the cache when the heap was shrunk. What it has released since is garbage. */
+  private long retainedCachedBytes;
+
+  IdleMemory(Jvm jvm, LongSupplier cachedBytes) {
     this.jvm = jvm;
+    this.cachedBytes = cachedBytes;
     retainedBytes = jvm.heapBytes();
   }
 
   /** Watches this process from now on. */
-  static IdleMemory start() {
-    IdleMemory memory = new IdleMemory(new HotSpot());
+  static IdleMemory start(LongSupplier cachedBytes) {
+    IdleMemory memory = new IdleMemory(new HotSpot(), cachedBytes);
     long seconds = INTERVAL.toSeconds();
     var _ =
         Executors.newSingleThreadScheduledExecutor(
@@ -67,6 +73,7 @@ final class IdleMemory {
       retainedBytes = Math.min(retainedBytes, jvm.heapBytes());
       if (cpuTime.minus(before).compareTo(IDLE_CPU_MAX) < 0 && release()) {
         retainedBytes = jvm.heapBytes();
+        retainedCachedBytes = cachedBytes.getAsLong();
       }
     }
   }
@@ -74,17 +81,18 @@ final class IdleMemory {
   /**
    * Returns the memory now.
    *
-   * @return whether the heap had grown enough to be collected
+   * @return whether the heap was large enough to be collected
    */
   boolean release() {
     synchronized (lock) {
-      boolean hasGrown =
-          jvm.heapBytes() - retainedBytes >= Math.max(GROWTH_BYTES_MIN, retainedBytes / 4);
-      if (hasGrown) {
+      long neededBytes = retainedBytes - Math.max(0, retainedCachedBytes - cachedBytes.getAsLong());
+      boolean isOversized =
+          jvm.heapBytes() - neededBytes >= Math.max(EXCESS_BYTES_MIN, neededBytes / 4);
+      if (isOversized) {
         jvm.shrinkHeap();
       }
       jvm.trimNativeHeap();
-      return hasGrown;
+      return isOversized;
     }
   }
 

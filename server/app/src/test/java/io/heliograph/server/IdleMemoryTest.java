@@ -41,7 +41,24 @@ class IdleMemoryTest {
   }
 
   private final FakeJvm jvm = new FakeJvm();
-  private final IdleMemory memory = new IdleMemory(jvm);
+  private long cachedBytes;
+  private final IdleMemory memory = new IdleMemory(jvm, () -> cachedBytes);
+
+  @Test
+  void expiredCache_isReturnedOnce() {
+    cachedBytes = 1L << 30;
+    jvm.heapBytes += cachedBytes;
+    jvm.liveBytes += cachedBytes;
+    memory.step();
+
+    jvm.liveBytes -= cachedBytes;
+    cachedBytes = 0;
+    memory.step();
+    memory.step();
+
+    assertThat(jvm.heapBytes).isEqualTo(96L << 20);
+    assertThat(jvm.collections).isEqualTo(2);
+  }
 
   @Test
   void memory_isReturnedOnceTheLoadHasEnded() {
@@ -78,7 +95,7 @@ class IdleMemoryTest {
 
     @SuppressWarnings("SystemOut") // the result of this process
     public static void main(String[] arguments) {
-      IdleMemory memory = new IdleMemory(new IdleMemory.HotSpot());
+      IdleMemory memory = new IdleMemory(new IdleMemory.HotSpot(), () -> 0);
       byte[][] live = new byte[4_000][100 << 10];
       Arrays.fill(live, 600, live.length, new byte[0]);
       memory.release();

@@ -20,6 +20,8 @@ import java.util.function.Supplier;
  */
 public final class HostWatch implements AutoCloseable {
 
+  private static final Duration CACHE_EXPIRY_INTERVAL = Duration.ofSeconds(10);
+
   private final ServerClock serverClock;
   private final GuardedClock clock;
   private final DiskSpace disk;
@@ -67,13 +69,15 @@ public final class HostWatch implements AutoCloseable {
   }
 
   private void run() {
-    ColumnCacheExpiry expiry = new ColumnCacheExpiry(columnCache);
+    long seconds = 0;
     ColumnCacheShare share = new ColumnCacheShare(isCacheSizeAuto ? columnCache : ColumnCache.NONE);
     do {
       clock.peers(peerClocks.get());
       clockWatch.step();
       reserve.step();
-      expiry.step();
+      if (++seconds % CACHE_EXPIRY_INTERVAL.toSeconds() == 0) {
+        columnCache.expire(CACHE_EXPIRY_INTERVAL);
+      }
       share.step();
     } while (serverClock.awaitNextRound(closing, Duration.ofSeconds(1)));
     clockWatch.save();
