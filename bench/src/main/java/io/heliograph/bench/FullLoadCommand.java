@@ -87,7 +87,8 @@ final class FullLoadCommand implements Callable<Integer> {
             options.seed());
     PageCache.load(replay.data());
     RunEnvironment runEnvironment =
-        options.runEnvironment("otlpload, seed " + options.seed() + ", share " + replay.share());
+        options.runEnvironment(
+            "otlpload, seed " + options.seed() + ", share " + (float) replay.share());
     String name = isSpike ? "spike" : "full-load";
     Path directory = options.workDirectory(name);
     ServerCommandLine server = BenchOptions.server();
