@@ -10,8 +10,8 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Recursive operations on a directory. */
 public final class DirectoryTree {
@@ -34,35 +34,39 @@ public final class DirectoryTree {
 
   /** Fsyncs all files. Their owner may write and delete files concurrently. */
   public static void force(Path directory) throws IOException {
+    for (Path file : files(directory)) {
+      try (FileChannel channel = FileChannel.open(file)) {
+        channel.force(false);
+      } catch (NoSuchFileException e) {
+        // A running server has merged the file into another.
+      }
+    }
+  }
+
+  /** Lists the regular files, while their owner may delete some. */
+  static List<Path> files(Path directory) throws IOException {
+    List<Path> files = new ArrayList<>();
     Files.walkFileTree(
         directory,
         new SimpleFileVisitor<>() {
           @Override
-          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
-              throws IOException {
-            try (FileChannel channel = FileChannel.open(file)) {
-              channel.force(false);
-              return FileVisitResult.CONTINUE;
-            } catch (IOException e) {
-              return visitFileFailed(file, e);
+          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+            if (attributes.isRegularFile()) {
+              files.add(file);
             }
+            return FileVisitResult.CONTINUE;
           }
 
           @Override
           public FileVisitResult visitFileFailed(Path file, IOException failure)
               throws IOException {
-            if (failure instanceof NoSuchFileException) {
+            if (failure instanceof NoSuchFileException && !file.equals(directory)) {
               return FileVisitResult.CONTINUE;
             }
             throw failure;
           }
         });
-  }
-
-  static List<Path> files(Path directory) throws IOException {
-    try (Stream<Path> tree = Files.walk(directory)) {
-      return tree.filter(Files::isRegularFile).toList();
-    }
+    return files;
   }
 
   public static void delete(Path directory) throws IOException {
