@@ -91,16 +91,17 @@ final class Occurrences {
     int bits = Ints.saturatedCast((long) BITS_PER_KEY * all.size() + 1);
     BitSet seen = new BitSet(bits);
     BitSet repeated = new BitSet(bits);
-    for (Occurrence one : all) {
-      int bit = Math.floorMod(one.recording().key().hashCode(), bits);
+    int[] bitOfEach = new int[all.size()];
+    Arrays.setAll(bitOfEach, i -> Math.floorMod(all.get(i).recording().key().hashCode(), bits));
+    for (int bit : bitOfEach) {
       (seen.get(bit) ? repeated : seen).set(bit);
     }
     List<Occurrence> result = new ArrayList<>(all.size());
     Map<Recording.Key, List<Occurrence>> byKey = new HashMap<>();
-    for (Occurrence one : all) {
-      Recording.Key key = one.recording().key();
-      if (key.hasTrace() && repeated.get(Math.floorMod(key.hashCode(), bits))) {
-        byKey.computeIfAbsent(key, _ -> new ArrayList<>(2)).add(one);
+    for (int i = 0; i < bitOfEach.length; i++) {
+      Occurrence one = all.get(i);
+      if (repeated.get(bitOfEach[i]) && one.recording().key().hasTrace()) {
+        byKey.computeIfAbsent(one.recording().key(), _ -> new ArrayList<>(2)).add(one);
       } else {
         result.add(one);
       }

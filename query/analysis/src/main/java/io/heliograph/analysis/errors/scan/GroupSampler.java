@@ -1,6 +1,7 @@
 package io.heliograph.analysis.errors.scan;
 
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -14,7 +15,9 @@ final class GroupSampler {
   /** The highest capacity. */
   static final int EXCEPTIONS_MAX = 20_000;
 
+  /** Recordings stay in the order of their allocation, in which they are read much faster. */
   private final Map<GroupSource, Map<Recording.Key, Recording>> sources = new HashMap<>();
+
   private int level;
   private int size;
 
@@ -30,7 +33,7 @@ final class GroupSampler {
       raiseLevel(sampleLevel);
     }
     Map<Recording.Key, Recording> kept =
-        sources.computeIfAbsent(recordings.source(), _ -> new HashMap<>());
+        sources.computeIfAbsent(recordings.source(), _ -> new LinkedHashMap<>());
     size -= kept.size();
     for (Recording recording : recordings.list()) {
       if (level == sampleLevel || recording.key().isSampled(level)) {
