@@ -22,7 +22,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 
 /**
@@ -64,14 +64,16 @@ public record Projection(Map<Field, Column> columns, SpanParts parts) {
   /**
    * Adds a computed number for each span.
    *
-   * @param numbers returns a number for each row of a page
+   * @param numbers returns a number for each row of a page; only those of the given rows are used
    * @param inputs the parts that it reads, and those of the other columns
    */
-  public Projection withNumbers(Field name, Function<SpanPage, long[]> numbers, SpanParts inputs) {
+  public Projection withNumbers(
+      Field name, BiFunction<SpanPage, RowSet, long[]> numbers, SpanParts inputs) {
     return with(
         name,
-        (page, _) ->
-            List.of(new Values.Longs(LongColumn.of(numbers.apply(page)), ValueRows.identity())),
+        (page, rows) ->
+            List.of(
+                new Values.Longs(LongColumn.of(numbers.apply(page, rows)), ValueRows.identity())),
         inputs);
   }
 

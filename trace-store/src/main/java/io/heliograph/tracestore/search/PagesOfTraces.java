@@ -33,7 +33,7 @@ final class PagesOfTraces {
   private static final int BATCH = 2_048;
 
   /** A lookup of one trace in one partition costs about as much as probing this many rows. */
-  private static final int ROWS_PER_LOOKUP = 100;
+  private static final int ROWS_PER_LOOKUP = 500;
 
   private final TraceReads reads;
   private final List<TraceId> traceIds;

@@ -11,6 +11,7 @@ import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.page.LongColumn;
+import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.storage.table.LongNumbers;
 import io.heliograph.tracestore.extract.JoinedSpans;
@@ -112,18 +113,22 @@ final class CallScan implements Accumulator<JoinedSpans, CallScan> {
     new TableCalls(spans).addAll();
   }
 
-  private static long[] roles(SpanPage page) {
-    long[] roles = page.kinds().toArray();
-    long[] statuses = page.statuses().toArray();
+  private static long[] roles(SpanPage page, RowSet wanted) {
+    int[] rows = wanted.toArray();
+    long[] kinds = new long[rows.length];
+    long[] statuses = new long[rows.length];
+    page.kinds().read(wanted, kinds);
+    page.statuses().read(wanted, statuses);
+    long[] roles = new long[page.rowCount()];
     Supplier<PageStrings> operations =
         Suppliers.memoize(() -> new PageStrings(page, OPERATION_KEYS));
-    for (int row = 0; row < roles.length; row++) {
-      roles[row] =
-          switch ((int) roles[row]) {
+    for (int i = 0; i < rows.length; i++) {
+      roles[rows[i]] =
+          switch ((int) kinds[i]) {
             case TraceCalls.SERVER -> SERVER | STARTS_ON_ARRIVAL;
-            case TraceCalls.CLIENT -> statuses[row] == STATUS_ERROR ? 0 : CLIENT_WITHOUT_ERROR;
+            case TraceCalls.CLIENT -> statuses[i] == STATUS_ERROR ? 0 : CLIENT_WITHOUT_ERROR;
             case TraceCalls.CONSUMER ->
-                operations.get().at(row).equals("process") ? STARTS_ON_ARRIVAL : 0;
+                operations.get().at(rows[i]).equals("process") ? STARTS_ON_ARRIVAL : 0;
             default -> 0;
           };
     }

@@ -78,17 +78,19 @@ final class LatencyAnalysis {
       response.getIncompleteBuilder().setQuery(query.incomplete()).setCount(incompleteCount());
     }
     Explanations explanations = new Explanations(context.shards(), context.logs());
-    int compared = isLarge(query.range()) ? COMPARED_IN_LARGE_RANGE : Sample.SIZE_MAX;
+    boolean isLarge = isLarge(query.range());
+    int compared = isLarge ? COMPARED_IN_LARGE_RANGE : Sample.SIZE_MAX;
     response.addAllTailAttributes(
         new TailAttributes(explanations, call, overall, compared, warnings).find());
-    HostOffsets offsets = offsets(query.range(), sets);
+    HostOffsets offsets = offsets(query.range(), isLarge, sets);
     response.setOverall(overall.message(query.range(), offsets));
     sets.stream().skip(1).forEach(set -> response.addGroups(set.message(query.range(), offsets)));
     query
         .baseline()
         .ifPresent(range -> {
           var baseline = analyze(range, false, OptionalDouble.of(overall.tailQuantile()));
-          response.setBaseline(baseline.getFirst().message(range, offsets(range, baseline)));
+          response.setBaseline(
+              baseline.getFirst().message(range, offsets(range, isLarge(range), baseline)));
         });
     return response
         .setFinding(Findings.finding(response))
@@ -224,10 +226,10 @@ final class LatencyAnalysis {
     return count("{ }", range) > smallRangeSpansMax;
   }
 
-  private HostOffsets offsets(TimeRange range, List<Distribution> sets) {
+  private HostOffsets offsets(TimeRange range, boolean isLarge, List<Distribution> sets) {
     return new HostOffsets(() -> {
       List<TraceId> traceIds = List.of();
-      if (isLarge(range)) {
+      if (isLarge) {
         traceIds =
             sets.stream()
                 .flatMap(one -> one.set().sampled())

@@ -238,7 +238,10 @@ public final class PageFilter {
       Values.Binary values, ValuePredicate test, RowSet wanted, SearchBudget budget) {
     BytesColumn column = values.column();
     return switch (values.type()) {
-      case BYTES -> column.in(TextScan.entries(column, test::binary, budget), wanted);
+      case BYTES ->
+          isDense(wanted, column)
+              ? column.in(TextScan.entries(column, test::binary, budget), wanted)
+              : TextScan.values(column, wanted, test::binary);
       case ARRAY -> {
         CompositeMatcher elements = new CompositeMatcher(test);
         yield withAny(test.required(), column, elements::array, wanted, budget);
