@@ -15,7 +15,7 @@ final class GroupSampler {
   /** The highest capacity. */
   static final int EXCEPTIONS_MAX = 20_000;
 
-  /** Recordings stay in the order of their allocation, in which they are read much faster. */
+  /** Recordings stay in the order of their allocation, which saves cache misses. */
   private final Map<GroupSource, Map<Recording.Key, Recording>> sources = new HashMap<>();
 
   private int level;
