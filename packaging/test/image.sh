@@ -85,4 +85,12 @@ native_code_is_loaded() {
     grep -q native_epoll "/proc/$server/maps"
 }
 test_that "the native code of zstd, TLS and epoll is loaded" native_code_is_loaded
+
+# The body is an empty request in Snappy's block format.
+takes_a_remote_write() {
+  printf '\000' | request -H 'Content-Type: application/x-protobuf' -H 'Content-Encoding: snappy' \
+    --data-binary @- "$query/prometheus/api/v1/write" &&
+    grep -q 'libsnappyjava.so (deleted)' "/proc/$server/maps"
+}
+test_that "remote write loads the native code of Snappy, and leaves no file" takes_a_remote_write
 test_that "the server stops cleanly" stop_server

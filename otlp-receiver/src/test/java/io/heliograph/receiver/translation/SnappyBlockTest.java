@@ -76,7 +76,7 @@ final class SnappyBlockTest {
   }
 
   @Test
-  void ownEncoding_isReadByNettyAndByTheOwnDecoder() throws IOException {
+  void encodedBlock_isDecodedHereAndByNetty() throws IOException {
     SplittableRandom random = Seeds.random("SnappyBlockTest.encoding");
     for (int round = 0; round < 40; round++) {
       byte[] plain = new byte[random.nextInt(1 << random.nextInt(18))];
@@ -150,6 +150,8 @@ final class SnappyBlockTest {
       strings = {
         "ff060000734e61507059",
         "ffffffffff",
+        "ffffffff0f",
+        "8080808008",
         "ffffffffffff01",
         "04010000",
         "0400610861",
