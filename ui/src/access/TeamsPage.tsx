@@ -23,7 +23,7 @@ import css from "./access.module.css";
 
 /** Lists and edits the teams of a tenant, and the owners of its documents. */
 export function TeamsPage() {
-  const refusal = usePermissionError("administer", "");
+  const permissionError = usePermissionError("administer", "");
   return (
     <div className={settings.text}>
       <h1>Teams</h1>
@@ -31,7 +31,7 @@ export function TeamsPage() {
         A team sees only its own services. Its members are single sign-on groups, and the tokens
         that were created for it.
       </p>
-      {refusal ? <p>{refusal}</p> : <Teams />}
+      {permissionError ? <p>{permissionError}</p> : <Teams />}
     </div>
   );
 }

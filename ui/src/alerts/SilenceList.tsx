@@ -22,7 +22,7 @@ import css from "./receivers.module.css";
 /** The active silences. Every silence expires. */
 export function SilenceList() {
   const silences = useAlertDocuments("alert-silence");
-  const refusal = usePermissionError("write");
+  const permissionError = usePermissionError("write");
   if (!silences.data) {
     return silences.error ? (
       <Failure what="Could not load the silences" query={silences} />
@@ -39,8 +39,8 @@ export function SilenceList() {
         notifications. Incidents from anomaly detection have the labels{" "}
         <code className="mono">alertname=Incident</code> and <code className="mono">service</code>.
       </p>
-      {refusal ? (
-        <p>You cannot create or expire silences. {refusal}</p>
+      {permissionError ? (
+        <p>You cannot create or expire silences. {permissionError}</p>
       ) : (
         <div className={css.add}>
           <SilenceForm />

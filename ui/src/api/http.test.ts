@@ -96,7 +96,7 @@ test.each([
     "Limit exceeded: queries: 9. Try again in 3 s.",
   ],
   [429, '{"status":"error","error":"queries: 9"}', {}, "Limit exceeded: queries: 9."],
-])("a refusal with %i is a sentence: %s", async (status, body, headers, sentence) => {
+])("a rejection with %i is a sentence: %s", async (status, body, headers, sentence) => {
   respondWith(body, { status, headers });
   await expect(new HttpClient("").getJson("/status")).rejects.toThrow(
     new ApiError(status, sentence, undefined, []),

@@ -14,13 +14,13 @@ interface GuardedButtonProps extends ComponentProps<typeof Button> {
 
 /** A button that needs a permission. Without it, the button is disabled and shows the reason. */
 export function GuardedButton({ needs, owner, rpc, ...rest }: GuardedButtonProps) {
-  const refusal = usePermissionError(needs, owner);
+  const permissionError = usePermissionError(needs, owner);
   const isDenied = useIsDenied();
   return isDenied(rpc, needs) ? null : (
     <Button
       {...rest}
-      disabled={refusal !== undefined || rest.disabled}
-      title={refusal ?? rest.title}
+      disabled={permissionError !== undefined || rest.disabled}
+      title={permissionError ?? rest.title}
     />
   );
 }

@@ -22,7 +22,7 @@ interface DashboardMenuProps {
 /** The menu of less common dashboard actions. */
 export function DashboardMenu({ name, dashboard }: DashboardMenuProps) {
   const { http } = useSession();
-  const refusal = usePermissionError("write");
+  const permissionError = usePermissionError("write");
   const [, go] = useDashboardSearch();
   const navigate = useNavigate({ from: "/dashboards/$id" });
   const [isOpen, setOpen] = useState(false);
@@ -43,7 +43,7 @@ export function DashboardMenu({ name, dashboard }: DashboardMenuProps) {
     );
   const entries: readonly (readonly [string, () => void])[] = [
     ...(isNew ? [] : ([["History", () => go({ pane: "history", panel: undefined })]] as const)),
-    ...(isNew || refusal ? [] : ([["Duplicate", duplicate]] as const)),
+    ...(isNew || permissionError ? [] : ([["Duplicate", duplicate]] as const)),
     ["Download", () => download(`${name}.json`, dashboard)],
     [
       "Download for Grafana",

@@ -38,8 +38,8 @@ interface EditableDashboardProps {
 export function EditableDashboard({ copy, dashboard, leavingRef }: EditableDashboardProps) {
   const [search, go] = useDashboardSearch();
   const owner = copy.stored?.info.team;
-  const refusal = usePermissionError("write", owner);
-  const isEditing = !refusal && (search.edit === "on" || copy.name === NEW);
+  const permissionError = usePermissionError("write", owner);
+  const isEditing = !permissionError && (search.edit === "on" || copy.name === NEW);
   const panel = search.panel === undefined ? undefined : dashboard.panels[Number(search.panel)];
   // Outside edit mode, the panel in the URL would be shown maximized.
   const toggleEditing = () =>
@@ -56,8 +56,8 @@ export function EditableDashboard({ copy, dashboard, leavingRef }: EditableDashb
     void copy.save();
   };
   useKeys({
-    ...(!refusal && { e: toggleEditing }),
-    ...(!refusal && copy.isChanged && { "Control+s": save }),
+    ...(!permissionError && { e: toggleEditing }),
+    ...(!permissionError && copy.isChanged && { "Control+s": save }),
   });
   const add = () => {
     const next = withPanel(dashboard, NEW_PANEL);

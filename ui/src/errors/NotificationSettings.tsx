@@ -12,17 +12,22 @@ const EVENTS = [
 /** The events that notify the tenant's receivers. */
 export function NotificationSettings({ stored }: { readonly stored: ErrorNotifications }) {
   const change = useErrorChange(setErrorNotifications);
-  const refusal = usePermissionError("write", "");
+  const permissionError = usePermissionError("write", "");
   const shown = { ...stored, ...(change.isPending ? change.variables : {}) };
   return (
-    <div className={css.notify} role="group" aria-label="Notify receivers of" title={refusal}>
+    <div
+      className={css.notify}
+      role="group"
+      aria-label="Notify receivers of"
+      title={permissionError}
+    >
       <span className="text3">Notify receivers of</span>
       {EVENTS.map(([event, name]) => (
         <label key={event}>
           <input
             type="checkbox"
             checked={shown[event]}
-            disabled={refusal !== undefined}
+            disabled={permissionError !== undefined}
             onChange={({ target }) => change.mutate({ [event]: target.checked })}
           />
           {name}

@@ -55,7 +55,7 @@ function effectOf(verdict: IncidentVerdict, { rule }: Incident, service: string)
 export function Verdicts({ incident, service, proposed, onClose, children }: VerdictsProps) {
   const { http } = useSession();
   const owner = isShared(incident) ? "" : undefined;
-  const refusal = usePermissionError("write", owner);
+  const permissionError = usePermissionError("write", owner);
   const [open, setOpen] = useState<IncidentVerdict>();
   const label = useChange(({ verdict, reason }: { verdict?: IncidentVerdict; reason: string }) =>
     labelIncident(http, incident.id, verdict, reason),
@@ -78,17 +78,17 @@ export function Verdicts({ incident, service, proposed, onClose, children }: Ver
           key={verdict}
           type="button"
           aria-pressed={current?.verdict === verdict}
-          disabled={label.isPending || refusal !== undefined}
+          disabled={label.isPending || permissionError !== undefined}
           onClick={() => (verdict === "expected" ? setOpen(verdict) : submit(verdict))}
         >
           <b>{NAMES[verdict]}</b>
           <span>{effectOf(verdict, incident, plainText(service))}</span>
         </button>
       ))}
-      {refusal && (
+      {permissionError && (
         <p className="text2">
           {isShared(incident) && "This incident also affects other teams' services. "}
-          {refusal}
+          {permissionError}
         </p>
       )}
       {current && (
@@ -116,7 +116,7 @@ export function Verdicts({ incident, service, proposed, onClose, children }: Ver
       )}
       <ErrorMessage error={label.error} />
       {children}
-      {pending && !refusal && (
+      {pending && !permissionError && (
         <ConfirmVerdict
           verdict={pending}
           effect={effectOf(pending, incident, plainText(service))}

@@ -7,7 +7,7 @@ import type { Shape } from "../series/chartData";
 import { heatOf } from "../series/heat";
 import { Heatmap } from "../series/Heatmap";
 import { measuresExemplars, unitOfQuery } from "../series/quantity";
-import { thinned } from "../series/thinned";
+import { sampleExemplars } from "../series/sampleExemplars";
 import type { Exemplars } from "../series/exemplarMarks";
 import { TimeChart } from "../series/TimeChart";
 import type { SeriesChoice } from "../series/useSeriesChoice";
@@ -73,7 +73,7 @@ export function MetricCharts({
   const found = useExemplars(measured?.text ?? "", true).data;
   const exemplars = useMemo(
     (): Exemplars => ({
-      list: thinned(found ?? [], range, EXEMPLARS_SHOWN),
+      list: sampleExemplars(found ?? [], range, EXEMPLARS_SHOWN),
       isMeasured: measured !== undefined && measuresExemplars(measured.text),
       open,
     }),

@@ -20,7 +20,7 @@ interface NoteFormProps {
 /** Creates, edits or deletes a note. Read-only without the write permission. */
 export function NoteForm({ note, newest, done }: NoteFormProps) {
   const { http, rangeText, refresh } = useSession();
-  const refusal =
+  const permissionError =
     usePermissionError("write") ??
     (http.tenant.startsWith("_") ? "Notes cannot be added to system tenants." : undefined);
   const [fields, setFields] = useState(() => fieldsOf(note));
@@ -53,7 +53,7 @@ export function NoteForm({ note, newest, done }: NoteFormProps) {
   const bound = (name: keyof NoteFields) => ({
     className: controls.input,
     value: fields[name],
-    readOnly: refusal !== undefined,
+    readOnly: permissionError !== undefined,
     onChange: (event: { readonly target: { readonly value: string } }) =>
       setFields({ ...fields, [name]: event.target.value }),
   });
@@ -95,12 +95,12 @@ export function NoteForm({ note, newest, done }: NoteFormProps) {
             : changing.error.message}
         </p>
       )}
-      {refusal && <p className="text3">{refusal}</p>}
+      {permissionError && <p className="text3">{permissionError}</p>}
       <footer>
         <Button
           type="submit"
           variant="primary"
-          disabled={refusal !== undefined || changing.isPending}
+          disabled={permissionError !== undefined || changing.isPending}
         >
           Save
         </Button>
@@ -110,7 +110,7 @@ export function NoteForm({ note, newest, done }: NoteFormProps) {
         <span className="grow" />
         {saved && (
           <Button
-            disabled={refusal !== undefined || changing.isPending}
+            disabled={permissionError !== undefined || changing.isPending}
             onClick={() => changing.mutate(() => deleteNote(http, saved), { onSuccess: done })}
           >
             Delete

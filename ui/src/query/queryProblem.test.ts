@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { ApiError } from "../api/http";
 import { problemOf } from "./queryProblem";
 
-const refusal = (description: string) =>
+const rejection = (description: string) =>
   new ApiError(400, "", undefined, [{ field: "query", description }]);
 
 test("the server's line and column become a place in the text", () => {
@@ -10,13 +10,13 @@ test("the server's line and column become a place in the text", () => {
   expect(
     problemOf(
       { language: "traceql", text },
-      refusal("2:3: parse error: unexpected 'raet' (expected: a function)"),
+      rejection("2:3: parse error: unexpected 'raet' (expected: a function)"),
     ),
   ).toEqual({ place: { start: 13, end: 13 }, message: "unexpected 'raet' (expected: a function)" });
 });
 
-test("a refusal without a place is shown, another failure is not the query's", () => {
-  expect(problemOf({ language: "traceql", text: "{}" }, refusal("makes series"))?.message).toBe(
+test("a rejection without a place is shown, another failure is not the query's", () => {
+  expect(problemOf({ language: "traceql", text: "{}" }, rejection("makes series"))?.message).toBe(
     "makes series",
   );
   expect(problemOf({ language: "traceql", text: "{}" }, new Error("gone"))).toBeUndefined();

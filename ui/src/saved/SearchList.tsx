@@ -26,7 +26,7 @@ interface SearchListProps {
 export default function SearchList({ page, close }: SearchListProps) {
   const { http } = useSession();
   const router = useRouter();
-  const refusal = usePermissionError("write");
+  const permissionError = usePermissionError("write");
   const queries = useQueryClient();
   const key = ["saved searches", http.tenant, http.principal, page];
   const found = useQuery({
@@ -47,8 +47,8 @@ export default function SearchList({ page, close }: SearchListProps) {
   const error = changing.error ?? found.error;
   return (
     <>
-      {refusal ? (
-        <p>You cannot save searches. {refusal}</p>
+      {permissionError ? (
+        <p>You cannot save searches. {permissionError}</p>
       ) : (
         <SaveForm page={page} save={(save) => changing.mutate(save)} />
       )}

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { gridOf, readFrame } from "../api/queried";
 import { unixNanos } from "../time/units";
 import { legendOf, orderedBy, seriesSetOf } from "./seriesSet";
-import { thinned } from "./thinned";
+import { sampleExemplars } from "./sampleExemplars";
 
 const grid = gridOf({ start: unixNanos(0n), end: unixNanos(3n) }, 1);
 const set = (...series: [Record<string, string>, number[]][]) =>
@@ -44,7 +44,7 @@ test("values are summed up without what is missing, and sorted with it last", ()
 test("a legend has the labels it names", () =>
   expect(legendOf("{{job}} on {{ host }}{{none}}", { job: "a", host: "x" })).toBe("a on x"));
 
-test("of many exemplars the greatest of each stretch of time stay", () => {
+test("of many exemplars the greatest of each interval of time stay", () => {
   const exemplar = (time: bigint, value: number) => ({
     time: unixNanos(time),
     value,
@@ -52,7 +52,7 @@ test("of many exemplars the greatest of each stretch of time stay", () => {
     traceId: "",
     spanId: "",
   });
-  const left = thinned(
+  const left = sampleExemplars(
     [exemplar(1n, 5), exemplar(4n, 9), exemplar(12n, 1)],
     { start: unixNanos(0n), end: unixNanos(100n) },
     10,

@@ -30,7 +30,7 @@ function follow(open: OpenTail): readonly string[] {
   return events;
 }
 
-test("a lost tail is opened again behind its last cursor, also after a refusal", async () => {
+test("a lost tail is opened again behind its last cursor, also after a rejection", async () => {
   const cursors: string[] = [];
   const events = follow(async function* (cursor, signal) {
     cursors.push(cursor);
