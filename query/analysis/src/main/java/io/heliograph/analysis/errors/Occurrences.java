@@ -38,20 +38,20 @@ final class Occurrences {
           .reversed()
           .thenComparing(Occurrence.BY_TIME);
 
-  private record Thinned(Fingerprint fingerprint, int level) {}
+  private record Sampled(Fingerprint fingerprint, int level) {}
 
   private Occurrences() {}
 
   /** Returns the occurrences by group ID, in any order. */
   static Map<String, List<Occurrence>> of(Collection<GroupSample> samples, SearchBudget budget) {
     List<Occurrence> all = new ArrayList<>();
-    List<Thinned> thinned =
+    List<Sampled> sampled =
         samples.stream()
             .filter(sample -> sample.level() > 0)
-            .map(sample -> new Thinned(fingerprint(sample), sample.level()))
+            .map(sample -> new Sampled(fingerprint(sample), sample.level()))
             .toList();
     for (GroupSample sample : samples) {
-      int level = level(sample, thinned);
+      int level = level(sample, sampled);
       for (Recordings each : sample.at(level).sources()) {
         budget.reserve((long) RECORDING_BYTES * each.list().size());
         for (Recording recording : each.list()) {
@@ -68,10 +68,10 @@ final class Occurrences {
   }
 
   /* A shorter recording is recognized only if the longer one is in the sample too. */
-  private static int level(GroupSample sample, List<Thinned> thinned) {
+  private static int level(GroupSample sample, List<Sampled> sampled) {
     Fingerprint own = fingerprint(sample);
     int level = sample.level();
-    for (Thinned other : thinned) {
+    for (Sampled other : sampled) {
       if (other.fingerprint().continues(own)) {
         level = Math.max(level, other.level());
       }

@@ -68,7 +68,7 @@ final class CountChecks {
 
   void run(List<MetricOmission> omissions) {
     IndicatorChecks checks = objective.checks();
-    checks.inexact().forEach(this::doubt);
+    checks.inexact().forEach(this::markUncertain);
     try {
       if (objective.slo().hasRatio()) {
         checks.selectors().forEach(this::checkSeries);
@@ -77,26 +77,28 @@ final class CountChecks {
       checks.probes().forEach(this::probe);
       checks.firstValues().ifPresent(this::checkFirstValues);
     } catch (EvaluationException e) {
-      doubt("The counts could not be checked: " + e.getMessage());
+      markUncertain("The counts could not be checked: " + e.getMessage());
     }
     if (queries.hasSkippedValues()) {
-      doubt("Some counts were NaN or infinite, so the events of those periods are missing.");
+      markUncertain(
+          "Some counts were NaN or infinite, so the events of those periods are missing.");
     }
     if (queries.lacksSpans(start, end)) {
-      doubt(SloNotices.THINNED);
+      markUncertain(SloNotices.THINNED);
     }
-    SloNotices.ofOmissions(omissions, checks.selectors(), start, end).forEach(this::doubt);
-    SloNotices.ofSizeLimits(queries.horizons(), objective.signal(), start).forEach(this::doubt);
+    SloNotices.ofOmissions(omissions, checks.selectors(), start, end).forEach(this::markUncertain);
+    SloNotices.ofSizeLimits(queries.horizons(), objective.signal(), start)
+        .forEach(this::markUncertain);
   }
 
-  private void doubt(String notice) {
+  private void markUncertain(String notice) {
     notices.add(notice);
     isUncertain = true;
   }
 
   private void probe(Probe probe) {
     if (!notices.contains(probe.notice()) && probe.queries().stream().allMatch(this::occurs)) {
-      doubt(probe.notice());
+      markUncertain(probe.notice());
     }
   }
 
@@ -122,7 +124,7 @@ final class CountChecks {
     } else if (occursRecently(selector.metricHasSamples()) || occurs(selector.metricHasSamples())) {
       notices.add(selector.written() + " matches no series" + advice + "labels.");
     } else {
-      doubt(metric + " has no series" + advice + "name.");
+      markUncertain(metric + " has no series" + advice + "name.");
     }
   }
 
@@ -141,10 +143,10 @@ final class CountChecks {
     Events window = timeline.since(start);
     double tolerance = BUDGET_ERROR_MAX * objective.budget() * Math.max(0, window.total());
     if (-window.counted() > tolerance || hasExcess(true, tolerance)) {
-      doubt(excess("good", "hides bad events"));
+      markUncertain(excess("good", "hides bad events"));
     }
     if (window.counted() - window.total() > tolerance || hasExcess(false, tolerance)) {
-      doubt(excess("bad", "is impossible"));
+      markUncertain(excess("bad", "is impossible"));
     }
   }
 

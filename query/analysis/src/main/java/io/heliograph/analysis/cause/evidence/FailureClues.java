@@ -44,7 +44,7 @@ final class FailureClues {
 
   private void compare(Compared<ServiceRequest> requests) {
     add(requests, " fails", 1, span -> span.type().isFailed());
-    // No client span reports the refusals of a service whose callers send no spans.
+    // No client span reports the rejections of a service whose callers send no spans.
     add(
         requests,
         " is refused",

@@ -34,7 +34,7 @@ import java.util.function.Supplier;
 final class PageDetails {
 
   /** A server span with one of these codes has no error status, but did not do its work. */
-  private static final Set<String> REFUSALS = Set.of("401", "403", "429");
+  private static final Set<String> REJECTION_CODES = Set.of("401", "403", "429");
 
   private static final List<String> STATUS_KEYS =
       Convention.keysOf(Convention.RPC_STATUS, Convention.HTTP_STATUS);
@@ -78,7 +78,7 @@ final class PageDetails {
       detail = cache.shared(new SpanDetail(detail.statement(), statusCode(row), message(row)));
     } else if (type.kind() == SpanParents.SERVER && span.parentId() == 0) {
       String code = numericCodes.get().getOrDefault(row, "");
-      detail = REFUSALS.contains(code) ? cache.shared(new SpanDetail("", code, "")) : detail;
+      detail = REJECTION_CODES.contains(code) ? cache.shared(new SpanDetail("", code, "")) : detail;
     }
     return detail.equals(SpanDetail.NONE) ? span : span.with(detail);
   }

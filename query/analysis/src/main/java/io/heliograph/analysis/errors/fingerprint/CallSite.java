@@ -76,7 +76,7 @@ record CallSite(
    * @param inner the calls between the application and the throw
    */
   private static boolean locates(Ownership own, Language language, String type, List<Call> inner) {
-    if (own.isDoubtful() || own.calls().isEmpty()) {
+    if (own.isUncertain() || own.calls().isEmpty()) {
       return false;
     }
     StackTrace.Frame frame = own.calls().getFirst().frame();

@@ -17,10 +17,10 @@ import java.util.stream.Stream;
  * unknown library cannot hide the application behind it. Immutable.
  *
  * @param calls the most specific first
- * @param isDoubtful whether the exception may come from a library although the calls include the
+ * @param isUncertain whether the exception may come from a library although the calls include the
  *     one that threw it
  */
-record Ownership(List<Call> calls, boolean isDoubtful) {
+record Ownership(List<Call> calls, boolean isUncertain) {
 
   /** One call would merge all callers of a helper; many would split a group at any refactoring. */
   private static final int CALLS_PER_OWNER = 3;
