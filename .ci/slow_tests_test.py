@@ -100,7 +100,8 @@ class ListTest(unittest.TestCase):
             name = path.removeprefix("ui/test/")
             if f'"{name.removesuffix(".test.ts")}"' not in smoke:
                 names.add(name)
-        self.assertEqual(names, {t.name for t in read_tests()}, "update testing/slow-tests.txt")
+        listed = [t.name for t in read_tests()]
+        self.assertCountEqual(names, listed, "update testing/slow-tests.txt")
 
     def test_subjects_exist_and_each_test_fits_the_budget(self):
         for test in read_tests():
