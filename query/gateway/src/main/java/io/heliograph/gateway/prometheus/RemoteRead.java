@@ -32,6 +32,7 @@ import java.util.StringJoiner;
 /**
  * Remote read: responds to a {@code prometheus.ReadRequest} with a {@code ReadResponse}, the
  * response type that every client supports. Field numbers are from Prometheus's {@code prompb}.
+ * Generated messages would take over three times the heap of the encoded response.
  */
 final class RemoteRead {
 
