@@ -2,6 +2,7 @@ package io.heliograph.server.differential;
 
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
 import io.heliograph.server.differential.CaseFile.Block;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -29,7 +30,12 @@ public final class RecordedResponses {
           "percentile_accuracy",
           "value_counts",
           "min_value_count",
-          "span_condition");
+          "span_condition",
+          "burn",
+          "burn_reason");
+
+  /** A server forgets late spans when it restarts, which removes this notice from an SLO. */
+  private static final String LATE_SPANS_NOTICE = "Spans that arrived more than 5 minutes late";
 
   private record Request(String rpc, String text) {}
 
@@ -69,23 +75,30 @@ public final class RecordedResponses {
     List<String> found = new ArrayList<>();
     responses.forEach((request, recorded) -> {
       Map<String, Object> response = endpoint.query(request.rpc, request.text, false);
+      Set<String> ignored = ignoredFields(recorded);
       Optional<String> difference =
           corrected.contains(request.rpc)
               ? TreeDifference.first(statistics(recorded), statistics(response))
-              : TreeDifference.first(withoutAdded(recorded), withoutAdded(response));
+              : TreeDifference.first(without(ignored, recorded), without(ignored, response));
       difference.ifPresent(
           text -> found.add("%s %s%n  %s".formatted(request.rpc, request.text, text)));
     });
     return found;
   }
 
-  private static Object withoutAdded(Object tree) {
+  private static Set<String> ignoredFields(Map<String, Object> recorded) {
+    return recorded.toString().contains(LATE_SPANS_NOTICE)
+        ? Sets.union(ADDED_FIELDS, Set.of("notices", "uncertain"))
+        : ADDED_FIELDS;
+  }
+
+  private static Object without(Set<String> ignored, Object tree) {
     return switch (tree) {
       case Map<?, ?> fields ->
           Maps.transformValues(
-              Maps.filterKeys(fields, name -> !ADDED_FIELDS.contains(name)),
-              RecordedResponses::withoutAdded);
-      case List<?> elements -> Lists.transform(elements, RecordedResponses::withoutAdded);
+              Maps.filterKeys(fields, name -> !ignored.contains(name)),
+              value -> without(ignored, value));
+      case List<?> elements -> Lists.transform(elements, element -> without(ignored, element));
       default -> tree;
     };
   }
