@@ -136,6 +136,12 @@ public final class IngestExchange {
       next.close();
       ingestion.rejectMalformed(current, "body", describe(e), this::respond);
       return;
+    } catch (RuntimeException | Error e) {
+      // Such as a native library that cannot be loaded. The worker logs it.
+      next.close();
+      ingestion.rejectForNow(
+          current, "the server failed to decode the body; see its log", this::respond);
+      throw e;
     }
     switch (fill) {
       case COMPLETE -> {
