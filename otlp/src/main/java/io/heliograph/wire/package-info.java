@@ -7,9 +7,8 @@
  * resources, scopes and items of a request; {@link io.heliograph.wire.ResourceView}, {@link
  * io.heliograph.wire.ScopeView}, {@link io.heliograph.wire.AttributesView} and {@link
  * io.heliograph.wire.AnyValueView} are views of the common messages; {@link
- * io.heliograph.wire.WireWriter} writes; {@link io.heliograph.wire.Snappy} compresses messages for
- * Prometheus and Loki. The signals are in {@code wire.trace}, {@code wire.log} and {@code
- * wire.metric}; {@code wire.validation} decides which items are valid.
+ * io.heliograph.wire.WireWriter} writes. The signals are in {@code wire.trace}, {@code wire.log}
+ * and {@code wire.metric}; {@code wire.validation} decides which items are valid.
  *
  * <p>The semantics are those of the generated classes: fields in any order, the last scalar wins, a
  * singular message that occurs twice is merged, the last field of a oneof wins, repeated numbers

@@ -2,8 +2,8 @@ package io.heliograph.receiver.translation;
 
 import io.heliograph.receiver.ingest.RequestBuffer;
 import io.heliograph.receiver.ingest.RequestBuffer.Fill;
+import io.heliograph.snappy.Snappy;
 import io.heliograph.wire.Slice;
-import io.heliograph.wire.Snappy;
 import java.io.IOException;
 
 /** Decompresses a Snappy block within the limits of the target buffer. */

@@ -87,12 +87,12 @@ final class SnappyBlockTest {
         plain[i] = repeats ? plain[i - period] : (byte) random.nextInt(symbols);
       }
 
-      byte[] block = io.heliograph.wire.Snappy.encode(plain, plain.length);
+      byte[] block = io.heliograph.snappy.Snappy.encode(plain, plain.length);
 
       ByteBuf decoded = Unpooled.buffer();
       new Snappy().decode(Unpooled.wrappedBuffer(block), decoded);
       assertThat(decoded).isEqualTo(Unpooled.wrappedBuffer(plain));
-      assertThat(io.heliograph.wire.Snappy.decode(block, plain.length)).isEqualTo(plain);
+      assertThat(io.heliograph.snappy.Snappy.decode(block, plain.length)).isEqualTo(plain);
     }
   }
 
@@ -115,7 +115,7 @@ final class SnappyBlockTest {
       byte[] block = valid.clone();
       block[random.nextInt(block.length)] = (byte) random.nextInt();
       try {
-        byte[] plain = io.heliograph.wire.Snappy.decode(block, MAX_BYTES);
+        byte[] plain = io.heliograph.snappy.Snappy.decode(block, MAX_BYTES);
         ByteBuf expected = Unpooled.buffer();
         new Snappy().decode(Unpooled.wrappedBuffer(block), expected);
         assertThat(Unpooled.wrappedBuffer(plain)).isEqualTo(expected);

@@ -1,7 +1,7 @@
 package io.heliograph.cli.prometheus;
 
 import io.heliograph.cli.prometheus.SourceSeries.Item;
-import io.heliograph.wire.Snappy;
+import io.heliograph.snappy.Snappy;
 import io.heliograph.wire.WireWriter;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -9,7 +9,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.promql.series.SeriesMatcher;
 import io.heliograph.promql.syntax.LabelMatcher;
-import io.heliograph.wire.Snappy;
+import io.heliograph.snappy.Snappy;
 import io.heliograph.wire.WireWriter;
 import java.io.IOException;
 import java.net.InetAddress;

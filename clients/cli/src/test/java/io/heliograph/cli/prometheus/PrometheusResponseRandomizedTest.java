@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.promql.series.Labels;
+import io.heliograph.snappy.Snappy;
 import io.heliograph.testkit.Rounds;
 import io.heliograph.testkit.Seeds;
 import io.heliograph.testkit.prometheus.PrometheusSeries;
 import io.heliograph.testkit.prometheus.ProtobufMessage;
 import io.heliograph.testkit.prometheus.RemoteWrite;
-import io.heliograph.wire.Snappy;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.Arrays;

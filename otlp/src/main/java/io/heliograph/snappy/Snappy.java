@@ -1,10 +1,11 @@
-package io.heliograph.wire;
+package io.heliograph.snappy;
 
 import static org.xerial.snappy.Snappy.cleanUp;
 import static org.xerial.snappy.Snappy.rawCompress;
 import static org.xerial.snappy.Snappy.uncompress;
 import static org.xerial.snappy.Snappy.uncompressedLength;
 
+import io.heliograph.wire.Slice;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import org.xerial.snappy.SnappyLoader;
