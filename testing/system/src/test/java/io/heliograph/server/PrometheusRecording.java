@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.common.hash.Hashing;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.heliograph.snappy.Snappy;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -24,7 +25,7 @@ import java.util.zip.GZIPOutputStream;
 /** An HTTP server that records the responses of a Prometheus, or replays them. */
 final class PrometheusRecording implements AutoCloseable {
 
-  /** By the request's URI and the hash of its body. */
+  /** By the request's URI and the hash of its decompressed body: Snappy encoders differ. */
   private final Map<String, byte[]> responses = new ConcurrentSkipListMap<>();
 
   private final HttpServer server;
@@ -71,7 +72,9 @@ final class PrometheusRecording implements AutoCloseable {
   private void respond(HttpExchange exchange) throws IOException {
     try (exchange) {
       byte[] request = exchange.getRequestBody().readAllBytes();
-      String key = exchange.getRequestURI() + " " + Hashing.murmur3_128().hashBytes(request);
+      boolean isCompressed = exchange.getRequestURI().getPath().endsWith("/api/v1/read");
+      byte[] plain = isCompressed ? Snappy.decode(request, Integer.MAX_VALUE) : request;
+      String key = exchange.getRequestURI() + " " + Hashing.murmur3_128().hashBytes(plain);
       if (upstream.isPresent()) {
         responses.put(key, forward(upstream.get() + exchange.getRequestURI(), request));
       }
