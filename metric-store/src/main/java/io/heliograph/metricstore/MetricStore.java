@@ -302,12 +302,9 @@ public final class MetricStore extends StoredMetrics implements AutoCloseable {
     return catalog.tenant(tenant).map(known -> known.limited().dropped()).orElse(Map.of());
   }
 
-  /** The late spans and dropped points of a tenant since startup, by reason and name. */
+  /** The late spans and dropped points of a tenant, by reason and name. */
   public List<Omission> omissions(String tenant) {
-    return catalog
-        .tenant(tenant)
-        .map(known -> Omission.of(known.limited().omissions()))
-        .orElse(List.of());
+    return Omission.of(ingest.omissions().of(tenant));
   }
 
   /** When a tenant last sent a point that was dropped at a series limit; 0 if it has not. */

@@ -1,13 +1,12 @@
 package io.heliograph.metricstore;
 
-import static java.util.Comparator.comparing;
-
 import io.heliograph.metricstore.head.Omissions;
 import java.util.List;
+import java.util.Map;
 
 /**
- * Acknowledged items that a tenant's metrics lack, since startup. The times are the end times of
- * spans, and the receive times of points.
+ * Acknowledged items that a tenant's metrics lack. The times are the end times of spans, and the
+ * receive times of points.
  *
  * @param reason {@code late_span}, {@code series_limit} or {@code too_new}
  * @param name the service of spans, or the metric of points; empty for all untracked names
@@ -15,11 +14,8 @@ import java.util.List;
 public record Omission(
     String reason, String name, long count, long firstUnixNanos, long lastUnixNanos) {
 
-  static List<Omission> of(Omissions omissions) {
-    return omissions.all().entrySet().stream()
-        .map(entry -> of(entry.getKey(), entry.getValue()))
-        .sorted(comparing(Omission::reason).thenComparing(Omission::name))
-        .toList();
+  static List<Omission> of(Map<Omissions.Key, Omissions.Items> omitted) {
+    return omitted.entrySet().stream().map(entry -> of(entry.getKey(), entry.getValue())).toList();
   }
 
   private static Omission of(Omissions.Key key, Omissions.Items items) {

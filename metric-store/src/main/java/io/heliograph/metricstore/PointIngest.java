@@ -253,6 +253,11 @@ final class PointIngest implements LogConsumer {
     return log.limits();
   }
 
+  /** The late spans and dropped points. Thread-safe. */
+  Omissions omissions() {
+    return log.omissions();
+  }
+
   /** The timestamps that a tenant's points may have in a request. Thread-safe. */
   TimeRange acceptedTimes(String tenant, long receivedUnixNanos) {
     return TimeRange.closed(
@@ -383,10 +388,7 @@ final class PointIngest implements LogConsumer {
       public void late(String service, LongSummaryStatistics ends) {
         rejected.addAndGet(Omissions.LATE_SPAN, ends.getCount());
         Omissions.Items spans = new Omissions.Items(ends.getCount(), ends.getMin(), ends.getMax());
-        catalog
-            .tenant(sourceFrame.tenant())
-            .ifPresent(
-                known -> known.limited().omissions().add(Omissions.LATE_SPAN, service, spans));
+        log.omissions().add(sourceFrame.tenant(), Omissions.LATE_SPAN, service, spans);
       }
 
       @Override
@@ -444,7 +446,7 @@ final class PointIngest implements LogConsumer {
             limits(tenant, time),
             isRepeated);
     FrameApplier.Records records =
-        new FrameApplier.Records(tenant.limited(), log.limits(), backfill);
+        new FrameApplier.Records(tenant.limited(), log.limits(), log.omissions(), backfill);
     try {
       FrameApplier.Applied applied = applier.apply(frame, position, generation, bounds, records);
       points.addAndGet(applied.points());

@@ -172,6 +172,23 @@ class MetricStoreTest {
   }
 
   @Test
+  void droppedPoints_areReportedUntilTheRetentionEnds() {
+    harness.send(
+        TENANT, Points.gauge("a", "m", Points.point(now + Duration.ofDays(1).toNanos(), 1)));
+    harness.store().checkpoint();
+    harness.restart();
+
+    harness.pass(Duration.ofDays(29));
+    harness.pass(Duration.ofHours(2));
+    assertThat(harness.store().omissions(TENANT))
+        .containsExactly(new Omission("too_new", "m", 1, now, now));
+
+    harness.pass(Duration.ofDays(1));
+    harness.pass(Duration.ofHours(2));
+    assertThat(harness.store().omissions(TENANT)).isEmpty();
+  }
+
+  @Test
   void gauges_beyondTheLimit_areRejectedAndKnownOnesAccepted() {
     MetricStoreConfig one =
         new MetricStoreConfig(
@@ -673,12 +690,12 @@ class MetricStoreTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"manifest, 12, 2 to 11", "tenant/0000000000000001.block, 10, 2 to 3"})
+  @CsvSource({"manifest, 20, 2 to 12", "tenant/0000000000000001.block, 18, 2 to 3"})
   void file_ofUnknownVersion_failsStartupAndIsKept(String name, int version, String expected) {
     harness.send(TENANT, Points.gauge("a", "m", Points.point(now, 1)));
     harness.store().close();
     Path file = files.path("/metrics").resolve(name);
-    int versionBit = 4 * 8 + 3;
+    int versionBit = 4 * 8 + 4;
     files.flipBit(file, versionBit);
     assertThatThrownBy(harness::restart)
         .isInstanceOf(UnknownVersionException.class)

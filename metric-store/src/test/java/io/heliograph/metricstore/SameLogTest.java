@@ -174,6 +174,7 @@ class SameLogTest {
     LogState expected = new ManifestFile(calm).read().log();
     LogState actual = new ManifestFile(interrupted.files.path("/metrics")).read().log();
     assertThat(actual.limits()).isEqualTo(expected.limits());
+    assertThat(actual.omissions()).isEqualTo(expected.omissions());
     assertThat(actual.backfills()).isEqualTo(expected.backfills());
     // The number of blocks is no measure of the work done: it falls with each merge and each drop.
     assertThat(left.statistics().compactions()).isGreaterThan(log.size() / 10);

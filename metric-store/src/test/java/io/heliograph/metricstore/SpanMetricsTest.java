@@ -237,6 +237,24 @@ class SpanMetricsTest {
   }
 
   @Test
+  void lateSpans_areReportedOnce_afterARestartAndARollBack() {
+    harness.pass(Duration.ofMinutes(10));
+    long now = harness.clock.unixNanos();
+    send(Spans.span("a", now, MILLI));
+    send(Spans.span("checkpointed", now - seconds(500), MILLI));
+    harness.store().checkpoint();
+    send(Spans.span("replayed", now - seconds(400), MILLI));
+    Omission both = new Omission("late_span", "cart", 2, now - seconds(500), now - seconds(400));
+
+    harness.restart();
+    assertThat(harness.store().omissions(TENANT)).containsExactly(both);
+
+    harness.store().consumer().rollBack();
+    harness.replay();
+    assertThat(harness.store().omissions(TENANT)).containsExactly(both);
+  }
+
+  @Test
   void slowestSpan_isAnExemplar() {
     Span slow = Spans.span("slow", start + 1, MILLI.multipliedBy(50)).setName("a").build();
     send(Spans.span("a", start, MILLI), slow.toBuilder(), Spans.span("a", start + 2, MILLI));

@@ -173,7 +173,7 @@ final class StoreHarness {
   /** Starts again on the same directory, as after a stop or a crash, and replays the log. */
   void restart() {
     store = open();
-    replay(store);
+    replay();
   }
 
   /** Starts on another directory, as it was left by a crash, and replays the log. */
@@ -186,9 +186,10 @@ final class StoreHarness {
     return store;
   }
 
-  private void replay(MetricStore into) {
-    for (long i = into.consumer().checkpointedOffset(0); i < log.size(); i++) {
-      into.consumer().apply(log.get((int) i), new LogPosition(0, i));
+  /** Applies the frames after the last checkpoint. */
+  void replay() {
+    for (long i = store.consumer().checkpointedOffset(0); i < log.size(); i++) {
+      store.consumer().apply(log.get((int) i), new LogPosition(0, i));
     }
   }
 

@@ -45,7 +45,8 @@ public final class FrameApplier {
       TimeRange times, long backfillEndUnixNanos, SeriesLimits limits, boolean isRepeated) {}
 
   /** The tenant's state that records a frame's old points, and those that exceed a limit. */
-  public record Records(LimitedPoints limited, LimitHistory history, Backfill backfill) {}
+  public record Records(
+      LimitedPoints limited, LimitHistory history, Omissions omissions, Backfill backfill) {}
 
   /**
    * The outcome of a frame.
@@ -112,7 +113,8 @@ public final class FrameApplier {
     private Generation generation = new Generation(0);
     private PointBuffer buffer = generation.buffer();
     private Bounds bounds = new Bounds(TimeRange.ALL, 0, new SeriesLimits(0, 0, () -> 0), false);
-    private Records records = new Records(new LimitedPoints(), new LimitHistory(), new Backfill());
+    private Records records =
+        new Records(new LimitedPoints(), new LimitHistory(), new Omissions(), new Backfill());
     private String tenant = "";
     private long receivedUnixNanos;
     private long accepted;
@@ -167,7 +169,7 @@ public final class FrameApplier {
     private void omit(String reason, long points) {
       if (points > 0) {
         Omissions.Items items = new Omissions.Items(points, receivedUnixNanos, receivedUnixNanos);
-        records.limited().omissions().add(reason, metricName.utf8(), items);
+        records.omissions().add(tenant, reason, metricName.utf8(), items);
       }
     }
 

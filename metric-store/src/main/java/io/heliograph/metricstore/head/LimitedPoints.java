@@ -31,13 +31,7 @@ public final class LimitedPoints {
 
   private final Map<String, Long> dropped =
       new HashMap<>(Map.of(SERIES_LIMIT, 0L, TOO_OLD, 0L, TOO_NEW, 0L));
-  private final Omissions omissions = new Omissions();
   private long lastDropUnixNanos;
-
-  /** The names and times of the dropped points and of late spans. */
-  public Omissions omissions() {
-    return omissions;
-  }
 
   synchronized void drop(String reason, long points) {
     dropped.merge(reason, points, Long::sum);

@@ -23,6 +23,8 @@ import java.util.TreeMap;
  *     io.heliograph.metricstore.head.Backfill}
  * @param limits the points that exceeded a series limit; see {@link
  *     io.heliograph.metricstore.head.LimitHistory}
+ * @param omissions the late spans and dropped points; see {@link
+ *     io.heliograph.metricstore.head.Omissions}
  * @param retention the effects of retention rules
  */
 public record LogState(
@@ -34,6 +36,7 @@ public record LogState(
     Bytes retries,
     Bytes backfills,
     Bytes limits,
+    Bytes omissions,
     RetentionState retention) {
 
   public static final LogState EMPTY =
@@ -56,6 +59,7 @@ public record LogState(
         Bytes.EMPTY,
         Bytes.EMPTY,
         Bytes.EMPTY,
+        Bytes.EMPTY,
         RetentionState.NONE);
   }
 
@@ -70,11 +74,13 @@ public record LogState(
   public LogState behind(int partition, long offset) {
     Map<Integer, Long> next = new TreeMap<>(positions);
     next.merge(partition, offset + 1, Math::max);
-    return new LogState(next, tenants, log, spans, series, retries, backfills, limits, retention);
+    return new LogState(
+        next, tenants, log, spans, series, retries, backfills, limits, omissions, retention);
   }
 
   public LogState with(RetentionState other) {
-    return new LogState(positions, tenants, log, spans, series, retries, backfills, limits, other);
+    return new LogState(
+        positions, tenants, log, spans, series, retries, backfills, limits, omissions, other);
   }
 
   /** The minimum of the log's time over all partitions; 0 before the first frame. */

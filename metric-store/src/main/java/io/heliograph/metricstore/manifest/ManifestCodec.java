@@ -24,7 +24,10 @@ import java.util.TreeMap;
 final class ManifestCodec {
 
   /** The newest version. */
-  static final int VERSION = 11;
+  static final int VERSION = 12;
+
+  /** The first version with late spans and dropped points. */
+  private static final int WITH_OMISSIONS = 12;
 
   /** The first version with retention rules. */
   private static final int WITH_RULES = 11;
@@ -59,6 +62,9 @@ final class ManifestCodec {
 
   /** The version that {@link #encode} writes for a manifest. */
   static int version(Manifest manifest) {
+    if (manifest.log().omissions().length() > 0) {
+      return WITH_OMISSIONS;
+    }
     if (!manifest.log().retention().equals(RetentionState.NONE)
         || manifest.deletions().stream().anyMatch(deletion -> deletion.rules().isPresent())) {
       return WITH_RULES;
@@ -124,6 +130,9 @@ final class ManifestCodec {
     }
     if (version(manifest) >= WITH_RULES) {
       manifest.log().retention().encode(out);
+    }
+    if (version(manifest) >= WITH_OMISSIONS) {
+      out.byteString(manifest.log().omissions().unsafeArray());
     }
   }
 
@@ -205,9 +214,11 @@ final class ManifestCodec {
     Bytes limits = version < WITH_BACKFILLS ? Bytes.EMPTY : Bytes.copyOf(in.byteString());
     RetentionState retention =
         version < WITH_RULES ? RetentionState.NONE : RetentionState.decode(in);
+    Bytes omissions = version < WITH_OMISSIONS ? Bytes.EMPTY : Bytes.copyOf(in.byteString());
     LogState log =
         new LogState(
-            positions, tenants, followed, spans, series, retries, backfills, limits, retention);
+            positions, tenants, followed, spans, series, retries, backfills, limits, omissions,
+            retention);
     return new Manifest(log, numbers, settledWindow, blocks, deletions, postponed);
   }
 

@@ -8,6 +8,7 @@ import io.heliograph.ingestlog.LogEntry;
 import io.heliograph.ingestlog.retry.RetryFilter;
 import io.heliograph.metricstore.compaction.Windows;
 import io.heliograph.metricstore.head.LimitHistory;
+import io.heliograph.metricstore.head.Omissions;
 import io.heliograph.metricstore.manifest.LogState;
 import io.heliograph.metricstore.manifest.RetentionState;
 import io.heliograph.metricstore.manifest.SeriesBudget;
@@ -58,6 +59,7 @@ public final class AppliedLog {
   private volatile SeriesBudget series;
   private volatile RetentionState rules;
   private volatile LimitHistory limits;
+  private volatile Omissions omissions;
   private Backfills backfills;
 
   /** Whether anything other than time frames has been applied. */
@@ -74,6 +76,7 @@ public final class AppliedLog {
     this.series = begin.series();
     this.rules = begin.retention();
     this.limits = LimitHistory.decode(begin.limits());
+    this.omissions = Omissions.decode(begin.omissions());
     this.backfills = Backfills.decode(begin.backfills());
     retries.restore(begin.retries().unsafeArray());
     offsets.putAll(begin.positions());
@@ -92,6 +95,7 @@ public final class AppliedLog {
     series = begin.series();
     rules = begin.retention();
     limits = LimitHistory.decode(begin.limits());
+    omissions = Omissions.decode(begin.omissions());
     backfills = Backfills.decode(begin.backfills());
     retries.restore(begin.retries().unsafeArray());
     before.forEach((partition, end) -> await(partition, end, reason));
@@ -108,12 +112,18 @@ public final class AppliedLog {
         Bytes.copyOf(retries.encode()),
         backfills.encode(),
         limits.encode(),
+        omissions.encode(),
         rules);
   }
 
   /** The points that exceeded a series limit. Thread-safe. */
   public LimitHistory limits() {
     return limits;
+  }
+
+  /** The late spans and dropped points. Thread-safe. */
+  public Omissions omissions() {
+    return omissions;
   }
 
   public Backfills backfills() {
@@ -180,6 +190,7 @@ public final class AppliedLog {
       long expired = Math.min(before, now) - longestAge().toNanos();
       log.forget(expired);
       limits.forget(expired);
+      omissions.forget(expired);
       backfills.end(position.partition());
     }
     return isInNewWindow;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.heliograph.ingestlog.ConsumerLogState;
 import io.heliograph.metricstore.block.BlockKind;
 import io.heliograph.metricstore.deletion.PointDeletion;
+import io.heliograph.metricstore.head.Omissions;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Value;
@@ -55,23 +56,10 @@ class ManifestFileTest {
 
   @Test
   void seriesBudget_published_hasTheBytesOfVersion6() throws IOException {
-    Files.createDirectories(directory);
     SeriesBudget budget =
         SeriesBudget.NONE.announce(7, new SeriesCapacity(300, 5), 1).reserve(Map.of("a", 9), 2);
-    LogState log =
-        new LogState(
-            Map.of(),
-            Map.of(),
-            new ConsumerLogState(),
-            Bytes.EMPTY,
-            budget,
-            Bytes.EMPTY,
-            Bytes.EMPTY,
-            Bytes.EMPTY,
-            RetentionState.NONE);
-    ManifestFile file = new ManifestFile(directory);
 
-    file.publish(new Manifest(log, new Manifest.Numbers(1, 1, 1), 0, List.of(), List.of()));
+    ManifestFile file = publish(budget, Bytes.EMPTY, Bytes.EMPTY);
 
     assertThat(HexFormat.of().formatHex(Files.readAllBytes(file.path())))
         .startsWith("48474d4d06000000")
@@ -81,8 +69,45 @@ class ManifestFileTest {
 
   @Test
   void seriesAllowance_published_hasTheBytesOfVersion8() throws IOException {
-    Files.createDirectories(directory);
     SeriesBudget budget = SeriesBudget.NONE.with(new SeriesAllowance(4, Map.of("a", 300)));
+
+    ManifestFile file = publish(budget, Bytes.EMPTY, Bytes.EMPTY);
+
+    assertThat(HexFormat.of().formatHex(Files.readAllBytes(file.path())))
+        .startsWith("48474d4d08000000")
+        .endsWith("00000000000000000000" + "04010161ac02");
+    assertThat(file.read().log().series()).isEqualTo(budget);
+  }
+
+  @Test
+  void limitHistory_published_hasTheBytesOfVersion10() throws IOException {
+    ManifestFile file = publish(SeriesBudget.NONE, Bytes.utf8("ab"), Bytes.EMPTY);
+
+    assertThat(HexFormat.of().formatHex(Files.readAllBytes(file.path())))
+        .startsWith("48474d4d0a000000")
+        .endsWith("00" + "026162");
+    assertThat(file.read().log().limits()).isEqualTo(Bytes.utf8("ab"));
+  }
+
+  @Test
+  void omissions_published_haveTheBytesOfVersion12() throws IOException {
+    Omissions omissions = new Omissions();
+    omissions.add("a", "b", "d", new Omissions.Items(1, 3, 3));
+    omissions.add("a", "b", "c", new Omissions.Items(300, 5, 7));
+    omissions.add("a", "e", "", new Omissions.Items(2, 1, 2));
+
+    ManifestFile file = publish(SeriesBudget.NONE, Bytes.EMPTY, omissions.encode());
+
+    assertThat(HexFormat.of().formatHex(Files.readAllBytes(file.path())))
+        .startsWith("48474d4d0c000000")
+        .endsWith("19" + "0161016202" + "0163ac020a02" + "0164010300" + "0161016501" + "00020201");
+    assertThat(Omissions.decode(file.read().log().omissions()).of("a"))
+        .isEqualTo(omissions.of("a"));
+  }
+
+  private ManifestFile publish(SeriesBudget budget, Bytes limits, Bytes omissions)
+      throws IOException {
+    Files.createDirectories(directory);
     LogState log =
         new LogState(
             Map.of(),
@@ -92,15 +117,11 @@ class ManifestFileTest {
             budget,
             Bytes.EMPTY,
             Bytes.EMPTY,
-            Bytes.EMPTY,
+            limits,
+            omissions,
             RetentionState.NONE);
     ManifestFile file = new ManifestFile(directory);
-
     file.publish(new Manifest(log, new Manifest.Numbers(1, 1, 1), 0, List.of(), List.of()));
-
-    assertThat(HexFormat.of().formatHex(Files.readAllBytes(file.path())))
-        .startsWith("48474d4d08000000")
-        .endsWith("00000000000000000000" + "04010161ac02");
-    assertThat(file.read().log().series()).isEqualTo(budget);
+    return file;
   }
 }
