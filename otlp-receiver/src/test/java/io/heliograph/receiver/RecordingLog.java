@@ -26,6 +26,7 @@ final class RecordingLog implements IngestLog {
   private Optional<AppendResult.Rejected> rejection = Optional.empty();
   private int framesBeforeRejection;
   private boolean isHoldingBack;
+  private boolean isThrowing;
   private int payloadBytesMax = IngestFrame.PAYLOAD_BYTES_MAX;
 
   synchronized void reject(AppendResult.Rejected with) {
@@ -42,7 +43,13 @@ final class RecordingLog implements IngestLog {
     payloadBytesMax = bytesMax;
   }
 
+  /** Makes appends throw, as after a bug, until {@link #accept}. */
+  synchronized void throwOnAppend() {
+    isThrowing = true;
+  }
+
   synchronized void accept() {
+    isThrowing = false;
     rejection = Optional.empty();
   }
 
@@ -85,6 +92,9 @@ final class RecordingLog implements IngestLog {
   public void append(IngestFrame frame, AppendListener listener) {
     AppendResult result;
     synchronized (this) {
+      if (isThrowing) {
+        throw new IllegalStateException("injected failure of an append");
+      }
       if (rejection.isPresent() && frames.size() >= framesBeforeRejection) {
         result = rejection.get();
       } else {

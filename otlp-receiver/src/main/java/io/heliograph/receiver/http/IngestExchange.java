@@ -139,8 +139,7 @@ public final class IngestExchange {
     } catch (RuntimeException | Error e) {
       // Such as a native library that cannot be loaded. The worker logs it.
       next.close();
-      ingestion.rejectForNow(
-          current, "the server failed to decode the body; see its log", this::respond);
+      ingestion.rejectAfterError(current, this::respond);
       throw e;
     }
     switch (fill) {

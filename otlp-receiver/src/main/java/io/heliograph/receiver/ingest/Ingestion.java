@@ -9,7 +9,9 @@ import io.heliograph.wire.MalformedOtlpException;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The last step of every protocol: redacts and validates a request, appends its bytes to the ingest
@@ -68,16 +70,26 @@ public final class Ingestion {
   }
 
   /**
-   * Validates and appends a request that was translated into OTLP.
+   * Validates and appends a request that was translated into OTLP. After an internal error, the
+   * request is rejected as retryable, and the error is rethrown for the caller's thread to log.
    *
    * @param omitted the items that the translation dropped, which count as rejected
    */
   public void ingest(
       IngestRequest request, DroppedItems omitted, Consumer<IngestOutcome> callback) {
-    if (rejectIfLimited(request, callback)) {
-      return;
-    }
     Completion completion = new Completion(request, callback);
+    try {
+      if (completion.admit(RateLimit.Amount.NOTHING)) {
+        validateAndAppend(request, omitted, completion);
+      }
+    } catch (RuntimeException | Error e) {
+      completion.complete(internalError());
+      throw e;
+    }
+  }
+
+  private void validateAndAppend(
+      IngestRequest request, DroppedItems omitted, Completion completion) {
     boolean isRedacted = redacts(request.tenant(), request.signal());
     DroppedItems dropped;
     RequestCheck check;
@@ -151,18 +163,14 @@ public final class Ingestion {
       completion.complete(overloaded());
       return;
     }
+    completion.parts = parts;
     IngestOutcome.Accepted accepted = parts.check().outcome(omitted);
     if (parts.check().accepted() == 0) {
-      parts.close();
       completion.complete(accepted);
       return;
     }
     parts.append(
-        logFor(request, omitted),
-        result -> {
-          parts.close();
-          completion.complete(outcome(result, accepted));
-        });
+        logFor(request, omitted), result -> completion.complete(outcome(result, accepted)));
   }
 
   private static IngestOutcome outcome(AppendResult result, IngestOutcome.Accepted accepted) {
@@ -176,12 +184,7 @@ public final class Ingestion {
    * Rejects a request early if its tenant is over its rate limit. Returns whether it was rejected.
    */
   public boolean rejectIfLimited(IngestRequest request, Consumer<IngestOutcome> callback) {
-    Optional<IngestOutcome.Limited> limited =
-        policy.rates().tryTake(request.tenant(), RateLimit.Amount.NOTHING);
-    if (limited.isPresent()) {
-      new Completion(request, callback).complete(limited.get());
-    }
-    return limited.isPresent();
+    return !new Completion(request, callback).admit(RateLimit.Amount.NOTHING);
   }
 
   /** Rejects a request that exceeds the size limit. */
@@ -203,6 +206,15 @@ public final class Ingestion {
   /** Rejects a request for another reason that will pass. */
   public void rejectForNow(IngestRequest request, String reason, Consumer<IngestOutcome> callback) {
     new Completion(request, callback).complete(retryableRejection(reason));
+  }
+
+  /** Rejects a request after an internal error. It is retryable, so the exporter keeps its data. */
+  public void rejectAfterError(IngestRequest request, Consumer<IngestOutcome> callback) {
+    new Completion(request, callback).complete(internalError());
+  }
+
+  private IngestOutcome internalError() {
+    return retryableRejection("internal error; see the server's log");
   }
 
   private IngestOutcome overloaded() {
@@ -240,7 +252,7 @@ public final class Ingestion {
         : new IngestOutcome.Rejected(reason, rejected.retryAfter());
   }
 
-  /** Completes a request: closes its buffer, notifies the listener and responds. */
+  /** Completes a request once: closes its buffers, notifies the listener and responds. */
   private final class Completion {
 
     private IngestRequest request;
@@ -250,6 +262,8 @@ public final class Ingestion {
     private String sampleTraceId = "";
     private RateLimit.Amount taken = RateLimit.Amount.NOTHING;
     private Runnable countRedactions = () -> {};
+    private @Nullable RequestParts parts;
+    private final AtomicBoolean isComplete = new AtomicBoolean();
 
     Completion(IngestRequest request, Consumer<IngestOutcome> callback) {
       this.request = request;
@@ -283,10 +297,17 @@ public final class Ingestion {
     }
 
     void complete(IngestOutcome outcome) {
+      // An append that throws may also have reported its outcome, or may still report it.
+      if (isComplete.getAndSet(true)) {
+        return;
+      }
       if (outcome instanceof IngestOutcome.Rejected) {
         policy.rates().refund(request.tenant(), taken);
       } else if (outcome instanceof IngestOutcome.Accepted accepted && accepted.accepted() > 0) {
         countRedactions.run();
+      }
+      if (parts != null) {
+        parts.close();
       }
       request.buffer().close();
       try {
