@@ -1,7 +1,5 @@
 package io.heliograph.server.differential;
 
-import com.google.common.collect.Lists;
-import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import io.heliograph.server.differential.CaseFile.Block;
 import java.util.ArrayList;
@@ -34,7 +32,7 @@ public final class RecordedResponses {
           "burn",
           "burn_reason");
 
-  /** A server forgets late spans when it restarts, which removes this notice from an SLO. */
+  /** A release did not store late spans, so its upgrade removes this notice from an SLO. */
   private static final String LATE_SPANS_NOTICE = "Spans that arrived more than 5 minutes late";
 
   private record Request(String rpc, String text) {}
@@ -88,17 +86,24 @@ public final class RecordedResponses {
 
   private static Set<String> ignoredFields(Map<String, Object> recorded) {
     return recorded.toString().contains(LATE_SPANS_NOTICE)
-        ? Sets.union(ADDED_FIELDS, Set.of("notices", "uncertain"))
+        ? Sets.union(ADDED_FIELDS, Set.of("uncertain"))
         : ADDED_FIELDS;
   }
 
   private static Object without(Set<String> ignored, Object tree) {
     return switch (tree) {
-      case Map<?, ?> fields ->
-          Maps.transformValues(
-              Maps.filterKeys(fields, name -> !ignored.contains(name)),
-              value -> without(ignored, value));
-      case List<?> elements -> Lists.transform(elements, element -> without(ignored, element));
+      case Map<?, ?> fields -> {
+        Map<Object, Object> kept = new LinkedHashMap<>();
+        fields.forEach((name, value) -> kept.put(name, without(ignored, value)));
+        kept.keySet().removeAll(ignored);
+        kept.remove("notices", List.of());
+        yield kept;
+      }
+      case List<?> elements ->
+          elements.stream()
+              .filter(one -> !(one instanceof String text && text.startsWith(LATE_SPANS_NOTICE)))
+              .map(element -> without(ignored, element))
+              .toList();
       default -> tree;
     };
   }
