@@ -301,16 +301,16 @@ public final class Ingestion {
       if (isComplete.getAndSet(true)) {
         return;
       }
-      if (outcome instanceof IngestOutcome.Rejected) {
-        policy.rates().refund(request.tenant(), taken);
-      } else if (outcome instanceof IngestOutcome.Accepted accepted && accepted.accepted() > 0) {
-        countRedactions.run();
-      }
       if (parts != null) {
         parts.close();
       }
       request.buffer().close();
       try {
+        if (outcome instanceof IngestOutcome.Rejected) {
+          policy.rates().refund(request.tenant(), taken);
+        } else if (outcome instanceof IngestOutcome.Accepted accepted && accepted.accepted() > 0) {
+          countRedactions.run();
+        }
         notifyListener(outcome);
       } finally {
         callback.accept(outcome);
