@@ -39,7 +39,7 @@ public record PartitionPages(PartitionReader partition, List<UncommittedPage> un
         .toList();
   }
 
-  Path directory() {
+  public Path directory() {
     return partition.directory();
   }
 
@@ -54,7 +54,7 @@ public record PartitionPages(PartitionReader partition, List<UncommittedPage> un
   }
 
   /** The pages that can contain a match, in the order of the file. */
-  List<PageAddress> pages(Candidates candidates) {
+  public List<PageAddress> pages(Candidates candidates) {
     return Stream.concat(
             partition.candidates(candidates, Long.MIN_VALUE, Long.MAX_VALUE).stream(),
             uncommitted.stream()

@@ -66,6 +66,11 @@ public interface RollupKind<S> extends DeletableSummaries<S> {
     return false;
   }
 
+  /** Whether the rollups of many partitions are merged. Pointless if summaries grow with rows. */
+  default boolean isMerged() {
+    return true;
+  }
+
   /** The width of the narrowest slices: 10 s, 1 min, 5 min or 1 h. */
   default Duration resolution() {
     return Duration.ofSeconds(10);
