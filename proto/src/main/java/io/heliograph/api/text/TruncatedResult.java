@@ -17,8 +17,18 @@ public final class TruncatedResult {
 
   private TruncatedResult() {}
 
-  /** Says which part of the range was read; empty unless the query was truncated. */
+  /**
+   * Whether a limit stopped the query. An estimate also has a covered range, but lacks no steps.
+   */
+  public static boolean isTruncated(QueryStatistics statistics) {
+    return statistics.hasCovered() && !statistics.hasEstimate();
+  }
+
+  /** Says which part of the range was read; empty unless the query was truncated or estimated. */
   public static Optional<String> coverage(QueryStatistics statistics) {
+    if (statistics.hasEstimate()) {
+      return Optional.of("values are estimated from a sample, and rare ones may be missing");
+    }
     if (!statistics.hasCovered()) {
       return Optional.empty();
     }

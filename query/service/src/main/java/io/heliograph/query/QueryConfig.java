@@ -1,5 +1,6 @@
 package io.heliograph.query;
 
+import io.heliograph.query.cache.Estimator;
 import io.heliograph.query.call.CallRunner;
 import io.heliograph.query.call.QueryRateLimiter;
 import io.heliograph.storage.budget.SearchBudget;
@@ -15,6 +16,7 @@ import java.time.Duration;
  * @param slowThreshold the duration from which a query is recorded as slow
  * @param rates per-tenant rate limits
  * @param cacheBytes the size of the result cache; 0 disables it
+ * @param estimation when and how requests that allow an estimate get one
  */
 public record QueryConfig(
     SearchBudget.Limits limits,
@@ -22,4 +24,5 @@ public record QueryConfig(
     CallRunner.Timeouts timeout,
     Duration slowThreshold,
     QueryRateLimiter.Limits rates,
-    long cacheBytes) {}
+    long cacheBytes,
+    Estimator.Config estimation) {}

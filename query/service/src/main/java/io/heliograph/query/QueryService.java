@@ -28,6 +28,7 @@ import io.heliograph.query.alert.AlertApi;
 import io.heliograph.query.alert.AlertQueries;
 import io.heliograph.query.alert.AlertTester;
 import io.heliograph.query.baseline.SeriesExpectations;
+import io.heliograph.query.cache.Estimator;
 import io.heliograph.query.cache.ResultCache;
 import io.heliograph.query.cache.ResultCacheStatistics;
 import io.heliograph.query.call.CallRunner;
@@ -158,6 +159,7 @@ public final class QueryService implements AutoCloseable {
             stores.shards(),
             shard.logs,
             cache,
+            new Estimator(cache, config.estimation()),
             calls,
             shard.backgroundBudgets,
             stores.documents(),

@@ -22,6 +22,7 @@ import io.heliograph.logindex.LogIndex;
 import io.heliograph.logindex.LogIndexConfig;
 import io.heliograph.metricstore.MetricStore;
 import io.heliograph.metricstore.MetricStoreConfig;
+import io.heliograph.query.cache.Estimator;
 import io.heliograph.query.cache.ResultCacheStatistics;
 import io.heliograph.query.call.CallRunner;
 import io.heliograph.query.call.QueryLoad;
@@ -131,7 +132,27 @@ public class QueryFixture implements AutoCloseable {
       LogIndexConfig logs,
       Duration timeout,
       Optional<MetricStoreConfig> metrics,
-      Function<Shards, List<QueryFeature>> features) {
+      Function<Shards, List<QueryFeature>> features,
+      Estimator.Config estimation) {
+
+    public Setup(
+        TraceStoreConfig traces,
+        LogIndexConfig logs,
+        Duration timeout,
+        Optional<MetricStoreConfig> metrics,
+        Function<Shards, List<QueryFeature>> features) {
+      this(
+          traces,
+          logs,
+          timeout,
+          metrics,
+          features,
+          new Estimator.Config(Duration.ofSeconds(1), Estimator.Config.SAMPLE_ROWS));
+    }
+
+    public Setup estimating(Estimator.Config config) {
+      return new Setup(traces, logs, timeout, metrics, features, config);
+    }
 
     public static final Setup DEFAULT =
         new Setup(TraceStoreConfig.DEFAULT, LogIndexConfig.DEFAULT, Duration.ofMillis(20));
@@ -149,7 +170,7 @@ public class QueryFixture implements AutoCloseable {
     }
 
     public Setup with(Function<Shards, List<QueryFeature>> others) {
-      return new Setup(traces, logs, timeout, metrics, others);
+      return new Setup(traces, logs, timeout, metrics, others, estimation);
     }
   }
 
@@ -219,7 +240,8 @@ public class QueryFixture implements AutoCloseable {
             new CallRunner.Timeouts(setup.timeout(), TIMEOUT),
             TIMEOUT,
             QueryRateLimiter.Limits.NONE,
-            MEMORY_BYTES),
+            MEMORY_BYTES,
+            setup.estimation()),
         new QueryService.Stores(shards, documents),
         server.view(
             this::change, new AppliedDeletions(traces, logs, metrics, deletions, clock::unixNanos)),

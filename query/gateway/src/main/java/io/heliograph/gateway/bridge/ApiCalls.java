@@ -13,6 +13,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
 import io.heliograph.api.text.TruncatedResult;
+import io.heliograph.api.v1.Accuracy;
 import io.heliograph.api.v1.GetTraceResponse;
 import io.heliograph.api.v1.QueryStatistics;
 import java.util.Collection;
@@ -35,10 +36,12 @@ public final class ApiCalls {
 
   private final Channel channel;
   private final boolean hidesWarnings;
+  private final boolean isAlertRule;
   private final Set<String> warnings = new LinkedHashSet<>();
   private boolean isMissingData;
 
-  private ApiCalls(Channel channel, boolean hidesWarnings) {
+  private ApiCalls(Channel channel, boolean hidesWarnings, boolean isAlertRule) {
+    this.isAlertRule = isAlertRule;
     this.channel = channel;
     this.hidesWarnings = hidesWarnings;
   }
@@ -89,7 +92,8 @@ public final class ApiCalls {
             ClientInterceptors.intercept(
                 RetryAfter.intercept(request, channel),
                 MetadataUtils.newAttachHeadersInterceptor(CallBridge.forwarded(request))),
-            HiddenWarnings.applyTo(request));
+            HiddenWarnings.applyTo(request),
+            HiddenWarnings.isAlertRule(request));
     Runnable task =
         () -> {
           try {
@@ -130,6 +134,13 @@ public final class ApiCalls {
     RespT response = unary(method, request);
     note(statistics.apply(response));
     return response;
+  }
+
+  /** The accuracy for a request that may ask for an estimate. An alert rule never gets one. */
+  public Accuracy accuracy(boolean asksForEstimate) {
+    return asksForEstimate && !isAlertRule
+        ? Accuracy.ACCURACY_ESTIMATE
+        : Accuracy.ACCURACY_UNSPECIFIED;
   }
 
   /** Records the warnings of a response. */

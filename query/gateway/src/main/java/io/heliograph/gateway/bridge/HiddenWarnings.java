@@ -47,9 +47,12 @@ public final class HiddenWarnings {
 
   /** Whether the client would hide that the response to this request is truncated. */
   static boolean applyTo(ServiceRequestContext context) {
-    // Grafana's alert rules use only the values and errors of a response, from any data source.
-    return context.hasAttr(IS_HIDDEN)
-        || "true".equalsIgnoreCase(context.request().headers().get("fromalert"));
+    return context.hasAttr(IS_HIDDEN) || isAlertRule(context);
+  }
+
+  /** Grafana's alert rules use only the values and errors of a response, from any data source. */
+  static boolean isAlertRule(ServiceRequestContext context) {
+    return "true".equalsIgnoreCase(context.request().headers().get("fromalert"));
   }
 
   /**
@@ -57,7 +60,7 @@ public final class HiddenWarnings {
    *     That is HTTP 400, which clients do not retry by themselves
    */
   static void requireUntruncated(QueryStatistics statistics) {
-    if (statistics.hasCovered()) {
+    if (TruncatedResult.isTruncated(statistics)) {
       throw Status.FAILED_PRECONDITION
           .withDescription(
               "the query reached a limit, and this client would show its partial result as complete (%s); %s"

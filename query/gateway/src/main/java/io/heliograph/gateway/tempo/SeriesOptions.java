@@ -12,8 +12,9 @@ import java.util.Optional;
  *
  * @param function the name of the function that produces the series; empty if unknown
  * @param exemplarHint the number of exemplars that the query's hint requests
+ * @param allowsSample whether the query has the hint {@code sample=true}
  */
-record SeriesOptions(String function, Optional<Integer> exemplarHint) {
+record SeriesOptions(String function, Optional<Integer> exemplarHint, boolean allowsSample) {
 
   private static final int EXEMPLARS_MAX = 100;
 
@@ -23,10 +24,11 @@ record SeriesOptions(String function, Optional<Integer> exemplarHint) {
       return Parser.parse(query) instanceof Query.Metrics metrics
           ? new SeriesOptions(
               function(metrics.expression()),
-              metrics.hint("exemplars").flatMap(SeriesOptions::count))
-          : new SeriesOptions("", Optional.empty());
+              metrics.hint("exemplars").flatMap(SeriesOptions::count),
+              metrics.hint("sample").equals(Optional.of(new FieldValue.Bool(true))))
+          : new SeriesOptions("", Optional.empty(), false);
     } catch (SyntaxException e) {
-      return new SeriesOptions("", Optional.empty());
+      return new SeriesOptions("", Optional.empty(), false);
     }
   }
 

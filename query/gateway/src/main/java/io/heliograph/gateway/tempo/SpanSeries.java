@@ -47,6 +47,7 @@ final class SpanSeries {
                 .setQuery(request.getQuery())
                 .setRange(range(request.getStart(), request.getEnd()))
                 .setStepNanos(step)
+                .setAccuracy(calls.accuracy(options.allowsSample()))
                 .setExemplars(exemplars));
     QueryRangeResponse.Builder response =
         QueryRangeResponse.newBuilder()
@@ -69,6 +70,7 @@ final class SpanSeries {
         call(
             QueryTraceMetricsRequest.newBuilder()
                 .setQuery(request.getQuery())
+                .setAccuracy(calls.accuracy(options.allowsSample()))
                 .setRange(range(request.getStart(), request.getEnd())));
     QueryInstantResponse.Builder response =
         QueryInstantResponse.newBuilder()
@@ -77,7 +79,7 @@ final class SpanSeries {
             .setMessage(message(found.getStatistics()));
     for (TraceMetricSeries series : found.getSeriesList()) {
       // The only step is half-read if the query was truncated, and its rate could be a false zero.
-      if (series.getValuesCount() > 0 && !found.getStatistics().hasCovered()) {
+      if (series.getValuesCount() > 0 && !TruncatedResult.isTruncated(found.getStatistics())) {
         response.addSeries(
             InstantSeries.newBuilder()
                 .addAllLabels(labels(series, options))

@@ -93,7 +93,7 @@ final class CachedResults {
    * Adds a result, replacing entries that it mostly overlaps. A concurrent addition may be lost.
    */
   void put(TenantScope scope, SteppedQuery<?> query, Entry added) {
-    if (added.sizeBytes > Math.min(maxBytes, Integer.MAX_VALUE) / ENTRY_SIZE_DIVISOR) {
+    if (!fits(added.sizeBytes)) {
       return;
     }
     Key key = Key.of(scope, query);
@@ -104,6 +104,23 @@ final class CachedResults {
         .forEach(ranges::add);
     sizeBytes.add(weight(ranges));
     entries.put(key, List.copyOf(ranges));
+  }
+
+  boolean fits(long resultBytes) {
+    return resultBytes <= Math.min(maxBytes, Integer.MAX_VALUE) / ENTRY_SIZE_DIVISOR;
+  }
+
+  /** Finds the state of a refinement. Its key differs from that of every exact result. */
+  Optional<Entry> findState(TenantScope scope, Object request) {
+    return ranges(new Key(scope, Estimator.class, request, 0, 0)).stream().findFirst();
+  }
+
+  void putState(
+      TenantScope scope, Object request, DataVersions versions, Object state, long stateBytes) {
+    List<Entry> only =
+        List.of(new Entry(new StepTimes(0, 1, 1), versions, state, Progress.DONE, stateBytes));
+    sizeBytes.add(weight(only));
+    entries.put(new Key(scope, Estimator.class, request, 0, 0), only);
   }
 
   long sizeBytes() {

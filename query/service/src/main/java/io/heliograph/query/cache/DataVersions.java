@@ -29,7 +29,7 @@ public final class DataVersions {
   /** Differs from every version. */
   static final DataVersions NONE = new DataVersions(Map.of(), 0);
 
-  private static final ImmutableRangeSet<Long> ALL_TIMES = ImmutableRangeSet.of(Range.all());
+  static final ImmutableRangeSet<Long> ALL_TIMES = ImmutableRangeSet.of(Range.all());
 
   private record Version(String replica, long process, long number) {}
 

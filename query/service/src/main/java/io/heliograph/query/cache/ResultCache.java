@@ -40,6 +40,19 @@ public final class ResultCache {
         hits.sum(), partialHits.sum(), misses.sum(), results.evictions(), sizeBytes);
   }
 
+  Shards shards() {
+    return shards;
+  }
+
+  CachedResults results() {
+    return results;
+  }
+
+  /** A cached result would lose the call's warnings about shards, and its thinned ranges. */
+  static boolean isCacheable(Call call) {
+    return call.shards().isCacheable() && call.budget().thinned().isEmpty();
+  }
+
   /** Whether a call must neither read nor fill the cache. */
   boolean isBypassed(Call call) {
     return !isEnabled || !call.mayUseCache();
@@ -112,8 +125,8 @@ public final class ResultCache {
 
   private <R> void put(
       Call call, SteppedQuery<R> query, DataVersions versions, R result, Progress progress) {
-    // A cached result would lose its thinned ranges.
-    if (call.shards().isCacheable() && call.budget().thinned().isEmpty()) {
+
+    if (isCacheable(call)) {
       long sizeBytes = query.sizeBytes(result) + versions.sizeBytes();
       results.put(
           call.scope(), query, new Entry(query.grid(), versions, result, progress, sizeBytes));

@@ -4,6 +4,7 @@ import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.query.admin.ShardStatuses;
 import io.heliograph.query.cache.CachedPromql;
 import io.heliograph.query.cache.CachedTraceql;
+import io.heliograph.query.cache.Estimator;
 import io.heliograph.query.cache.ResultCache;
 import io.heliograph.query.call.Budgets;
 import io.heliograph.query.call.CallRunner;
@@ -20,6 +21,7 @@ import java.time.InstantSource;
  * The reads and the server state that features use. Thread-safe.
  *
  * @param shards runs a feature's own shard methods
+ * @param estimator only for the APIs whose requests have an accuracy
  * @param calls runs RPCs within the query limits
  * @param backgroundBudgets for reads that take no query slot
  * @param clock provides the default time of queries
@@ -28,6 +30,7 @@ public record QueryContext(
     Shards shards,
     Logs logs,
     ResultCache cache,
+    Estimator estimator,
     CallRunner calls,
     Budgets backgroundBudgets,
     DocumentStore documents,

@@ -54,6 +54,7 @@ final class ServedCall {
     this.call = new Call(first.scope(), budget, false, new CallShards(first.policy().nested()));
     call.shards().require(first.required());
     budget.allow(first.share());
+    first.attempt().ifPresent(budget::begin);
   }
 
   static void run(

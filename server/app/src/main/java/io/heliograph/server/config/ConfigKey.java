@@ -313,6 +313,11 @@ public enum ConfigKey {
       Kind.SIZE,
       "auto",
       "Size of the result cache; auto is a sixteenth of the heap; 0 disables it"),
+  QUERY_ESTIMATE_AFTER(
+      "query.estimate-after",
+      Kind.DURATION,
+      "1s",
+      "How long a query that allows an estimate may try to be exact; 0s always estimates"),
   QUERY_MAX_WAIT(
       "query.max-wait",
       Kind.DURATION,

@@ -33,7 +33,10 @@ public final class Settings {
 
   /** The only durations that may be 0s. */
   private static final Set<ConfigKey> DELAYS =
-      Set.of(ConfigKey.CLUSTER_SHARD_DELAY, ConfigKey.CLUSTER_SHARD_POINT_DELAY);
+      Set.of(
+          ConfigKey.CLUSTER_SHARD_DELAY,
+          ConfigKey.CLUSTER_SHARD_POINT_DELAY,
+          ConfigKey.QUERY_ESTIMATE_AFTER);
 
   private static final Pattern ADDRESS =
       Pattern.compile("(\\[[0-9A-Fa-f:.]+]|[^:\\s]+):(\\d{1,5})");

@@ -5,6 +5,7 @@ import io.heliograph.ingestlog.file.PayloadCompression;
 import io.heliograph.logindex.LogIndexConfig;
 import io.heliograph.metricstore.MetricStoreConfig;
 import io.heliograph.query.QueryConfig;
+import io.heliograph.query.cache.Estimator;
 import io.heliograph.query.call.CallRunner;
 import io.heliograph.query.call.QueryRateLimiter;
 import io.heliograph.receiver.ReceiverConfig;
@@ -138,7 +139,9 @@ public final class StoreConfigs {
         new QueryRateLimiter.Limits(
             settings.tenantCounts(ConfigKey.LIMITS_QUERIES),
             settings.duration(ConfigKey.LIMITS_BURST)),
-        HEAP.resultCacheBytes(settings));
+        HEAP.resultCacheBytes(settings),
+        new Estimator.Config(
+            settings.duration(ConfigKey.QUERY_ESTIMATE_AFTER), Estimator.Config.SAMPLE_ROWS));
   }
 
   /** Reports values that are valid individually but conflict with each other. */

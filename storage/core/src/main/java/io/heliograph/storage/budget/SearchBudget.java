@@ -82,6 +82,10 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
   private final Set<Supplier<Optional<ThinnedRange>>> thinnedSources =
       ConcurrentHashMap.newKeySet();
   private volatile String exceeded = "";
+  private volatile Optional<Attempt> attempt = Optional.empty();
+
+  /** The elapsed time at which the attempt ends. */
+  private volatile long attemptEndNanos = Long.MAX_VALUE;
 
   /** The fraction of the time, byte and row limits that may currently be used. */
   private volatile double allowed = 1;
@@ -132,6 +136,43 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
   /** The fraction of the limits that may currently be used. */
   public double allowed() {
     return allowed;
+  }
+
+  /** Starts an attempt. Attempts do not nest. */
+  public void begin(Attempt next) {
+    attempt = Optional.of(next);
+    attemptEndNanos = nanoTime.getAsLong() - startNanos + next.time().toNanos();
+  }
+
+  /** Ends the attempt, and forgets the limit that stopped it. */
+  public void endAttempt() {
+    attempt = Optional.empty();
+    attemptEndNanos = Long.MAX_VALUE;
+    exceeded = "";
+  }
+
+  /** The rest of the current attempt, for another server. */
+  public Optional<Attempt> attemptLeft() {
+    return attempt.map(current ->
+        new Attempt(
+            Duration.ofNanos(Math.max(0, attemptEndNanos - (nanoTime.getAsLong() - startNanos))),
+            current.isLocal()));
+  }
+
+  /**
+   * Announces a read from the object store.
+   *
+   * @throws SearchBudgetExceededException during a local attempt
+   */
+  public void checkRemote() {
+    if (attempt.filter(Attempt::isLocal).isPresent()) {
+      throw stopAttempt();
+    }
+  }
+
+  private SearchBudgetExceededException stopAttempt() {
+    exceeded = Attempt.STOPPED;
+    return new SearchBudgetExceededException(Attempt.STOPPED);
   }
 
   public Limits limits() {
@@ -223,7 +264,9 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
    */
   @Override
   public void checkTime() {
-    checkTime(allowed(limitNanos));
+    if (checkTime(allowed(limitNanos)) > attemptEndNanos) {
+      throw stopAttempt();
+    }
   }
 
   /**
@@ -232,10 +275,11 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
    */
   public void checkTimeToFinish() {
     long limit = allowed(limitNanos);
-    checkTime(exceeded.isEmpty() ? limit : (long) ((1 + FINISH_SHARE) * limit));
+    var _ = checkTime(exceeded.isEmpty() ? limit : (long) ((1 + FINISH_SHARE) * limit));
   }
 
-  private void checkTime(long limit) {
+  /** Returns the elapsed time. */
+  private long checkTime(long limit) {
     if (isAbandoned.getAsBoolean()) {
       throw new SearchBudgetExceededException("search was cancelled");
     }
@@ -246,6 +290,7 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
     if (nanos > LONG_SEARCH_NANOS) {
       LowPriorityThreads.dropForLongWork();
     }
+    return nanos;
   }
 
   /**

@@ -128,6 +128,7 @@ final class EvictedPartitions {
       filterBySummary();
       return Optional.empty();
     }
+    budget.checkRemote();
     LookUp next = inFlight.isEmpty() ? lookUp(waiting.remove()) : inFlight.remove();
     taken++;
     // A rare term usually needs all its partitions, and a common term only the first.

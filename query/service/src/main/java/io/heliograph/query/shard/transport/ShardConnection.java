@@ -153,7 +153,8 @@ public final class ShardConnection implements AutoCloseable {
         map.version(),
         replica.mapVersion() < map.version() ? ShardMapJson.write(map) : "",
         body,
-        call.scope().services().encode());
+        call.scope().services().encode(),
+        call.budget().attemptLeft());
   }
 
   /** Cancels the other streams. Replicas that were queried earlier were too slow. */

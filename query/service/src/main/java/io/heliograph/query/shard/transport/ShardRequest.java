@@ -4,7 +4,9 @@ import io.heliograph.query.call.CallShards;
 import io.heliograph.storage.LogEnds;
 import io.heliograph.storage.ServiceScope;
 import io.heliograph.storage.TenantScope;
+import io.heliograph.storage.budget.Attempt;
 import io.heliograph.storage.budget.SearchBudget;
+import java.util.Optional;
 
 /**
  * A request to a shard. Later rounds on the same stream use only the method, the share and the
@@ -16,6 +18,7 @@ import io.heliograph.storage.budget.SearchBudget;
  * @param share the fraction of the limits that the request may use
  * @param map the shard map as JSON; empty if the replica is known to have {@code mapVersion}
  * @param services the caller's {@linkplain ServiceScope#encode encoded} scope
+ * @param attempt the rest of the caller's attempt; a server that predates attempts ignores it
  */
 @SuppressWarnings("ArrayRecordComponent") // The body is never compared or changed.
 public record ShardRequest(
@@ -29,7 +32,8 @@ public record ShardRequest(
     long mapVersion,
     String map,
     byte[] body,
-    String services) {
+    String services,
+    Optional<Attempt> attempt) {
   /** A server that predates scopes would ignore {@code services}, but rejects an unknown method. */
   private static final String SCOPED = "scoped:";
 

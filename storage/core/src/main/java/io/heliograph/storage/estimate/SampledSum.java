@@ -1,0 +1,110 @@
+package io.heliograph.storage.estimate;
+
+import io.heliograph.storage.encoding.ByteInput;
+import io.heliograph.storage.encoding.ByteOutput;
+
+/**
+ * The sum of an amount over sampled units, with its variance. A unit is whatever enters the sample
+ * as a whole, such as a trace, and its weight is the inverse of its probability to do so.
+ *
+ * <p>Rows of one unit are not independent. A trace of weight 100 with 30 matching spans adds 3,000
+ * to the sum, and 100 · 99 · 30² to the variance. Thirty traces with one span each add the same
+ * sum, but a thirtieth of that variance. Confined to one thread.
+ */
+public final class SampledSum {
+
+  public static final int SIZE_BYTES = 72;
+
+  private long units;
+  private double sum;
+  private double variance;
+  private double largest;
+  private boolean hasNegative;
+
+  /* The unit whose rows are being added, and its amount so far. */
+  private long unit = -1;
+  private double unitAmount;
+
+  /** Adds a unit with a single row. */
+  public void add(double weight, double amount) {
+    add(unit + 1, weight, amount);
+  }
+
+  /**
+   * Adds a row. The rows of a unit must follow each other.
+   *
+   * @param number identifies the unit; not negative
+   */
+  public void add(long number, double weight, double amount) {
+    if (number != unit) {
+      unit = number;
+      unitAmount = 0;
+      units++;
+    }
+    sum += weight * amount;
+    variance += weight * (weight - 1) * amount * (2 * unitAmount + amount);
+    unitAmount += amount;
+    largest = Math.max(largest, (weight - 1) * unitAmount);
+    hasNegative |= amount < 0;
+  }
+
+  public void merge(SampledSum other) {
+    units += other.units;
+    sum += other.sum;
+    variance += other.variance;
+    largest = Math.max(largest, other.largest);
+    hasNegative |= other.hasNegative;
+  }
+
+  public void encode(ByteOutput out) {
+    out.varint(units);
+    out.doubleBits(Double.doubleToRawLongBits(sum));
+    out.doubleBits(Double.doubleToRawLongBits(variance));
+    out.doubleBits(Double.doubleToRawLongBits(largest));
+    out.u8(hasNegative ? 1 : 0);
+  }
+
+  /** Adds the output of {@link #encode}. */
+  public void merge(ByteInput in) {
+    units += in.varint();
+    sum += Double.longBitsToDouble(in.doubleBits());
+    variance += Double.longBitsToDouble(in.doubleBits());
+    largest = Math.max(largest, Double.longBitsToDouble(in.doubleBits()));
+    hasNegative |= in.u8() != 0;
+  }
+
+  /** The number of sampled units. */
+  public long units() {
+    return units;
+  }
+
+  public double value() {
+    return sum;
+  }
+
+  public double variance() {
+    return variance;
+  }
+
+  /** The amount of the unit that was added last. */
+  public double unitAmount() {
+    return unitAmount;
+  }
+
+  /** The greatest unread amount that one unit stands for. */
+  public double largest() {
+    return largest;
+  }
+
+  /**
+   * A sum with a negative or an infinite amount has no bounds.
+   *
+   * @param largestNearby the greatest {@link #largest} of comparable sums, such as the other steps
+   *     of a series. A sum of few units may have missed all heavy ones
+   */
+  public EstimatedValue estimate(double largestNearby) {
+    return hasNegative || !Double.isFinite(variance)
+        ? new EstimatedValue(sum, Double.NEGATIVE_INFINITY, Double.POSITIVE_INFINITY)
+        : EstimatedValue.ofSum(sum, variance, Math.max(largest, largestNearby));
+  }
+}
