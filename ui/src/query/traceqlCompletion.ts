@@ -186,6 +186,7 @@ const FIELDS: readonly (readonly [name: string, type: string])[] = [
   ["rootServiceName", "str"],
   ["rootName", "str"],
   ["traceDuration", "time"],
+  ["trace:failed", "bool"],
   ["childCount", "int"],
   ["span:id", "str"],
   ["span:parentID", "str"],
@@ -218,6 +219,7 @@ export function suggestFields(
   const own = [
     ...(hasIntervals(tokensOf(before)) ? INTERVAL_FIELDS : []),
     ...FIELDS.map(([name, type]) => word(name, "span field", `${name} `, type)),
+    word("bucket()", "rounds down, to eight buckets per doubling", "bucket("),
   ];
   const attributes = known.map((one) => {
     const text = attribute(PREFIXES[one.level] ?? "", one.key);

@@ -1,5 +1,4 @@
 import { describe, expect, test } from "vitest";
-import { readQueryTraceMetricsResponse } from "../api/generated/readers/trace";
 import type { SpanSeriesResult } from "../api/spanSeries";
 import { readStatistics } from "../api/statistics";
 import { unixNanos } from "../time/units";
@@ -15,7 +14,7 @@ const STEP = 10e9;
 function heatOf(spans: readonly (readonly [number, number, boolean])[]): Heat {
   const groups = new Map<string, number[]>();
   for (const [second, duration, failed] of spans) {
-    const key = `${bucketOf(duration)} ${failed}`;
+    const key = `${bucketStart(bucketOf(duration))} ${failed}`;
     groups.set(key, [...(groups.get(key) ?? []), Math.floor(second / 10)]);
   }
   const label = (key: string, text: string) => ({ key, type: "f64" as const, text });
@@ -28,6 +27,7 @@ function heatOf(spans: readonly (readonly [number, number, boolean])[]): Heat {
       times: columns.map((column) => at((column + 1) * 10)),
       values: columns.map(() => 1),
       exemplars: [],
+      confidence: undefined,
       valueCounts: [],
       minValueCount: 0,
     })),
@@ -42,13 +42,21 @@ describe("buckets", () => {
       expect(bucketStart(bucket), `${duration}`).toBeLessThanOrEqual(duration);
       expect(bucketStart(bucket + 1), `${duration}`).toBeGreaterThan(duration);
     }
-    expect(bucketOf(2_000_000) - bucketOf(1_000_000)).toBeGreaterThanOrEqual(7);
-    expect(bucketOf(2_000_000) - bucketOf(1_000_000)).toBeLessThanOrEqual(9);
+    expect(bucketOf(2_000_000) - bucketOf(1_000_000)).toBe(8);
   });
-  test("the query computes them as this page does", () =>
-    expect(heatQuery("{}")).toBe(
-      "{} | count_over_time() by (duration ^ 0.001 * 11542 - duration ^ 0.001 * 11542 % 1, status = error) > 0",
-    ));
+  test("begin where the server's bucket() does", () => {
+    const starts = [-5, 1024, 1116, 1117, 1e9].map((nanos) => bucketStart(bucketOf(nanos)));
+    expect(starts).toEqual([0, 1024, 1024, 1117, 984_625_594]);
+    for (let bucket = 32; bucket < 400; bucket++) {
+      const start = bucketStart(bucket);
+      expect([bucketOf(start - 1), bucketOf(start)]).toEqual([bucket - 1, bucket]);
+    }
+  });
+  test("are counted by one query, for spans and for traces", () =>
+    expect([heatQuery("{}"), heatQuery("{ span:parentID = nil }", true)]).toEqual([
+      "{} | count_over_time() by (bucket(duration), status = error) > 0",
+      "{ span:parentID = nil } | count_over_time() by (bucket(traceDuration), trace:failed) > 0",
+    ]));
   test("a range is extended to whole columns", () =>
     expect(wholeSteps({ start: at(1), end: at(899) })).toEqual({ start: at(0), end: at(900) }));
   test("columns are round and about 180", () =>
@@ -130,37 +138,4 @@ test("a merged column that was only half read is emptied", () => {
     { count: 8, errors: 8 },
     { start: 40n, end: 60n },
   ]);
-});
-
-test("errors agree with the counts when the two queries of the plot stop at different times", () => {
-  const labels = (...texts: string[]) =>
-    texts.map((stringValue) => ({ key: "", value: { stringValue } }));
-  const bucket = String(bucketOf(1_000));
-  /** One series with a value in each step of 10 ns from `start` to 30. */
-  const response = (start: number, all: [string[], number][]) => {
-    const times = [10, 20, 30].filter((time) => time > start);
-    return readQueryTraceMetricsResponse({
-      series: all.map(([texts, value]) => ({
-        labels: labels(...texts),
-        timesUnixNano: times.map(String),
-        values: times.map(() => value),
-      })),
-      statistics: { covered: { startUnixNano: String(start), endUnixNano: "30" } },
-    });
-  };
-  const read = (failuresStart: number) => {
-    const counts = response(10, [
-      [[bucket, "false"], 9],
-      [[bucket, "true"], 1],
-    ]);
-    const heat = Heat.read(
-      counts,
-      { start: unixNanos(0n), end: unixNanos(30n) },
-      10,
-      response(failuresStart, [[[bucket], 3]]),
-    );
-    return { ...heat.tally(), lacksErrors: heat.lacksErrors };
-  };
-  expect(read(0)).toEqual({ count: 20, errors: 6, lacksErrors: false });
-  expect(read(30)).toEqual({ count: 20, errors: 2, lacksErrors: true });
 });

@@ -1,4 +1,3 @@
-import { coverageOf, covers } from "../api/completeness";
 import type { SpanSeries, SpanSeriesResult } from "../api/spanSeries";
 import { hasIntervals, tokensOf } from "../query/traceqlTokens";
 import type { ResolvedRange } from "../time/range";
@@ -6,14 +5,14 @@ import { unixNanos, type UnixNanos } from "../time/units";
 import { roundStep } from "../trace/timeScale";
 
 /*
- * A heatmap counts spans by time and duration. TraceQL's histogram_over_time has one bucket per doubling, which is too
- * coarse, so the query computes its own buckets: x^0.001 grows almost like the logarithm of x, and its integer part
- * after scaling is the bucket number, with eight buckets per doubling. The same counts give the total, the failures and
- * the durations (with at most 4.4 % error).
+ * A heatmap counts spans by time and duration. TraceQL's bucket() rounds a duration down to a scale with eight buckets
+ * per doubling. The same counts give the total, the failures and the durations (with at most 4.4 % error).
  */
-const PER_DOUBLING = 8;
-const POWER = 0.001;
-const FACTOR = Math.round(PER_DOUBLING / (POWER * Math.LN2));
+/** The bounds of the buckets from 1 to 2. They are the server's constants, so that a box selects exactly its cells. */
+const BOUNDS = [
+  1, 1.0905077326652577, 1.189207115002721, 1.2968395546510096, 1.4142135623730951,
+  1.5422108254079407, 1.681792830507429, 1.8340080864093424,
+];
 const COLUMNS = 180;
 
 export function heatStep(range: ResolvedRange): number {
@@ -36,32 +35,29 @@ export function measureOf(spans: string, areRoots = false): Measure {
   return hasIntervals(tokensOf(spans)) ? "interval" : areRoots ? "traceDuration" : "duration";
 }
 
-const bucketIn = (measure: Measure): string => {
-  const size = `${measure} ^ ${POWER} * ${FACTOR}`;
-  return `${size} - ${size} % 1`;
-};
-
-/** Counts of spans by bucket and by whether they failed. */
-export function heatQuery(spans: string, measure: Measure = "duration"): string {
-  return `${spans} | count_over_time() by (${bucketIn(measure)}, status = error) > 0`;
+/** Counts by bucket and by whether the span failed or, for a root, any span of its trace. */
+export function heatQuery(spans: string, areRoots = false): string {
+  const failed = areRoots ? "trace:failed" : "status = error";
+  return `${spans} | count_over_time() by (bucket(${measureOf(spans, areRoots)}), ${failed}) > 0`;
 }
 
-/** Counts by bucket of spans that failed or have a failed one below them: of roots, the traces with an error. */
-export function failureQuery(spans: string): string {
-  return `({ status = error } << (${spans})) || (${spans} | { status = error }) | count_over_time() by (${bucketIn("traceDuration")}) > 0`;
-}
-
-/** The bucket for a duration of 0. The query returns 0 for it, far below the others; here it directly precedes them. */
-const OF_ZERO = FACTOR - 1;
+/** The bucket of 0 and of negative durations. Bucket 0 begins at 1 ns. */
+const OF_ZERO = -1;
 
 /** The least duration in a bucket, in nanoseconds. */
 export function bucketStart(bucket: number): number {
-  return bucket <= OF_ZERO ? 0 : Math.ceil((bucket / FACTOR) ** (1 / POWER) - 1e-6);
+  const doublings = Math.floor(bucket / BOUNDS.length);
+  return bucket <= OF_ZERO ? 0 : Math.ceil(BOUNDS[bucket % BOUNDS.length] * 2 ** doublings);
 }
 
 /** The bucket that a duration falls into. */
 export function bucketOf(duration: number): number {
-  return duration < 1 ? OF_ZERO : Math.floor(duration ** POWER * FACTOR);
+  if (duration < 1) {
+    return OF_ZERO;
+  }
+  // The logarithm can be rounded across a bound.
+  const near = Math.floor(Math.log2(duration) * BOUNDS.length);
+  return [near + 1, near].find((bucket) => bucketStart(bucket) <= duration) ?? near - 1;
 }
 
 export interface Tally {
@@ -88,16 +84,12 @@ export class Heat {
     readonly lacksErrors = false,
   ) {}
 
-  /**
-   * Reads the query responses.
-   *
-   * @param failures failure counts, for cases where the status of the spans themselves does not give them
-   */
+  /** Reads the response to {@link heatQuery}. */
   static read(
-    { series, statistics }: SpanSeriesResult,
+    { series }: SpanSeriesResult,
     range: ResolvedRange,
     stepNanos: number,
-    failures?: SpanSeriesResult,
+    items: Heat["items"] = "spans",
   ): Heat {
     const step = BigInt(stepNanos);
     const start = (range.start / step) * step;
@@ -118,18 +110,7 @@ export class Heat {
       });
     };
     series.forEach((one) => add(one, counts));
-    // At a limit, the two queries stop at different times.
-    const counted = coverageOf([statistics]).covered ?? range;
-    const ofFailures = coverageOf(failures ? [failures.statistics] : []);
-    const lacksErrors =
-      ofFailures.covered !== undefined && !covers(ofFailures, counted.start, counted.end);
-    (failures && !lacksErrors
-      ? failures.series
-      : series.filter((one) => one.labels[1]?.text === "true")
-    ).forEach((one) => add(one, errors));
-    if (!statistics.complete) {
-      errors.forEach((count, cell) => (errors[cell] = Math.min(count, counts[cell])));
-    }
+    series.filter((one) => one.labels[1]?.text === "true").forEach((one) => add(one, errors));
     return new Heat(
       unixNanos(start),
       stepNanos,
@@ -138,8 +119,7 @@ export class Heat {
       rows > 0 ? highest : 0,
       counts,
       errors,
-      failures ? "traces" : "spans",
-      lacksErrors,
+      items,
     );
   }
 
@@ -239,7 +219,6 @@ export class Heat {
   }
 }
 
-/** The bucket of a negative value is NaN. It shares the lowest row with 0. */
 function bucketNumber(series: SpanSeries): number {
-  return Math.max(OF_ZERO, Number(series.labels[0]?.text) || 0);
+  return bucketOf(Number(series.labels[0]?.text) || 0);
 }

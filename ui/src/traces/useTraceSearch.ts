@@ -1,5 +1,4 @@
 import { keepPreviousData, useInfiniteQuery, useQuery } from "@tanstack/react-query";
-import { coverageOf, report } from "../api/completeness";
 import { querySpanSeries } from "../api/spanSeries";
 import { searchTraces, type TraceOrder } from "../api/traces";
 import { useSession } from "../app/session";
@@ -9,7 +8,7 @@ import { spanset } from "../query/traceql";
 import { deploysOf, VERSIONS_QUERY } from "./deploys";
 import type { ResolvedRange } from "../time/range";
 import { unixNanos, type UnixNanos } from "../time/units";
-import { failureQuery, Heat, heatQuery, heatStep, measureOf } from "./heat";
+import { Heat, heatQuery, heatStep } from "./heat";
 import type { ListRequest, Spans } from "./traceView";
 
 const PAGE_SIZE = 200;
@@ -55,24 +54,10 @@ export function useHeat(spans: Spans, enabled: boolean) {
   return useQuery({
     queryKey: ["heat", http.tenant, rangeKey(spans.range), nowMillis, spans.query],
     queryFn: async ({ signal }) => {
-      const fetchSeries = (query: string, own: AbortSignal) =>
-        querySpanSeries(http, { range: spans.range, query, stepNanos }, own);
-      const [answer, failures] = await Promise.all([
-        fetchSeries(heatQuery(spans.query, measureOf(spans.query, spans.areRoots)), signal),
-        // This query reaches a limit sooner, and must not hide the steps that the other has read.
-        // So it has its own signal, and is reported with the other's range. See `Heat.lacksErrors`.
-        spans.areRoots
-          ? fetchSeries(failureQuery(spans.query), AbortSignal.any([signal]))
-          : undefined,
-      ]);
-      if (failures) {
-        const { statistics } = failures;
-        const covered = coverageOf([answer.statistics]).covered ?? spans.range;
-        report(signal, [
-          coverageOf([statistics]).covered ? { ...statistics, covered } : statistics,
-        ]);
-      }
-      return Heat.read(answer, spans.range, stepNanos, failures);
+      const { range, areRoots } = spans;
+      const query = heatQuery(spans.query, areRoots);
+      const response = await querySpanSeries(http, { range, query, stepNanos }, signal);
+      return Heat.read(response, range, stepNanos, areRoots ? "traces" : "spans");
     },
     enabled,
     // A heatmap is not a plain object, so structural sharing would break it.

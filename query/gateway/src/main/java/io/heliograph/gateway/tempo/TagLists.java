@@ -40,6 +40,7 @@ final class TagLists {
           IntrinsicField.NESTED_SET_PARENT,
           IntrinsicField.NESTED_SET_LEFT,
           IntrinsicField.NESTED_SET_RIGHT,
+          IntrinsicField.TRACE_FAILED,
           IntrinsicField.INTERVAL);
 
   private final ApiCalls calls;

@@ -112,6 +112,7 @@ final class TagValues {
           NESTED_SET_RIGHT,
           TRACE_ID,
           TRACE_DURATION,
+          TRACE_FAILED,
           EVENT_TIME,
           LINK_TRACE_ID,
           LINK_SPAN_ID,

@@ -2,6 +2,7 @@ package io.heliograph.query.shard;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Explains the errors that a shard returns only because it runs an older release. */
@@ -11,19 +12,31 @@ final class ReleaseErrors {
       Pattern.compile(
           "unexpected '(incomplete_)?interval' in query \\(expected: \\{ or a function of spans\\)");
 
+  /** This is how the releases up to 080d914 reject the expressions that they lack. */
+  private static final Pattern UNKNOWN_FIELD =
+      Pattern.compile("unexpected ('bucket'|'trace:failed') in field expression");
+
   private ReleaseErrors() {}
 
   /** Returns the failure itself, unless the shard's release is its cause. */
   static Throwable explain(int shard, Throwable failure) {
-    if (failure instanceof StatusRuntimeException rejection
-        && rejection.getStatus().getCode() == Status.Code.INVALID_ARGUMENT
-        && UNKNOWN_STAGE.matcher(String.valueOf(rejection.getStatus().getDescription())).find()) {
-      return Status.FAILED_PRECONDITION
-          .withDescription(
-              "a server of shard %d runs a release without TraceQL intervals; upgrade it"
-                  .formatted(shard))
-          .asRuntimeException();
+    if (!(failure instanceof StatusRuntimeException rejection)
+        || rejection.getStatus().getCode() != Status.Code.INVALID_ARGUMENT) {
+      return failure;
     }
-    return failure;
+    String reason = String.valueOf(rejection.getStatus().getDescription());
+    Matcher field = UNKNOWN_FIELD.matcher(reason);
+    if (field.find()) {
+      return lacks(shard, field.group(1));
+    }
+    return UNKNOWN_STAGE.matcher(reason).find() ? lacks(shard, "intervals") : failure;
+  }
+
+  private static Throwable lacks(int shard, String feature) {
+    return Status.FAILED_PRECONDITION
+        .withDescription(
+            "a server of shard %d runs a release without TraceQL %s; upgrade it"
+                .formatted(shard, feature))
+        .asRuntimeException();
   }
 }

@@ -195,6 +195,20 @@ class ShardsTest {
   }
 
   @Test
+  void release_without_buckets_fails_the_call_with_advice() {
+    part =
+        (_, _, _) -> {
+          throw ApiErrors.invalid(
+              "query",
+              "1:29: unexpected 'bucket' in field expression (expected: a field such as span:name, or a value)");
+        };
+
+    assertThatThrownBy(() -> shards.one(call(Policy.PARTIAL), 2, run, ""))
+        .hasMessage(
+            "FAILED_PRECONDITION: a server of shard 2 runs a release without TraceQL 'bucket'; upgrade it");
+  }
+
+  @Test
   void replica_that_dies_during_a_call_is_replaced() {
     part =
         (shard, _, _) -> {

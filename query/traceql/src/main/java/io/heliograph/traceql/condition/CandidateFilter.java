@@ -27,7 +27,7 @@ public final class CandidateFilter {
       case FieldExpr.Field field ->
           comparison(field, FieldOperator.EQUAL, new FieldValue.Bool(true));
       case FieldExpr.Not not -> Filter.ALL;
-      case FieldExpr.Negative negative -> Filter.ALL;
+      case FieldExpr.Negative _, FieldExpr.Bucket _ -> Filter.ALL;
       case FieldExpr.Binary binary ->
           switch (binary.operator()) {
             case AND -> and(of(binary.left()), of(binary.right()));

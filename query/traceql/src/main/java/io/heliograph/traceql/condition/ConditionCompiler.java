@@ -3,11 +3,11 @@ package io.heliograph.traceql.condition;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.SharedPageFilter;
-import io.heliograph.storage.page.RowSet;
 import io.heliograph.traceql.syntax.Arithmetic;
 import io.heliograph.traceql.syntax.FieldExpr;
 import io.heliograph.traceql.syntax.FieldOperator;
 import io.heliograph.traceql.syntax.FieldOperator.Sort;
+import io.heliograph.traceql.syntax.FieldType;
 import io.heliograph.traceql.syntax.FieldValue;
 import io.heliograph.traceql.table.Column;
 import io.heliograph.traceql.table.Operand;
@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * Compiles conditions to filters, and value expressions to operands.
@@ -48,7 +49,7 @@ public final class ConditionCompiler {
       case FieldExpr.Literal literal -> literal.value().equals(TRUE) ? Filter.ALL : Filter.NONE;
       case FieldExpr.Field field -> comparisons.filter(field, FieldOperator.EQUAL, TRUE);
       case FieldExpr.Not not -> Filter.not(condition(not.condition()));
-      case FieldExpr.Negative negative -> Filter.NONE;
+      case FieldExpr.Negative _, FieldExpr.Bucket _ -> Filter.NONE;
       case FieldExpr.Binary binary ->
           switch (binary.operator().sort()) {
             case LOGIC -> logic(binary);
@@ -122,18 +123,25 @@ public final class ConditionCompiler {
         Field name = sources.of(field);
         yield table -> new StoredColumn(table.resolve(name), field.type());
       }
-      case FieldExpr.Negative negative -> {
-        Operand number = operand(negative.number());
-        yield table -> {
-          Column column = number.in(table);
-          return row -> Arithmetic.negate(column.at(row));
-        };
+      case FieldExpr.Negative negative ->
+          calculation(Arithmetic::negate, operand(negative.number()));
+      case FieldExpr.Bucket bucket when bucket.type() == FieldType.DURATION -> {
+        Operand durations = operand(bucket.number());
+        yield table -> new BucketColumn(durations.in(table));
       }
+      case FieldExpr.Bucket bucket -> calculation(Arithmetic::bucket, operand(bucket.number()));
       case FieldExpr.Binary(FieldOperator operator, var left, var right, var location)
           when operator.sort() == Sort.ARITHMETIC ->
           calculation(operator, operand(left), operand(right));
       case FieldExpr.Binary binary -> truth(binary);
       case FieldExpr.Not not -> truth(not);
+    };
+  }
+
+  private static Operand calculation(UnaryOperator<FieldValue> function, Operand number) {
+    return table -> {
+      Column column = number.in(table);
+      return row -> function.apply(column.at(row));
     };
   }
 
@@ -148,9 +156,6 @@ public final class ConditionCompiler {
   /** Compiles a condition to a boolean value. */
   private Operand truth(FieldExpr condition) {
     SharedPageFilter filter = SharedPageFilter.compile(condition(condition));
-    return table -> {
-      RowSet rows = filter.evaluate(table, table.budget());
-      return row -> new FieldValue.Bool(rows.contains(row));
-    };
+    return table -> new TruthColumn(filter.evaluate(table, table.budget()));
   }
 }

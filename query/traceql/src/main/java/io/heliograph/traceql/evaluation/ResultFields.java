@@ -70,6 +70,7 @@ final class ResultFields {
       case FieldExpr.Literal literal -> {}
       case FieldExpr.Field field -> fields.add(field);
       case FieldExpr.Not not -> addNamed(not.condition());
+      case FieldExpr.Bucket bucket -> addNamed(bucket.number());
       case FieldExpr.Negative negative -> addNamed(negative.number());
       case FieldExpr.Binary binary -> {
         addNamed(binary.left());

@@ -85,6 +85,7 @@ public final class WholeTraceAnalysis {
       case FieldExpr.Literal literal -> false;
       case FieldExpr.Field field -> test.test(field);
       case FieldExpr.Not not -> anyField(not.condition(), test);
+      case FieldExpr.Bucket bucket -> anyField(bucket.number(), test);
       case FieldExpr.Negative negative -> anyField(negative.number(), test);
       case FieldExpr.Binary binary ->
           anyField(binary.left(), test) || anyField(binary.right(), test);

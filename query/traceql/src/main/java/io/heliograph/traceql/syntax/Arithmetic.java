@@ -13,6 +13,18 @@ public final class Arithmetic {
   /** Doubles represent integers below this exactly. */
   private static final double EXACT_MAX = 0x1p53;
 
+  /** The bounds of the buckets from 1 to 2: the powers of the eighth root of 2. */
+  private static final double[] BUCKET_BOUNDS = {
+    1,
+    1.0905077326652577,
+    1.189207115002721,
+    1.2968395546510096,
+    1.4142135623730951,
+    1.5422108254079407,
+    1.681792830507429,
+    1.8340080864093424
+  };
+
   private Arithmetic() {}
 
   /** The type of the result. */
@@ -49,6 +61,41 @@ public final class Arithmetic {
       case FieldValue.Duration(long nanos) -> duration(-nanos);
       default -> value.isNumber() ? new FieldValue.Real(-value.toDouble()) : FieldValue.nil();
     };
+  }
+
+  /**
+   * Rounds a number down to a scale with eight buckets per doubling, and keeps its type. For
+   * example, all integers from 1,024 to 1,116 give 1,024, and 1,117 begins the next bucket. Numbers
+   * that are not positive give 0, and other values give {@link FieldValue.Nil}.
+   */
+  public static FieldValue bucket(FieldValue value) {
+    double number = value.toDouble();
+    if (!value.isNumber() || !Double.isFinite(number)) {
+      return FieldValue.nil();
+    }
+    double start = number > 0 ? bucketStart(bucketNumber(number)) : 0;
+    return switch (value) {
+      case FieldValue.Duration _ -> duration((long) Math.ceil(start));
+      case FieldValue.Int _ -> new FieldValue.Int((long) Math.ceil(start));
+      default -> new FieldValue.Real(start);
+    };
+  }
+
+  /** Numbers the buckets of positive numbers. Bucket 0 begins at 1. */
+  public static int bucketNumber(double number) {
+    int doublings = Math.getExponent(number);
+    double mantissa = Math.scalb(number, -doublings);
+    int bucket = BUCKET_BOUNDS.length * doublings - 1;
+    for (double bound : BUCKET_BOUNDS) {
+      bucket += bound <= mantissa ? 1 : 0;
+    }
+    return bucket;
+  }
+
+  /** The least number in a bucket. */
+  public static double bucketStart(int bucket) {
+    int count = BUCKET_BOUNDS.length;
+    return Math.scalb(BUCKET_BOUNDS[Math.floorMod(bucket, count)], Math.floorDiv(bucket, count));
   }
 
   private static boolean divides(FieldOperator operator) {

@@ -75,6 +75,14 @@ public sealed interface FieldExpr {
     }
   }
 
+  /** A number that is rounded down by {@link Arithmetic#bucket}. */
+  record Bucket(FieldExpr number, SourceRange location) implements FieldExpr {
+    @Override
+    public FieldType type() {
+      return number.type() == FieldType.DURATION ? FieldType.DURATION : FieldType.NUMBER;
+    }
+  }
+
   record Binary(FieldOperator operator, FieldExpr left, FieldExpr right, SourceRange location)
       implements FieldExpr {
     @Override

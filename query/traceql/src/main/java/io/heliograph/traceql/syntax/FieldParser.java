@@ -225,6 +225,10 @@ final class FieldParser {
     if ((token.isWord("from") || token.isWord("to")) && tokens.peek(1).is("(")) {
       return ofPoint(tokens.next());
     }
+    if (token.isWord("bucket") && tokens.peek(1).is("(")) {
+      FieldExpr number = tokens.inParentheses(tokens.next().text(), this::number);
+      return new FieldExpr.Bucket(number, tokens.since(token.location()));
+    }
     IntrinsicField field =
         IntrinsicField.of(token.text())
             .orElseThrow(() -> tokens.unexpected(WHERE, "a field such as span:name, or a value"));

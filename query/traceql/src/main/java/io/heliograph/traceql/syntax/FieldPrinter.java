@@ -37,6 +37,7 @@ final class FieldPrinter {
       case FieldExpr.Not not -> "!" + part(not.condition(), FieldOperator.SIGNED_PRECEDENCE);
       case FieldExpr.Negative negative ->
           "-" + part(negative.number(), FieldOperator.SIGNED_PRECEDENCE);
+      case FieldExpr.Bucket bucket -> "bucket(" + print(bucket.number()) + ")";
       case FieldExpr.Binary binary -> chain(binary);
     };
   }

@@ -23,6 +23,8 @@ public enum IntrinsicField {
   NESTED_SET_RIGHT("nestedSetRight", "", FieldType.NUMBER),
   TRACE_ID("", "trace:id", FieldType.TEXT),
   TRACE_DURATION("traceDuration", "trace:duration", FieldType.DURATION),
+  /** Whether any span of the trace has the status error. */
+  TRACE_FAILED("", "trace:failed", FieldType.BOOLEAN),
   ROOT_NAME("rootName", "trace:rootName", FieldType.TEXT),
   ROOT_SERVICE("rootServiceName", "trace:rootService", FieldType.TEXT),
   EVENT_NAME("", "event:name", FieldType.TEXT),

@@ -4,6 +4,7 @@ import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.attribute.ValueRows;
 import io.heliograph.storage.attribute.Values;
 import io.heliograph.storage.filter.Field;
+import io.heliograph.storage.page.BitColumn;
 import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.traceql.syntax.FieldExpr;
@@ -40,6 +41,7 @@ public final class FieldSource {
           switch (intrinsic.field()) {
             case PARENT -> StoredField.of(IntrinsicField.ID).stream();
             case TRACE_DURATION -> StoredField.of(IntrinsicField.DURATION).stream();
+            case TRACE_FAILED -> Stream.of(TraceIntrinsics.STATUS);
             case ROOT_NAME -> Stream.of(NAME, TraceIntrinsics.PARENT_ID);
             case ROOT_SERVICE -> Stream.of(SERVICE, TraceIntrinsics.PARENT_ID);
             default -> StoredField.of(intrinsic.field()).stream();
@@ -136,6 +138,11 @@ public final class FieldSource {
       case NESTED_SET_RIGHT -> ofRows(table.nestedSets().rights());
       case TRACE_DURATION ->
           computed(new TraceIntrinsics(spans).durations(), new RowReferences(table.traces()));
+      case TRACE_FAILED ->
+          List.of(
+              new Values.Flags(
+                  BitColumn.of(new TraceIntrinsics(spans).failed()),
+                  new RowReferences(table.traces())));
       case ROOT_NAME -> ofRoots(NAME, table);
       case ROOT_SERVICE -> ofRoots(SERVICE, table);
       case INTERVAL -> table.intervals().map(FieldSource::lengths).orElse(List.of());

@@ -60,6 +60,7 @@ public final class StoredField {
           NESTED_SET_LEFT,
           NESTED_SET_RIGHT,
           TRACE_DURATION,
+          TRACE_FAILED,
           ROOT_NAME,
           ROOT_SERVICE,
           INTERVAL ->

@@ -1,13 +1,16 @@
 package io.heliograph.traceql.table;
 
+import io.heliograph.storage.attribute.Values;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.page.RowSet;
+import io.heliograph.traceql.syntax.SpanStatus;
 import java.util.Arrays;
 
-/** Computes the fields of whole traces: duration and root. */
+/** Computes the fields of whole traces: duration, failure and root. */
 record TraceIntrinsics(SpanColumnTable spans) {
 
   static final Field PARENT_ID = Field.intrinsic("parent_span_id");
+  static final Field STATUS = Field.intrinsic("status");
 
   /** The number of each row's trace. */
   int[] traces() {
@@ -38,6 +41,18 @@ record TraceIntrinsics(SpanColumnTable spans) {
       durations[trace] = end - start;
     }
     return durations;
+  }
+
+  /** The traces that have a span with the status error. */
+  RowSet failed() {
+    RowSet failed = RowSet.none(spans.traceCount());
+    int error = SpanStatus.ERROR.number();
+    for (Values values : spans.resolve(STATUS)) {
+      RowSet rows = values.rows().of(((Values.Longs) values).column().between(error, error));
+      rows.and(spans.visible());
+      Arrays.stream(rows.toArray()).map(spans::traceOf).forEach(failed::add);
+    }
+    return failed;
   }
 
   /**

@@ -73,7 +73,8 @@ public final class RandomQueries {
       };
     }
     return switch (random.nextInt(14)) {
-      case 0 -> one(ATTRIBUTES);
+      case 0 ->
+          random.nextInt(3) == 0 ? one("trace:failed", "trace:failed = false") : one(ATTRIBUTES);
       case 1 -> one(ATTRIBUTES) + " " + one("=", "!=") + " " + one(text(), "true", "false", "nil");
       case 2 ->
           one(ATTRIBUTES)
@@ -110,7 +111,7 @@ public final class RandomQueries {
       case 1 -> one(DURATIONS);
       case 2 -> one(NUMBERS);
       case 3 -> one("1", "2.5", "3ns", "-2");
-      case 4 -> "-(" + number(depth - 1) + ")";
+      case 4 -> one("-(", "bucket(") + number(depth - 1) + ")";
       case 5 -> "(" + number(depth - 1) + ") ^ 2";
       default -> "(" + number(0) + ") " + one("+", "-", "*", "/", "%") + " (" + number(0) + ")";
     };
@@ -118,7 +119,18 @@ public final class RandomQueries {
 
   private String field() {
     String field =
-        one("name", "status", "kind", "duration", ".x", "resource.service.name", "childCount");
+        one(
+            "name",
+            "status",
+            "kind",
+            "duration",
+            ".x",
+            "resource.service.name",
+            "childCount",
+            "trace:failed");
+    if (random.nextInt(8) == 0) {
+      return "bucket(" + one("duration", "traceDuration", "event:timeSinceStart") + ")";
+    }
     return isAfterInterval ? one(field, ofPoint(field), "span.y", "interval") : field;
   }
 

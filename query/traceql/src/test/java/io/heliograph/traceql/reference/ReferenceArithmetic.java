@@ -34,6 +34,27 @@ final class ReferenceArithmetic {
     return isDuration ? new FieldValue.Duration(result) : new FieldValue.Int(result);
   }
 
+  /** The greatest power of the eighth root of 2 that is not above a number. */
+  static FieldValue bucket(FieldValue value) {
+    if (!value.isNumber() || !Double.isFinite(value.toDouble())) {
+      return FieldValue.nil();
+    }
+    double start = 0;
+    for (int step = -512; root(step) <= value.toDouble(); step++) {
+      start = root(step);
+    }
+    long whole = (long) Math.ceil(start);
+    return switch (value) {
+      case FieldValue.Real _ -> new FieldValue.Real(start);
+      case FieldValue.Duration _ -> new FieldValue.Duration(whole);
+      default -> new FieldValue.Int(whole);
+    };
+  }
+
+  private static double root(int step) {
+    return Math.scalb(StrictMath.pow(2, Math.floorMod(step, 8) / 8.0), Math.floorDiv(step, 8));
+  }
+
   private static BigInteger whole(FieldValue value) {
     return ReferenceConditions.exact(value).toBigIntegerExact();
   }

@@ -29,7 +29,7 @@ final class ReferenceConditions {
           fields.values(field, span).stream()
               .anyMatch(value -> compare(FieldOperator.EQUAL, value, TRUE));
       case FieldExpr.Not not -> !holds(not.condition(), span);
-      case FieldExpr.Negative negative -> false;
+      case FieldExpr.Negative _, FieldExpr.Bucket _ -> false;
       case FieldExpr.Binary binary ->
           switch (binary.operator()) {
             case AND -> holds(binary.left(), span) && holds(binary.right(), span);
@@ -92,6 +92,7 @@ final class ReferenceConditions {
       case FieldExpr.Literal literal -> literal.value();
       case FieldExpr.Field field -> fields.first(field, span);
       case FieldExpr.Not not -> new FieldValue.Bool(holds(not, span));
+      case FieldExpr.Bucket bucket -> ReferenceArithmetic.bucket(value(bucket.number(), span));
       case FieldExpr.Negative negative ->
           ReferenceArithmetic.calculate(
               FieldOperator.MULTIPLY, value(negative.number(), span), new FieldValue.Int(-1));

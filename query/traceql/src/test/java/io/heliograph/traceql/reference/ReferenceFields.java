@@ -3,6 +3,7 @@ package io.heliograph.traceql.reference;
 import io.heliograph.traceql.reference.ReferenceSpan.Attribute;
 import io.heliograph.traceql.syntax.FieldExpr;
 import io.heliograph.traceql.syntax.FieldValue;
+import io.heliograph.traceql.syntax.SpanStatus;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
@@ -110,6 +111,10 @@ final class ReferenceFields {
       case NESTED_SET_RIGHT -> Stream.of(new FieldValue.Int(trace.right(span)));
       case TRACE_ID -> Stream.of(new FieldValue.Text(span.traceId()));
       case TRACE_DURATION -> Stream.of(new FieldValue.Duration(trace.durationNanos()));
+      case TRACE_FAILED ->
+          Stream.of(
+              new FieldValue.Bool(
+                  trace.spans().stream().anyMatch(one -> one.status() == SpanStatus.ERROR)));
       case ROOT_NAME -> Stream.of(new FieldValue.Text(trace.namesake().name()));
       case ROOT_SERVICE -> Stream.of(service(trace.namesake()));
       case EVENT_NAME -> span.events().stream().map(event -> new FieldValue.Text(event.name()));

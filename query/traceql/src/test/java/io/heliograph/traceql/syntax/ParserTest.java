@@ -22,6 +22,7 @@ class ParserTest {
       case FieldExpr.Binary binary ->
           "(" + bound(binary.left()) + binary.operator().text() + bound(binary.right()) + ")";
       case FieldExpr.Not not -> "(!" + bound(not.condition()) + ")";
+      case FieldExpr.Bucket bucket -> "bucket(" + bound(bucket.number()) + ")";
       case FieldExpr.Negative negative -> "(-" + bound(negative.number()) + ")";
       default -> Printer.print(expression);
     };
