@@ -9,14 +9,13 @@ import io.heliograph.query.cache.EstimableQuery.Sampled;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
 import io.heliograph.storage.budget.Attempt;
-import io.heliograph.storage.budget.SearchBudgetExceededException;
 import io.heliograph.storage.budget.Truncation;
+import io.heliograph.storage.estimate.SampleTries;
 import io.heliograph.storage.search.TimeRange;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
  * Decides whether a request that allows an estimate gets one, and refines it. Thread-safe.
@@ -38,7 +37,7 @@ public final class Estimator {
    * @param sampleRows the number of items that an estimate reads in each shard
    */
   public record Config(Duration exactTime, long sampleRows) {
-    public static final long SAMPLE_ROWS = 1_000_000;
+    public static final long SAMPLE_ROWS = 2_000_000;
   }
 
   private static final int TRIAL_DIVISOR = 5;
@@ -46,13 +45,6 @@ public final class Estimator {
 
   /** The share of a query's limits that exact attempts may use. The rest is for the estimate. */
   private static final double EXACT_SHARE = 0.8;
-
-  /** The time for each try to read a sample. Each reads a quarter as many items as the last. */
-  private static final List<Duration> SAMPLE_TIMES =
-      List.of(Duration.ofSeconds(1), Duration.ofSeconds(1), Duration.ofSeconds(10));
-
-  private static final int SHRINK_DIVISOR = 4;
-  private static final String REDUCED = "the sample was reduced, because reading it took too long";
 
   /** With fewer matches in the sample, an estimate says little, and the index is likely to help. */
   private static final int RARE_UNITS = 10;
@@ -119,7 +111,8 @@ public final class Estimator {
 
     /** The trial cannot see that the older part of a range has little data, or few matches. */
     private boolean looksCheap(Sampled<E> sample) {
-      return sample.matchedUnits() < RARE_UNITS || sample.representedItems() <= config.sampleRows;
+      return sample.matchedUnits() < RARE_UNITS
+          || sample.representedItems() <= 2 * config.sampleRows;
     }
 
     Outcome<R, E> refine() {
@@ -158,45 +151,24 @@ public final class Estimator {
     private void tryExact(Duration time, boolean isLocal) {
       if (time.isPositive()) {
         call.budget().allow(EXACT_SHARE);
-        exact = attempt(new Attempt(time, isLocal), () -> Optional.of(query.exact()));
+        exact = new Attempt(time, isLocal).run(call.budget(), query::exact);
         call.budget().allow(1);
-      }
-    }
-
-    /** Empty if the work was stopped at a point where it has no partial result. */
-    private <T> Optional<T> attempt(Attempt attempt, Supplier<Optional<T>> work) {
-      long reservedBytes = call.budget().reservedBytes();
-      call.budget().begin(attempt);
-      try {
-        return work.get();
-      } catch (SearchBudgetExceededException e) {
-        return Optional.empty();
-      } finally {
-        call.budget().endAttempt();
-        // Its accumulators are garbage, and the response reserves memory for the result.
-        call.budget().releaseAbove(reservedBytes);
       }
     }
 
     /** Empty if there is no sample, or if even the smallest one cannot be read in time. */
     private Optional<Sampled<E>> sample() {
-      long rows = Math.min(config.sampleRows, call.budget().limits().rows() / 8 + 1);
       List<String> warnings = new ArrayList<>();
-      for (Duration time : SAMPLE_TIMES) {
-        long wanted = rows;
-        Optional<Optional<Sampled<E>>> tried =
-            attempt(new Attempt(time, false), () -> Optional.of(query.estimate(wanted)));
-        Optional<Sampled<E>> found = tried.flatMap(sample -> sample);
-        if (tried.isPresent()
-            && found.stream().allMatch(sample -> Truncation.of(sample.warnings()).isEmpty())) {
-          return found
-              .filter(sample -> sample.sampledItems() < sample.representedItems())
-              .map(sample -> sample.with(warnings));
-        }
-        warnings.add(REDUCED);
-        rows = rows / SHRINK_DIVISOR + 1;
-      }
-      return Optional.empty();
+      return SampleTries.read(
+              call.budget(),
+              config.sampleRows,
+              query::estimate,
+              found ->
+                  found.stream().allMatch(sample -> Truncation.of(sample.warnings()).isEmpty()),
+              warnings::add)
+          .flatMap(found -> found)
+          .filter(sample -> sample.sampledItems() < sample.representedItems())
+          .map(sample -> sample.with(warnings));
     }
 
     private long exactFrom() {

@@ -19,7 +19,8 @@ sealed interface CellValues
         CellValues.Extremes,
         CellValues.Sums,
         CellValues.Histograms,
-        RangeValues {
+        RangeValues,
+        SampledCells {
 
   /** The cell of a group whose spans are ignored. */
   int NO_CELL = -1;

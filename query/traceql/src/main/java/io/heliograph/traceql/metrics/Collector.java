@@ -47,6 +47,11 @@ interface Collector {
   /** Merges another collector from the same factory. The other one must not be used afterwards. */
   void merge(Collector other);
 
+  /** For a sample: the matching traces, once for each series and step that they are in. */
+  default long matchedUnits() {
+    return Long.MAX_VALUE;
+  }
+
   /** Writes the partial result. */
   void encode(ByteOutput out);
 

@@ -29,6 +29,11 @@ record Comparison(
 
   @Override
   public Collector make(MemoryTracker memory) {
-    return new ComparisonCollector(this, memory);
+    return new ComparisonCollector(this, memory, null);
+  }
+
+  @Override
+  public Collector make(MemoryTracker memory, SampledRows sample) {
+    return new ComparisonCollector(this, memory, sample);
   }
 }

@@ -3,6 +3,7 @@ package io.heliograph.traceql.metrics;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.storage.estimate.EstimatedValue;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.page.RowSet;
@@ -24,6 +25,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Counts the values of each field, separately for the selected spans and the baseline. */
 final class ComparisonCollector implements Collector {
@@ -43,9 +45,11 @@ final class ComparisonCollector implements Collector {
 
   private final Comparison comparison;
   private final MemoryTracker memory;
+  private final @Nullable SampledRows sample;
   private final Map<String, FieldTally> tallies = new TreeMap<>();
 
-  ComparisonCollector(Comparison comparison, MemoryTracker memory) {
+  ComparisonCollector(Comparison comparison, MemoryTracker memory, @Nullable SampledRows sample) {
+    this.sample = sample;
     this.comparison = comparison;
     this.memory = memory;
   }
@@ -67,7 +71,7 @@ final class ComparisonCollector implements Collector {
     for (FieldExpr.Field field : fields(table.spans())) {
       table.budget().checkTime();
       Column column = new StoredColumn(FieldSource.values(field, view), field.type());
-      tally(Printer.print(field)).add(column.codes(rows), rows, inWindow, steps);
+      tally(Printer.print(field)).add(column.codes(rows), rows, inWindow, steps, sample);
     }
   }
 
@@ -150,6 +154,18 @@ final class ComparisonCollector implements Collector {
     List<SpanMetricSeries> series = new ArrayList<>();
     tallies.forEach(
         (name, tally) -> tally.write(name, comparison.expression().valuesMax(), series));
-    return series.stream();
+    return sample == null ? series.stream() : series.stream().map(ComparisonCollector::estimated);
+  }
+
+  /** The tallies have no variances, so the counts have no bounds. */
+  private static SpanMetricSeries estimated(SpanMetricSeries counts) {
+    double[] values = counts.values();
+    return SpanMetricSeries.of(
+        counts.labels(),
+        values.length,
+        step ->
+            new EstimatedValue(
+                values[step] == 0 ? Double.NaN : values[step], 0, Double.POSITIVE_INFINITY),
+        List.of());
   }
 }

@@ -36,8 +36,8 @@ final class FieldTally {
   /** Counts per step, for the baseline and the selection. */
   private record Sides(Counts baseline, Counts selection) {
 
-    void add(int step, boolean isSelected) {
-      (isSelected ? selection : baseline).add(step, 1);
+    void add(int step, boolean isSelected, long weight) {
+      (isSelected ? selection : baseline).add(step, weight);
     }
 
     void merge(Sides more) {
@@ -87,7 +87,8 @@ final class FieldTally {
    *
    * @param stepsOfRows the step in which each row's span starts
    */
-  void add(Codes codes, RowSet rows, RowSet selected, int[] stepsOfRows) {
+  void add(
+      Codes codes, RowSet rows, RowSet selected, int[] stepsOfRows, @Nullable SampledRows sample) {
     @Nullable Sides[] byCode = new Sides[codes.count()];
     boolean[] isKnown = new boolean[codes.count()];
     boolean[] isNil = new boolean[codes.count()];
@@ -101,16 +102,20 @@ final class FieldTally {
         byCode[code] = isNil[code] || !isCounted(value) ? null : sides(value);
       }
       if (!isNil[code]) {
-        count(byCode[code], stepsOfRows[row], selected.contains(row));
+        count(
+            byCode[code],
+            stepsOfRows[row],
+            selected.contains(row),
+            sample == null ? 1 : sample.weights[row]);
       }
     }
     downsample();
   }
 
-  private void count(@Nullable Sides sides, int step, boolean isSelected) {
-    totals.add(step, isSelected);
+  private void count(@Nullable Sides sides, int step, boolean isSelected, long weight) {
+    totals.add(step, isSelected, weight);
     if (sides != null) {
-      sides.add(step, isSelected);
+      sides.add(step, isSelected, weight);
     }
   }
 

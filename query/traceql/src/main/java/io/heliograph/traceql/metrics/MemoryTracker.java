@@ -60,6 +60,7 @@ final class MemoryTracker {
         SERIES_BYTES
             + (long) Double.BYTES * series.values().length
             + (long) Long.BYTES * series.valueCounts().length
+            + 2L * Double.BYTES * series.bounds().lower().length
             + EXEMPLAR_BYTES * series.exemplars().size());
     for (Label label : series.labels()) {
       take(

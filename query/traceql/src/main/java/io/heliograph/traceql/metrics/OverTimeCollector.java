@@ -51,7 +51,7 @@ final class OverTimeCollector implements Collector {
     this(function, CellValues.of(function, memory), function.exemplarsMax(), memory);
   }
 
-  private OverTimeCollector(
+  OverTimeCollector(
       OverTimeFunction function, CellValues aggregates, int exemplarsMax, MemoryTracker memory) {
     this.function = function;
     this.memory = memory;
@@ -251,6 +251,11 @@ final class OverTimeCollector implements Collector {
 
   private int addCell(IntSupplier series, ByteInput in) {
     return cells.number(series.getAsInt(), in.size("step", function.steps().count() - 1));
+  }
+
+  @Override
+  public long matchedUnits() {
+    return ((SampledCells) aggregates).units();
   }
 
   int cellCount() {

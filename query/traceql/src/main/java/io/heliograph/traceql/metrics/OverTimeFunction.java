@@ -56,6 +56,12 @@ record OverTimeFunction(
   }
 
   @Override
+  public Collector make(MemoryTracker memory, SampledRows sample) {
+    return new OverTimeCollector(
+        this, new SampledCells(function(), sample, memory), exemplarsMax, memory);
+  }
+
+  @Override
   public boolean takesTotals() {
     return totals.isPresent();
   }

@@ -1,17 +1,20 @@
 package io.heliograph.traceql.metrics;
 
 import com.google.common.collect.Lists;
+import io.heliograph.storage.estimate.EstimatedValue;
 import io.heliograph.storage.table.Counts;
 import io.heliograph.traceql.evaluation.Label;
 import io.heliograph.traceql.syntax.FieldValue;
 import io.heliograph.traceql.syntax.MetricExpr;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -87,6 +90,7 @@ final class OverTimeSeries {
           buckets(series, labels, histograms, exemplars, sink);
         }
       }
+      case SampledCells sampled -> estimates(series, labels, sampled, exemplars, sink);
       case RangeValues _ -> throw new IllegalStateException("a later pass has no series");
     }
   }
@@ -170,6 +174,90 @@ final class OverTimeSeries {
       List<Label> named = with(labels, SpanMetricSeries.QUANTILE, quantiles.get(quantile).share());
       sink.accept(inUnits(named, values, own).withValueCounts(valueCounts));
     }
+  }
+
+  /** As {@link #write}. A step without sampled spans has no value, even in a count. */
+  private void estimates(
+      int series,
+      List<Label> labels,
+      SampledCells sampled,
+      List<Exemplar> exemplars,
+      Consumer<SpanMetricSeries> sink) {
+    SampledCell all = sampled.newCell();
+    Map<Integer, SampledCell> byStep = new HashMap<>();
+    cellsOfSeries.forEach(series, cell -> byStep.put(cells.second(cell), sampled.cell(cell)));
+    byStep.values().removeIf(cell -> cell.count().units() == 0);
+    byStep.values().forEach(all::merge);
+    switch (function.function()) {
+      case COUNT, RATE -> {
+        double seconds =
+            function.function() == MetricExpr.Function.RATE ? function.steps().stepSeconds() : 1;
+        SpanMetricSeries counts =
+            estimated(labels, byStep, cell -> cell.estimate(all), seconds, List.of());
+        sink.accept(
+            counts.withExemplars(
+                Lists.transform(exemplars, one -> one.with(counts.values()[step(one)]))));
+      }
+      // Weights follow durations. Any other attribute can be huge in a trace that looks ordinary.
+      case SUM, AVERAGE ->
+          sink.accept(
+              estimated(
+                  labels,
+                  byStep,
+                  cell -> unit == 1 ? cell.estimate(all).unbounded() : cell.estimate(all),
+                  unit,
+                  exemplars));
+      case MIN, MAX ->
+          sink.accept(estimated(labels, byStep, cell -> cell.estimate(all), unit, exemplars));
+      case QUANTILE -> {
+        long[] valueCounts = new long[function.steps().count()];
+        byStep.forEach((step, cell) -> valueCounts[step] = cell.counts.total());
+        for (Quantile quantile : quantiles) {
+          sink.accept(
+              estimated(
+                      with(labels, SpanMetricSeries.QUANTILE, quantile.share()),
+                      byStep,
+                      cell -> cell.quantile(quantile, all),
+                      unit,
+                      quantile.equals(quantiles.getLast()) ? exemplars : List.of())
+                  .withValueCounts(valueCounts));
+        }
+      }
+      case HISTOGRAM -> {
+        Set<Integer> doublings = new TreeSet<>();
+        addUsed(all.counts, doublings);
+        for (int doubling : doublings) {
+          sink.accept(
+              estimated(
+                  with(labels, BUCKET, Buckets.bound(doubling) / unit),
+                  byStep,
+                  cell -> cell.bucket(doubling, all),
+                  1,
+                  exemplars.stream()
+                      .filter(one -> Buckets.doubling(Buckets.of(one.value())) == doubling)
+                      .toList()));
+        }
+      }
+    }
+  }
+
+  private SpanMetricSeries estimated(
+      List<Label> labels,
+      Map<Integer, SampledCell> byStep,
+      Function<SampledCell, EstimatedValue> value,
+      double divisor,
+      List<Exemplar> exemplars) {
+    return SpanMetricSeries.of(
+        labels,
+        function.steps().count(),
+        step -> {
+          SampledCell cell = byStep.get(step);
+          EstimatedValue found =
+              cell == null ? EstimatedValue.exact(Double.NaN) : value.apply(cell);
+          return new EstimatedValue(
+              found.value() / divisor, found.lower() / divisor, found.upper() / divisor);
+        },
+        inUnits(exemplars));
   }
 
   private static long total(@Nullable Counts histogram) {

@@ -34,6 +34,7 @@ public final class SeriesAccumulator {
   private final Sources sources;
   private final Map<MetricExpr, Collector> collectors;
   private final SearchBudget budget;
+  private final Optional<SampledRows> sample;
   private final Map<SpanSelection, IntervalTally> tallies = new LinkedHashMap<>();
 
   SeriesAccumulator(
@@ -42,7 +43,9 @@ public final class SeriesAccumulator {
       boolean takesTotals,
       Sources sources,
       Map<MetricExpr, Collector> collectors,
-      SearchBudget budget) {
+      SearchBudget budget,
+      Optional<SampledRows> sample) {
+    this.sample = sample;
     this.expression = expression;
     this.steps = steps;
     this.takesTotals = takesTotals;
@@ -69,9 +72,15 @@ public final class SeriesAccumulator {
    */
   public void add(SpanColumnTable spans, RowSet inRange) {
     TableView table = new TableView(spans, sources, budget);
+    sample.ifPresent(rows -> rows.next(table));
     collectors.values().forEach(collector -> collector.add(table, inRange));
     tallies.forEach((selection, tally) ->
         tally.add(selection.view(table).intervals().orElseThrow(), spans, inRange));
+  }
+
+  /** For a sample: see {@link Collector#matchedUnits}. */
+  public long matchedUnits() {
+    return collectors.values().stream().mapToLong(Collector::matchedUnits).min().orElse(0);
   }
 
   /**

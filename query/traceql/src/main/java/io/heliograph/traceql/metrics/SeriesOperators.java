@@ -1,5 +1,6 @@
 package io.heliograph.traceql.metrics;
 
+import io.heliograph.storage.estimate.EstimatedValue;
 import io.heliograph.traceql.condition.Comparisons;
 import io.heliograph.traceql.evaluation.Label;
 import io.heliograph.traceql.syntax.Arithmetic;
@@ -13,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.DoubleUnaryOperator;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -59,17 +61,28 @@ record SeriesOperators(
     FieldOperator operator = calculation.operator();
     if (calculation.left() instanceof MetricExpr.Constant(FieldValue number, var location)) {
       double left = number.toDouble();
-      return mapped(calculation.right(), value -> Arithmetic.calculate(operator, left, value));
+      return mapped(
+          calculation.right(),
+          value -> Arithmetic.calculate(operator, left, value),
+          value -> Bounds.calculate(operator, EstimatedValue.exact(left), value));
     }
     if (calculation.right() instanceof MetricExpr.Constant(FieldValue number, var location)) {
       double right = number.toDouble();
-      return mapped(calculation.left(), value -> Arithmetic.calculate(operator, value, right));
+      return mapped(
+          calculation.left(),
+          value -> Arithmetic.calculate(operator, value, right),
+          value -> Bounds.calculate(operator, value, EstimatedValue.exact(right)));
     }
     return matched(operator, kept(calculation.left()), kept(calculation.right()));
   }
 
-  private Stream<SpanMetricSeries> mapped(MetricExpr expression, DoubleUnaryOperator change) {
-    return of(expression).map(series -> series.map(change));
+  private Stream<SpanMetricSeries> mapped(
+      MetricExpr expression, DoubleUnaryOperator change, UnaryOperator<EstimatedValue> bounded) {
+    return of(expression)
+        .map(series ->
+            series
+                .map(change)
+                .withBounds(series.bounds().isPresent(), step -> bounded.apply(series.at(step))));
   }
 
   /** Matches series with equal labels, in any order. A single unlabelled series matches all. */
@@ -104,7 +117,10 @@ record SeriesOperators(
     Arrays.setAll(
         values, step -> Arithmetic.calculate(operator, left.values()[step], right.values()[step]));
     return new SpanMetricSeries(
-        labelled.labels(), values, List.of(), fewer(left.valueCounts(), right.valueCounts()));
+            labelled.labels(), values, List.of(), fewer(left.valueCounts(), right.valueCounts()))
+        .withBounds(
+            left.bounds().isPresent() || right.bounds().isPresent(),
+            step -> Bounds.calculate(operator, left.at(step), right.at(step)));
   }
 
   /** A result is only as reliable as the quantile with fewer values. */

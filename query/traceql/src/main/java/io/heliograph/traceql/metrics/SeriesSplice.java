@@ -2,7 +2,9 @@ package io.heliograph.traceql.metrics;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.collect.Maps;
 import io.heliograph.storage.budget.SearchBudget;
+import io.heliograph.storage.estimate.EstimatedValue;
 import io.heliograph.traceql.evaluation.Label;
 import io.heliograph.traceql.syntax.MetricExpr;
 import java.util.ArrayList;
@@ -81,6 +83,40 @@ public final class SeriesSplice {
     }
   }
 
+  /**
+   * Joins an estimate of all steps with the exact values of the newest ones.
+   *
+   * @param first the first exact step
+   */
+  public List<SpanMetricSeries> withEstimates(
+      List<SpanMetricSeries> estimated, int first, List<SpanMetricSeries> exact) {
+    add(estimated, steps, steps);
+    joined
+        .values()
+        .forEach(into -> {
+          Arrays.fill(into.values, first, steps.count(), empty);
+          into.exemplars.removeIf(exemplar -> steps.of(exemplar.startUnixNanos()) >= first);
+        });
+    add(
+        exact,
+        steps,
+        new MetricSteps(steps.unixNanos(first - 1), steps.stepNanos(), steps.count() - first));
+    Map<List<Label>, SpanMetricSeries> byLabels =
+        Maps.uniqueIndex(estimated, SpanMetricSeries::labels);
+    List<SpanMetricSeries> all = new ArrayList<>();
+    for (SpanMetricSeries one : series()) {
+      SpanMetricSeries estimate = byLabels.get(one.labels());
+      all.add(
+          one.withBounds(
+              true,
+              step ->
+                  step >= first
+                      ? one.at(step)
+                      : estimate == null ? EstimatedValue.exact(Double.NaN) : estimate.at(step)));
+    }
+    return all;
+  }
+
   private Joined emptySeries() {
     double[] values = new double[steps.count()];
     Arrays.fill(values, empty);
@@ -132,7 +168,7 @@ public final class SeriesSplice {
           one.exemplars().stream()
               .filter(each -> each.startUnixNanos() == earliest[interval(each, intervals)])
               .toList();
-      chosen.add(new SpanMetricSeries(one.labels(), one.values(), kept, one.valueCounts()));
+      chosen.add(one.withExemplars(kept));
     }
     return chosen;
   }

@@ -6,4 +6,7 @@ import io.heliograph.traceql.evaluation.SpanSelection;
 sealed interface SpanFunction extends Collector.Factory permits Comparison, OverTimeFunction {
   /** The function's input. */
   SpanSelection spans();
+
+  /** Creates a collector whose series are estimates. */
+  Collector make(MemoryTracker memory, SampledRows sample);
 }

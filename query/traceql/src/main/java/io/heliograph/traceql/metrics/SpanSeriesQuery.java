@@ -21,11 +21,13 @@ import io.heliograph.traceql.syntax.Printer;
 import io.heliograph.traceql.syntax.Query;
 import io.heliograph.traceql.syntax.SpansetExpr;
 import io.heliograph.traceql.table.Sources;
+import io.heliograph.traceql.table.SpanColumnTable;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -227,6 +229,23 @@ public final class SpanSeriesQuery {
     return accumulator;
   }
 
+  /**
+   * Creates an empty accumulator for a sample. Its series are estimates, without the outcomes of
+   * intervals.
+   *
+   * @param weights returns the number of spans that each row of a table stands for
+   * @param weightMax the greatest weight that a span can have
+   */
+  public SeriesAccumulator sampleAccumulator(
+      Function<SpanColumnTable, long[]> weights, long weightMax, SearchBudget budget) {
+    MemoryTracker memory = new MemoryTracker(budget);
+    SampledRows rows = new SampledRows(weights, weightMax);
+    Map<MetricExpr, Collector> collectors = new LinkedHashMap<>();
+    functions.forEach((function, factory) -> collectors.put(function, factory.make(memory, rows)));
+    return new SeriesAccumulator(
+        expression, steps, false, sources, collectors, budget, Optional.of(rows));
+  }
+
   /** The distinct interval stages, each with the input of the first function that has it. */
   private Map<SpansetExpr, SpanSelection> intervalStages() {
     Map<SpansetExpr, SpanSelection> stages = new LinkedHashMap<>();
@@ -264,6 +283,7 @@ public final class SpanSeriesQuery {
     Map<MetricExpr, Collector> collectors = new LinkedHashMap<>();
     factories.forEach((function, factory) -> collectors.put(function, factory.make(memory)));
     boolean takesTotals = factories.values().stream().allMatch(Collector.Factory::takesTotals);
-    return new SeriesAccumulator(expression, steps, takesTotals, sources, collectors, budget);
+    return new SeriesAccumulator(
+        expression, steps, takesTotals, sources, collectors, budget, Optional.empty());
   }
 }

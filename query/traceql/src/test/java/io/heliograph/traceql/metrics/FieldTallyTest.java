@@ -35,7 +35,7 @@ class FieldTallyTest {
       List<Integer> ofTable = values.subList(from, from + TABLE);
       Column column = row -> new FieldValue.Int(ofTable.get(row) % VALUES);
       Codes codes = column.codes(RowSet.all(TABLE));
-      tally.add(codes, rows, selected, new int[TABLE]);
+      tally.add(codes, rows, selected, new int[TABLE], null);
     }
     return tally;
   }

@@ -1,10 +1,12 @@
 package io.heliograph.storage.budget;
 
 import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * A part of a search that is stopped early, like a search that exceeds a limit. The search itself
- * continues. See {@link SearchBudget#begin}.
+ * continues.
  *
  * @param time how long it may take
  * @param isLocal whether it is also stopped before a read from the object store
@@ -13,6 +15,24 @@ public record Attempt(Duration time, boolean isLocal) {
 
   /** It has the form that {@link Truncation} recognizes. */
   static final String STOPPED = "search attempt limit exceeded (time or object store)";
+
+  /**
+   * Runs work as this attempt, and releases the memory that it has reserved.
+   *
+   * @return empty if the work was stopped at a point where it has no partial result
+   */
+  public <T> Optional<T> run(SearchBudget budget, Supplier<T> work) {
+    long reservedBytes = budget.reservedBytes();
+    budget.begin(this);
+    try {
+      return Optional.of(work.get());
+    } catch (SearchBudgetExceededException e) {
+      return Optional.empty();
+    } finally {
+      budget.endAttempt();
+      budget.releaseAbove(reservedBytes);
+    }
+  }
 
   /** Whether a warning reports the end of an attempt, and not a limit of the whole search. */
   public static boolean isReason(String warning) {

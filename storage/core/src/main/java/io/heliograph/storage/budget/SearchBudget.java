@@ -145,7 +145,7 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
   }
 
   /** Ends the attempt, and forgets the limit that stopped it. */
-  public void endAttempt() {
+  void endAttempt() {
     attempt = Optional.empty();
     attemptEndNanos = Long.MAX_VALUE;
     exceeded = "";

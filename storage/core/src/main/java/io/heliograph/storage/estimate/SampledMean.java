@@ -23,7 +23,7 @@ public final class SampledMean {
   public void add(long unit, double weight, double value) {
     count.add(unit, weight, 1);
     sum.add(unit, weight, value);
-    covariance += weight * (weight - 1) * (sum.unitAmount() + (count.unitAmount() - 1) * value);
+    covariance += (weight - 1) * (sum.unitSum() + (count.unitSum() - weight) * value);
   }
 
   public void merge(SampledMean other) {

@@ -21,9 +21,9 @@ public final class SampledSum {
   private double largest;
   private boolean hasNegative;
 
-  /* The unit whose rows are being added, and its amount so far. */
+  /* The unit whose rows are being added, and its weighted amount so far. */
   private long unit = -1;
-  private double unitAmount;
+  private double unitSum;
 
   /** Adds a unit with a single row. */
   public void add(double weight, double amount) {
@@ -38,13 +38,15 @@ public final class SampledSum {
   public void add(long number, double weight, double amount) {
     if (number != unit) {
       unit = number;
-      unitAmount = 0;
+      unitSum = 0;
       units++;
     }
-    sum += weight * amount;
-    variance += weight * (weight - 1) * amount * (2 * unitAmount + amount);
-    unitAmount += amount;
-    largest = Math.max(largest, (weight - 1) * unitAmount);
+    double weighted = weight * amount;
+    double unreadShare = 1 - 1 / weight;
+    sum += weighted;
+    variance += unreadShare * weighted * (2 * unitSum + weighted);
+    unitSum += weighted;
+    largest = Math.max(largest, unreadShare * unitSum);
     hasNegative |= amount < 0;
   }
 
@@ -86,9 +88,9 @@ public final class SampledSum {
     return variance;
   }
 
-  /** The amount of the unit that was added last. */
-  public double unitAmount() {
-    return unitAmount;
+  /** The weighted amount of the unit that was added last. */
+  public double unitSum() {
+    return unitSum;
   }
 
   /** The greatest unread amount that one unit stands for. */
