@@ -98,6 +98,7 @@ public final class LogIndex implements AutoCloseable {
             store,
             directory,
             page -> new RecordPage(page).orderTimes(),
+            environment.clock(),
             new FrozenRollups(directory),
             List.of());
   }

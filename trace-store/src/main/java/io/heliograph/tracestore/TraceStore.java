@@ -61,8 +61,8 @@ import io.heliograph.tracestore.read.TraceReader;
 import io.heliograph.tracestore.read.TraceReads;
 import io.heliograph.tracestore.read.TreeReader;
 import io.heliograph.tracestore.rollup.RedReads;
-import io.heliograph.tracestore.rollup.RollupView;
 import io.heliograph.tracestore.rollup.ServiceRollups;
+import io.heliograph.tracestore.rollup.ServiceView;
 import io.heliograph.tracestore.rollup.ThinnedNames;
 import io.heliograph.tracestore.search.EndedSpanScan;
 import io.heliograph.tracestore.search.EndedSpanScanner;
@@ -140,12 +140,13 @@ public final class TraceStore implements AutoCloseable {
     PageStoreConsumer<LiveSpans> consumer =
         PageStoreConsumer.open(Signal.TRACES, directory, config.pages(), environment, intake);
     FrozenRollups frozen = new FrozenRollups(directory);
-    ServiceRollups services = new ServiceRollups(directory, frozen);
+    ServiceRollups services = new ServiceRollups(directory, frozen, environment.clock());
     Rollups rollups =
         new Rollups(
             consumer.store(),
             directory,
             page -> new SpanPage(page).starts(),
+            environment.clock(),
             frozen,
             List.of(services));
     return new TraceStore(
@@ -425,7 +426,7 @@ public final class TraceStore implements AutoCloseable {
 
   /** Lists the services that have spans starting in {@code range}, sorted by name. */
   public Listing<ServiceCount> services(TenantScope scope, TimeRange range, SearchBudget budget) {
-    RollupView view = serviceRollups.view(scope.tenant());
+    ServiceView view = serviceRollups.view(scope.tenant());
     return read(
         scope,
         budget,
@@ -446,7 +447,7 @@ public final class TraceStore implements AutoCloseable {
    * @throws IllegalArgumentException if the request's filter is malformed
    */
   public RedSums sums(TenantScope scope, RedRequest request, SearchBudget budget) {
-    RollupView view = serviceRollups.view(scope.tenant());
+    ServiceView view = serviceRollups.view(scope.tenant());
     return read(scope, budget, reads -> request.read(new RedReads(view, reads)));
   }
 

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -96,6 +97,15 @@ final class Cells {
     Map<Integer, Red> cells = new HashMap<>();
     addTo(table, key -> cells.computeIfAbsent(key, _ -> new Red(_ -> {})));
     return cells;
+  }
+
+  /** Returns a table in which key i has the number {@code numbers[i]}. */
+  static SliceTable renumber(SliceTable table, int[] numbers) {
+    SortedMap<Integer, Red> cells = new TreeMap<>();
+    addTo(table, key -> cells.computeIfAbsent(numbers[key], _ -> new Red(_ -> {})));
+    Cells renumbered = new Cells();
+    renumbered.set(cells);
+    return renumbered.encode();
   }
 
   /** See {@link Red#count(double, boolean, long)}. */

@@ -6,11 +6,8 @@ import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.PageFilter;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.page.RowSet;
-import io.heliograph.storage.partition.PartitionReader;
-import io.heliograph.storage.rollup.PartitionPages;
 import io.heliograph.storage.rollup.RestOfPages;
-import io.heliograph.storage.rollup.Rollup;
-import io.heliograph.storage.rollup.RollupPlan;
+import io.heliograph.storage.rollup.RollupSelection;
 import io.heliograph.storage.rollup.StepSlice;
 import io.heliograph.storage.search.PageScan;
 import io.heliograph.storage.search.RowMask;
@@ -46,7 +43,7 @@ import java.util.function.Consumer;
  */
 public final class RedReads {
 
-  private final RollupView rollups;
+  private final ServiceView rollups;
   private final TraceReads reads;
 
   /** Applies to keys instead of rows, because rollups have no rows and a call has two ends. */
@@ -58,7 +55,7 @@ public final class RedReads {
   /**
    * @param rollups taken before the snapshot of {@code reads}
    */
-  public RedReads(RollupView rollups, TraceReads reads) {
+  public RedReads(ServiceView rollups, TraceReads reads) {
     this.rollups = rollups;
     this.reads = reads.unmasked();
     this.mask = reads.snapshot().mask();
@@ -76,15 +73,15 @@ public final class RedReads {
         Candidates.allOf(
             List.of(query.pages(), CandidateDerivation.derive(filter, SpanFields.INSTANCE)));
     TimeRange range = query.steps().range();
-    RestOfPages rest = new RestOfPages(candidates, range);
     RedTotals<G> totals = new RedTotals<>(query, reads.budget());
     Queue<RedTotals<G>> scanned = new ConcurrentLinkedQueue<>();
     Set<ScannedPage> pages = ConcurrentHashMap.newKeySet();
     remainder = Optional.empty();
     reads.run(() -> {
-      if (filter.equals(Filter.ALL)) {
-        addRollups(query, totals, rest);
-      }
+      RestOfPages rest =
+          filter.equals(Filter.ALL)
+              ? addRollups(query, candidates, totals)
+              : new RestOfPages(candidates, range);
       PageScan scan = reads.snapshot().scan(rest, range, ScanOrder.NEWEST_FIRST, reads.budget());
       // Calls are right only after their join.
       if (query.table() != RedTable.CALLS && !reads.isOver()) {
@@ -99,26 +96,28 @@ public final class RedReads {
     return totals.groups();
   }
 
-  private <G> void addRollups(RedQuery<G> query, RedTotals<G> totals, RestOfPages rest) {
-    List<PartitionReader> partitions = reads.snapshot().partitions();
-    RollupView usable = query.table() == RedTable.CALLS ? rollups.validate(partitions) : rollups;
-    for (PartitionReader partition : partitions) {
-      if (PartitionPages.committed(partition).meets(query.steps().range())) {
-        reads.budget().checkTime();
-        usable
-            .read(partition, query.table(), rollup -> plan(rollup, partition, query))
-            .ifPresent(plan -> {
+  /** Returns the pages and rows that are left to scan. */
+  private <G> RestOfPages addRollups(
+      RedQuery<G> query, Candidates candidates, RedTotals<G> totals) {
+    TimeRange range = query.steps().range();
+    int table = query.table().index();
+    return new RollupSelection<>(
+            query.table() == RedTable.CALLS
+                ? rollups.ofCalls(reads.snapshot().partitions())
+                : rollups,
+            range,
+            header -> !lacksDetails(header, query),
+            slice -> StepSlice.of(slice, query.steps(), List.of(slice.tables().get(table))),
+            plan -> {
               totals.add(plan);
-              rest.limit(partition, plan);
-              if (partition.isThinned() && lacksDetails(plan.header(), query)) {
-                TimeRange range = query.steps().range();
-                partition
-                    .thinnedIn(range.startUnixNanos(), range.lastUnixNanos())
-                    .ifPresent(reads.budget()::thinned);
-              }
-            });
-      }
-    }
+              plan.thinned()
+                  .filter(_ -> lacksDetails(plan.header(), query))
+                  .flatMap(
+                      thinned -> thinned.thinnedIn(range.startUnixNanos(), range.lastUnixNanos()))
+                  .ifPresent(reads.budget()::thinned);
+            },
+            reads.budget()::checkTime)
+        .run(reads.snapshot(), candidates);
   }
 
   /** Corrects the calls of the scanned pages, and those in rollups that newer spans change. */
@@ -131,19 +130,6 @@ public final class RedReads {
             calls,
             new CallJoin.Offsets(rollups.manifest().joinedOffset(), Long.MAX_VALUE));
     join.run(calls.scanned(), calls.rest().hasRollups() ? join.newPages(calls.range()) : List.of());
-  }
-
-  private static Optional<RollupPlan<ServiceHeader, StepSlice>> plan(
-      Rollup<ServiceHeader> rollup, PartitionReader partition, RedQuery<?> query) {
-    if (!partition.isThinned() && lacksDetails(rollup.header(), query)) {
-      return Optional.empty();
-    }
-    return RollupPlan.of(
-        rollup,
-        PartitionPages.committed(partition),
-        query.steps().range(),
-        slice ->
-            StepSlice.of(slice, query.steps(), List.of(slice.tables().get(query.table().index()))));
   }
 
   private static boolean lacksDetails(ServiceHeader header, RedQuery<?> query) {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class RollupBuilder {
 
   /** Bounds the memory for generated service names and environments. */
-  private static final int KEYS_MAX = 100_000;
+  static final int KEYS_MAX = 100_000;
 
   private static final Duration RESOLUTION = Duration.ofSeconds(10);
 

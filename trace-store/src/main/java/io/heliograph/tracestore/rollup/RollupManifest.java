@@ -1,5 +1,7 @@
 package io.heliograph.tracestore.rollup;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.common.collect.Sets;
 import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
@@ -11,11 +13,13 @@ import io.heliograph.storage.rollup.Rollup;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Records which spans the calls in a tenant's rollups were found among. A call can depend on spans
@@ -55,6 +59,10 @@ record RollupManifest(long joinedOffset, long generation, Map<Path, Entry> parti
 
   private Entry entry(Path partition) {
     return partitions.getOrDefault(partition, Entry.NONE);
+  }
+
+  long generation(Path partition) {
+    return entry(partition).generation();
   }
 
   /** Whether a partition is expected to have a rollup whose calls are current. */
@@ -151,14 +159,14 @@ record RollupManifest(long joinedOffset, long generation, Map<Path, Entry> parti
     for (PartitionReader partition : current) {
       Path directory = partition.directory();
       Entry known = entry(directory);
-      Set<Path> all =
-          Sets.union(known.dependencies(), dependencies.getOrDefault(directory, Set.of()));
-      entries.put(
-          directory,
-          new Entry(
-              rowsBelow(partition, offset),
-              changed.contains(directory) ? generation + 1 : known.generation(),
-              Sets.intersection(all, directories)));
+      Set<Path> all = known.dependencies();
+      if (dependencies.containsKey(directory) || !directories.containsAll(all)) {
+        all =
+            Sets.intersection(
+                Sets.union(all, dependencies.getOrDefault(directory, Set.of())), directories);
+      }
+      long next = changed.contains(directory) ? generation + 1 : known.generation();
+      entries.put(directory, new Entry(rowsBelow(partition, offset), next, all));
     }
     entries.values().removeIf(Entry.NONE::equals);
     return new RollupManifest(offset, generation + 1, entries);
@@ -171,35 +179,42 @@ record RollupManifest(long joinedOffset, long generation, Map<Path, Entry> parti
     ByteOutput out = new ByteOutput(1 << 10);
     out.varint(joinedOffset);
     out.varint(generation);
+    Map<Path, Integer> numbers = new LinkedHashMap<>();
+    Stream.concat(
+            partitions.keySet().stream(),
+            partitions.values().stream().flatMap(entry -> entry.dependencies().stream()))
+        .forEach(directory -> numbers.putIfAbsent(directory, numbers.size()));
+    out.varint(numbers.size());
+    numbers.keySet().forEach(directory -> out.string(store.relativize(directory).toString()));
     out.varint(partitions.size());
-    new TreeMap<>(partitions)
-        .forEach((directory, entry) -> {
-          out.string(store.relativize(directory).toString());
-          out.varint(entry.rows());
-          out.varint(entry.generation());
-          out.varint(entry.dependencies().size());
-          new TreeSet<>(entry.dependencies())
-              .forEach(other -> out.string(store.relativize(other).toString()));
-        });
+    partitions.forEach((directory, entry) -> {
+      out.varint(requireNonNull(numbers.get(directory)));
+      out.varint(entry.rows());
+      out.varint(entry.generation());
+      out.varint(entry.dependencies().size());
+      entry.dependencies().forEach(other -> out.varint(requireNonNull(numbers.get(other))));
+    });
     return out;
   }
 
-  static RollupManifest decode(ByteInput in, Path store) {
+  /**
+   * @param hasPaths whether entries have paths in place of their numbers, as in version 1
+   */
+  static RollupManifest decode(ByteInput in, Path store, boolean hasPaths) {
     long joinedOffset = in.varint();
     long generation = in.varint();
+    Supplier<Path> written = () -> store.resolve(in.string());
+    List<Path> numbered = Stream.generate(written).limit(hasPaths ? 0 : in.count()).toList();
+    Supplier<Path> path = hasPaths ? written : () -> numbered.get(in.size());
     Map<Path, Entry> partitions = new HashMap<>();
     for (int left = in.count(); left > 0; left--) {
       partitions.put(
-          store.resolve(in.string()), new Entry(in.varint(), in.varint(), paths(in, store)));
+          path.get(),
+          new Entry(
+              in.varint(),
+              in.varint(),
+              Stream.generate(path).limit(in.count()).collect(Collectors.toSet())));
     }
     return new RollupManifest(joinedOffset, generation, partitions);
-  }
-
-  private static Set<Path> paths(ByteInput in, Path store) {
-    Set<Path> paths = new HashSet<>();
-    for (int left = in.count(); left > 0; left--) {
-      paths.add(store.resolve(in.string()));
-    }
-    return paths;
   }
 }

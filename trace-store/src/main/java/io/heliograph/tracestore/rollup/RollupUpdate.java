@@ -51,7 +51,7 @@ final class RollupUpdate implements CountedCalls {
     }
   }
 
-  private final RollupView view;
+  private final ServiceView view;
   private final CommittedPages pages;
   private final long endOffset;
 
@@ -68,7 +68,7 @@ final class RollupUpdate implements CountedCalls {
   /**
    * @param view validated against the pages
    */
-  RollupUpdate(RollupView view, CommittedPages pages) {
+  RollupUpdate(ServiceView view, CommittedPages pages) {
     this.view = view;
     this.pages = pages;
     this.endOffset = Math.max(view.manifest().joinedOffset(), pages.endOffset());
@@ -76,8 +76,7 @@ final class RollupUpdate implements CountedCalls {
 
   private Optional<Rollup<ServiceHeader>> rollup(PartitionReader partition) {
     return rollups.computeIfAbsent(
-        partition,
-        _ -> view.read(partition.directory(), RedTable.CALLS, found -> Optional.of(found.load())));
+        partition, _ -> view.read(partition.directory(), found -> Optional.of(found.load())));
   }
 
   /**
@@ -99,7 +98,8 @@ final class RollupUpdate implements CountedCalls {
       List<PageAddress> ready =
           uncovered.stream().takeWhile(page -> page.summary().maxLogOffset() < endOffset).toList();
       for (int next = 0; next < ready.size(); ) {
-        if (spanCount >= spansMax) {
+        // A part of an evicted partition's rollup would replace a file that serves the spans.
+        if (spanCount >= spansMax && !partition.isEvicted()) {
           return Progress.PAUSED;
         }
         List<PageAddress> batch = batch(ready.subList(next, ready.size()));

@@ -1,14 +1,19 @@
 package io.heliograph.tracestore.rollup;
 
+import com.google.common.collect.Lists;
 import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.storage.encoding.CheckedFile;
 import io.heliograph.storage.rollup.Rollup;
 import io.heliograph.storage.rollup.RollupFormat;
 import io.heliograph.storage.rollup.Summaries;
+import io.heliograph.storage.rollup.TimeSlice;
 import io.heliograph.tracestore.red.RedKey;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /** The file format of service rollups; docs/format/rollup.md describes it. */
 enum ServiceFormat implements RollupFormat<ServiceHeader> {
@@ -37,6 +42,40 @@ enum ServiceFormat implements RollupFormat<ServiceHeader> {
   @Override
   public Summaries<ServiceSums> summaries() {
     return ServiceSums.SUMMARIES;
+  }
+
+  @Override
+  public String frozenName() {
+    return "services";
+  }
+
+  /** Numbers the keys as the other header does. No cardinality limit applies, so no count moves. */
+  @Override
+  public Optional<Rollup<ServiceHeader>> alignWith(
+      ServiceHeader other, Rollup<ServiceHeader> rollup) {
+    List<RedKey> keys = new ArrayList<>(other.keys());
+    Map<RedKey, Integer> known = new HashMap<>();
+    for (int number = 0; number < keys.size(); number++) {
+      known.put(keys.get(number), number);
+    }
+    int[] numbers =
+        rollup.header().keys().stream()
+            .mapToInt(key ->
+                known.computeIfAbsent(
+                    key,
+                    _ -> {
+                      keys.add(key);
+                      return keys.size() - 1;
+                    }))
+            .toArray();
+    List<TimeSlice> slices =
+        rollup.hours().stream()
+            .map(slice ->
+                slice.leaf(
+                    Lists.transform(slice.tables(), table -> Cells.renumber(table, numbers))))
+            .toList();
+    return Optional.of(new Rollup<>(rollup.coverage(), new ServiceHeader(0, keys), slices))
+        .filter(_ -> new RollupKeys(keys).weight() <= RollupBuilder.KEYS_MAX);
   }
 
   @Override

@@ -38,7 +38,7 @@ public record ThinnedNames(Set<SpanLabel> labels, Set<SpanLabel> deleted, boolea
         try {
           FrozenDeletion deletion = rollups.preview(partition, edit, reads.budget()::checkTime);
           deletion
-              .load(ServiceFiles.FROZEN_NAME, ServiceFormat.INSTANCE)
+              .load(ServiceFormat.INSTANCE)
               .ifPresent(rollup -> {
                 addLabels(rollup, deleted);
                 addLabels(ServiceDeletion.apply(rollup, deletion), labels);

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -18,15 +19,14 @@ public final class ReleasedRollups {
   private ReleasedRollups() {}
 
   public static void downgrade(Path store) throws IOException {
-    RollupDirectory<ServiceHeader> rollups =
-        new ServiceFiles(store, new FrozenRollups(store)).rollups();
+    RollupDirectory<ServiceHeader> rollups = ServiceRollups.files(store, new FrozenRollups(store));
     Path root = RollupDirectory.beside(store, "-rollups");
     try (Stream<Path> all = Files.walk(root)) {
       for (Path file : all.filter(Files::isRegularFile).toList()) {
         if (!file.startsWith(root.resolve("manifest"))) {
           Path partition = store.resolve(root.relativize(file));
           Rollup<ServiceHeader> rollup =
-              rollups.read(partition, one -> Optional.of(one.load())).orElseThrow();
+              rollups.read(Map.of(), partition, one -> Optional.of(one.load())).orElseThrow();
           List<RedKey> keys =
               rollup.header().keys().stream().map(ReleasedRollups::withoutRole).toList();
           rollups.write(partition, rollup.withHeader(new ServiceHeader(0, keys)));

@@ -8,11 +8,11 @@ import io.heliograph.storage.page.ByteHash;
 import io.heliograph.storage.partition.PartitionReader;
 import io.heliograph.storage.partition.format.PartitionState;
 import java.util.List;
-import java.util.OptionalLong;
 
 /**
  * The pages that a rollup was built from: a prefix of its partition's page file. Readers compare it
- * with the partition, so a deletion or a restored directory cannot produce stale results.
+ * with the partition, so a deletion or a restored directory cannot produce stale results. For a
+ * merged rollup, the offset and the fingerprint are of partitions; see {@link MergeGroup}.
  * Immutable.
  *
  * @param endOffset the covered pages begin below this offset of the page file
@@ -24,8 +24,8 @@ public record Coverage(long endOffset, long fingerprint, long revision) {
 
   static final Coverage NONE = new Coverage(0, 0, 0);
 
-  /** The result of {@link #endIn} for a partition that is covered whole. */
-  public static final long WHOLE = Long.MAX_VALUE;
+  /** The result of {@link #endOfPages} for a partition that is covered whole. */
+  static final long WHOLE = Long.MAX_VALUE;
 
   /** Adds the next page of the file. */
   public Coverage with(PageAddress page) {
@@ -48,21 +48,20 @@ public record Coverage(long endOffset, long fingerprint, long revision) {
     return revision != 0 || pageOffset < endOffset;
   }
 
-  /** The offset below which a partition's pages are covered; empty if those pages have changed. */
-  public OptionalLong endIn(PartitionPages partition) {
-    if (isWhole(partition.partition())) {
-      return OptionalLong.of(WHOLE);
-    }
-    if (partition.partition().isEvicted() || revision != 0) {
-      return OptionalLong.empty();
-    }
+  /** The offset below which the pages of a partition that {@link #matches} are covered. */
+  long endOfPages() {
+    return revision != 0 ? WHOLE : endOffset;
+  }
+
+  /** Whether the covered pages are still those of the partition. */
+  boolean matches(PartitionPages partition) {
     try {
-      return isPrefixOf(partition.pages(Candidates.ALL))
-          ? OptionalLong.of(endOffset)
-          : OptionalLong.empty();
+      return revision != 0
+          ? isWhole(partition.partition())
+          : isPrefixOf(partition.pages(Candidates.ALL));
     } catch (CorruptFileException e) {
       // The scan that replaces the rollup reports the corrupt index.
-      return OptionalLong.empty();
+      return false;
     }
   }
 
@@ -85,6 +84,16 @@ public record Coverage(long endOffset, long fingerprint, long revision) {
   /** Each deletion lowers the row count. Thinning keeps the rollups, and so the revision. */
   private static long revision(PartitionState state, long rows) {
     return hash(rows, state.endOffset(), state.frames().maxUnixNanos()) | 1;
+  }
+
+  /** Identifies the rollup of a closed partition, also after its thinning or a deletion. */
+  static long hash(PartitionReader member, long generation) {
+    return hash(
+        member.id().startOffset(),
+        revision(member.state(), member.state().rows()),
+        member.unthinnedRows(),
+        member.editOffset(),
+        member.isThinned() ? 0 : generation);
   }
 
   static long hash(PageAddress page) {

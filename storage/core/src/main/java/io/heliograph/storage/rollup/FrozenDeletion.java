@@ -49,15 +49,15 @@ public final class FrozenDeletion {
   }
 
   /** Reads a frozen rollup; empty if the partition has none, or an unusable one. */
-  public <H> Optional<Rollup<H>> load(String name, RollupFormat<H> format) {
-    return frozen.load(rows.partition(), name, format);
+  public <H> Optional<Rollup<H>> load(RollupFormat<H> format) {
+    return frozen.load(rows.partition(), format);
   }
 
   /** Adds a rollup to the files of the rewritten partition. */
-  public <H> void keep(String name, RollupFormat<H> format, Rollup<H> rollup) {
+  public <H> void keep(RollupFormat<H> format, Rollup<H> rollup) {
     Coverage coverage = rollup.coverage().without(rows.partition(), rows.deletedRows());
     files.put(
-        name,
+        format.frozenName(),
         path ->
             RollupFile.write(
                 path, format, new Rollup<>(coverage, rollup.header(), rollup.hours())));
@@ -70,9 +70,8 @@ public final class FrozenDeletion {
   }
 
   <S> void edit(RollupKind<S> kind) {
-    String name = KindRollups.directoryName(kind);
     KindFormat<S> format = new KindFormat<>(kind);
-    load(name, format).ifPresent(rollup -> keep(name, format, edit(rollup, format, kind)));
+    load(format).ifPresent(rollup -> keep(format, edit(rollup, format, kind)));
   }
 
   /** Edits the narrowest slices, and sums the wider ones again, so that all widths agree. */
@@ -140,7 +139,7 @@ public final class FrozenDeletion {
 
   private <S> SliceDeletion.Hour<S> readHour(RollupKind<S> kind, long number) {
     KindFormat<S> format = new KindFormat<>(kind);
-    Rollup<Integer> rollup = load(KindRollups.directoryName(kind), format).orElse(Rollup.empty(0));
+    Rollup<Integer> rollup = load(format).orElse(Rollup.empty(0));
     Map<Long, S> deleted = deleted(rollup, format, kind);
     SliceDeletion.Hour<S> sums = new SliceDeletion.Hour<>(kind.newSummary(), kind.newSummary());
     rollup.hours().stream()

@@ -54,14 +54,6 @@ public final class FrozenRollups implements RollupUpdater {
     this.root = RollupDirectory.beside(store, "-frozen");
   }
 
-  /**
-   * Writes a final rollup for {@link io.heliograph.storage.partition.maintenance.RollupFreezer}.
-   */
-  public static <H> void write(Path file, RollupFormat<H> format, Rollup<H> rollup)
-      throws IOException {
-    RollupFile.write(file, format, rollup);
-  }
-
   private Path copy(PartitionReader partition, String name) {
     return root.resolve(Thinned.edited(name, partition.editOffset()))
         .resolve(store.relativize(partition.directory()));
@@ -72,9 +64,10 @@ public final class FrozenRollups implements RollupUpdater {
    * that can be retried therefore throws. For an evicted partition, an empty result only starts its
    * download.
    */
-  <H> Optional<Rollup<H>> load(PartitionReader partition, String name, RollupFormat<H> format) {
+  <H> Optional<Rollup<H>> load(PartitionReader partition, RollupFormat<H> format) {
+    String name = format.frozenName();
     if (partition.isEvicted() || !partition.frozenNames().contains(name)) {
-      return read(partition, name, format, rollup -> Optional.of(rollup.load()));
+      return read(partition, format, rollup -> Optional.of(rollup.load()));
     }
     try (ReadableFile file = partition.openFrozen(name)) {
       return Optional.of(RollupFile.read(file, format, Rollup::load))
@@ -89,11 +82,9 @@ public final class FrozenRollups implements RollupUpdater {
   }
 
   /** Applies a function to a frozen rollup; empty if the partition has no readable one. */
-  public <H, T> Optional<T> read(
-      PartitionReader partition,
-      String name,
-      RollupFormat<H> format,
-      Function<Rollup<H>, Optional<T>> reader) {
+  <H, T> Optional<T> read(
+      PartitionReader partition, RollupFormat<H> format, Function<Rollup<H>, Optional<T>> reader) {
+    String name = format.frozenName();
     Function<Rollup<H>, Optional<T>> ifValid =
         rollup -> rollup.coverage().isWhole(partition) ? reader.apply(rollup) : Optional.empty();
     Path copy = copy(partition, name);

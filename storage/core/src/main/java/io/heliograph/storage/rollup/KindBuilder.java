@@ -20,9 +20,6 @@ final class KindBuilder<S> {
 
   private static final Logger LOG = LoggerFactory.getLogger(KindBuilder.class);
 
-  /** A rollup of this size stops growing, and queries scan the remaining pages. */
-  private static final long BYTES_MAX = 64L << 20;
-
   /*
    * A batch is encoded when it has too many slots, which bounds its memory. A batch of few rows may
    * have more slots, or each page of late rows would be a batch, and encode all its slices again.
@@ -51,22 +48,6 @@ final class KindBuilder<S> {
   private boolean isFull;
 
   /**
-   * Continues the partition's rollup, or deletes it if it is stale.
-   *
-   * @param pages all pages of the partition
-   */
-  static <S> KindBuilder<S> resume(
-      KindRollups<S> rollups, PartitionPages partition, List<PageAddress> pages)
-      throws IOException {
-    KindRollups.View<S> view = rollups.view();
-    Optional<Rollup<Integer>> known = view.prefix(partition, pages);
-    if (known.isEmpty()) {
-      rollups.delete(partition.directory());
-    }
-    return new KindBuilder<>(view, partition, known);
-  }
-
-  /**
    * @param known the rollup of the partition's first pages, if any
    */
   KindBuilder(KindRollups.View<S> view, PartitionPages partition, Optional<Rollup<Integer>> known) {
@@ -82,7 +63,7 @@ final class KindBuilder<S> {
   }
 
   private static boolean isTooLarge(Rollup<?> rollup) {
-    return rollup.sizeBytes() > BYTES_MAX || rollup.hours().size() > Rollup.HOURS_MAX;
+    return rollup.sizeBytes() > Rollup.BYTES_MAX || rollup.hours().size() > Rollup.HOURS_MAX;
   }
 
   /** Whether a page can be added only by reading it from its file. */
@@ -183,11 +164,11 @@ final class KindBuilder<S> {
     endBatch();
     PartitionState state = partition.partition().state();
     if (!state.isClosed() || !hasAllPages) {
-      rollups.putGrowing(partition.directory(), rollup);
+      rollups.files().putGrowing(partition.directory(), rollup);
     } else if (wasFull) {
-      rollups.write(partition.directory(), rollup.pruneOlder(format));
+      rollups.files().write(partition.directory(), rollup.pruneOlder(format));
     } else {
-      rollups.write(partition.directory(), rollup.finish(state, format));
+      rollups.files().write(partition.directory(), rollup.finish(state, format));
     }
   }
 }

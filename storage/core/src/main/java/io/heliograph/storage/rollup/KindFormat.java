@@ -20,8 +20,18 @@ record KindFormat<S>(RollupKind<S> kind) implements RollupFormat<Integer>, Summa
   }
 
   @Override
+  public String frozenName() {
+    return kind.id() + "." + kind.version();
+  }
+
+  @Override
   public Summaries<S> summaries() {
     return this;
+  }
+
+  @Override
+  public boolean isMerged() {
+    return kind.isMerged();
   }
 
   @Override

@@ -1,20 +1,17 @@
 package io.heliograph.storage.rollup;
 
 import com.google.common.base.Suppliers;
-import com.google.common.collect.HashMultiset;
-import com.google.common.collect.Multiset;
 import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.index.PageAddress;
 import io.heliograph.storage.page.DecodeMeter;
 import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.partition.PartitionReader;
-import io.heliograph.storage.partition.format.PartitionState;
 import io.heliograph.storage.remote.RemoteReadException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -30,12 +27,9 @@ import org.slf4j.LoggerFactory;
  * page is opened once for all kinds, so that they share its decoded columns. Confined to one thread
  * at a time.
  */
-final class KindUpdater implements RollupUpdater {
+final class KindUpdater extends PartitionUpdater {
 
   private static final Logger LOG = LoggerFactory.getLogger(KindUpdater.class);
-
-  /** After a failed object read, evicted partitions are skipped for this many updates. */
-  private static final int REMOTE_RETRY_UPDATES = 60;
 
   /**
    * Each batch encodes its slices again, and queries add the pending pages themselves. While a
@@ -48,27 +42,15 @@ final class KindUpdater implements RollupUpdater {
 
   private record Waiting(Revision revision, int updates) {}
 
-  /** Changes whenever the pages of a partition do. */
-  private record Revision(PartitionState state, int uncommittedPages) {
-    static Revision of(PartitionPages pages) {
-      return new Revision(pages.partition().state(), pages.uncommitted().size());
-    }
-  }
-
   private final List<KindRollups<?>> kinds;
   private final RowTimes times;
 
-  /** The revision of each partition when it last needed no more work, by directory. */
-  private final Map<Path, Revision> current = new HashMap<>();
-
   private final Map<Path, Waiting> waiting = new HashMap<>();
-
-  /** The remaining updates in which a tenant's evicted partitions are skipped. */
-  private final Multiset<String> remotePauses = HashMultiset.create();
 
   private long rowsLeft;
 
-  KindUpdater(List<KindRollups<?>> kinds, RowTimes times) {
+  KindUpdater(List<KindRollups<?>> kinds, RowTimes times, InstantSource clock) {
+    super(kinds.stream().<RollupDirectory<?>>map(KindRollups::files).toList(), clock);
     this.kinds = kinds;
     this.times = times;
   }
@@ -79,81 +61,56 @@ final class KindUpdater implements RollupUpdater {
 
   @Override
   public void retain(Set<String> tenants, Set<Path> partitions) throws IOException {
-    current.keySet().retainAll(partitions);
+    super.retain(tenants, partitions);
     waiting.keySet().retainAll(partitions);
-    remotePauses.retainAll(tenants);
-    for (KindRollups<?> kind : kinds) {
-      kind.retain(partitions);
+    kinds.forEach(kind -> kind.pending().retain(partitions));
+  }
+
+  @Override
+  protected List<RollupView<?>> views(TenantPages pages) {
+    return kinds.stream().<RollupView<?>>map(KindRollups::storedView).toList();
+  }
+
+  @Override
+  protected void finish(PartitionReader partition) {
+    super.finish(partition);
+    if (partition.state().isClosed()) {
+      removePending(partition.directory(), Long.MAX_VALUE);
     }
   }
 
   @Override
-  public boolean update(TenantPages pages) throws IOException {
-    for (KindRollups<?> kind : kinds) {
-      kind.deleteUnreadable(current::remove);
-    }
+  protected boolean extend(TenantPages pages, List<PartitionPages> partitions) throws IOException {
     rowsLeft = UPDATE_ROWS;
-    boolean isRemotePaused = remotePauses.remove(pages.tenant());
-    List<PartitionPages> behind =
-        pages.partitions().stream()
-            .filter(each -> !Revision.of(each).equals(current.get(each.directory())))
-            .filter(each -> !(isRemotePaused && each.partition().isEvicted()))
-            .sorted(Comparator.comparing(each -> each.partition().isEvicted()))
-            .toList();
-    try {
-      for (PartitionPages partition : behind) {
-        if (rowsLeft <= 0 || !update(partition)) {
+    for (PartitionPages partition : partitions) {
+      Waiting waited = waiting.remove(partition.directory());
+      List<KindRollups<?>> behind =
+          kinds.stream().filter(kind -> !kind.storedView().isWhole(partition)).toList();
+      try {
+        if (rowsLeft <= 0 || !extend(partition, behind, waited)) {
           return true;
         }
-        if (!waiting.containsKey(partition.directory())) {
-          current.put(partition.directory(), Revision.of(partition));
+      } catch (CorruptFileException e) {
+        if (RemoteReadException.isCauseOf(e)) {
+          throw e;
         }
+        LOG.warn("cannot summarize a partition with a corrupt index: {}", e.toString());
       }
-    } catch (CorruptFileException e) {
-      LOG.warn("cannot summarize an evicted partition; retrying later: {}", e.toString());
-      remotePauses.add(pages.tenant(), REMOTE_RETRY_UPDATES);
+      if (!waiting.containsKey(partition.directory())) {
+        finish(partition.partition());
+      }
     }
     return false;
   }
 
-  /**
-   * Returns whether the partition needs no more work in this update.
-   *
-   * @throws CorruptFileException if the object store is unavailable
-   */
-  private boolean update(PartitionPages partition) throws IOException {
-    Waiting waited = waiting.remove(partition.directory());
-    List<KindRollups<?>> behind = new ArrayList<>();
-    for (KindRollups<?> kind : kinds) {
-      if (partition.partition().isThinned()) {
-        // Queries read its frozen rollups. One of the remaining rows would have low counts.
-        kind.delete(partition.directory());
-      } else if (!kind.isWhole(partition.partition())) {
-        behind.add(kind);
-      }
-    }
-    try {
-      boolean isDone = behind.isEmpty() || extend(partition, behind, waited);
-      if (isDone && partition.partition().state().isClosed()) {
-        removePending(partition, Long.MAX_VALUE);
-      }
-      return isDone;
-    } catch (CorruptFileException e) {
-      if (RemoteReadException.isCauseOf(e)) {
-        throw e;
-      }
-      LOG.warn("cannot summarize a partition with a corrupt index: {}", e.toString());
-      return true;
-    }
-  }
-
+  /** Returns whether the partition needs no more work in this update. */
   private boolean extend(
       PartitionPages partition, List<KindRollups<?>> behind, @Nullable Waiting waited)
       throws IOException {
     List<PageAddress> pages = partition.pages(Candidates.ALL);
     List<KindBuilder<?>> builders = new ArrayList<>();
     for (KindRollups<?> kind : behind) {
-      builders.add(KindBuilder.resume(kind, partition, pages));
+      builders.add(kind.view().resume(partition, pages));
     }
     if (canWait(partition, waited)
         && builders.stream().allMatch(builder -> pages.stream().noneMatch(builder::needsFile))) {
@@ -173,7 +130,7 @@ final class KindUpdater implements RollupUpdater {
     for (KindBuilder<?> builder : builders) {
       builder.publish(!remaining.hasNext());
     }
-    removePending(partition, lastOffset);
+    removePending(partition.directory(), lastOffset);
     return !remaining.hasNext();
   }
 
@@ -184,8 +141,8 @@ final class KindUpdater implements RollupUpdater {
         && kinds.stream().allMatch(kind -> kind.pending().usedShare() < PENDING_SHARE_MAX);
   }
 
-  private void removePending(PartitionPages partition, long lastOffset) {
-    kinds.forEach(kind -> kind.pending().removeThrough(partition.directory(), lastOffset));
+  private void removePending(Path partition, long lastOffset) {
+    kinds.forEach(kind -> kind.pending().removeThrough(partition, lastOffset));
   }
 
   /** Adds a page to all builders, and returns whether it had rows to summarize. */
@@ -200,12 +157,5 @@ final class KindUpdater implements RollupUpdater {
       isRead |= builder.add(address, page, times);
     }
     return isRead;
-  }
-
-  @Override
-  public void save() throws IOException {
-    for (KindRollups<?> kind : kinds) {
-      kind.save();
-    }
   }
 }

@@ -1,5 +1,6 @@
 package io.heliograph.storage.rollup;
 
+import com.google.common.collect.Range;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.index.PageAddress;
 import io.heliograph.storage.index.UncommittedPage;
@@ -29,12 +30,15 @@ public record PartitionPages(PartitionReader partition, List<UncommittedPage> un
 
   /** All partitions of a snapshot, newest first. */
   public static List<PartitionPages> of(SearchSnapshot snapshot) {
-    Map<Path, PartitionPages> all = new HashMap<>();
-    snapshot.partitions().forEach(each -> all.put(each.directory(), committed(each)));
-    for (StripeView.UncommittedPages open : snapshot.uncommitted()) {
-      all.put(open.partition().directory(), new PartitionPages(open.partition(), open.pages()));
+    Map<Path, PartitionPages> open = new HashMap<>();
+    for (StripeView.UncommittedPages each : snapshot.uncommitted()) {
+      open.put(each.partition().directory(), new PartitionPages(each.partition(), each.pages()));
     }
-    return all.values().stream()
+    return Stream.concat(
+            snapshot.partitions().stream()
+                .filter(each -> !open.containsKey(each.directory()))
+                .map(PartitionPages::committed),
+            open.values().stream())
         .sorted(Comparator.comparingLong(each -> -each.partition.id().startOffset()))
         .toList();
   }
@@ -51,6 +55,18 @@ public record PartitionPages(PartitionReader partition, List<UncommittedPage> un
         || uncommitted.stream()
             .map(UncommittedPage::summary)
             .anyMatch(page -> range.meets(page.minTimeUnixNanos(), page.maxTimeUnixNanos()));
+  }
+
+  /** The times of the committed rows, including those that thinning has removed. */
+  Range<Long> times() {
+    PartitionState state = partition.state();
+    long last = state.maxTimeUnixNanos();
+    Range<Long> stored = Range.closed(Math.min(state.minTimeUnixNanos(), last), last);
+    return partition
+        .thinnedIn(Long.MIN_VALUE, Long.MAX_VALUE)
+        .map(
+            thinned -> stored.span(Range.closed(thinned.firstUnixNanos(), thinned.lastUnixNanos())))
+        .orElse(stored);
   }
 
   /** The pages that can contain a match, in the order of the file. */

@@ -1,8 +1,10 @@
 package io.heliograph.storage.rollup;
 
+import com.google.common.collect.Range;
 import io.heliograph.storage.file.ReadableFile;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.index.PageAddress;
+import io.heliograph.storage.index.PageSummary;
 import io.heliograph.storage.index.UncommittedPage;
 import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.page.RowSet;
@@ -14,6 +16,7 @@ import io.heliograph.storage.search.ScannedPage;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.storage.summary.TermProbe;
 import io.heliograph.storage.view.LiveSource;
+import java.util.Collection;
 import java.util.IdentityHashMap;
 import java.util.List;
 
@@ -23,12 +26,48 @@ import java.util.List;
  */
 public final class RestOfPages implements PageSelector {
 
+  /**
+   * The rows of a partition that the query must scan.
+   *
+   * @param endOffset the offset from which all rows of the pages must be scanned
+   * @param cuts the rows of earlier pages in these ranges
+   * @param isFrozen whether the rollup is that of a thinned partition
+   */
+  private record Rest(long endOffset, List<TimeRange> cuts, boolean isFrozen) {
+
+    /** For a partition without a rollup. */
+    static final Rest ALL = new Rest(0, List.of(), false);
+
+    boolean isEmpty() {
+      return endOffset == Coverage.WHOLE && cuts.isEmpty();
+    }
+
+    boolean needs(PageAddress page) {
+      return page.offset() >= endOffset || !cutsIn(page.summary()).isEmpty();
+    }
+
+    boolean isCut(long unixNanos) {
+      for (TimeRange cut : cuts) {
+        if (cut.contains(unixNanos)) {
+          return true;
+        }
+      }
+      return false;
+    }
+
+    List<TimeRange> cutsIn(PageSummary page) {
+      return cuts.stream()
+          .filter(cut -> cut.meets(page.minTimeUnixNanos(), page.maxTimeUnixNanos()))
+          .toList();
+    }
+  }
+
   private final Candidates wanted;
   private final TimeRange range;
   private final PageSelector candidates;
 
   /** By page file, which is all that a scanned page knows of its partition. */
-  private final IdentityHashMap<ReadableFile, RollupPlan.Rest> rests = new IdentityHashMap<>();
+  private final IdentityHashMap<ReadableFile, Rest> rests = new IdentityHashMap<>();
 
   /**
    * @param candidates the pages that the query would read without rollups
@@ -47,18 +86,27 @@ public final class RestOfPages implements PageSelector {
     return fewer;
   }
 
-  /** Leaves out the rows of the slices that the query has counted by a plan. */
-  public void limit(PartitionReader partition, RollupPlan<?, ?> plan) {
-    rests.put(partition.pageFile(), plan.rest());
+  /** Leaves out the rows of a partition's pages below an offset, except in some closed ranges. */
+  void limit(PartitionReader partition, long endOffset, Collection<Range<Long>> cuts) {
+    List<TimeRange> times =
+        cuts.stream()
+            .map(cut -> TimeRange.closed(cut.lowerEndpoint(), cut.upperEndpoint()))
+            .toList();
+    rests.put(partition.pageFile(), new Rest(endOffset, times, partition.isThinned()));
   }
 
-  private RollupPlan.Rest rest(ReadableFile pageFile) {
-    return rests.getOrDefault(pageFile, RollupPlan.Rest.ALL);
+  /** Whether slices have counted all rows of a partition. */
+  boolean isCounted(PartitionReader partition) {
+    return rest(partition.pageFile()).isEmpty();
+  }
+
+  private Rest rest(ReadableFile pageFile) {
+    return rests.getOrDefault(pageFile, Rest.ALL);
   }
 
   @Override
   public List<PageAddress> pages(PartitionReader partition) {
-    RollupPlan.Rest rest = rest(partition.pageFile());
+    Rest rest = rest(partition.pageFile());
     return rest.isEmpty()
         ? List.of()
         : candidates.pages(partition).stream().filter(rest::needs).toList();

@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * The summaries of some pages of one partition. Immutable.
+ * The summaries of some pages of one partition, or of the members of a {@link MergeGroup}.
+ * Immutable.
  *
  * @param header what the slices share, such as a dictionary
  * @param hours the top level of slices, oldest first
@@ -15,7 +16,10 @@ public record Rollup<H>(Coverage coverage, H header, List<TimeSlice> hours) {
   /** Bounds the memory for random timestamps: a rollup does not grow beyond this many hours. */
   public static final int HOURS_MAX = 10_000;
 
-  /** Above this size, the growing rollups of a tenant or kind lose their sparse slices early. */
+  /** A rollup of this size stops growing, and a merged one is not written. */
+  static final long BYTES_MAX = 64L << 20;
+
+  /** Above this size, the growing rollups of a kind lose their sparse slices early. */
   public static final long GROWING_BYTES = 32L << 20;
 
   public Rollup {
@@ -42,14 +46,20 @@ public record Rollup<H>(Coverage coverage, H header, List<TimeSlice> hours) {
 
   /** Returns the final rollup of a closed partition, all of whose pages this one covers. */
   public Rollup<H> finish(PartitionState closed, Summaries<?> summaries) {
-    return map(
-        coverage.whole(closed),
-        hour -> hour.summed(summaries).prune(Long.MAX_VALUE, summaries.partBytesPerRow()));
+    return map(coverage.whole(closed), hour -> hour.summed(summaries))
+        .prune(summaries.partBytesPerRow());
   }
 
-  /** Drops the parts of a final rollup that take more than a number of bytes per row. */
+  /**
+   * Drops the parts of a final rollup that take more than a number of bytes per row. A rollup that
+   * is within that limit as a whole keeps all: the few late rows of a large partition would
+   * otherwise have to be scanned, and downloaded, for each step that cuts their hour.
+   */
   Rollup<H> prune(double bytesPerRow) {
-    return map(coverage, hour -> hour.prune(Long.MAX_VALUE, bytesPerRow));
+    return (double) sizeBytes()
+            <= bytesPerRow * (double) hours.stream().mapToLong(TimeSlice::rowCount).sum()
+        ? this
+        : map(coverage, hour -> hour.prune(Long.MAX_VALUE, bytesPerRow));
   }
 
   /** Returns a copy that does not need its file. */

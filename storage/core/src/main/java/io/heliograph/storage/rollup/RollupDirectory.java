@@ -2,13 +2,19 @@ package io.heliograph.storage.rollup;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.collect.Maps;
+import io.heliograph.storage.file.FileLinks;
 import io.heliograph.storage.file.StorageException;
+import io.heliograph.storage.partition.PartitionReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -20,16 +26,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The rollup files of one kind, which mirror the store's partition directories. Any thread may
- * read; one thread writes and deletes.
+ * The rollups of one kind: in memory while they grow, and otherwise in files that mirror the
+ * store's partition directories. Any thread may read and {@link #freeze}; one thread writes and
+ * deletes.
  */
 public final class RollupDirectory<H> {
 
   private static final Logger LOG = LoggerFactory.getLogger(RollupDirectory.class);
 
+  /** The directory for files that belong to no partition. No tenant's directory has this name. */
+  public static final String MANIFESTS = "manifest";
+
   private final Path store;
   private final Path root;
   private final RollupFormat<H> format;
+  private final FrozenRollups frozen;
+
+  /** The rollups in memory, by partition directory. The map is replaced, never changed. */
+  private volatile Map<Path, Rollup<H>> growing = Map.of();
 
   /** The partitions whose files could not be read and have not been deleted yet. */
   private final Set<Path> unreadable = ConcurrentHashMap.newKeySet();
@@ -38,10 +52,11 @@ public final class RollupDirectory<H> {
    * @param store the store's directory
    * @param root the directory of the files, outside the store's
    */
-  public RollupDirectory(Path store, Path root, RollupFormat<H> format) {
+  public RollupDirectory(Path store, Path root, RollupFormat<H> format, FrozenRollups frozen) {
     this.store = store;
     this.root = root;
     this.format = format;
+    this.frozen = frozen;
   }
 
   /** The sibling of a store's directory whose name has a suffix. */
@@ -49,14 +64,39 @@ public final class RollupDirectory<H> {
     return store.resolveSibling(requireNonNull(store.getFileName()) + suffix);
   }
 
+  public Path root() {
+    return root;
+  }
+
+  RollupFormat<H> format() {
+    return format;
+  }
+
+  public Map<Path, Rollup<H>> growing() {
+    return growing;
+  }
+
+  /** The directory of a partition's tenant in the store. */
+  Path tenantOf(Path partition) {
+    return store.resolve(store.relativize(partition).getName(0));
+  }
+
   private Path file(Path partition) {
     return root.resolve(store.relativize(partition));
   }
 
-  /** Applies a function to a partition's rollup; empty if its file is missing or unreadable. */
-  public <T> Optional<T> read(Path partition, Function<Rollup<H>, Optional<T>> reader) {
+  /**
+   * Applies a function to a partition's rollup; empty if its file is missing or unreadable.
+   *
+   * @param inMemory an earlier result of {@link #growing}
+   */
+  public <T> Optional<T> read(
+      Map<Path, Rollup<H>> inMemory, Path partition, Function<Rollup<H>, Optional<T>> reader) {
+    Rollup<H> rollup = inMemory.get(partition);
     try {
-      return RollupFile.read(file(partition), format, reader);
+      return rollup != null
+          ? reader.apply(rollup)
+          : RollupFile.read(file(partition), format, reader);
     } catch (NoSuchFileException e) {
       return Optional.empty();
     } catch (IOException | StorageException e) {
@@ -67,32 +107,93 @@ public final class RollupDirectory<H> {
     }
   }
 
+  Optional<Coverage> coverage(Path partition) {
+    return read(growing, partition, rollup -> Optional.of(rollup.coverage()));
+  }
+
+  /** Applies a function to the rollup of a thinned partition; empty if it has none. */
+  <T> Optional<T> readFrozen(PartitionReader thinned, Function<Rollup<H>, Optional<T>> reader) {
+    return frozen.read(thinned, format, reader);
+  }
+
+  /** Writes a final rollup into the directory of a partition that is being thinned. */
+  public void freeze(Rollup<H> whole, Path directory) throws IOException {
+    RollupFile.write(directory.resolve(format.frozenName()), format, whole);
+  }
+
+  /** Stores a rollup that can still grow: in memory if it fits, and otherwise in its file. */
+  public void putGrowing(Path partition, Rollup<H> rollup) throws IOException {
+    Map<Path, Rollup<H>> next = new HashMap<>(growing);
+    next.put(partition, rollup);
+    if (!fits(next)) {
+      next.replaceAll((_, each) -> each.pruneOlder(format.summaries()));
+    }
+    if (fits(next)) {
+      growing = next;
+    } else {
+      write(partition, rollup.pruneOlder(format.summaries()));
+    }
+  }
+
+  private boolean fits(Map<Path, Rollup<H>> rollups) {
+    return rollups.values().stream().mapToLong(Rollup::sizeBytes).sum() <= Rollup.GROWING_BYTES;
+  }
+
   public void write(Path partition, Rollup<H> rollup) throws IOException {
     RollupFile.write(file(partition), format, rollup);
+    removeGrowing(partition);
   }
 
   public void delete(Path partition) throws IOException {
+    removeGrowing(partition);
+    deleteFile(partition);
+  }
+
+  public void deleteFile(Path partition) throws IOException {
     var _ = Files.deleteIfExists(file(partition));
     unreadable.remove(partition);
   }
 
+  private void removeGrowing(Path partition) {
+    if (growing.containsKey(partition)) {
+      growing = Map.copyOf(Maps.filterKeys(growing, other -> !other.equals(partition)));
+    }
+  }
+
   /** Deletes the files that could not be read, and passes their partitions to a consumer. */
-  public void deleteUnreadable(Consumer<Path> partitions) throws IOException {
+  void deleteUnreadable(Consumer<Path> partitions) throws IOException {
     for (Path partition : Set.copyOf(unreadable)) {
-      delete(partition);
+      deleteFile(partition);
       partitions.accept(partition);
     }
   }
 
-  /** Deletes all files but those of the given partitions, and {@code otherFiles}. */
-  public void retain(Set<Path> partitions, Set<Path> otherFiles) throws IOException {
-    Set<Path> retained = new HashSet<>(otherFiles);
-    partitions.forEach(partition -> retained.add(file(partition)));
-    deleteFiles(root, file -> !retained.contains(file));
+  /** Deletes the rollups of the tenants that have none of these partitions. */
+  void retainTenantsOf(Set<Path> partitions) throws IOException {
+    growing = Map.copyOf(Maps.filterKeys(growing, partitions::contains));
+    Set<Path> retained = new HashSet<>(Set.of(root.resolve(MANIFESTS)));
+    partitions.forEach(partition -> retained.add(file(tenantOf(partition))));
+    for (Path tenant : Files.isDirectory(root) ? FileLinks.children(root) : List.<Path>of()) {
+      if (!retained.contains(tenant)) {
+        deleteFiles(tenant, _ -> true);
+      }
+    }
+  }
+
+  /** Deletes a tenant's files, except those of some partitions. Lists all of them. */
+  void retain(Path tenant, Set<Path> partitions) throws IOException {
+    deleteFiles(file(tenant), file -> !partitions.contains(store.resolve(root.relativize(file))));
+  }
+
+  /** Writes the rollups that are in memory. */
+  void save() throws IOException {
+    for (Map.Entry<Path, Rollup<H>> open : growing.entrySet()) {
+      RollupFile.write(file(open.getKey()), format, open.getValue().pruneOlder(format.summaries()));
+    }
   }
 
   /** Deletes the files below a directory, if it exists, that pass a test. */
-  static void deleteFiles(Path directory, Predicate<Path> isDeleted) throws IOException {
+  public static void deleteFiles(Path directory, Predicate<Path> isDeleted) throws IOException {
     if (!Files.isDirectory(directory)) {
       return;
     }

@@ -3,6 +3,7 @@ package io.heliograph.storage.rollup;
 import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.storage.encoding.CheckedFile;
+import java.util.Optional;
 
 /**
  * The parts of a rollup file that differ between kinds. Immutable.
@@ -19,7 +20,23 @@ public interface RollupFormat<H> {
     return false;
   }
 
+  /** The name of the rollup in a thinned partition. */
+  String frozenName();
+
   Summaries<?> summaries();
+
+  /** See {@link RollupKind#isMerged}. */
+  default boolean isMerged() {
+    return true;
+  }
+
+  /**
+   * Returns a rollup whose slices can be summed with those of another header, and whose header
+   * serves both; empty if that header would be too large.
+   */
+  default Optional<Rollup<H>> alignWith(H other, Rollup<H> rollup) {
+    return Optional.of(rollup);
+  }
 
   /** The number of tables in a slice. */
   int tableCount();

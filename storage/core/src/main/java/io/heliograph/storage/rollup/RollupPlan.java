@@ -1,77 +1,82 @@
 package io.heliograph.storage.rollup;
 
+import com.google.common.collect.Range;
+import com.google.common.collect.RangeSet;
+import com.google.common.collect.TreeRangeSet;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.ThinnedRange;
-import io.heliograph.storage.index.PageAddress;
-import io.heliograph.storage.index.PageSummary;
 import io.heliograph.storage.partition.PartitionReader;
 import io.heliograph.storage.search.TimeRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.Function;
 
 /**
- * Divides the rows of a rollup for one query: the slices that it uses, and the times that must be
- * scanned because it cannot use a slice without parts. Immutable once constructed.
+ * Divides the rows of a rollup for one query: the slices that it uses, and the times that it must
+ * read elsewhere because it cannot use a slice without parts. Immutable once constructed.
  *
  * @param <T> what the query has read from a slice
  */
 public final class RollupPlan<H, T> {
 
   private final H header;
-  private final long endOffset;
+  private final Coverage coverage;
+  private final Optional<PartitionReader> thinned;
   private final List<T> slices = new ArrayList<>();
-  private final List<TimeRange> cuts = new ArrayList<>();
+  private final RangeSet<Long> cuts = TreeRangeSet.create();
   private final List<TimeSlice> estimated = new ArrayList<>();
-  private final PartitionReader partition;
 
-  private RollupPlan(PartitionReader partition, H header, long endOffset) {
-    this.partition = partition;
-    this.header = header;
-    this.endOffset = endOffset;
-  }
-
-  /**
-   * Reads the widest usable slices that overlap a range.
-   *
-   * @param reader returns empty if it cannot use a slice. It must load the tables that it needs and
-   *     count nothing, because a later slice may turn out to be corrupt
-   * @return empty if the rollup does not match the partition
-   */
-  public static <H, T> Optional<RollupPlan<H, T>> of(
+  /** Reads the widest usable slices that overlap a range and lie within the wanted times. */
+  RollupPlan(
       Rollup<H> rollup,
-      PartitionPages partition,
+      Optional<PartitionReader> thinned,
       TimeRange range,
+      RangeSet<Long> wanted,
       Function<TimeSlice, Optional<T>> reader) {
-    OptionalLong end = rollup.coverage().endIn(partition);
-    if (end.isEmpty()) {
-      return Optional.empty();
-    }
-    RollupPlan<H, T> plan =
-        new RollupPlan<>(partition.partition(), rollup.header(), end.getAsLong());
-    plan.divide(rollup.hours(), range, reader);
-    return Optional.of(plan);
+    this.header = rollup.header();
+    this.coverage = rollup.coverage();
+    this.thinned = thinned;
+    divide(rollup.hours(), range, wanted, reader);
   }
 
   private void divide(
-      List<TimeSlice> level, TimeRange range, Function<TimeSlice, Optional<T>> reader) {
+      List<TimeSlice> level,
+      TimeRange range,
+      RangeSet<Long> wanted,
+      Function<TimeSlice, Optional<T>> reader) {
     for (TimeSlice slice : level) {
-      if (!range.meets(slice.firstUnixNanos(), slice.lastUnixNanos())) {
+      Range<Long> times = Range.closed(slice.firstUnixNanos(), slice.lastUnixNanos());
+      if (!range.meets(slice.firstUnixNanos(), slice.lastUnixNanos())
+          || !wanted.intersects(times)) {
         continue;
       }
-      Optional<T> read = slice.isSummed() ? reader.apply(slice) : Optional.empty();
+      Optional<T> read =
+          slice.isSummed() && wanted.encloses(times) ? reader.apply(slice) : Optional.empty();
       if (read.isPresent()) {
         slices.add(read.get());
-      } else if (slice.parts().isEmpty() && partition.isThinned()) {
+      } else if (!slice.parts().isEmpty()) {
+        divide(slice.parts(), range, wanted, reader);
+      } else if (thinned.isPresent()) {
         estimated.add(slice.load());
-      } else if (slice.parts().isEmpty()) {
-        cuts.add(TimeRange.closed(slice.firstUnixNanos(), slice.lastUnixNanos()));
       } else {
-        divide(slice.parts(), range, reader);
+        cuts.addAll(wanted.subRangeSet(times));
       }
     }
+  }
+
+  Coverage coverage() {
+    return coverage;
+  }
+
+  /** The times of the unused slices, as closed ranges. */
+  RangeSet<Long> cuts() {
+    return cuts;
+  }
+
+  /** The partition, if the rollup is a frozen one. */
+  public Optional<PartitionReader> thinned() {
+    return thinned;
   }
 
   public H header() {
@@ -96,53 +101,12 @@ public final class RollupPlan<H, T> {
    * @param isEstimated false if the query could not count the slice at all
    */
   public void report(TimeSlice slice, TimeRange range, boolean isEstimated, SearchBudget budget) {
-    partition
-        .thinnedIn(Long.MIN_VALUE, Long.MAX_VALUE)
+    thinned
+        .flatMap(partition -> partition.thinnedIn(Long.MIN_VALUE, Long.MAX_VALUE))
         .map(all ->
             new ThinnedRange(
                 all.signal(), slice.firstUnixNanos(), slice.lastUnixNanos(), isEstimated))
         .flatMap(times -> times.within(range.startUnixNanos(), range.lastUnixNanos()))
         .ifPresent(budget::thinned);
-  }
-
-  /** The rest of the plan, which is small enough to keep during the scan. */
-  Rest rest() {
-    return new Rest(endOffset, List.copyOf(cuts), partition.isThinned());
-  }
-
-  /**
-   * The rows of a partition that the query must scan.
-   *
-   * @param endOffset the offset from which all rows of the pages must be scanned
-   * @param cuts the rows of earlier pages in these ranges
-   * @param isFrozen whether the rollup is that of a thinned partition
-   */
-  record Rest(long endOffset, List<TimeRange> cuts, boolean isFrozen) {
-
-    /** For a partition without a rollup. */
-    static final Rest ALL = new Rest(0, List.of(), false);
-
-    boolean isEmpty() {
-      return endOffset == Coverage.WHOLE && cuts.isEmpty();
-    }
-
-    boolean needs(PageAddress page) {
-      return page.offset() >= endOffset || !cutsIn(page.summary()).isEmpty();
-    }
-
-    boolean isCut(long unixNanos) {
-      for (TimeRange cut : cuts) {
-        if (cut.contains(unixNanos)) {
-          return true;
-        }
-      }
-      return false;
-    }
-
-    List<TimeRange> cutsIn(PageSummary page) {
-      return cuts.stream()
-          .filter(cut -> cut.meets(page.minTimeUnixNanos(), page.maxTimeUnixNanos()))
-          .toList();
-    }
   }
 }

@@ -33,20 +33,16 @@ import java.util.function.ObjIntConsumer;
 public final class RollupReader implements AutoCloseable {
 
   private final Function<RollupKind<?>, KindRollups.View<?>> kinds;
-  private final FrozenRollups frozen;
   private final SearchSnapshot snapshot;
   private final RowTimes times;
   private final SearchBudget budget;
 
   RollupReader(
       Function<RollupKind<?>, KindRollups.View<?>> kinds,
-      FrozenRollups frozen,
       SearchSnapshot snapshot,
       RowTimes times,
       SearchBudget budget) {
     this.kinds = kinds;
-
-    this.frozen = frozen;
     this.snapshot = snapshot;
     this.times = times;
     this.budget = budget;
@@ -150,7 +146,7 @@ public final class RollupReader implements AutoCloseable {
    * Lets a query choose among the stored slices that overlap a range, widest first. A slice's first
    * table is its summary, and its second has the details.
    *
-   * @param reader see {@link RollupPlan#of}
+   * @param reader see {@link RollupSelection#reader}
    * @param estimator reads a slice of a thinned partition that {@code reader} cannot use
    * @param slices receives the reader's results, newest partition first
    * @return the candidate pages and rows that are left to scan
@@ -166,34 +162,18 @@ public final class RollupReader implements AutoCloseable {
       return new RestOfPages(candidates, range);
     }
     KindRollups.View<?> view = kinds.apply(kind);
-    KindRollups<?> rollups = view.rollups();
-    rollups.demand();
-    RestOfPages rest = new RestOfPages(candidates, range);
-    for (PartitionPages partition : PartitionPages.of(snapshot)) {
-      if (partition.meets(range)) {
-        budget.checkTime();
-        Function<Rollup<Integer>, Optional<RollupPlan<Integer, T>>> planner =
-            found -> RollupPlan.of(found, partition, range, reader);
-        Optional<RollupPlan<Integer, T>> planned =
-            partition.partition().isThinned()
-                ? frozen.read(
-                    partition.partition(),
-                    KindRollups.directoryName(kind),
-                    rollups.format(),
-                    planner)
-                : view.read(partition, range, planner);
-        planned.ifPresent(plan -> {
+    view.rollups().demand();
+    Consumer<RollupPlan<Integer, T>> plans =
+        plan -> {
           plan.slices().forEach(slices);
           for (TimeSlice slice : plan.estimated()) {
             Optional<T> estimate = estimator.apply(slice);
             estimate.ifPresent(slices);
             plan.report(slice, range, estimate.isPresent(), budget);
           }
-          rest.limit(partition.partition(), plan);
-        });
-      }
-    }
-    return rest;
+        };
+    return new RollupSelection<>(view, range, _ -> true, reader, plans, budget::checkTime)
+        .run(snapshot, candidates);
   }
 
   @Override

@@ -17,6 +17,7 @@ import io.heliograph.storage.search.SearchSnapshot;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -58,6 +59,7 @@ public final class Rollups {
       PageStore<?> store,
       Path directory,
       RowTimes times,
+      InstantSource clock,
       FrozenRollups frozen,
       List<RollupUpdater> builtIn) {
     this.frozen = frozen;
@@ -66,8 +68,8 @@ public final class Rollups {
     this.kindsDirectory = RollupDirectory.beside(directory, "-summaries");
     this.times = times;
     this.builtIn = List.copyOf(builtIn);
-    this.regular = new UpdaterGroup(builtIn, List.of(frozen), times);
-    this.onDemand = new UpdaterGroup(List.of(), List.of(), times);
+    this.regular = new UpdaterGroup(builtIn, List.of(frozen), times, clock);
+    this.onDemand = new UpdaterGroup(List.of(), List.of(), times, clock);
     store.editFrozenWith(this::delete);
     store.onNewPage(this::summarize);
   }
@@ -120,7 +122,6 @@ public final class Rollups {
     kinds.values().forEach(kind -> views.put(kind, kind.view()));
     return new RollupReader(
         kind -> views.computeIfAbsent(of(kind), KindRollups::view),
-        frozen,
         store.snapshot(scope),
         times,
         budget);
@@ -128,7 +129,8 @@ public final class Rollups {
 
   private KindRollups<?> of(RollupKind<?> kind) {
     return kinds.computeIfAbsent(
-        KindRollups.directoryName(kind), _ -> new KindRollups<>(kind, directory, kindsDirectory));
+        new KindFormat<>(kind).frozenName(),
+        _ -> new KindRollups<>(kind, directory, kindsDirectory, frozen));
   }
 
   /** Updates until nothing is left to do. */
@@ -178,7 +180,7 @@ public final class Rollups {
   private void deleteKindsOtherThan(List<RollupKind<?>> wanted) throws IOException {
     if (Files.isDirectory(kindsDirectory)) {
       for (Path root : FileLinks.children(kindsDirectory)) {
-        if (wanted.stream().noneMatch(kind -> of(kind).root().equals(root))) {
+        if (wanted.stream().noneMatch(kind -> of(kind).files().root().equals(root))) {
           RollupDirectory.deleteFiles(root, _ -> true);
         }
       }

@@ -7,7 +7,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The summary of the rows of one partition in an aligned interval. Immutable.
+ * The summary of the rows of some partitions in an aligned interval. Immutable.
  *
  * @param firstUnixNanos the earliest time of a row
  * @param lastUnixNanos the latest time of a row
@@ -65,6 +65,28 @@ public record TimeSlice(
     S sum = summaries.create();
     finer.forEach(part -> summaries.decode(part.tables, sum));
     return with(summaries.encodeWide(sum), finer);
+  }
+
+  /** The sum of some slices, which become its parts. */
+  static TimeSlice sum(List<TimeSlice> parts, Summaries<?> summaries) {
+    return new TimeSlice(
+            parts.stream().mapToLong(TimeSlice::firstUnixNanos).min().orElseThrow(),
+            parts.stream().mapToLong(TimeSlice::lastUnixNanos).max().orElseThrow(),
+            parts.stream().mapToLong(TimeSlice::rowCount).sum(),
+            List.of(),
+            parts,
+            0)
+        .summed(summaries);
+  }
+
+  /** Returns a slice of the same rows with other tables, and without parts. */
+  public TimeSlice leaf(List<SliceTable> newTables) {
+    return with(newTables, List.of());
+  }
+
+  /** Whether the slice lies within one interval of a width, counted from the epoch. */
+  boolean fits(long widthNanos) {
+    return Math.floorDiv(firstUnixNanos, widthNanos) == Math.floorDiv(lastUnixNanos, widthNanos);
   }
 
   /**

@@ -3,6 +3,7 @@ package io.heliograph.storage.rollup;
 import com.google.common.base.Throwables;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -15,6 +16,7 @@ final class UpdaterGroup {
   private final List<RollupUpdater> before;
   private final List<RollupUpdater> after;
   private final RowTimes times;
+  private final InstantSource clock;
   private KindUpdater kindUpdater;
 
   /** The partitions of the last update; empty if the files have to be compared with them again. */
@@ -24,17 +26,19 @@ final class UpdaterGroup {
    * @param before run before the kinds
    * @param after run after them
    */
-  UpdaterGroup(List<RollupUpdater> before, List<RollupUpdater> after, RowTimes times) {
+  UpdaterGroup(
+      List<RollupUpdater> before, List<RollupUpdater> after, RowTimes times, InstantSource clock) {
+    this.clock = clock;
     this.before = List.copyOf(before);
     this.after = List.copyOf(after);
     this.times = times;
-    this.kindUpdater = new KindUpdater(List.of(), times);
+    this.kindUpdater = new KindUpdater(List.of(), times, clock);
   }
 
   /** See {@link Rollups#update}. */
   boolean update(List<KindRollups<?>> kinds, List<TenantPages> tenants) throws IOException {
     if (!kinds.equals(kindUpdater.kinds())) {
-      kindUpdater = new KindUpdater(kinds, times);
+      kindUpdater = new KindUpdater(kinds, times, clock);
       lastPartitions = Optional.empty();
     }
     deleteAllBut(tenants);
