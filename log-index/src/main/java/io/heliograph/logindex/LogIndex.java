@@ -11,6 +11,7 @@ import io.heliograph.logindex.pattern.PatternRows;
 import io.heliograph.logindex.record.OpenPages;
 import io.heliograph.logindex.record.RecordFields;
 import io.heliograph.logindex.record.RecordPage;
+import io.heliograph.logindex.record.RecordSampler;
 import io.heliograph.logindex.result.Aggregated;
 import io.heliograph.logindex.result.KnownLogKeys;
 import io.heliograph.logindex.result.LogContext;
@@ -50,6 +51,7 @@ import io.heliograph.storage.rollup.FrozenRollups;
 import io.heliograph.storage.rollup.RollupKind;
 import io.heliograph.storage.rollup.RollupReader;
 import io.heliograph.storage.rollup.Rollups;
+import io.heliograph.storage.sample.StoredSamples;
 import io.heliograph.storage.search.PageCounts;
 import io.heliograph.storage.search.ScanOrder;
 import io.heliograph.storage.search.SearchSnapshot;
@@ -81,6 +83,7 @@ public final class LogIndex implements AutoCloseable {
   private final PageStoreEnvironment environment;
 
   private final Rollups rollups;
+  private final StoredSamples storedSamples;
   private final KeyCatalog keyCatalog = new KeyCatalog();
   private final PageStreams pageStreams = new PageStreams();
 
@@ -93,6 +96,8 @@ public final class LogIndex implements AutoCloseable {
     this.store = consumer.store();
     this.config = config;
     this.environment = environment;
+    this.storedSamples =
+        new StoredSamples(directory, config.pages().sampleRows(), RecordSampler.INSTANCE);
     this.rollups =
         new Rollups(
             store,
@@ -100,7 +105,7 @@ public final class LogIndex implements AutoCloseable {
             page -> new RecordPage(page).orderTimes(),
             environment.clock(),
             new FrozenRollups(directory),
-            List.of());
+            List.of(storedSamples));
   }
 
   /** Opens the index at its last checkpoint, creating {@code directory} if it is missing. */
@@ -127,6 +132,11 @@ public final class LogIndex implements AutoCloseable {
   /** The stored summaries of records. The owner must update them. */
   public Rollups rollups() {
     return rollups;
+  }
+
+  /** The weighted samples of records, which are updated with the {@link #rollups}. */
+  public StoredSamples storedSamples() {
+    return storedSamples;
   }
 
   /**

@@ -22,6 +22,8 @@ import io.heliograph.storage.rollup.FrozenRollups;
 import io.heliograph.storage.rollup.RollupKind;
 import io.heliograph.storage.rollup.RollupReader;
 import io.heliograph.storage.rollup.Rollups;
+import io.heliograph.storage.sample.Sample;
+import io.heliograph.storage.sample.StoredSamples;
 import io.heliograph.storage.search.PageCounts;
 import io.heliograph.storage.search.SearchSnapshot;
 import io.heliograph.storage.search.TimeRange;
@@ -53,6 +55,7 @@ import io.heliograph.tracestore.outline.ExtentCopier;
 import io.heliograph.tracestore.outline.OutlineCache;
 import io.heliograph.tracestore.page.ServiceTally;
 import io.heliograph.tracestore.page.SpanPage;
+import io.heliograph.tracestore.page.SpanSampler;
 import io.heliograph.tracestore.read.ReadOutcome;
 import io.heliograph.tracestore.read.StoredTree;
 import io.heliograph.tracestore.read.TraceParts;
@@ -116,6 +119,10 @@ public final class TraceStore implements AutoCloseable {
   private final OutlineCache outlines;
   private final CopySources sources;
   private final int pageSpans;
+  private final StoredSamples storedSamples;
+
+  /** Present in the view of a {@link #sample}. */
+  private final Optional<SearchSnapshot> sampled;
 
   private TraceStore(
       PageStoreConsumer<LiveSpans> consumer,
@@ -123,7 +130,11 @@ public final class TraceStore implements AutoCloseable {
       Rollups rollups,
       OutlineCache outlines,
       CopySources sources,
-      int pageSpans) {
+      int pageSpans,
+      StoredSamples storedSamples,
+      Optional<SearchSnapshot> sampled) {
+    this.storedSamples = storedSamples;
+    this.sampled = sampled;
     this.pageSpans = pageSpans;
     this.consumer = consumer;
     this.store = consumer.store();
@@ -141,6 +152,8 @@ public final class TraceStore implements AutoCloseable {
         PageStoreConsumer.open(Signal.TRACES, directory, config.pages(), environment, intake);
     FrozenRollups frozen = new FrozenRollups(directory);
     ServiceRollups services = new ServiceRollups(directory, frozen, environment.clock());
+    StoredSamples samples =
+        new StoredSamples(directory, config.pages().sampleRows(), SpanSampler.INSTANCE);
     Rollups rollups =
         new Rollups(
             consumer.store(),
@@ -148,9 +161,16 @@ public final class TraceStore implements AutoCloseable {
             page -> new SpanPage(page).starts(),
             environment.clock(),
             frozen,
-            List.of(services));
+            List.of(services, samples));
     return new TraceStore(
-        consumer, services, rollups, new OutlineCache(), CopySources.NONE, config.pageSpans());
+        consumer,
+        services,
+        rollups,
+        new OutlineCache(),
+        CopySources.NONE,
+        config.pageSpans(),
+        samples,
+        Optional.empty());
   }
 
   /**
@@ -158,7 +178,26 @@ public final class TraceStore implements AutoCloseable {
    * still found and counted only in this store. Do not close the view.
    */
   public TraceStore copyingFrom(CopySources others) {
-    return new TraceStore(consumer, serviceRollups, rollups, outlines, others, pageSpans);
+    return view(others, sampled);
+  }
+
+  private TraceStore view(CopySources others, Optional<SearchSnapshot> snapshot) {
+    return new TraceStore(
+        consumer, serviceRollups, rollups, outlines, others, pageSpans, storedSamples, snapshot);
+  }
+
+  /** Opens a sample for the caller to close; see {@link StoredSamples#open}. */
+  public SampledSpans sample(
+      TenantScope scope, TimeRange range, long rows, Sample.Unit unit, SearchBudget budget) {
+    SearchSnapshot all = store.snapshot(scope);
+    try {
+      all.limitGapsTo(range);
+      Sample sample = storedSamples.open(scope.tenant(), all, range, rows, unit, budget);
+      return new SampledSpans(view(sources, Optional.of(sample.snapshot())), sample, all);
+    } catch (RuntimeException e) {
+      all.close();
+      throw e;
+    }
   }
 
   /** Copies the spans of traces to another shard, which masks them; see {@link SpanCopier#copy}. */
@@ -480,6 +519,9 @@ public final class TraceStore implements AutoCloseable {
   }
 
   private <T> T read(TenantScope scope, SearchBudget budget, Function<TraceReads, T> action) {
+    if (sampled.isPresent()) {
+      return action.apply(new TraceReads(sampled.get(), budget, sources));
+    }
     try (SearchSnapshot snapshot = store.snapshot(scope)) {
       return action.apply(new TraceReads(snapshot, budget, sources));
     }

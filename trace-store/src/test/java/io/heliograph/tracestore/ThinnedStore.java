@@ -53,7 +53,10 @@ final class ThinnedStore implements AutoCloseable {
   FaultFileSystem files = FaultFileSystem.create();
 
   ThinnedStore(int pageSpans, Retention retention, MemoryObjects objects) {
-    PageStoreConfig pages = TestStore.SMALL.pages().keeping(retention, 10);
+    this(pageSpans, TestStore.SMALL.pages().keeping(retention, 10), objects);
+  }
+
+  ThinnedStore(int pageSpans, PageStoreConfig pages, MemoryObjects objects) {
     this.store =
         new TestStore(new TraceStoreConfig(Duration.ofSeconds(1), pageSpans, pages), files);
     this.objects = objects;

@@ -290,6 +290,11 @@ public enum ConfigKey {
       "Time without requests from the elected replica before another takes over"),
 
   MAX_TENANTS("max-tenants", Kind.COUNT, "100", "Maximum number of tenants whose data is stored"),
+  SAMPLE_ROWS(
+      "storage.sample-rows",
+      Kind.COUNT,
+      "1048576",
+      "Spans or log records that are sampled together; a tenant with fewer has no sample"),
   QUERY_TIMEOUT("query.timeout", Kind.DURATION, "30s", "Maximum run time per query"),
   QUERY_MAX_DECODED_SIZE(
       "query.max-decoded-size", Kind.SIZE, "64GiB", "Maximum column data decompressed per query"),

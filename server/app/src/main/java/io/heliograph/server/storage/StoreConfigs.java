@@ -57,7 +57,8 @@ public final class StoreConfigs {
             defaults.pageSpans(),
             defaults
                 .pages()
-                .keeping(tracesRetention(settings), settings.count(ConfigKey.MAX_TENANTS))));
+                .keeping(tracesRetention(settings), settings.count(ConfigKey.MAX_TENANTS))
+                .sampling(settings.count(ConfigKey.SAMPLE_ROWS))));
   }
 
   private static LogIndexConfig logs(Settings settings) {
@@ -67,7 +68,8 @@ public final class StoreConfigs {
             defaults.pageRows(),
             defaults
                 .pages()
-                .keeping(logsRetention(settings), settings.count(ConfigKey.MAX_TENANTS))));
+                .keeping(logsRetention(settings), settings.count(ConfigKey.MAX_TENANTS))
+                .sampling(settings.count(ConfigKey.SAMPLE_ROWS))));
   }
 
   public static MetricStoreConfig metrics(Settings settings) {

@@ -74,7 +74,8 @@ public final class Aggregation<T, A extends Accumulator<T, A>> {
   private Consumer<ScannedPage> worker(A accumulator, PageInput<T> input) {
     Consumer<T> sink = accumulator::add;
     return page -> {
-      boolean mayUseMetadata = page.mask().hidesNothing() || accumulator.supportsScopes();
+      boolean mayUseMetadata =
+          !page.isSampled() && (page.mask().hidesNothing() || accumulator.supportsScopes());
       if (!mayUseMetadata || !input.isWhole(page) || !accumulator.addMetadata(page)) {
         input.read(page, sink);
       }

@@ -38,6 +38,11 @@ record MaskedPage(PageScan.PageStep stored, RowMask mask) implements PageScan.Pa
   }
 
   @Override
+  public boolean isSampled() {
+    return stored.isSampled() || mask.traces().isPresent();
+  }
+
+  @Override
   public PageReader open() {
     throw new IllegalStateException(
         "this read does not support scopes: it must use openMasked() and apply the page's mask");

@@ -2,6 +2,7 @@ package io.heliograph.storage.search;
 
 import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.storage.remote.RemoteReadException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +21,9 @@ final class MissingParts {
   /** The failed object reads, by message. */
   private final Map<String, CorruptFileException> unread = new ConcurrentHashMap<>();
 
+  /** The corrupt local files, by path. */
+  private final Map<String, CorruptFileException> corrupt = new ConcurrentHashMap<>();
+
   MissingParts(List<String> known) {
     this.reasons = new CopyOnWriteArraySet<>(known);
   }
@@ -31,6 +35,7 @@ final class MissingParts {
   void add(CorruptFileException failure) {
     String reason = String.valueOf(failure.getMessage());
     if (!RemoteReadException.isCauseOf(failure)) {
+      corrupt.put(failure.path(), failure);
       reasons.add(reason);
     } else if (unread.size() < UNREAD_MAX) {
       unread.put(reason, failure);
@@ -42,6 +47,10 @@ final class MissingParts {
 
   Optional<CorruptFileException> unread() {
     return unread.values().stream().findFirst();
+  }
+
+  Optional<CorruptFileException> corruption(Path file) {
+    return Optional.ofNullable(corrupt.get(file.toString()));
   }
 
   List<String> reasons() {

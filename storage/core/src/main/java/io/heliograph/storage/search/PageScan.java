@@ -15,6 +15,7 @@ import io.heliograph.storage.partition.format.PartitionState;
 import io.heliograph.storage.view.LiveSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -67,7 +68,8 @@ public final class PageScan {
     }
   }
 
-  private record LivePageStep(int logPartition, LiveSource rows, SearchBudget budget)
+  private record LivePageStep(
+      int logPartition, LiveSource rows, boolean isSampled, SearchBudget budget)
       implements PageStep {
     @Override
     public PageSummary summary() {
@@ -222,7 +224,7 @@ public final class PageScan {
     return sample;
   }
 
-  private void addAll(List<ScannedPage> pages) {
+  void addAll(Collection<ScannedPage> pages) {
     for (ScannedPage page : pages) {
       if (((PageStep) page).stored() instanceof EvictedPage remote) {
         remote.lineUp(readAhead);
@@ -260,7 +262,14 @@ public final class PageScan {
   void add(int logPartition, LiveSource rows) {
     if (meets(rows.summary()) && choice.choose(rows)) {
       budget.candidatePages(1);
-      add(new LivePageStep(logPartition, rows, budget));
+      add(new LivePageStep(logPartition, rows, /* isSampled= */ false, budget));
+    }
+  }
+
+  void addSampled(LiveSource page) {
+    if (meets(page.summary())) {
+      budget.candidatePages(1);
+      add(new LivePageStep(0, page, /* isSampled= */ true, budget));
     }
   }
 

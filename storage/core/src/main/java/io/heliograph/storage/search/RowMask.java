@@ -15,16 +15,25 @@ import io.heliograph.storage.page.BytesColumn;
 import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.page.RowSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 
-/** Hides the rows of services outside a scope, in pages of spans and of log records. Immutable. */
-public record RowMask(ServiceScope scope) {
+/**
+ * Hides the rows of services outside a scope, in pages of spans and of log records. Immutable.
+ *
+ * @param traces if present, the rows of all other traces are hidden too
+ */
+public record RowMask(ServiceScope scope, Optional<SampledPages.Traces> traces) {
   public static final RowMask NONE = new RowMask(ServiceScope.ALL);
 
   private static final Bytes SERVICE_NAME = Bytes.utf8(ServiceScope.SERVICE_NAME);
 
+  public RowMask(ServiceScope scope) {
+    this(scope, Optional.empty());
+  }
+
   public boolean hidesNothing() {
-    return scope.isAll();
+    return scope.isAll() && traces.isEmpty();
   }
 
   /** The pages that can have a visible row. The index has hashes, so it cannot match a wildcard. */
@@ -42,7 +51,13 @@ public record RowMask(ServiceScope scope) {
 
   /** The visible rows of a page. The caller owns the set. */
   public RowSet visibleRows(PageReader page) {
-    if (hidesNothing()) {
+    RowSet rows = rowsInScope(page);
+    traces.ifPresent(whole -> rows.and(whole.visibleRows(page)));
+    return rows;
+  }
+
+  private RowSet rowsInScope(PageReader page) {
+    if (scope.isAll()) {
       return RowSet.all(page.rowCount());
     }
     RowSet resources = visibleResources(AttributeColumns.of(page, Level.RESOURCE));

@@ -37,6 +37,11 @@ public interface ScannedPage {
     return false;
   }
 
+  /** Whether its rows are part of a sample. The summary and the tally then do not count them. */
+  default boolean isSampled() {
+    return false;
+  }
+
   /** Decides which rows the reader may see. The summary and the tally cover all rows. */
   default RowMask mask() {
     return RowMask.NONE;

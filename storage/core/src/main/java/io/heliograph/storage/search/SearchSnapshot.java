@@ -1,5 +1,7 @@
 package io.heliograph.storage.search;
 
+import static com.google.common.base.Preconditions.checkState;
+
 import io.heliograph.storage.LogEnds;
 import io.heliograph.storage.ServiceScope;
 import io.heliograph.storage.UnitSize;
@@ -15,6 +17,7 @@ import io.heliograph.storage.view.LiveSource;
 import io.heliograph.storage.view.StorageTotals;
 import io.heliograph.storage.view.StripeView;
 import io.heliograph.storage.view.StripeView.UncommittedPages;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -52,6 +55,9 @@ public final class SearchSnapshot implements AutoCloseable {
   private final Queue<ParallelPageEvaluator<?>> evaluated;
   private final AtomicBoolean closed;
 
+  /** Present in a {@linkplain #sampled view of a sample}. */
+  private final Optional<SampledPages> sample;
+
   /**
    * @param missing warnings for every result
    * @param missingFrames warnings for a time range; called by any thread
@@ -80,9 +86,11 @@ public final class SearchSnapshot implements AutoCloseable {
     this.thinned = new ThinnedScans();
     this.evaluated = new ConcurrentLinkedQueue<>();
     this.closed = new AtomicBoolean();
+    this.sample = Optional.empty();
   }
 
-  private SearchSnapshot(SearchSnapshot shared, RowMask mask) {
+  private SearchSnapshot(SearchSnapshot shared, RowMask mask, Optional<SampledPages> sample) {
+    this.sample = sample;
     this.mask = mask;
     this.scope = shared.scope;
     this.applied = shared.applied;
@@ -104,10 +112,20 @@ public final class SearchSnapshot implements AutoCloseable {
    * of a call. That read must restrict its own result to the {@link #scope}.
    */
   public SearchSnapshot unmasked() {
-    return new SearchSnapshot(this, RowMask.NONE);
+    return new SearchSnapshot(this, RowMask.NONE, sample);
   }
 
-  /** The mask of every scanned page. */
+  /** A view whose scans have the pages of a sample in place of those that it covers. */
+  public SearchSnapshot sampled(SampledPages pages) {
+    return new SearchSnapshot(this, mask, Optional.of(pages));
+  }
+
+  /** Whether this is such a view. It supports only scans for {@link Candidates}. */
+  public boolean isSample() {
+    return sample.isPresent();
+  }
+
+  /** The mask of the scope, which every scanned page has. */
   public RowMask mask() {
     return mask;
   }
@@ -197,6 +215,11 @@ public final class SearchSnapshot implements AutoCloseable {
     return missing.unread();
   }
 
+  /** The reason why a scan skipped a part of a local file; empty if none did. */
+  public Optional<CorruptFileException> corruption(Path file) {
+    return missing.corruption(file);
+  }
+
   /** The partitions as of their last commits. They are valid while the snapshot is open. */
   public List<PartitionReader> partitions() {
     List<PartitionReader> partitions = new ArrayList<>();
@@ -271,16 +294,37 @@ public final class SearchSnapshot implements AutoCloseable {
    * The scan includes pages in which all rows are hidden.
    */
   public PageScan scanTraces(Candidates traces, TimeRange range, SearchBudget budget) {
-    return start(
-        new CandidatePages(new TermProbe(traces), range), range, ScanOrder.OLDEST_FIRST, budget);
+    PageSelector selector = new CandidatePages(new TermProbe(traces), range);
+    Optional<SampledPages.Traces> whole = sample.flatMap(SampledPages::traces);
+    if (whole.isEmpty()) {
+      return start(selector, range, ScanOrder.OLDEST_FIRST, budget);
+    }
+    PageScan scan = emptyScan(selector, range, ScanOrder.OLDEST_FIRST, budget);
+    scan.addAll(whole.get().pagesOf(traces));
+    return scan;
+  }
+
+  private PageScan emptyScan(
+      PageSelector selector, TimeRange range, ScanOrder order, SearchBudget budget) {
+    gapsOfScans.addAll(missingFrames.apply(range));
+    RowMask rows = new RowMask(mask.scope(), sample.flatMap(SampledPages::traces));
+    return new PageScan(selector, rows, range, order, budget, cache, missing);
   }
 
   private PageScan start(
       PageSelector selector, TimeRange range, ScanOrder order, SearchBudget budget) {
-    gapsOfScans.addAll(missingFrames.apply(range));
-    PageScan scan = new PageScan(selector, mask, range, order, budget, cache, missing);
+    checkState(
+        sample.isEmpty() || selector instanceof CandidatePages,
+        "a sample cannot be combined with rollups, tallies or outlines");
+    PageSelector rest = sample.map(pages -> pages.rest((CandidatePages) selector)).orElse(selector);
+    PageScan scan = emptyScan(rest, range, order, budget);
+    if (sample.isPresent()) {
+      sample.get().uncovered().forEach(scan::add);
+      sample.get().pages().forEach(scan::addSampled);
+    } else {
+      views.forEach(view -> view.forEachPartition(scan::add));
+    }
     for (StripeView view : views) {
-      view.forEachPartition(scan::add);
       view.uncommitted()
           .ifPresent(pages -> pages.pages().forEach(page -> scan.add(pages.partition(), page)));
       view.live().forEach(rows -> scan.add(view.logPartition(), rows));
@@ -374,10 +418,15 @@ public final class SearchSnapshot implements AutoCloseable {
         .reduce(StorageTotals.NONE, StorageTotals::plus);
   }
 
+  /** Waits until no {@linkplain #evaluate evaluation} is reading a page, and ends them all. */
+  public void endEvaluations() {
+    evaluated.forEach(ParallelPageEvaluator::end);
+  }
+
   @Override
   public void close() {
     if (closed.compareAndSet(false, true)) {
-      evaluated.forEach(ParallelPageEvaluator::end);
+      endEvaluations();
       views.forEach(StripeView::release);
     }
   }

@@ -16,6 +16,7 @@ import java.time.Duration;
  * @param partitionBytes the maximum payload bytes in a partition, unless a single frame is larger
  * @param retention the age and size limits, based on the received times of frames
  * @param maxTenants the maximum number of tenants
+ * @param sampleRows the rows that are sampled together. A tenant with fewer has no sample
  */
 public record PageStoreConfig(
     Duration publishInterval,
@@ -25,7 +26,11 @@ public record PageStoreConfig(
     Duration partitionAge,
     long partitionBytes,
     Retention retention,
-    int maxTenants) {
+    int maxTenants,
+    long sampleRows) {
+
+  /** One in 128 of these rows is sampled, and about as many more by their importance. */
+  public static final long SAMPLE_ROWS = 1 << 20;
 
   public PageStoreConfig {
     checkArgument(
@@ -50,6 +55,43 @@ public record PageStoreConfig(
         partitionBytes > 0, "invalid partition size in bytes: %s (expected: > 0)", partitionBytes);
     checkArgument(
         maxTenants > 0, "invalid maximum number of tenants: %s (expected: > 0)", maxTenants);
+    checkArgument(sampleRows > 0, "invalid rows per sample: %s (expected: > 0)", sampleRows);
+  }
+
+  /** Creates settings with the default sample. */
+  public PageStoreConfig(
+      Duration publishInterval,
+      long liveBytes,
+      Duration checkpointInterval,
+      long checkpointBytes,
+      Duration partitionAge,
+      long partitionBytes,
+      Retention retention,
+      int maxTenants) {
+    this(
+        publishInterval,
+        liveBytes,
+        checkpointInterval,
+        checkpointBytes,
+        partitionAge,
+        partitionBytes,
+        retention,
+        maxTenants,
+        SAMPLE_ROWS);
+  }
+
+  /** Returns a copy with different {@link #sampleRows}. */
+  public PageStoreConfig sampling(long rows) {
+    return new PageStoreConfig(
+        publishInterval,
+        liveBytes,
+        checkpointInterval,
+        checkpointBytes,
+        partitionAge,
+        partitionBytes,
+        retention,
+        maxTenants,
+        rows);
   }
 
   /** Returns a copy with different retention and tenant limits. */
@@ -62,6 +104,7 @@ public record PageStoreConfig(
         partitionAge,
         partitionBytes,
         limits,
-        tenants);
+        tenants,
+        sampleRows);
   }
 }

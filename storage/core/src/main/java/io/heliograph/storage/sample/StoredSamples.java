@@ -1,0 +1,100 @@
+package io.heliograph.storage.sample;
+
+import io.heliograph.storage.TenantDirectory;
+import io.heliograph.storage.budget.SearchBudget;
+import io.heliograph.storage.engine.stripe.NewPage;
+import io.heliograph.storage.file.FileLinks;
+import io.heliograph.storage.rollup.PendingSummaries;
+import io.heliograph.storage.rollup.RollupDirectory;
+import io.heliograph.storage.rollup.RollupUpdater;
+import io.heliograph.storage.rollup.TenantPages;
+import io.heliograph.storage.search.SearchSnapshot;
+import io.heliograph.storage.search.TimeRange;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The samples of a store's tenants. They are updated with its rollups. {@link #open} is
+ * thread-safe.
+ */
+public final class StoredSamples implements RollupUpdater {
+
+  private final Path store;
+  private final Path root;
+  private final Leaves leaves;
+  private final Map<String, TenantSample> tenants = new ConcurrentHashMap<>();
+
+  /**
+   * @param store the store's directory
+   * @param sampleRows see {@link io.heliograph.storage.engine.stripe.PageStoreConfig#sampleRows}
+   */
+  public StoredSamples(Path store, long sampleRows, Sampler sampler) {
+    this.store = store;
+    this.root = RollupDirectory.beside(store, "-samples");
+    this.leaves = new Leaves(sampler, sampleRows, new PendingSummaries<>());
+  }
+
+  /**
+   * Opens a sample of a tenant's rows in a range. The caller must close it before the snapshot.
+   *
+   * @param rows the number of sampled rows that the query can afford. The result is the densest
+   *     sample that has at most so many, or else the sparsest
+   * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the budget runs out
+   */
+  public Sample open(
+      String tenant,
+      SearchSnapshot snapshot,
+      TimeRange range,
+      long rows,
+      Sample.Unit unit,
+      SearchBudget budget) {
+    Sample sample = new Sample(snapshot, range, unit, budget);
+    TenantSample runs = tenants.get(tenant);
+    try {
+      if (runs != null) {
+        sample.use(runs, rows);
+      }
+      return sample;
+    } catch (RuntimeException e) {
+      sample.close();
+      throw e;
+    }
+  }
+
+  @Override
+  public void summarize(NewPage page) {
+    leaves.summarize(page);
+  }
+
+  @Override
+  public void retain(Set<String> names, Set<Path> partitions) throws IOException {
+    leaves.pending().retain(partitions);
+    tenants.keySet().retainAll(names);
+    if (Files.isDirectory(root)) {
+      for (Path directory : FileLinks.children(root)) {
+        if (!names.contains(TenantDirectory.tenant(directory))) {
+          FileLinks.deleteTree(directory);
+        }
+      }
+    }
+  }
+
+  @Override
+  public boolean update(TenantPages pages) throws IOException {
+    TenantSample runs = tenants.get(pages.tenant());
+    if (runs == null) {
+      Path directory = TenantDirectory.of(root, pages.tenant());
+      runs = new TenantSample(new RunDirectory(directory, store, leaves.sampler()), leaves);
+      tenants.put(pages.tenant(), runs);
+    }
+    return runs.update(pages.partitions());
+  }
+
+  /** Nothing is kept only in memory, except selections that the pages can supply again. */
+  @Override
+  public void save() {}
+}

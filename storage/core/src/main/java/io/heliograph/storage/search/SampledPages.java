@@ -1,0 +1,74 @@
+package io.heliograph.storage.search;
+
+import io.heliograph.storage.index.Candidates;
+import io.heliograph.storage.index.PageAddress;
+import io.heliograph.storage.index.UncommittedPage;
+import io.heliograph.storage.page.PageReader;
+import io.heliograph.storage.page.RowSet;
+import io.heliograph.storage.partition.PartitionReader;
+import io.heliograph.storage.view.LiveSource;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.ToLongFunction;
+
+/**
+ * The pages of a stored sample, and the pages of a snapshot that they replace. Immutable.
+ *
+ * @param uncovered the partitions that may have other pages
+ * @param endOffsets returns, for a partition's directory, the offset below which pages are replaced
+ * @param traces present if scans must show only whole traces
+ */
+public record SampledPages(
+    List<PartitionReader> uncovered,
+    ToLongFunction<Path> endOffsets,
+    List<? extends LiveSource> pages,
+    Optional<Traces> traces) {
+
+  /** The traces that a sample has whole. Thread-safe. */
+  public interface Traces {
+
+    /** The rows of these traces. The caller owns the set. */
+    RowSet visibleRows(PageReader page);
+
+    /** The unmasked pages that have one of some trace IDs, given as index terms. */
+    Set<ScannedPage> pagesOf(Candidates wanted);
+  }
+
+  public SampledPages showing(Traces whole) {
+    return new SampledPages(uncovered, endOffsets, pages, Optional.of(whole));
+  }
+
+  /** Restricts a selector to the pages that are not replaced. */
+  PageSelector rest(CandidatePages all) {
+    return new PageSelector() {
+      @Override
+      public List<PageAddress> pages(PartitionReader partition) {
+        long end = endOffsets.applyAsLong(partition.directory());
+        return all.pages(partition).stream().filter(page -> page.offset() >= end).toList();
+      }
+
+      @Override
+      public boolean canChoose(PartitionReader evicted) {
+        return all.canChoose(evicted);
+      }
+
+      @Override
+      public boolean isLookUp() {
+        return all.isLookUp();
+      }
+
+      @Override
+      public boolean choose(PartitionReader partition, UncommittedPage page) {
+        return page.address().offset() >= endOffsets.applyAsLong(partition.directory())
+            && all.choose(partition, page);
+      }
+
+      @Override
+      public boolean choose(LiveSource rows) {
+        return all.choose(rows);
+      }
+    };
+  }
+}

@@ -1,0 +1,165 @@
+package io.heliograph.tracestore.page;
+
+import io.heliograph.storage.origin.OriginEncoder;
+import io.heliograph.storage.page.PageOptions;
+import io.heliograph.storage.page.PageReader;
+import io.heliograph.storage.page.RowSet;
+import io.heliograph.storage.sample.Importance;
+import io.heliograph.storage.sample.Inclusion;
+import io.heliograph.storage.sample.Sample;
+import io.heliograph.storage.sample.Sampler;
+import io.heliograph.tracestore.page.SpanPage.RowRange;
+import io.heliograph.tracestore.span.TraceId;
+import io.heliograph.wire.OtlpTag;
+import io.heliograph.wire.WireCursor;
+import io.heliograph.wire.WireWriter;
+import io.heliograph.wire.trace.SpanView;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Samples spans by trace, and favours failed, slow, large and unusual traces. Stateless. */
+public final class SpanSampler implements Sampler {
+
+  public static final SpanSampler INSTANCE = new SpanSampler();
+
+  private static final double FAILURE_SHARE = 0.6;
+  private static final double DURATION_SHARE = 0.3;
+  private static final double RARITY_SHARE = 0.3;
+
+  /** A larger trace gets a boost even if it fills its page, where shares cannot favour it. */
+  private static final double LARGE_SPANS = 64;
+
+  private static final double LARGE_FACTOR_MAX = 4;
+
+  private SpanSampler() {}
+
+  /** The index has only the second half of an ID, so a lookup can give no more than that. */
+  private static long unit(TraceId id) {
+    return Inclusion.unit(id.low());
+  }
+
+  /** See {@link Sample#weights}. */
+  public static Optional<long[]> weights(Sample sample, SpanPage page) {
+    return sample.weights(page.reader());
+  }
+
+  /** See {@link Sample#weight}. */
+  public static long weight(Sample sample, TraceId id) {
+    return sample.weight(unit(id));
+  }
+
+  @Override
+  public boolean hasTraces() {
+    return true;
+  }
+
+  @Override
+  public long[] units(PageReader page) {
+    TraceRows traces = TraceRows.of(page);
+    long[] units = new long[page.rowCount()];
+    for (int trace = 0; trace < traces.count(); trace++) {
+      RowRange rows = traces.rows(trace);
+      Arrays.fill(units, rows.from(), rows.to(), unit(traces.id(trace)));
+    }
+    return units;
+  }
+
+  /*
+   * A trace costs its spans. For a given cost, a sum has the least variance if each trace's
+   * probability is proportional to its part of the sum, divided by the root of its cost.
+   */
+  @Override
+  public byte[] boosts(PageReader columns) {
+    SpanPage page = new SpanPage(columns);
+    TraceRows traces = page.traces();
+    int[] sizes = new int[traces.count()];
+    Arrays.setAll(sizes, trace -> traces.rows(trace).size());
+    RowSet errors =
+        page.statuses().between(SpanPageBuilder.STATUS_ERROR, SpanPageBuilder.STATUS_ERROR);
+    long[] durations = page.durations().toArray();
+    int[] serviceOfResource = page.services().entryCodes();
+    int[] services = page.resources().toInts();
+    Arrays.setAll(services, row -> serviceOfResource[services[row]]);
+    double[] serviceRarity = Importance.rarity(services);
+    double[] nameRarity = Importance.rarity(page.names().entryCodes());
+
+    double[] failures = new double[sizes.length];
+    double[] longest = new double[sizes.length];
+    double[] rarity = new double[sizes.length];
+    for (int trace = 0, row = 0; trace < sizes.length; trace++) {
+      for (int end = row + sizes[trace]; row < end; row++) {
+        failures[trace] += errors.contains(row) ? 1 : 0;
+        longest[trace] = Math.max(longest[trace], (double) durations[row]);
+        rarity[trace] += serviceRarity[row] + nameRarity[row];
+      }
+    }
+    Importance importance = new Importance(sizes);
+    importance.favour(FAILURE_SHARE, trace -> failures[trace] / Math.sqrt(sizes[trace]));
+    importance.favour(DURATION_SHARE, trace -> longest[trace] / Math.sqrt(sizes[trace]));
+    importance.favour(RARITY_SHARE, trace -> rarity[trace] / Math.sqrt(sizes[trace]));
+    for (int trace = 0; trace < sizes.length; trace++) {
+      importance.atLeast(trace, Math.min(LARGE_FACTOR_MAX, Math.sqrt(sizes[trace] / LARGE_SPANS)));
+    }
+    return importance.boosts(Inclusion.TRACE_BOOST_MAX);
+  }
+
+  @Override
+  public List<Row> copy(PageReader columns, int[] rows) {
+    SpanPage page = new SpanPage(columns);
+    WireWriter encoded = new WireWriter();
+    SpanEncoder encoder = new SpanEncoder(page, encoded);
+    OriginEncoder origins = page.origins();
+    List<Row> copies = new ArrayList<>(rows.length);
+    int trace = 0;
+    for (int row : rows) {
+      while (page.traces().rows(trace).to() <= row) {
+        trace++;
+      }
+      TraceId id = page.traces().id(trace);
+      encoded.reset();
+      encoder.write(id.toBytes().unsafeArray(), row, OtlpTag.ScopeItems.ITEMS);
+      copies.add(
+          new Row(
+              id.high(),
+              id.low(),
+              page.starts().at(row),
+              page.logOffsets().at(row),
+              /* receivedUnixNanos= */ 0,
+              encoded.toByteArray(),
+              origins.resource((int) page.resources().at(row)),
+              origins.scope((int) page.scopes().at(row))));
+    }
+    return copies;
+  }
+
+  @Override
+  public void write(List<Row> rows, Consumer<ByteBuffer> sink) {
+    WireCursor cursor = new WireCursor();
+    SpanView view = new SpanView();
+    try (SpanPageBuilder builder = new SpanPageBuilder(PageOptions.LIVE)) {
+      for (int i = 0; i < rows.size(); i++) {
+        Row row = rows.get(i);
+        boolean isSpan = cursor.reset(row.item(), 0, row.item().length).nextField();
+        assert isSpan : "an encoded span has a tag";
+        builder.add(
+            view.wrap(cursor.array(), cursor.offset(), cursor.length()),
+            row.resource(),
+            row.scope(),
+            row.logOffset());
+        if (i + 1 == rows.size() || !id(row).equals(id(rows.get(i + 1)))) {
+          builder.endTrace(id(row));
+        }
+      }
+      builder.finish();
+      sink.accept(builder.encode());
+    }
+  }
+
+  private static TraceId id(Row row) {
+    return new TraceId(row.keyHigh(), row.keyLow());
+  }
+}
