@@ -61,7 +61,7 @@ class RecordSampleTest {
     logs.pass(Duration.ofMinutes(2));
     logs.index().rollups().updateAll(List.of());
 
-    Map<ModelRecord, Long> sample = sample(20_000);
+    Map<ModelRecord, Long> sample = sample(12_000);
 
     assertThat(sample.values()).contains(8L).allMatch(weight -> weight <= 8);
     assertThat(estimated(sample, _ -> true)).isBetween(0.95, 1.05);
@@ -72,6 +72,19 @@ class RecordSampleTest {
     assertThat(sample.keySet().stream().filter(isError.or(isBilling)).count())
         .isGreaterThan(logs.records.stream().filter(isError.or(isBilling)).count() * 3 / 4);
     assertThat(sample.size()).isLessThan(logs.records.size() * 5 / 2 / 8);
+  }
+
+  @Test
+  void uncoveredPages_areSampledWhileTheyAreScanned_ifTheyHaveTooManyRecords() {
+    logs.send(Requests.of("shop", IntStream.range(0, 4_000).mapToObj(_ -> record()).toList()));
+    logs.pass(Duration.ofSeconds(20));
+    assertThat(sample(5_000).values()).hasSize(4_000).containsOnly(1L);
+
+    Map<ModelRecord, Long> sample = sample(1_000);
+
+    assertThat(sample).hasSizeBetween(400, 1_250);
+    assertThat(estimated(sample, _ -> true)).isBetween(0.85, 1.15);
+    assertThat(estimated(sample, each -> each.record().getSeverityNumberValue() == ERROR)).isOne();
   }
 
   private LogRecord record() {
@@ -103,10 +116,10 @@ class RecordSampleTest {
               .snapshot()
               .scan(Candidates.ALL, TimeRange.ALL, ScanOrder.NEWEST_FIRST, budget)
               .rest()) {
-        PageReader columns = scanned.open();
+        PageReader columns = scanned.openMasked();
         Optional<long[]> weights = sample.weights(columns);
         RecordPage page = new RecordPage(columns);
-        for (int row = 0; row < page.rowCount(); row++) {
+        for (int row : scanned.mask().visibleRows(columns).toArray()) {
           ModelRecord sent =
               requireNonNull(byId.get(new LogRecordId(0, page.offset(row), page.index(row))));
           assertThat(page.row(page.offset(row), page.index(row))).isEqualTo(row);

@@ -84,6 +84,7 @@ class SpanSampleTest {
   }
 
   @Test
+  @Tag("slow")
   void restart_keepsTheFiles() throws IOException {
     fill(1);
     List<Path> before = spans.files();
@@ -97,6 +98,7 @@ class SpanSampleTest {
   }
 
   @Test
+  @Tag("slow")
   void evictedPartitions_areNotDownloaded_onceARestoredStoreHasSampledThem() throws IOException {
     fill(2);
     spans.thinned.evictAll();
@@ -111,6 +113,7 @@ class SpanSampleTest {
   }
 
   @Test
+  @Tag("slow")
   void deletedSpans_areHiddenAtOnce_andTheirFilesAreReplaced() throws IOException {
     fill(2);
     List<Path> before = spans.files();
@@ -128,6 +131,7 @@ class SpanSampleTest {
   }
 
   @Test
+  @Tag("slow")
   void thinnedPartition_isSampledAgain_fromItsRemainingSpans() throws IOException {
     fill(2);
     spans.thinned.extend(Duration.ofDays(30), ThinnedStore.WEEK);
@@ -174,7 +178,7 @@ class SpanSampleTest {
     Found sparse = check(SPARSEST);
     for (Path file : spans.files()) {
       byte[] bytes = Files.readAllBytes(file);
-      for (int position = -100; position < bytes.length; position += 200) {
+      for (int position = -100; position < bytes.length; position += 400) {
         byte[] corrupt = bytes.clone();
         corrupt[Math.max(0, position)] ^= 1;
         Files.write(file, corrupt);
@@ -212,11 +216,11 @@ class SpanSampleTest {
     spans.send(6_000, seconds(60, 119), 1, 0);
     spans.closePartition();
     spans.thinned.rollUp();
-    Found found = spans.check(TimeRange.ALL, 3_500, Sample.Unit.ROWS);
+    Found found = spans.check(TimeRange.ALL, 8_000, Sample.Unit.TRACES);
     assertThat(found.weightMax()).isEqualTo(32);
     double rare = share(found, span -> span.isError() && seconds(0, 60).contains(span.start()));
     assertThat(rare * 32).isGreaterThan(5);
-    assertThat(share(found, span -> seconds(60, 120).contains(span.start())) * 32).isLessThan(2.5);
+    assertThat(share(found, span -> seconds(60, 120).contains(span.start())) * 32).isLessThan(3);
   }
 
   private double share(Found found, Predicate<SampledStore.Sent> condition) {

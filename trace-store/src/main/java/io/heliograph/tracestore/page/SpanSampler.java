@@ -26,9 +26,9 @@ public final class SpanSampler implements Sampler {
 
   public static final SpanSampler INSTANCE = new SpanSampler();
 
-  private static final double FAILURE_SHARE = 0.6;
-  private static final double DURATION_SHARE = 0.3;
-  private static final double RARITY_SHARE = 0.3;
+  private static final double FAILURE_SHARE = 1;
+  private static final double DURATION_SHARE = 0.4;
+  private static final double RARITY_SHARE = 0.4;
 
   /** A larger trace gets a boost even if it fills its page, where shares cannot favour it. */
   private static final double LARGE_SPANS = 64;

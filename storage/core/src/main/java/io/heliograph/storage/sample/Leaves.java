@@ -1,5 +1,6 @@
 package io.heliograph.storage.sample;
 
+import io.heliograph.storage.budget.ProcessBudget;
 import io.heliograph.storage.engine.stripe.NewPage;
 import io.heliograph.storage.index.PageAddress;
 import io.heliograph.storage.page.DecodeMeter;
@@ -23,6 +24,9 @@ record Leaves(Sampler sampler, long rows, PendingSummaries<Selection> pending) {
 
   /** The sample of a full leaf has this many rows, and about as many more by their boosts. */
   private static final int BASE_ROWS = 8_192;
+
+  /** A run of long rows is full at this size instead, because it is built in memory. */
+  static final long FULL_BYTES = ProcessBudget.OF_THIS_PROCESS.pendingSummariesBytes() / 2;
 
   /** Smaller pages come from quiet tenants, whose selections would wait in memory for hours. */
   private static final int PENDING_PAGES_MAX = 512;
@@ -58,30 +62,31 @@ record Leaves(Sampler sampler, long rows, PendingSummaries<Selection> pending) {
       RunDirectory files, PartitionReader partition, List<Run> previous, List<PageAddress> pages)
       throws IOException {
     Coverage coverage = previous.isEmpty() ? RunTree.NO_PAGES : previous.getLast().coverage();
-    Run.Extent extent = Run.Extent.NONE;
-    List<PageAddress> added = new ArrayList<>();
-    for (PageAddress page : pages) {
-      if (!coverage.covers(page.offset()) && extent.rows() < rows) {
-        added.add(page);
-        coverage = coverage.with(page);
-        extent = extent.plus(Run.Extent.of(page.summary()));
-      }
-    }
+    long endOffset = coverage.endOffset();
+    List<PageAddress> rest = pages.stream().filter(page -> page.offset() >= endOffset).toList();
     PartitionState state = partition.state();
-    if (state.isClosed() && (pages.isEmpty() || coverage.covers(pages.getLast().offset()))) {
-      coverage =
-          new Coverage(coverage.endOffset(), coverage.fingerprint(), RunTree.revision(state));
-      // A last leaf without rows still needs its place in the log order.
-      extent = extent.plus(new Run.Extent(0, Long.MAX_VALUE, Long.MIN_VALUE, state.endOffset()));
-    } else if (extent.rows() < rows) {
+    if (!state.isClosed()
+        && rest.stream().mapToLong(page -> page.summary().rowCount()).sum() < rows) {
       return Optional.empty();
     }
+    Run.Extent extent = Run.Extent.NONE;
     List<Selection> parts = new ArrayList<>();
-    for (PageAddress page : added) {
+    long sizeBytes = 0;
+    while (parts.size() < rest.size() && extent.rows() < rows && sizeBytes < FULL_BYTES) {
+      PageAddress page = rest.get(parts.size());
       parts.add(
           pending
               .get(partition.directory(), page)
               .orElseGet(() -> select(partition.open(page, DecodeMeter.NONE))));
+      sizeBytes += parts.getLast().sizeBytes();
+      coverage = coverage.with(page);
+      extent = extent.plus(Run.Extent.of(page.summary()));
+    }
+    if (state.isClosed() && parts.size() == rest.size()) {
+      coverage =
+          new Coverage(coverage.endOffset(), coverage.fingerprint(), RunTree.revision(state));
+      // A last leaf without rows still needs its place in the log order.
+      extent = extent.plus(new Run.Extent(0, Long.MAX_VALUE, Long.MIN_VALUE, state.endOffset()));
     }
     Run.Source source = new Run.Source(partition.directory(), RunTree.lastId(previous), coverage);
     Run leaf = files.write(shift(), extent, Optional.of(source), List.of(), parts);

@@ -63,8 +63,9 @@ final class Run {
    * @param shift see {@link Inclusion}
    * @param rows the rows in the file
    * @param omitted the number of omitted units in the file
+   * @param sizeBytes the memory that the file's content took while it was written
    */
-  record Header(int tier, int shift, Extent extent, int rows, int omitted) {}
+  record Header(int tier, int shift, Extent extent, int rows, int omitted, long sizeBytes) {}
 
   final long id;
   final Header header;

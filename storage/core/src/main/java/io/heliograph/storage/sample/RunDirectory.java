@@ -65,7 +65,8 @@ record RunDirectory(Path directory, Path store, Sampler sampler) {
     long[] omitted =
         parts.stream().flatMapToLong(part -> Arrays.stream(part.omitted())).sorted().toArray();
     int tier = children.stream().mapToInt(child -> child.header.tier() + 1).max().orElse(0);
-    Run.Header header = new Run.Header(tier, shift, extent, rows.size(), omitted.length);
+    long sizeBytes = parts.stream().mapToLong(Selection::sizeBytes).sum();
+    Run.Header header = new Run.Header(tier, shift, extent, rows.size(), omitted.length, sizeBytes);
     ByteOutput out = encode(header, source, children);
     long id = ByteHash.hash(out.array(), 0, out.length(), 0);
     Files.createDirectories(directory);
@@ -83,6 +84,7 @@ record RunDirectory(Path directory, Path store, Sampler sampler) {
     out.varint(header.extent().logOffset());
     out.varint(header.rows());
     out.varint(header.omitted());
+    out.varint(header.sizeBytes());
     out.varint(children.size());
     children.forEach(child -> out.u64(child.id));
     source.ifPresent(pages -> {
@@ -103,7 +105,8 @@ record RunDirectory(Path directory, Path store, Sampler sampler) {
             in.u8(),
             new Run.Extent(in.varint(), in.u64(), in.u64(), in.varint()),
             in.size(),
-            in.size());
+            in.size(),
+            in.varint());
     List<Long> children = new ArrayList<>();
     for (int left = in.count(); left > 0; left--) {
       children.add(in.u64());

@@ -3,6 +3,7 @@ package io.heliograph.storage.sample;
 import io.heliograph.storage.file.StorageException;
 import io.heliograph.storage.page.DecodeMeter;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -32,16 +33,16 @@ record RunMerges(RunDirectory files, long baseRows) {
     for (int tier = 0; tier <= highest; tier++) {
       int first = 0;
       int count = 0;
-      double rows = 0;
+      double filled = 0;
       for (int i = 0; i < roots.size(); i++) {
         Run.Header run = roots.get(i).header;
         if (run.tier() > tier) {
           count = 0;
-          rows = 0;
+          filled = 0;
         } else if (run.tier() == tier) {
           first = count++ == 0 ? i : first;
-          rows += Math.scalb((double) run.extent().rows(), -run.shift());
-          if (count == CHILDREN_MAX || rows >= FULL_CHILDREN * baseRows) {
+          filled += fill(run, run.shift());
+          if (count == CHILDREN_MAX || filled >= FULL_CHILDREN) {
             return roots.subList(first, i + 1);
           }
         }
@@ -50,19 +51,30 @@ record RunMerges(RunDirectory files, long baseRows) {
     return List.of();
   }
 
+  /** The size that a run would have at a shift, where 1 is full. */
+  private double fill(Run.Header run, int shift) {
+    return Math.max(
+        Math.scalb((double) run.extent().rows() / baseRows, -shift),
+        Math.scalb((double) run.sizeBytes() / Leaves.FULL_BYTES, run.shift() - shift));
+  }
+
+  private double fill(List<Run> runs, int shift) {
+    return runs.stream().mapToDouble(run -> fill(run.header, shift)).sum();
+  }
+
   /** Writes the parent of some runs; empty if one of them is unreadable, and now marked so. */
   Optional<Run> merge(List<Run> children) throws IOException {
     Run.Extent extent =
         children.stream().map(run -> run.header.extent()).reduce(Run.Extent.NONE, Run.Extent::plus);
     int shift = children.stream().mapToInt(run -> run.header.shift()).max().orElseThrow();
-    while (extent.rows() >> shift >= 2 * baseRows) {
+    while (fill(children, shift) >= 2) {
       shift++;
     }
     List<Selection> parts = new ArrayList<>();
     for (Run child : children) {
       try (RunFile file = files.open(child)) {
         select(file, shift, parts);
-      } catch (IOException | StorageException e) {
+      } catch (NoSuchFileException | StorageException e) {
         files.reject(child, e);
         return Optional.empty();
       }

@@ -3,26 +3,25 @@ package io.heliograph.storage.sample;
 import com.google.common.collect.MapMaker;
 import com.google.common.math.LongMath;
 import io.heliograph.storage.budget.SearchBudget;
-import io.heliograph.storage.file.StorageException;
-import io.heliograph.storage.index.PageSummary;
+import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.page.PageReader;
+import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.partition.PartitionReader;
-import io.heliograph.storage.rollup.PartitionPages;
 import io.heliograph.storage.search.SampledPages;
+import io.heliograph.storage.search.ScannedPage;
 import io.heliograph.storage.search.SearchSnapshot;
 import io.heliograph.storage.search.TimeRange;
-import io.heliograph.storage.view.LiveSource;
-import java.io.IOException;
-import java.time.Duration;
-import java.util.ArrayList;
+import java.math.RoundingMode;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 
 /**
  * One query's sample of a time range: the pages of some stored runs, and all pages that no run
- * covers. In expectation, each row of the range has a total weight of 1. Thread-safe once opened.
+ * covers. In expectation, each row of the range has a total weight of 1. Thread-safe.
  */
 public final class Sample implements AutoCloseable {
 
@@ -35,134 +34,66 @@ public final class Sample implements AutoCloseable {
     TRACES
   }
 
-  /** Fragments that are further from the range are not looked for. */
-  private static final long TRACE_MARGIN_NANOS = Duration.ofMinutes(10).toNanos();
-
   private final SearchSnapshot all;
-  private final TimeRange range;
-  private final Unit unit;
-  private final SearchBudget budget;
-  private final List<OpenRun> opened = new ArrayList<>();
-  private final List<StoredPage> pages = new ArrayList<>();
+  private final Sampler sampler;
+  private final OpenRuns runs;
+  private final SearchSnapshot view;
+  private final Optional<WholeUnits> traces;
+  private final long uncoveredRows;
 
-  /** By the identity of the reader. */
-  private final Map<PageReader, StoredPage> readers = new MapMaker().weakKeys().makeMap();
+  /** The shift at which the uncovered pages are sampled while they are scanned; 0 for none. */
+  private final int uncoveredShift;
 
-  private SearchSnapshot view;
-  private Optional<WholeUnits> traces = Optional.empty();
-  private int shift;
-  private long uncoveredRows;
+  /** By the identity of the reader. A page's mask and its caller both need them. */
+  private final Map<PageReader, long[]> weights = new MapMaker().weakKeys().makeMap();
 
-  private record OpenRun(TenantSample owner, Run run, RunFile file) {}
-
-  private final class StoredPage implements LiveSource {
-    final OpenRun source;
-    final RunFile.Page page;
-
-    StoredPage(OpenRun source, RunFile.Page page) {
-      this.source = source;
-      this.page = page;
-    }
-
-    @Override
-    public PageSummary summary() {
-      return page.summary();
-    }
-
-    @Override
-    public PageReader page() {
-      PageReader reader = source.file.open(page, budget);
-      readers.put(reader, this);
-      return reader;
-    }
-  }
-
-  Sample(SearchSnapshot all, TimeRange range, Unit unit, SearchBudget budget) {
+  /** See {@link StoredSamples#open}. The caller closes the runs if this fails. */
+  Sample(SearchSnapshot all, Sampler sampler, OpenRuns runs, long rows, SearchBudget budget) {
     this.all = all;
-    this.view = all;
-    this.range = range;
-    this.unit = unit;
-    this.budget = budget;
+    this.sampler = sampler;
+    this.runs = runs;
+    this.uncoveredRows = runs.uncoveredRows();
+    // A span costs less to scan than to weigh. A log record can cost a parser or a pattern.
+    this.uncoveredShift =
+        sampler.hasTraces()
+            ? 0
+            : LongMath.log2(Math.max(1, 2 * uncoveredRows / Math.max(1, rows)), RoundingMode.DOWN);
+    if (runs.unit() == Unit.TRACES && !runs.isEmpty()) {
+      WholeUnits whole = new WholeUnits(sampler, runs.shift());
+      whole.addPages(
+          view(Optional.empty(), Optional.empty()).unmasked(), runs.wider(), budget, runs::boosts);
+      runs.omitted().forEach(whole::omit);
+      this.traces = Optional.of(whole);
+      this.view = view(Optional.of(this::visibleRows), Optional.of(whole::pagesOf));
+    } else {
+      this.traces = Optional.empty();
+      this.view =
+          isExact()
+              ? all
+              : view(
+                  uncoveredShift == 0 ? Optional.empty() : Optional.of(this::visibleRows),
+                  Optional.empty());
+    }
   }
 
-  /** Replaces the covered pages by a tenant's runs. */
-  void use(TenantSample runs, long rows) {
-    long margin = unit == Unit.TRACES ? TRACE_MARGIN_NANOS : 0;
-    TimeRange wider =
-        new TimeRange(
-            LongMath.saturatedSubtract(range.startUnixNanos(), margin),
-            LongMath.saturatedAdd(range.endUnixNanos(), margin));
-    List<PartitionPages> partitions = PartitionPages.of(all);
-    RunTree tree;
-    RunChoice choice;
-    List<long[]> omitted = new ArrayList<>();
-    do {
-      // A failure marks the run, so the next round takes its children or scans its pages.
-      close();
-      omitted.clear();
-      tree = runs.matching(partitions);
-      choice = RunChoice.of(tree, range, rows, unit, runs.baseRows());
-      if (choice.runs().isEmpty()) {
-        return;
-      }
-      choice = RunChoice.at(tree, wider, choice.shift());
-    } while (!open(runs, choice.runs(), omitted));
-    shift = choice.shift();
-    SampledPages sampled =
+  private SearchSnapshot view(
+      Optional<Function<PageReader, RowSet>> visibleRows,
+      Optional<Function<Candidates, Set<ScannedPage>>> pagesOfTraces) {
+    TimeRange wider = runs.wider();
+    List<PartitionReader> uncovered =
+        all.partitions().stream()
+            .filter(each ->
+                wider.meets(each.state().minTimeUnixNanos(), each.state().maxTimeUnixNanos())
+                    && runs.tree().endOffset(each.directory()) != RunTree.WHOLE)
+            .toList();
+    return all.sampled(
         new SampledPages(
-            uncovered(tree, partitions, wider), tree::endOffset, pages, Optional.empty());
-    view = all.sampled(sampled);
-    if (unit == Unit.TRACES) {
-      WholeUnits whole = new WholeUnits(runs.files().sampler(), shift);
-      whole.addPages(view.unmasked(), wider, budget, this::storedBoosts);
-      omitted.forEach(whole::omit);
-      traces = Optional.of(whole);
-      view = all.sampled(sampled.showing(whole));
-    }
+            uncovered, runs.tree()::endOffset, runs.pages(), visibleRows, pagesOfTraces));
   }
 
-  /** Returns whether all runs are readable, and adds their omitted units to a list if needed. */
-  private boolean open(TenantSample runs, List<Run> chosen, List<long[]> omitted) {
-    boolean isReadable = true;
-    for (Run run : chosen) {
-      budget.checkTime();
-      budget.reserve(run.header.rows() + (long) Long.BYTES * run.header.omitted());
-      try {
-        OpenRun source = new OpenRun(runs, run, runs.files().open(run));
-        opened.add(source);
-        source.file.pages().forEach(page -> pages.add(new StoredPage(source, page)));
-        if (unit == Unit.TRACES) {
-          omitted.add(source.file.omitted());
-        }
-      } catch (IOException | StorageException e) {
-        runs.reject(run, e);
-        isReadable = false;
-      }
-    }
-    return isReadable;
-  }
-
-  /** The partitions that can have uncovered pages in a range. */
-  private List<PartitionReader> uncovered(
-      RunTree tree, List<PartitionPages> partitions, TimeRange wider) {
-    for (PartitionPages each : partitions) {
-      if (each.meets(range) && tree.endOffset(each.directory()) != RunTree.WHOLE) {
-        uncoveredRows +=
-            TenantSample.rows(each)
-                - tree.leavesOf(each.directory()).stream()
-                    .mapToLong(leaf -> leaf.header.extent().rows())
-                    .sum();
-      }
-    }
-    return all.partitions().stream()
-        .filter(each ->
-            wider.meets(each.state().minTimeUnixNanos(), each.state().maxTimeUnixNanos())
-                && tree.endOffset(each.directory()) != RunTree.WHOLE)
-        .toList();
-  }
-
-  private Optional<byte[]> storedBoosts(PageReader page) {
-    return Optional.ofNullable(readers.get(page)).map(stored -> stored.page.boosts());
+  private RowSet visibleRows(PageReader page) {
+    long[] ofRows = weights(page).orElseThrow();
+    return RowSet.all(ofRows.length).where(row -> ofRows[row] > 0);
   }
 
   /** The view to scan, for ranges within that of the sample. It need not be closed. */
@@ -170,27 +101,39 @@ public final class Sample implements AutoCloseable {
     return view;
   }
 
-  /** Whether no stored run is used, so that the view has all rows. */
+  /** Whether the view has all rows, as it has for a small tenant. */
   public boolean isExact() {
-    return opened.isEmpty();
+    return runs.isEmpty() && uncoveredShift == 0;
   }
 
   /**
-   * The number of rows that each row of a page represents; empty if all represent only themselves.
+   * The number of rows that each row of a page represents, or 0 for a hidden one. Empty if all
+   * represent only themselves. The array must not be changed.
    *
    * @param page as a scan of the view opened it. With {@link Unit#TRACES}, also a copy of its rows
    */
   public Optional<long[]> weights(PageReader page) {
-    if (traces.isPresent()) {
-      return Optional.of(traces.get().weights(page));
+    if (traces.isEmpty() && uncoveredShift == 0) {
+      return runs.weights(page);
     }
-    return Optional.ofNullable(readers.get(page))
-        .map(stored -> {
-          byte[] boosts = stored.page.boosts();
-          int runShift = stored.source.run.header.shift();
-          long[] weights = new long[boosts.length];
-          Arrays.setAll(weights, row -> Inclusion.weight(boosts[row], runShift));
-          return weights;
+    return Optional.of(weights.computeIfAbsent(page, this::weigh));
+  }
+
+  private long[] weigh(PageReader page) {
+    return traces
+        .map(whole -> whole.weights(page))
+        .or(() -> runs.weights(page))
+        .orElseGet(() -> {
+          long[] units = sampler.units(page);
+          byte[] boosts = sampler.boosts(page);
+          long[] ofRows = new long[units.length];
+          Arrays.setAll(
+              ofRows,
+              row ->
+                  Inclusion.includes(units[row], boosts[row], uncoveredShift)
+                      ? Inclusion.weight(boosts[row], uncoveredShift)
+                      : 0);
+          return ofRows;
         });
   }
 
@@ -201,36 +144,22 @@ public final class Sample implements AutoCloseable {
 
   /** The greatest weight that a row can have, also one that the sample lacks. */
   public long weightMax() {
-    return Inclusion.weight(0, shift);
+    return Inclusion.weight(0, Math.max(runs.shift(), uncoveredShift));
   }
 
-  /**
-   * About the number of rows of the range in the view, including those that a scope hides; 0 if it
-   * {@linkplain #isExact is exact}.
-   */
+  /** About the number of written rows of the range in the view, also those that a scope hides. */
   public long sampledRows() {
-    double rows = uncoveredRows;
-    for (OpenRun each : opened) {
-      Run.Header run = each.run.header;
-      rows += (double) run.rows() * run.extent().rowsIn(range) / run.extent().rows();
-    }
-    return Math.round(rows);
+    return (uncoveredRows >> uncoveredShift) + runs.sampledRows();
   }
 
   /** About the number of rows that the {@link #sampledRows} represent. */
   public long representedRows() {
-    return uncoveredRows
-        + opened.stream().mapToLong(each -> each.run.header.extent().rowsIn(range)).sum();
+    return uncoveredRows + runs.representedRows();
   }
 
   @Override
   public void close() {
-    view.endEvaluations();
-    for (OpenRun each : opened) {
-      all.corruption(each.file.path()).ifPresent(reason -> each.owner.reject(each.run, reason));
-      each.file.close();
-    }
-    opened.clear();
-    pages.clear();
+    all.endEvaluations();
+    runs.close();
   }
 }

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -52,15 +53,12 @@ public final class StoredSamples implements RollupUpdater {
       long rows,
       Sample.Unit unit,
       SearchBudget budget) {
-    Sample sample = new Sample(snapshot, range, unit, budget);
-    TenantSample runs = tenants.get(tenant);
+    OpenRuns runs = new OpenRuns(snapshot, range, unit, budget);
     try {
-      if (runs != null) {
-        sample.use(runs, rows);
-      }
-      return sample;
+      Optional.ofNullable(tenants.get(tenant)).ifPresent(stored -> runs.choose(stored, rows));
+      return new Sample(snapshot, leaves.sampler(), runs, rows, budget);
     } catch (RuntimeException e) {
-      sample.close();
+      runs.close();
       throw e;
     }
   }

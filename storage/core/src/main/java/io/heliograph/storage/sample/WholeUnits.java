@@ -3,7 +3,6 @@ package io.heliograph.storage.sample;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.page.PageReader;
-import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.search.SampledPages;
 import io.heliograph.storage.search.ScannedPage;
 import io.heliograph.storage.search.SearchSnapshot;
@@ -31,7 +30,7 @@ import java.util.function.Function;
  * 1. If its unit begins with 5 zeros, only the first is stored, and the trace is hidden. With 6
  * zeros both are stored, and it counts as 64 traces. An unsplit failed trace counts as 8.
  */
-final class WholeUnits implements SampledPages.Traces {
+final class WholeUnits {
 
   /** The memory of a trace, with its entry in the map. */
   private static final int TRACE_BYTES = 128;
@@ -126,14 +125,8 @@ final class WholeUnits implements SampledPages.Traces {
     return weights;
   }
 
-  @Override
-  public RowSet visibleRows(PageReader page) {
-    long[] weights = weights(page);
-    return RowSet.all(weights.length).where(row -> weights[row] > 0);
-  }
-
-  @Override
-  public Set<ScannedPage> pagesOf(Candidates wanted) {
+  /** See {@link SampledPages#pagesOfTraces}. */
+  Set<ScannedPage> pagesOf(Candidates wanted) {
     Set<ScannedPage> pages = new LinkedHashSet<>();
     switch (wanted) {
       case Candidates.None _ -> {}

@@ -39,7 +39,7 @@ record MaskedPage(PageScan.PageStep stored, RowMask mask) implements PageScan.Pa
 
   @Override
   public boolean isSampled() {
-    return stored.isSampled() || mask.traces().isPresent();
+    return stored.isSampled() || mask.sampled().isPresent();
   }
 
   @Override

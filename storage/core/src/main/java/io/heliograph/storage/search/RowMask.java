@@ -21,9 +21,10 @@ import java.util.function.Function;
 /**
  * Hides the rows of services outside a scope, in pages of spans and of log records. Immutable.
  *
- * @param traces if present, the rows of all other traces are hidden too
+ * @param sampled if present, returns the rows of a page that a sample has; the others are hidden
+ *     too
  */
-public record RowMask(ServiceScope scope, Optional<SampledPages.Traces> traces) {
+public record RowMask(ServiceScope scope, Optional<Function<PageReader, RowSet>> sampled) {
   public static final RowMask NONE = new RowMask(ServiceScope.ALL);
 
   private static final Bytes SERVICE_NAME = Bytes.utf8(ServiceScope.SERVICE_NAME);
@@ -33,7 +34,7 @@ public record RowMask(ServiceScope scope, Optional<SampledPages.Traces> traces) 
   }
 
   public boolean hidesNothing() {
-    return scope.isAll() && traces.isEmpty();
+    return scope.isAll() && sampled.isEmpty();
   }
 
   /** The pages that can have a visible row. The index has hashes, so it cannot match a wildcard. */
@@ -52,7 +53,7 @@ public record RowMask(ServiceScope scope, Optional<SampledPages.Traces> traces) 
   /** The visible rows of a page. The caller owns the set. */
   public RowSet visibleRows(PageReader page) {
     RowSet rows = rowsInScope(page);
-    traces.ifPresent(whole -> rows.and(whole.visibleRows(page)));
+    sampled.ifPresent(chosen -> rows.and(chosen.apply(page)));
     return rows;
   }
 

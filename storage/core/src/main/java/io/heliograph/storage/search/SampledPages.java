@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
 /**
@@ -18,27 +19,16 @@ import java.util.function.ToLongFunction;
  *
  * @param uncovered the partitions that may have other pages
  * @param endOffsets returns, for a partition's directory, the offset below which pages are replaced
- * @param traces present if scans must show only whole traces
+ * @param visibleRows present if scans must hide some rows. Returns a set that the caller owns
+ * @param pagesOfTraces if present, returns the unmasked pages that have one of some trace IDs,
+ *     given as index terms
  */
 public record SampledPages(
     List<PartitionReader> uncovered,
     ToLongFunction<Path> endOffsets,
     List<? extends LiveSource> pages,
-    Optional<Traces> traces) {
-
-  /** The traces that a sample has whole. Thread-safe. */
-  public interface Traces {
-
-    /** The rows of these traces. The caller owns the set. */
-    RowSet visibleRows(PageReader page);
-
-    /** The unmasked pages that have one of some trace IDs, given as index terms. */
-    Set<ScannedPage> pagesOf(Candidates wanted);
-  }
-
-  public SampledPages showing(Traces whole) {
-    return new SampledPages(uncovered, endOffsets, pages, Optional.of(whole));
-  }
+    Optional<Function<PageReader, RowSet>> visibleRows,
+    Optional<Function<Candidates, Set<ScannedPage>>> pagesOfTraces) {
 
   /** Restricts a selector to the pages that are not replaced. */
   PageSelector rest(CandidatePages all) {

@@ -295,19 +295,20 @@ public final class SearchSnapshot implements AutoCloseable {
    */
   public PageScan scanTraces(Candidates traces, TimeRange range, SearchBudget budget) {
     PageSelector selector = new CandidatePages(new TermProbe(traces), range);
-    Optional<SampledPages.Traces> whole = sample.flatMap(SampledPages::traces);
-    if (whole.isEmpty()) {
+    Optional<Function<Candidates, Set<ScannedPage>>> lookup =
+        sample.flatMap(SampledPages::pagesOfTraces);
+    if (lookup.isEmpty()) {
       return start(selector, range, ScanOrder.OLDEST_FIRST, budget);
     }
     PageScan scan = emptyScan(selector, range, ScanOrder.OLDEST_FIRST, budget);
-    scan.addAll(whole.get().pagesOf(traces));
+    scan.addAll(lookup.get().apply(traces));
     return scan;
   }
 
   private PageScan emptyScan(
       PageSelector selector, TimeRange range, ScanOrder order, SearchBudget budget) {
     gapsOfScans.addAll(missingFrames.apply(range));
-    RowMask rows = new RowMask(mask.scope(), sample.flatMap(SampledPages::traces));
+    RowMask rows = new RowMask(mask.scope(), sample.flatMap(SampledPages::visibleRows));
     return new PageScan(selector, rows, range, order, budget, cache, missing);
   }
 
