@@ -82,6 +82,7 @@ import io.heliograph.tracestore.search.SpanScanner;
 import io.heliograph.tracestore.search.SpanThinning;
 import io.heliograph.tracestore.search.StepScan;
 import io.heliograph.tracestore.search.StepScanner;
+import io.heliograph.tracestore.search.TraceIdRollup;
 import io.heliograph.tracestore.search.TraceJoin;
 import io.heliograph.tracestore.search.TraceSearch;
 import io.heliograph.tracestore.search.TraceSearchResult;
@@ -238,14 +239,15 @@ public final class TraceStore implements AutoCloseable {
    * Rewrites the next partition that a thinning decision applies to. The owner must call it
    * repeatedly, on a background thread.
    *
-   * @param kinds the rollups that survive besides those of services
+   * @param kinds the rollups that survive besides those of services. That of trace IDs does not,
+   *     because it would be mostly about removed traces
    * @return false if no partition is waiting
    */
   public boolean thin(List<RollupKind<?>> kinds, BooleanSupplier isCancelled) {
     return store.thin(
         new Thinnings.Worker(
             decision -> new SpanThinning(decision, pageSpans),
-            rollups.freezer(kinds),
+            rollups.freezer(kinds.stream().filter(kind -> kind != TraceIdRollup.INSTANCE).toList()),
             isCancelled));
   }
 
@@ -328,12 +330,11 @@ public final class TraceStore implements AutoCloseable {
    *     or expression, or the cursor belongs to another search; the message says what was expected
    */
   public TraceSearchResult search(TenantScope scope, TraceSearch search, SearchBudget budget) {
-    return read(
-        scope,
-        budget,
-        reads ->
-            SearchGaps.limit(
-                reads, search, TraceSearcher.search(reads, search, outlines, scope.tenant())));
+    try (RollupReader reader = rollups.reader(scope, budget)) {
+      TraceReads reads = new TraceReads(reader, budget, sources);
+      return SearchGaps.limit(
+          reads, search, TraceSearcher.search(reads, search, outlines, scope.tenant()));
+    }
   }
 
   /** The log position up to which frames are searchable. A search with a cursor waits on it. */
@@ -401,7 +402,7 @@ public final class TraceStore implements AutoCloseable {
       JoinScan scan,
       SearchBudget budget,
       Aggregation<JoinedSpans, ?> aggregation) {
-    return read(
+    return joining(
         scope, scan.range(), budget, reads -> TraceJoin.aggregate(reads, scan, aggregation));
   }
 
@@ -413,7 +414,7 @@ public final class TraceStore implements AutoCloseable {
       Projection projection,
       SearchBudget budget,
       Aggregation<JoinedSpans, ?> aggregation) {
-    return read(
+    return joining(
         scope,
         scan.ends(),
         budget,
@@ -540,6 +541,18 @@ public final class TraceStore implements AutoCloseable {
           reads.snapshot().limitGapsTo(range);
           return action.apply(reads);
         });
+  }
+
+  /** Likewise, for a read that finds the spans of many traces with the rollups. */
+  private <T> T joining(
+      TenantScope scope, TimeRange range, SearchBudget budget, Function<TraceReads, T> action) {
+    if (sampled.isPresent()) {
+      return read(scope, range, budget, action);
+    }
+    try (RollupReader reader = rollups.reader(scope, budget)) {
+      reader.snapshot().limitGapsTo(range);
+      return action.apply(new TraceReads(reader, budget, sources));
+    }
   }
 
   private TraceRead readTrace(

@@ -105,7 +105,7 @@ class TraceJoinRandomizedTest {
     NeededSpans needed =
         random.nextInt(3) == 0
             ? NeededSpans.ALL
-            : new NeededSpans(Filter.or(filter(), filter()), filter(), filter());
+            : new NeededSpans(Filter.or(filter(), filter()), filter(), filter(), false);
     Filter filter = random.nextBoolean() ? needed.filter() : filter();
     List<Field> fields = FIELDS.stream().filter(_ -> random.nextInt(4) == 0).toList();
     JoinScan scan = new JoinScan(range, filter, needed, Projection.of(fields));

@@ -16,6 +16,7 @@ import io.heliograph.logindex.pattern.PatternRollup;
 import io.heliograph.query.feature.QueryFeature;
 import io.heliograph.storage.rollup.RollupKind;
 import io.heliograph.tracestore.dependency.StatementRollup;
+import io.heliograph.tracestore.search.TraceIdRollup;
 import java.util.List;
 
 /** The features of this module. */
@@ -28,6 +29,7 @@ public final class Analyses {
     return ImmutableList.<RollupKind<?>>builder()
         .addAll(ExceptionReads.spanRollups())
         .add(StatementRollup.KIND)
+        .add(TraceIdRollup.INSTANCE)
         .add(PlacementRollup.INSTANCE)
         .build();
   }

@@ -56,7 +56,7 @@ public record Projection(Map<Field, Column> columns, SpanParts parts) {
           !(field instanceof Field.Attribute attribute) || attribute.levels().size() == 1,
           "attribute has several levels: %s (expected: one)",
           field);
-      columns.put(field, (page, _) -> new SpanResolver(page).resolve(field));
+      columns.put(field, (page, rows) -> new SpanResolver(page).resolve(field, rows));
     }
     return new Projection(Map.copyOf(columns), SpanParts.of(fields));
   }

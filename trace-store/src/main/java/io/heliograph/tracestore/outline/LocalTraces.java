@@ -36,9 +36,12 @@ public final class LocalTraces {
     this.outlines = outlines;
   }
 
-  /** Returns false if building the outlines would require downloading evicted pages. */
+  /**
+   * Returns false for a sample, and if building the outlines would require downloading evicted
+   * pages.
+   */
   public static boolean canBeKnown(TraceReads reads) {
-    return !EvictionProbe.findsAny(reads);
+    return !reads.snapshot().isSample() && !EvictionProbe.findsAny(reads);
   }
 
   /**

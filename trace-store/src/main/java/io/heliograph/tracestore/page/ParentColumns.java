@@ -6,6 +6,7 @@ import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.page.LongColumnBuilder;
 import io.heliograph.storage.page.PageBuilder;
 import io.heliograph.storage.page.PageReader;
+import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.table.LongMap;
 import io.heliograph.tracestore.page.SpanPage.RowRange;
 import io.heliograph.tracestore.span.SpanId;
@@ -135,6 +136,18 @@ final class ParentColumns {
     /** Whether {@link #id} is 0. Does not decode the span IDs. */
     boolean isRoot(int row) {
       return codes.at(row) < NEAR && id(row) == 0;
+    }
+
+    /** The rows whose {@link #id} is not 0. Does not decode the span IDs. */
+    RowSet children() {
+      RowSet children = codes.between(NONE, NONE);
+      children.flip();
+      for (int i = 0; i < ids.count(); i++) {
+        if (SpanId.valueAt(ids.data(), ids.start(i)) == 0) {
+          return children.where(row -> !isRoot(row));
+        }
+      }
+      return children;
     }
 
     /**

@@ -138,6 +138,11 @@ public final class SpanPage {
     tracesWithSharedIds = RowSet.none(traces().count());
   }
 
+  /** The spans that have a parent ID. The caller owns the set. */
+  public RowSet children() {
+    return parents().children();
+  }
+
   boolean isRoot(int row) {
     return parents().isRoot(row);
   }

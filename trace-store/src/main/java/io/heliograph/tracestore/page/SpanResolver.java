@@ -26,6 +26,8 @@ import java.util.List;
 /** Resolves span fields to the columns of a page. Confined to the thread of the page reader. */
 public final class SpanResolver implements ColumnResolver {
 
+  private static final Field PARENT_ID = SpanField.PARENT_SPAN_ID.field();
+
   private final SpanPage span;
   private final PageReader page;
 
@@ -45,6 +47,20 @@ public final class SpanResolver implements ColumnResolver {
       case Field.Attribute attribute -> attribute(attribute);
       case Field.Intrinsic(String name) -> intrinsic(SpanField.of(name));
     };
+  }
+
+  /** As {@link #resolve(Field)}, but the values of other rows may be missing. */
+  public List<Values> resolve(Field field, RowSet rows) {
+    return field.equals(PARENT_ID) ? parentIds(rows) : resolve(field);
+  }
+
+  @Override
+  public List<Values> resolveForPresence(Field field) {
+    if (!field.equals(PARENT_ID)) {
+      return resolve(field);
+    }
+    RowSet children = span.children();
+    return List.of(new Values.Empty(children.count(), ValueRows.ranks(children)));
   }
 
   private List<Values> attribute(Field.Attribute attribute) {
@@ -111,7 +127,7 @@ public final class SpanResolver implements ColumnResolver {
       case TRACE_ID -> binary(page.bytes(SpanColumns.TRACE_ID), span.traces());
       case SHORT_TRACE_ID -> binary(shortTraceIds(), span.traces());
       case SPAN_ID -> binary(page.bytes(SpanColumns.SPAN_ID), ValueRows.identity());
-      case PARENT_SPAN_ID -> parentIds();
+      case PARENT_SPAN_ID -> parentIds(RowSet.all(page.rowCount()));
     };
   }
 
@@ -143,19 +159,15 @@ public final class SpanResolver implements ColumnResolver {
   }
 
   /** Parents are stored as row distances, so this builds a temporary column of their IDs. */
-  private List<Values> parentIds() {
-    RowSet children = RowSet.none(page.rowCount());
+  private List<Values> parentIds(RowSet among) {
+    RowSet children = span.children();
+    children.and(among);
     try (PageBuilder builder = new PageBuilder(PageOptions.LIVE)) {
       BytesColumnBuilder column = builder.fixed(SpanColumns.PARENT_ID, SpanId.BYTES);
-      for (int row = 0; row < page.rowCount(); row++) {
-        long id = span.parentSpanId(row);
-        column.add(new SpanId(id).toBytes());
-        if (id != 0) {
-          children.add(row);
-        }
+      for (int row : children.toArray()) {
+        column.add(new SpanId(span.parentSpanId(row)).toBytes());
       }
-      BytesColumn values = builder.snapshot().bytes(SpanColumns.PARENT_ID);
-      return binary(values, ValueRows.identity(children::contains));
+      return binary(builder.snapshot().bytes(SpanColumns.PARENT_ID), ValueRows.ranks(children));
     }
   }
 

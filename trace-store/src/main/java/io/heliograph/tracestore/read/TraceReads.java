@@ -8,6 +8,7 @@ import io.heliograph.storage.file.CapacityExceededException;
 import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.index.RowCounts;
+import io.heliograph.storage.rollup.RollupReader;
 import io.heliograph.storage.search.PageScan;
 import io.heliograph.storage.search.ParallelPageEvaluator;
 import io.heliograph.storage.search.ScanOrder;
@@ -58,6 +59,7 @@ public final class TraceReads {
   private final SearchSnapshot snapshot;
   private final SearchBudget budget;
   private final CopySources sources;
+  private final Optional<RollupReader> rollups;
 
   /** The latest batch. A search reads the same traces several times in a row. */
   private final AtomicReference<CopiedTraces> copied = new AtomicReference<>(CopiedTraces.NONE);
@@ -76,16 +78,23 @@ public final class TraceReads {
       };
 
   public TraceReads(SearchSnapshot snapshot, SearchBudget budget, CopySources sources) {
-    this(snapshot, budget, sources, new ConcurrentLinkedQueue<>());
+    this(snapshot, Optional.empty(), budget, sources, new ConcurrentLinkedQueue<>());
+  }
+
+  /** A read that also has the rollups of its snapshot. */
+  public TraceReads(RollupReader rollups, SearchBudget budget, CopySources sources) {
+    this(rollups.snapshot(), Optional.of(rollups), budget, sources, new ConcurrentLinkedQueue<>());
   }
 
   private TraceReads(
       SearchSnapshot snapshot,
+      Optional<RollupReader> rollups,
       SearchBudget budget,
       CopySources sources,
       Collection<String> warnings) {
     this.warnings = warnings;
     this.snapshot = snapshot;
+    this.rollups = rollups;
     this.sources = sources;
     this.budget = budget;
     this.allowed = budget.allowed();
@@ -95,11 +104,15 @@ public final class TraceReads {
   public TraceReads unmasked() {
     return snapshot.mask().hidesNothing()
         ? this
-        : new TraceReads(snapshot.unmasked(), budget, sources, warnings);
+        : new TraceReads(snapshot.unmasked(), rollups, budget, sources, warnings);
   }
 
   public SearchSnapshot snapshot() {
     return snapshot;
+  }
+
+  public Optional<RollupReader> rollups() {
+    return rollups;
   }
 
   public SearchBudget budget() {
@@ -277,8 +290,11 @@ public final class TraceReads {
    */
   public void run(double share, Runnable part) {
     budget.allow(share * allowed);
-    run(part);
-    budget.allow(allowed);
+    try {
+      run(part);
+    } finally {
+      budget.allow(allowed);
+    }
   }
 
   /**

@@ -10,6 +10,15 @@ interface CountedSpans {
   /** Counts all of them. */
   CountedSpans IN_RANGE = new CountedSpans() {};
 
+  /** Counts those that this shard stores. */
+  CountedSpans OWN =
+      new CountedSpans() {
+        @Override
+        public boolean isOwnSpansOnly() {
+          return true;
+        }
+      };
+
   /** Whether a page can have a counted span. */
   default boolean canBeIn(PageSummary page) {
     return true;

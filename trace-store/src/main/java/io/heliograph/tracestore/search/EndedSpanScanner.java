@@ -62,7 +62,7 @@ public final class EndedSpanScanner implements CountedSpans {
     EndedSpanScanner scanner = new EndedSpanScanner(reads, scan);
     return scanner.run(part -> {
       JoinScan join = new JoinScan(part.range(), part.filter(), needed, projection);
-      new TraceJoin(reads, join, scanner, aggregation).run();
+      new TraceJoin(reads, join, join.rows(reads), scanner, aggregation).run();
     });
   }
 

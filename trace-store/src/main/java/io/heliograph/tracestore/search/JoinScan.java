@@ -5,6 +5,7 @@ import io.heliograph.storage.filter.Value;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.extract.NeededSpans;
 import io.heliograph.tracestore.extract.Projection;
+import io.heliograph.tracestore.read.TraceReads;
 import io.heliograph.tracestore.span.SpanField;
 import io.heliograph.tracestore.span.TraceId;
 import java.util.Collection;
@@ -17,6 +18,10 @@ import java.util.List;
  * @param filter a span counts as a match only if it is also needed
  */
 public record JoinScan(TimeRange range, Filter filter, NeededSpans needed, Projection projection) {
+
+  MatchedRows rows(TraceReads reads) {
+    return new MatchedRows(reads, filter, range);
+  }
 
   /** Joins all spans of those of some traces that have a span in the range. */
   public static JoinScan ofTraces(

@@ -1,27 +1,35 @@
 package io.heliograph.tracestore.search;
 
+import com.google.common.collect.Iterators;
 import com.google.common.collect.Lists;
+import io.heliograph.storage.budget.Reservation;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.partition.PartitionReader;
+import io.heliograph.storage.rollup.RestOfPages;
 import io.heliograph.storage.search.PageKey;
 import io.heliograph.storage.search.PageScan;
+import io.heliograph.storage.search.ScanOrder;
 import io.heliograph.storage.search.ScannedPage;
 import io.heliograph.storage.search.SearchSnapshot;
 import io.heliograph.storage.search.TimeRange;
-import io.heliograph.tracestore.copy.CopiedPage;
 import io.heliograph.tracestore.copy.NoCopySources;
 import io.heliograph.tracestore.read.TraceReads;
 import io.heliograph.tracestore.span.SpanFields;
 import io.heliograph.tracestore.span.TraceId;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Finds the pages of many traces, at any time and in all their homes. Confined to the searching
@@ -34,6 +42,9 @@ final class PagesOfTraces {
 
   /** A lookup of one trace in one partition costs about as much as probing this many rows. */
   private static final int ROWS_PER_LOOKUP = 500;
+
+  /** Probing the stored hashes of some rows is about this many times cheaper than their pages. */
+  private static final int ROLLUP_SPEEDUP = 32;
 
   private final TraceReads reads;
   private final List<TraceId> traceIds;
@@ -58,43 +69,130 @@ final class PagesOfTraces {
     if (traceIds.isEmpty()) {
       return;
     }
-    PageScan scan = scan(candidates);
-    List<ScannedPage> pages = isProbingCheaper() ? scan.rest() : lookUp(candidates);
-    pages.removeIf(page -> skipped.contains(page.key()));
-    reads.snapshot().sweep(scan.again(pages), page -> visitor.accept(page, isWanted));
+    Set<PageKey> seen = new HashSet<>();
+    visitOwn(
+        candidates,
+        (scan, pages) -> {
+          List<ScannedPage> unseen =
+              pages.stream()
+                  .filter(page -> !skipped.contains(page.key()) && seen.add(page.key()))
+                  .toList();
+          reads.snapshot().sweep(scan.again(unseen), page -> visitor.accept(page, isWanted));
+        });
     if (!(reads.sources() instanceof NoCopySources)) {
       for (List<TraceId> batch : Lists.partition(traceIds, BATCH)) {
         // A copied page may also have the traces of other batches.
         Set<TraceId> wanted = Set.copyOf(batch);
-        for (CopiedPage page : reads.copy(wanted)) {
-          scan.read(() -> visitor.accept(page, wanted::contains));
-        }
+        reads
+            .snapshot()
+            .sweepByWorker(
+                reads.copy(wanted),
+                reads.budget(),
+                () -> page -> visitor.accept(page, wanted::contains));
       }
     }
   }
 
-  private PageScan scan(Candidates candidates) {
-    return reads.snapshot().scanTraces(candidates, TimeRange.ALL, reads.budget());
-  }
-
-  /** Whether to read the trace IDs of all pages. Never if that would download evicted ones. */
-  private boolean isProbingCheaper() {
+  /**
+   * @param visitor receives some pages with the scan that listed them. A page can be repeated
+   */
+  private void visitOwn(Candidates candidates, BiConsumer<PageScan, List<ScannedPage>> visitor) {
     SearchSnapshot snapshot = reads.snapshot();
-    long lookups = (long) traceIds.size() * Math.max(1, snapshot.partitions().size());
-    return snapshot.storageTotals().rows() <= ROWS_PER_LOOKUP * lookups
-        && snapshot.partitions().stream().noneMatch(PartitionReader::isEvicted);
+    List<PartitionReader> all = snapshot.partitions();
+    if (snapshot.isSample()) {
+      // A sample looks its traces up in memory, and takes no other candidates.
+      lookUp(
+          traces -> snapshot.scanTraces(traces, TimeRange.ALL, reads.budget()), traceIds, visitor);
+      return;
+    }
+    long rows = snapshot.storageTotals().rows();
+    if (reads.rollups().isEmpty() || !areFewer(rows / ROLLUP_SPEEDUP, traceIds, all)) {
+      list(other -> scan(candidates, other, TimeRange.ALL), traceIds, all, rows, visitor);
+      return;
+    }
+    Reservation memory = new Reservation(reads.budget());
+    try {
+      memory.growTo((long) TracePeriods.TRACE_BYTES * traceIds.size());
+      TracePeriods periods = new TracePeriods(traceIds);
+      RestOfPages rest = periods.probe(reads.rollups().get(), candidates);
+      periods.forEach(period -> {
+        TimeRange range = period.range();
+        List<PartitionReader> near =
+            all.stream()
+                .filter(one ->
+                    range.meets(one.state().minTimeUnixNanos(), one.state().maxTimeUnixNanos()))
+                .toList();
+        list(
+            other -> scan(candidates, other, range),
+            period.traceIds(),
+            near,
+            period.rowCount(),
+            visitor);
+      });
+      List<PartitionReader> uncovered = all.stream().filter(rest::canChoose).toList();
+      list(
+          other ->
+              snapshot.scan(
+                  rest.among(other), TimeRange.ALL, ScanOrder.OLDEST_FIRST, reads.budget()),
+          traceIds,
+          uncovered,
+          uncovered.stream().mapToLong(one -> one.state().rows()).sum(),
+          visitor);
+    } finally {
+      memory.release();
+    }
   }
 
-  private List<ScannedPage> lookUp(Candidates candidates) {
+  private PageScan scan(Candidates candidates, Candidates other, TimeRange range) {
+    return reads
+        .snapshot()
+        .scanTraces(Candidates.allOf(List.of(candidates, other)), range, reads.budget());
+  }
+
+  /** Whether probing some rows is cheaper than looking up some traces in some partitions. */
+  private static boolean areFewer(
+      long rows, List<TraceId> traces, List<PartitionReader> partitions) {
+    return rows <= (long) ROWS_PER_LOOKUP * traces.size() * Math.max(1, partitions.size());
+  }
+
+  /**
+   * Lists the pages of a scan that the index has for some traces, or all of them if that is
+   * cheaper. It never is if evicted pages would be downloaded.
+   *
+   * @param scans narrows the scan to some candidates
+   * @param partitions the partitions of the scan, and {@code rows} about how many rows it has
+   */
+  private void list(
+      Function<Candidates, PageScan> scans,
+      List<TraceId> traces,
+      List<PartitionReader> partitions,
+      long rows,
+      BiConsumer<PageScan, List<ScannedPage>> visitor) {
+    if (areFewer(rows, traces, partitions)
+        && partitions.stream().noneMatch(PartitionReader::isEvicted)) {
+      PageScan scan = scans.apply(Candidates.ALL);
+      Iterator<ScannedPage> pages =
+          Stream.generate(scan::next).takeWhile(Optional::isPresent).map(Optional::get).iterator();
+      Iterators.partition(pages, BATCH).forEachRemaining(batch -> visitor.accept(scan, batch));
+    } else {
+      lookUp(scans, traces, visitor);
+    }
+  }
+
+  private void lookUp(
+      Function<Candidates, PageScan> scans,
+      List<TraceId> traces,
+      BiConsumer<PageScan, List<ScannedPage>> visitor) {
     Map<PageKey, ScannedPage> found = new ConcurrentHashMap<>();
     Consumer<List<TraceId>> lookUp =
-        batch -> {
-          Candidates pages = Candidates.allOf(List.of(candidates, SpanFields.traces(batch)));
-          scan(pages).rest().forEach(page -> found.putIfAbsent(page.key(), page));
-        };
-    reads.snapshot().sweepByWorker(Lists.partition(traceIds, BATCH), reads.budget(), () -> lookUp);
+        batch ->
+            scans
+                .apply(SpanFields.traces(batch))
+                .rest()
+                .forEach(page -> found.putIfAbsent(page.key(), page));
+    reads.snapshot().sweepByWorker(Lists.partition(traces, BATCH), reads.budget(), () -> lookUp);
     List<ScannedPage> pages = new ArrayList<>(found.values());
     pages.sort(Comparator.comparingLong(page -> page.summary().minTimeUnixNanos()));
-    return pages;
+    visitor.accept(scans.apply(Candidates.NONE), pages);
   }
 }

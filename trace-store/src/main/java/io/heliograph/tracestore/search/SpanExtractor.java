@@ -7,6 +7,7 @@ import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.search.ScannedPage;
 import io.heliograph.tracestore.copy.CopiedPage;
+import io.heliograph.tracestore.extract.BoundingSpans;
 import io.heliograph.tracestore.extract.Projection;
 import io.heliograph.tracestore.extract.SpanExtract;
 import io.heliograph.tracestore.extract.TraceMarks;
@@ -51,12 +52,14 @@ final class SpanExtractor {
 
   /** Whether {@link #selecting} only finds the traces, because few of a page's may be selected. */
   boolean selectsFirst() {
-    return scan.needed().isAll() && !selectsAllNeeded;
+    return scan.needed().hasBounds()
+        ? !scan.filter().equals(Filter.ALL)
+        : scan.needed().isAll() && !selectsAllNeeded;
   }
 
   /** The pages that can have needed spans, or any spans. */
   Candidates candidates(boolean isWhole) {
-    return isWhole
+    return isWhole || scan.needed().hasBounds()
         ? Candidates.ALL
         : CandidateDerivation.derive(SpanFilter.bind(scan.needed().filter()), SpanFields.INSTANCE);
   }
@@ -64,16 +67,19 @@ final class SpanExtractor {
   /** The needed spans of a page of the current part; empty if it has none. */
   Optional<SpanExtract> selecting(ScannedPage scanned) {
     SpanPage page = new SpanPage(scanned.openMasked());
-    RowSet spans = matching(selectsFirst() ? selecting : needed, page, rows.visible(scanned, page));
-    if (spans.isEmpty()) {
+    RowSet visible = rows.visible(scanned, page);
+    RowSet spans = matching(needed, page, visible);
+    RowSet inRange = inRange(scanned, page, spans);
+    RowSet selected = selectsAllNeeded ? inRange : matching(selecting, page, inRange);
+    RowSet copied = selectsFirst() ? selected : withBounds(page, spans, visible);
+    if (copied.isEmpty()) {
       return Optional.empty();
     }
-    RowSet inRange = inRange(scanned, page, spans);
     SpanExtract extract =
         selectsFirst()
-            ? new SpanExtract(page, spans, inRange, Projection.NONE, false)
-            : extract(page, spans, inRange, false);
-    extract.mark(selectsFirst() ? inRange : selected(page, inRange), TraceMarks.SELECTED);
+            ? new SpanExtract(page, copied, selected, Projection.NONE, false)
+            : extract(page, copied, inRange, false);
+    extract.mark(selected, TraceMarks.SELECTED);
     return Optional.of(extract);
   }
 
@@ -89,13 +95,17 @@ final class SpanExtractor {
     TraceRows traces = page.traces();
     RowSet spans =
         traces.of(RowSet.all(traces.count()).where(one -> isWanted.test(traces.id(one))));
-    spans.and(rows.visible(scanned, page));
-    spans = isWhole ? spans : matching(needed, page, spans);
     if (spans.isEmpty()) {
       return Optional.empty();
     }
-    RowSet inRange = inRange(scanned, page, spans);
-    SpanExtract extract = extract(page, spans, inRange, isWhole);
+    spans.and(rows.visible(scanned, page));
+    RowSet wanted = isWhole ? spans : matching(needed, page, spans);
+    RowSet copied = withBounds(page, wanted, spans);
+    if (copied.isEmpty()) {
+      return Optional.empty();
+    }
+    RowSet inRange = inRange(scanned, page, wanted);
+    SpanExtract extract = extract(page, copied, inRange, isWhole);
     if (isClaiming) {
       RowSet matches = matching(selecting, page, inRange);
       extract.mark(isWhole ? matching(needed, page, matches) : matches, TraceMarks.CLAIMED);
@@ -113,8 +123,18 @@ final class SpanExtractor {
     return extract;
   }
 
-  private RowSet selected(SpanPage page, RowSet inRange) {
-    return selectsAllNeeded ? inRange : matching(selecting, page, inRange);
+  /** The spans that count, among those of whole traces. */
+  RowSet counting(SpanPage page, RowSet inRange) {
+    return scan.needed().hasBounds() ? matching(needed, page, inRange) : inRange;
+  }
+
+  private RowSet withBounds(SpanPage page, RowSet spans, RowSet among) {
+    if (!scan.needed().hasBounds() || spans.equals(among)) {
+      return spans;
+    }
+    RowSet all = BoundingSpans.of(page, among);
+    all.or(spans);
+    return all;
   }
 
   private RowSet matching(SharedPageFilter filter, SpanPage page, RowSet among) {

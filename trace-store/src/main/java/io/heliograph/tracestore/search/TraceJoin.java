@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 
@@ -57,6 +58,12 @@ public final class TraceJoin {
   /** The memory of a part with its other spans, as a multiple of that of its own pages. */
   private static final int GROWTH_MAX = 3;
 
+  /** The share of the remaining budget after which a part takes no more pages. */
+  private static final double PART_SHARE = 0.3;
+
+  /** The pages that are listed ahead. The workers wait for each other after that many. */
+  private static final int PAGES_LISTED = 256;
+
   private final TraceReads reads;
   private final JoinScan scan;
   private final Aggregation<JoinedSpans, ?> aggregation;
@@ -66,24 +73,39 @@ public final class TraceJoin {
   private final long partBytes;
   private final AtomicLong reservedBytes = new AtomicLong();
 
+  private final PageScan pages;
+
+  /** The pages that are listed and in no part yet, newest first. */
+  private final List<ScannedPage> unread = new ArrayList<>();
+
   /** The pages of the finished parts. */
   private final Set<PageKey> earlier = new HashSet<>();
 
   /** The times that only the pages of finished parts have. */
   private Truncation joined = Truncation.NOTHING_COVERED;
 
+  /**
+   * @param rows for the scan's filter and range
+   */
   TraceJoin(
       TraceReads reads,
       JoinScan scan,
+      MatchedRows rows,
       CountedSpans counted,
       Aggregation<JoinedSpans, ?> aggregation) {
     this(
-        reads, scan, counted, aggregation, reads.budget().limits().memoryBytes() / PARTS_PER_LIMIT);
+        reads,
+        scan,
+        rows,
+        counted,
+        aggregation,
+        reads.budget().limits().memoryBytes() / PARTS_PER_LIMIT);
   }
 
   private TraceJoin(
       TraceReads reads,
       JoinScan scan,
+      MatchedRows rows,
       CountedSpans counted,
       Aggregation<JoinedSpans, ?> aggregation,
       long partBytes) {
@@ -91,7 +113,8 @@ public final class TraceJoin {
     this.scan = scan;
     this.counted = counted;
     this.aggregation = aggregation;
-    this.rows = new MatchedRows(reads, scan.filter(), scan.range());
+    this.rows = rows;
+    this.pages = rows.scan(ScanOrder.NEWEST_FIRST);
     this.extractor = new SpanExtractor(reads, scan, rows, counted);
     this.partBytes = Math.clamp(partBytes, 1, PART_BYTES_MAX);
   }
@@ -103,14 +126,17 @@ public final class TraceJoin {
    */
   public static ReadOutcome aggregate(
       TraceReads reads, JoinScan scan, Aggregation<JoinedSpans, ?> aggregation) {
-    return new TraceJoin(reads, scan, CountedSpans.IN_RANGE, aggregation).outcome();
+    return new TraceJoin(reads, scan, scan.rows(reads), CountedSpans.IN_RANGE, aggregation)
+        .outcome();
   }
 
   /** As {@link #aggregate(TraceReads, JoinScan, Aggregation)}, with parts of a given size. */
   @VisibleForTesting
   public static ReadOutcome aggregate(
       TraceReads reads, JoinScan scan, Aggregation<JoinedSpans, ?> aggregation, long partBytes) {
-    return new TraceJoin(reads, scan, CountedSpans.IN_RANGE, aggregation, partBytes).outcome();
+    return new TraceJoin(
+            reads, scan, scan.rows(reads), CountedSpans.IN_RANGE, aggregation, partBytes)
+        .outcome();
   }
 
   /** A shard that leaves traces to other shards cannot know whether they reached them. */
@@ -121,60 +147,81 @@ public final class TraceJoin {
   }
 
   void run() {
-    PageScan pages = rows.scan(ScanOrder.NEWEST_FIRST);
-    List<ScannedPage> rest = pages.rest();
-    rest.removeIf(page -> !counted.canBeIn(page.summary()));
+    while (joinPart(partBytes, Long.MIN_VALUE)) {}
+  }
+
+  /**
+   * Joins the traces of the newest pages that are left.
+   *
+   * @param bytesMax the memory of those pages' spans, if that is less than usual
+   * @return false, without joining, if no span that is left starts at or after the bound
+   */
+  boolean joinPart(long bytesMax, long boundUnixNanos) {
+    if (!listMore(1) || unread.getFirst().summary().maxTimeUnixNanos() < boundUnixNanos) {
+      return false;
+    }
+    joined = Truncation.after(unread.getFirst().summary().maxTimeUnixNanos());
+    Set<PageKey> part = ConcurrentHashMap.newKeySet();
     try {
-      while (!rest.isEmpty()) {
-        joined = Truncation.after(rest.getFirst().summary().maxTimeUnixNanos());
-        Set<PageKey> part = joinPart(pages.again(rest));
-        earlier.addAll(part);
-        rest.removeIf(page -> part.contains(page.key()));
-      }
+      List<TraceId> rest = joinNeeded(readPart(Math.min(bytesMax, partBytes), part), part);
+      release();
+      var _ = join(rest, true);
     } finally {
       release();
     }
+    earlier.addAll(part);
+    return true;
   }
 
-  /** Joins the traces of the first pages of a scan, and returns those pages. */
-  private Set<PageKey> joinPart(PageScan pages) {
-    Set<PageKey> part = ConcurrentHashMap.newKeySet();
-    List<TraceId> rest = extractor.selectsFirst() ? select(pages, part) : joinNeeded(pages, part);
-    release();
-    var _ = join(rest, true);
-    return part;
+  /** Lists pages until some number are unread. Returns false if none is. */
+  private boolean listMore(int count) {
+    while (unread.size() < count) {
+      Optional<ScannedPage> next = pages.next();
+      if (next.isEmpty()) {
+        break;
+      }
+      next.filter(page -> counted.canBeIn(page.summary())).ifPresent(unread::add);
+    }
+    return !unread.isEmpty();
   }
 
-  private TraceGroups readPart(PageScan pages, Set<PageKey> part) {
+  /**
+   * Extracts pages, and adds them to the part, until its memory is full. A part also ends when it
+   * has used a share of the remaining budget, so that a query that reaches a limit has finished
+   * most of the parts that it has read.
+   */
+  private TraceGroups readPart(long bytesMax, Set<PageKey> part) {
+    double used = reads.budget().usedShare();
+    double usedMax = used + (1 - used) * PART_SHARE;
+    BooleanSupplier hasRoom =
+        () ->
+            part.isEmpty()
+                || (reservedBytes.get() < bytesMax && reads.budget().usedShare() <= usedMax);
     Queue<SpanExtract> extracts = new ConcurrentLinkedQueue<>();
-    reads
-        .snapshot()
-        .sweep(
-            pages,
-            page -> {
-              if (reservedBytes.get() < partBytes) {
-                part.add(page.key());
-                extractor.selecting(page).ifPresent(one -> hold(one, extracts, Long.MAX_VALUE));
-              }
-            });
+    while (hasRoom.getAsBoolean() && listMore(PAGES_LISTED)) {
+      reads
+          .snapshot()
+          .sweep(
+              pages.again(unread),
+              page -> {
+                if (hasRoom.getAsBoolean()) {
+                  part.add(page.key());
+                  extractor.selecting(page).ifPresent(one -> hold(one, extracts, Long.MAX_VALUE));
+                }
+              });
+      unread.removeIf(page -> part.contains(page.key()));
+    }
     return TraceGroups.of(List.copyOf(extracts));
   }
 
-  /** Returns the traces that a part selects. */
-  private List<TraceId> select(PageScan pages, Set<PageKey> part) {
-    TraceGroups groups = readPart(pages, part);
-    return List.copyOf(groups.ids(groups.where(TraceMarks::isOwned)));
-  }
-
   /** Emits the traces of a part, except for those that need all their spans, which it returns. */
-  private List<TraceId> joinNeeded(PageScan pages, Set<PageKey> part) {
-    TraceGroups groups = readPart(pages, part);
+  private List<TraceId> joinNeeded(TraceGroups groups, Set<PageKey> part) {
     List<TraceId> selected = groups.ids(groups.where(TraceMarks::isOwned));
-    if (tryFetch(groups, selected, false, part)) {
+    if (!extractor.selectsFirst() && tryFetch(groups, selected, false, part)) {
       return emit(groups, false);
     }
     release();
-    return join(List.copyOf(selected), false);
+    return join(List.copyOf(selected), scan.needed().isAll());
   }
 
   /**
@@ -286,7 +333,7 @@ public final class TraceJoin {
   }
 
   private JoinedSpans table(SpanRows whole) {
-    RowSet inRange = counted.among(whole.page(), whole.inRange());
+    RowSet inRange = counted.among(whole.page(), extractor.counting(whole.page(), whole.inRange()));
     return JoinedSpans.of(whole.page(), whole.visible(), inRange, scan.projection());
   }
 }

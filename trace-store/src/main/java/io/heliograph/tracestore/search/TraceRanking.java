@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /**
  * The best hits of a search so far that come after its cursor and meet its trace conditions.
- * Confined to the searching thread, except for {@link #leastKey}.
+ * Confined to the searching thread, except for {@link #leastKey} and {@link #isWanted}.
  */
 final class TraceRanking {
 
@@ -14,6 +14,7 @@ final class TraceRanking {
   private final Optional<TraceHit> after;
   private final TopRows<TraceHit> best;
   private volatile long leastKey = Long.MIN_VALUE;
+  private long rejectionsLeft = Long.MAX_VALUE;
 
   /**
    * @param after the last hit of the previous result page
@@ -51,7 +52,23 @@ final class TraceRanking {
 
   /** Adds the hits that may enter the ranking and meet the conditions. */
   void offer(List<TraceHit> hits) {
-    summaries.accepted(hits.stream().filter(this::isWanted).toList()).forEach(this::add);
+    List<TraceHit> wanted = hits.stream().filter(this::isWanted).toList();
+    List<TraceHit> accepted = summaries.accepted(wanted);
+    accepted.forEach(this::add);
+    rejectionsLeft -= wanted.size() - accepted.size();
+    if (rejectionsLeft < 0) {
+      throw new TooManyRejectionsException();
+    }
+  }
+
+  /** Makes {@link #offer} throw once the conditions have rejected more than this many hits. */
+  void limitRejections(long count) {
+    rejectionsLeft = count;
+  }
+
+  /** Stops a search that has a better plan for rare matches. */
+  static final class TooManyRejectionsException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
   }
 
   /** Adds a hit that has already been checked. */

@@ -6,6 +6,7 @@ import io.heliograph.tracestore.outline.OutlineCache;
 import io.heliograph.tracestore.read.TraceReads;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Finds the traces that have a matching span. Confined to the searching thread.
@@ -14,6 +15,9 @@ import java.util.Optional;
  * {@link NewestTraces} and {@link LongestTraces} minimize the number of fragment lookups.
  */
 public final class TraceSearcher {
+
+  /** A search that rejects more traces than this for each wanted one starts over with a join. */
+  private static final long REJECTIONS_PER_RESULT = 2;
 
   private TraceSearcher() {}
 
@@ -34,12 +38,22 @@ public final class TraceSearcher {
     TraceSummaries summaries = new TraceSummaries(reads, rows, search);
 
     // Rank one extra hit to detect whether there is a next page.
-    TraceRanking best = new TraceRanking(summaries, cursor.map(TraceHit::of), search.limit() + 1);
-    switch (search.order()) {
-      case NEWEST -> new NewestTraces(reads, rows, best).find();
-      case DURATION -> new LongestTraces(reads, rows, best).find(() -> outlines.of(tenant));
+    Supplier<TraceRanking> empty =
+        () -> new TraceRanking(summaries, cursor.map(TraceHit::of), search.limit() + 1);
+    TraceRanking best = empty.get();
+    Optional<TraceMatcher.OnJoin> onJoin = search.matcher().onJoin(search);
+    if (onJoin.isPresent()) {
+      best.limitRejections(REJECTIONS_PER_RESULT * search.limit());
     }
-
+    try {
+      switch (search.order()) {
+        case NEWEST -> new NewestTraces(reads, rows, best).find();
+        case DURATION -> new LongestTraces(reads, rows, best).find(() -> outlines.of(tenant));
+      }
+    } catch (TraceRanking.TooManyRejectionsException e) {
+      best = empty.get();
+      new JoinedSearch(reads, search.order(), onJoin.orElseThrow(), best).find(rows);
+    }
     List<TraceHit> hits = best.hits();
     List<TraceHit> page = hits.subList(0, Math.min(hits.size(), search.limit()));
     List<TraceSummary> traces = summaries.of(page);

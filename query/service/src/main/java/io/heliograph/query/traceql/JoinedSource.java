@@ -18,7 +18,7 @@ record JoinedSource(JoinedSpans spans) implements SpanColumnTable {
 
   /** The spans that the tables of a join must have. */
   static NeededSpans needed(IntervalSpans spans) {
-    return new NeededSpans(spans.needed(), spans.ambiguous(), spans.dependent());
+    return new NeededSpans(spans.needed(), spans.ambiguous(), spans.dependent(), spans.hasBounds());
   }
 
   @Override

@@ -31,7 +31,7 @@ record SeriesJoin(
     }
   }
 
-  /** Empty unless the query has an interval stage, and names all fields that it reads. */
+  /** Empty unless a join can evaluate the query, and it names all fields that it reads. */
   static Optional<SeriesJoin> of(SpanSeriesQuery query, Supplier<SeriesAccumulator> partials) {
     return query
         .intervalSpans()

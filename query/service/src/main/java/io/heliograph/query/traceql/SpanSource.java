@@ -39,6 +39,11 @@ final class SpanSource implements SpanColumnTable {
   }
 
   @Override
+  public List<Values> resolveForPresence(Field field) {
+    return resolver.resolveForPresence(field);
+  }
+
+  @Override
   public RowSet visible() {
     return rows.visible();
   }

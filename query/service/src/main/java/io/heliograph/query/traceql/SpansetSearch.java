@@ -1,23 +1,31 @@
 package io.heliograph.query.traceql;
 
+import com.google.common.collect.Sets;
 import io.heliograph.api.v1.FoundSpan;
 import io.heliograph.api.v1.Spanset;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.page.RowSet;
+import io.heliograph.traceql.evaluation.IntervalSpans;
 import io.heliograph.traceql.evaluation.SpansetMatches;
 import io.heliograph.traceql.evaluation.SpansetQuery;
 import io.heliograph.traceql.evaluation.TraceMatch;
 import io.heliograph.traceql.syntax.FieldValue;
 import io.heliograph.traceql.syntax.Printer;
+import io.heliograph.tracestore.extract.Projection;
 import io.heliograph.tracestore.page.SpanPage;
+import io.heliograph.tracestore.search.JoinScan;
 import io.heliograph.tracestore.search.SpanRows;
 import io.heliograph.tracestore.search.TraceMatcher;
+import io.heliograph.tracestore.search.TraceSearch;
+import io.heliograph.tracestore.span.SpanField;
 import io.heliograph.tracestore.span.SpanId;
 import io.heliograph.tracestore.span.TraceId;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Evaluates a TraceQL span query within a trace search. Confined to the call's thread. */
@@ -62,17 +70,34 @@ public final class SpansetSearch implements TraceMatcher {
     Set<TraceId> matching = new HashSet<>();
     SpanPage page = traces.page();
     for (TraceMatch match : query.evaluate(new SpanSource(traces), budget).traces()) {
-      if (isInRange(match, traces)) {
+      if (isInRange(match, traces.inRange())) {
         matching.add(page.traces().id(match.trace()));
       }
     }
     return matching;
   }
 
+  @Override
+  public Optional<OnJoin> onJoin(TraceSearch search) {
+    IntervalSpans spans = query.intervalSpans();
+    if (!spans.hasBounds() || !search.filter().equals(candidates())) {
+      return Optional.empty();
+    }
+    Projection fields =
+        Projection.of(Sets.union(query.storedFields(), Set.of(SpanField.DURATION.field())));
+    return Optional.of(
+        new OnJoin(
+            new JoinScan(search.range(), search.filter(), JoinedSource.needed(spans), fields),
+            (table, budget) ->
+                query.evaluate(new JoinedSource(table), budget).traces().stream()
+                    .filter(match -> isInRange(match, table.inRange()))
+                    .mapToInt(TraceMatch::trace)));
+  }
+
   /** A trace matches only if one of its matching spans is in the time range. */
-  private static boolean isInRange(TraceMatch match, SpanRows traces) {
+  private static boolean isInRange(TraceMatch match, RowSet inRange) {
     return match.spansets().stream()
-        .anyMatch(spanset -> spanset.rows().stream().anyMatch(traces.inRange()::contains));
+        .anyMatch(spanset -> spanset.rows().stream().anyMatch(inRange::contains));
   }
 
   @Override

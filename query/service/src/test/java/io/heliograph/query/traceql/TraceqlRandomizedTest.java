@@ -135,6 +135,50 @@ class TraceqlRandomizedTest {
     }
   }
 
+  /** These queries join only the bounding spans. A search does once it has rejected some traces. */
+  @Test
+  @Tag("slow")
+  void fieldsOfTraces_matchTheReference() {
+    try (QueryFixture fixture = new QueryFixture(directory)) {
+      for (int round = 0; round < 6; round++) {
+        send(fixture, new ArrayList<>(mostlyTree()));
+        send(fixture);
+      }
+      TraceServiceBlockingStub api = fixture.stub(TraceServiceBlockingStub.class);
+      for (String spans : List.of("true", "span:parentID = nil", "kind = server")) {
+        for (String by :
+            List.of("bucket(traceDuration), trace:failed", "rootName, rootServiceName")) {
+          check(api, "{ %s } | count_over_time() by (%s)".formatted(spans, by));
+        }
+        for (String traces : List.of("!trace:failed", "traceDuration < 60ns", "rootName = `a`")) {
+          String query = "{ %s && %s }".formatted(spans, traces);
+          check(api, query);
+          check(api, query + " | rate()");
+          for (var order :
+              List.of(
+                  SearchTracesRequest.Order.ORDER_NEWEST,
+                  SearchTracesRequest.Order.ORDER_DURATION)) {
+            var request = SearchTracesRequest.newBuilder().setQuery(query).setOrder(order);
+            assertThat(oneByOne(api, request.clone()))
+                .as("%s %s", query, order)
+                .isEqualTo(api.searchTraces(request.setLimit(1_000).build()).getTracesList());
+          }
+        }
+      }
+    }
+  }
+
+  private static List<TraceSummary> oneByOne(
+      TraceServiceBlockingStub api, SearchTracesRequest.Builder request) {
+    List<TraceSummary> traces = new ArrayList<>();
+    do {
+      SearchTracesResponse page = api.searchTraces(request.setLimit(1).build());
+      traces.addAll(page.getTracesList());
+      request.setCursor(page.getNextCursor());
+    } while (!request.getCursor().isEmpty());
+    return traces;
+  }
+
   /**
    * A trace that is one tree, except for a few further roots, missing parents, cycles and shared
    * IDs.

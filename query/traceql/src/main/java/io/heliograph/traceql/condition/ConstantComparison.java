@@ -31,7 +31,7 @@ record ConstantComparison(Sources sources) {
 
   Filter filter(FieldExpr.Field field, FieldOperator operator, FieldValue constant) {
     if (constant instanceof FieldValue.Nil) {
-      Filter exists = Filter.exists(sources.of(field));
+      Filter exists = Filter.exists(presence(field));
       return operator == FieldOperator.EQUAL ? Filter.not(exists) : exists;
     }
     if (field instanceof FieldExpr.OfPoint(_, FieldExpr.Intrinsic intrinsic, _)) {
@@ -48,6 +48,17 @@ record ConstantComparison(Sources sources) {
             stored(single(name), operator, constant),
             oneByOne(field, ConstantComparison::isArray, operator, constant))
         : stored(name, operator, constant);
+  }
+
+  /** Every query for roots tests the parent IDs, whose values are costly to read. */
+  private Field presence(FieldExpr.Field field) {
+    Field values = sources.of(field);
+    if (field instanceof FieldExpr.Intrinsic(IntrinsicField intrinsic, _, _)
+        && intrinsic == IntrinsicField.PARENT_ID) {
+      Field stored = StoredField.of(intrinsic).orElseThrow();
+      return sources.add(table -> table.spans().resolveForPresence(stored));
+    }
+    return values;
   }
 
   /** The nested set number of a parent is -1 for roots, and positive for all other spans. */

@@ -4,21 +4,31 @@ import io.heliograph.storage.filter.Filter;
 import io.heliograph.traceql.condition.CandidateFilter;
 import io.heliograph.traceql.syntax.FieldExpr;
 import io.heliograph.traceql.syntax.IntervalPoint;
+import io.heliograph.traceql.syntax.IntrinsicField;
 import io.heliograph.traceql.syntax.Printer;
 import io.heliograph.traceql.syntax.SpansetExpr;
+import io.heliograph.traceql.table.StoredField;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The spans of a trace that decide the result of a query with intervals. Immutable.
+ * The spans of a trace that decide the result of a query, so that a join by trace ID can omit the
+ * others. Immutable.
  *
  * @param needed matches them; {@link Filter#ALL} if the query needs whole traces
  * @param ambiguous {@link IntervalPairing} reads the tree if several spans of a trace match it
  * @param dependent and one matches this
+ * @param hasBounds whether the query also reads fields of the trace as a whole, such as its
+ *     duration. It then needs the roots, the first and the last span, and a failed one
  */
-public record IntervalSpans(Filter needed, Filter ambiguous, Filter dependent) {
+public record IntervalSpans(Filter needed, Filter ambiguous, Filter dependent, boolean hasBounds) {
 
   private static final IntervalSpans ALL = new IntervalSpans(Filter.ALL, Filter.NONE, Filter.NONE);
+
+  private IntervalSpans(Filter needed, Filter ambiguous, Filter dependent) {
+    this(needed, ambiguous, dependent, false);
+  }
 
   /** Whether a stage of the expression is an interval, complete or not. */
   public static boolean hasStage(SpansetExpr expression) {
@@ -29,7 +39,14 @@ public record IntervalSpans(Filter needed, Filter ambiguous, Filter dependent) {
    * @param operands the values that are read from the expression's result
    */
   public static IntervalSpans of(SpansetExpr expression, List<FieldExpr> operands) {
-    List<SpansetExpr> others = stages(expression).filter(stage -> !isPerSpan(stage)).toList();
+    List<SpansetExpr> others =
+        stages(expression)
+            .filter(stage -> !isPerSpan(stage, WholeTraceAnalysis::needsThirdSpan))
+            .toList();
+    boolean readsOtherSpans = !others.isEmpty() || needThirdSpan(operands);
+    if (readsOtherSpans && !needsTree(expression, operands)) {
+      return new IntervalSpans(selected(expression), Filter.NONE, Filter.NONE, true);
+    }
     if (others.size() > 1 || needThirdSpan(operands)) {
       return ALL;
     }
@@ -40,6 +57,23 @@ public record IntervalSpans(Filter needed, Filter ambiguous, Filter dependent) {
             && !needThirdSpan(List.of(from.condition(), to.condition()))
         ? ofPoints(from, to)
         : ALL;
+  }
+
+  private static boolean needsTree(SpansetExpr expression, List<FieldExpr> operands) {
+    return operands.stream().anyMatch(WholeTraceAnalysis::needsTree)
+        || !stages(expression).allMatch(stage -> isPerSpan(stage, WholeTraceAnalysis::needsTree));
+  }
+
+  /** Narrower than the candidates, which leave out a test for roots because it skips no page. */
+  private static Filter selected(SpansetExpr expression) {
+    boolean areRoots =
+        stages(expression)
+            .anyMatch(stage ->
+                stage instanceof SpansetExpr.Filter filter
+                    && WholeTraceAnalysis.requiresNoParentId(filter.condition()));
+    Filter hasParent = Filter.exists(StoredField.of(IntrinsicField.PARENT_ID).orElseThrow());
+    return CandidateFilter.and(
+        SpansetCandidates.ofSpans(expression), areRoots ? Filter.not(hasParent) : Filter.ALL);
   }
 
   private static IntervalSpans ofPoints(IntervalPoint from, IntervalPoint to) {
@@ -57,10 +91,14 @@ public record IntervalSpans(Filter needed, Filter ambiguous, Filter dependent) {
 
   /** The spans that either of two queries needs. */
   public IntervalSpans or(IntervalSpans other) {
+    if (equals(ALL) || other.equals(ALL)) {
+      return ALL;
+    }
     return new IntervalSpans(
         CandidateFilter.or(needed, other.needed),
         CandidateFilter.or(ambiguous, other.ambiguous),
-        CandidateFilter.or(dependent, other.dependent));
+        CandidateFilter.or(dependent, other.dependent),
+        hasBounds || other.hasBounds);
   }
 
   private static Stream<SpansetExpr> stages(SpansetExpr expression) {
@@ -70,11 +108,11 @@ public record IntervalSpans(Filter needed, Filter ambiguous, Filter dependent) {
   }
 
   /** Whether a stage selects or groups each span regardless of the others. */
-  private static boolean isPerSpan(SpansetExpr stage) {
+  private static boolean isPerSpan(SpansetExpr stage, Predicate<FieldExpr> needsOthers) {
     return switch (stage) {
-      case SpansetExpr.Filter filter -> !needThirdSpan(List.of(filter.condition()));
-      case SpansetExpr.GroupBy group -> !needThirdSpan(group.fields());
-      case SpansetExpr.Select select -> !needThirdSpan(select.fields());
+      case SpansetExpr.Filter filter -> !needsOthers.test(filter.condition());
+      case SpansetExpr.GroupBy group -> group.fields().stream().noneMatch(needsOthers);
+      case SpansetExpr.Select select -> select.fields().stream().noneMatch(needsOthers);
       case SpansetExpr.Coalesce _ -> true;
       default -> false;
     };

@@ -2,15 +2,24 @@ package io.heliograph.traceql.evaluation;
 
 import io.heliograph.traceql.syntax.FieldExpr;
 import io.heliograph.traceql.syntax.FieldOperator;
+import io.heliograph.traceql.syntax.FieldValue;
 import io.heliograph.traceql.syntax.IntrinsicField;
 import io.heliograph.traceql.syntax.SpansetExpr;
 import io.heliograph.traceql.table.StoredField;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** Determines which expressions need whole traces. */
 public final class WholeTraceAnalysis {
+
+  private static final Set<IntrinsicField> OF_TRACE =
+      Set.of(
+          IntrinsicField.TRACE_DURATION,
+          IntrinsicField.TRACE_FAILED,
+          IntrinsicField.ROOT_NAME,
+          IntrinsicField.ROOT_SERVICE);
 
   private WholeTraceAnalysis() {}
 
@@ -78,6 +87,31 @@ public final class WholeTraceAnalysis {
               case FieldExpr.Intrinsic own when own.field() == IntrinsicField.INTERVAL -> false;
               default -> needs(field);
             });
+  }
+
+  /** Whether a value depends on more than its span and the fields of its trace as a whole. */
+  static boolean needsTree(FieldExpr value) {
+    return anyField(
+        value,
+        field ->
+            needs(field)
+                && !(field instanceof FieldExpr.Intrinsic own && OF_TRACE.contains(own.field())));
+  }
+
+  /** Whether a condition holds only for spans without a parent ID. */
+  static boolean requiresNoParentId(FieldExpr condition) {
+    return conjuncts(condition).stream()
+        .anyMatch(part ->
+            part
+                    instanceof
+                    FieldExpr.Binary(
+                        var operator,
+                        FieldExpr.Intrinsic left,
+                        FieldExpr.Literal right,
+                        _)
+                && operator == FieldOperator.EQUAL
+                && left.field() == IntrinsicField.PARENT_ID
+                && right.value() instanceof FieldValue.Nil);
   }
 
   private static boolean anyField(FieldExpr value, Predicate<FieldExpr.Field> test) {

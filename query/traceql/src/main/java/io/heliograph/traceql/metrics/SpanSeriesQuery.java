@@ -167,13 +167,12 @@ public final class SpanSeriesQuery {
         : Optional.of(sources.storedFields());
   }
 
-  /** Empty unless the query has an interval stage. */
+  /** Empty unless the query has an interval stage, or a few spans of each trace are enough. */
   public Optional<IntervalSpans> intervalSpans() {
-    return hasIntervals(expression)
-        ? functions.keySet().stream()
-            .map(function -> IntervalSpans.of(function.spans(), operands(function)))
-            .reduce(IntervalSpans::or)
-        : Optional.empty();
+    return functions.keySet().stream()
+        .map(function -> IntervalSpans.of(function.spans(), operands(function)))
+        .reduce(IntervalSpans::or)
+        .filter(spans -> spans.hasBounds() || hasIntervals(expression));
   }
 
   private static boolean hasIntervals(MetricExpr expression) {

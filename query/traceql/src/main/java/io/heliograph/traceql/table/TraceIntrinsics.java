@@ -2,6 +2,7 @@ package io.heliograph.traceql.table;
 
 import io.heliograph.storage.attribute.Values;
 import io.heliograph.storage.filter.Field;
+import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.traceql.syntax.SpanStatus;
 import java.util.Arrays;
@@ -28,15 +29,17 @@ record TraceIntrinsics(SpanColumnTable spans) {
   long[] durations() {
     long[] durations = new long[spans.traceCount()];
     RowSet visible = spans.visible();
+    LongColumn starts = spans.starts();
+    LongColumn lengths = spans.durations();
     for (int trace = 0; trace < durations.length; trace++) {
       long start = Long.MAX_VALUE;
       long end = Long.MIN_VALUE;
       for (int row = visible.next(spans.firstRow(trace));
           row >= 0 && row < spans.firstRow(trace + 1);
           row = visible.next(row + 1)) {
-        long spanStart = spans.starts().at(row);
+        long spanStart = starts.at(row);
         start = Math.min(start, spanStart);
-        end = Math.max(end, Math.max(spanStart, spanStart + spans.durations().at(row)));
+        end = Math.max(end, Math.max(spanStart, spanStart + lengths.at(row)));
       }
       durations[trace] = end - start;
     }
@@ -62,7 +65,7 @@ record TraceIntrinsics(SpanColumnTable spans) {
   int[] roots() {
     int[] roots = new int[spans.rowCount()];
     RowSet visible = spans.visible();
-    RowSet children = FieldSource.rows(spans.resolve(PARENT_ID), spans.rowCount());
+    RowSet children = FieldSource.rows(spans.resolveForPresence(PARENT_ID), spans.rowCount());
     SpanOrder order = new SpanOrder(spans);
     for (int trace = 0; trace < spans.traceCount(); trace++) {
       int root = -1;

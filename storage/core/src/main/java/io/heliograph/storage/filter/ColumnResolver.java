@@ -29,6 +29,11 @@ public interface ColumnResolver {
     return resolve(field);
   }
 
+  /** Resolves a field for a test of which rows have it, so that its values may be omitted. */
+  default List<Values> resolveForPresence(Field field) {
+    return resolve(field);
+  }
+
   /**
    * Whether the index allows a row of this page to match a part of the filter; true if in doubt.
    */

@@ -199,11 +199,7 @@ public final class PageFilter {
 
   private static RowSet leaf(Leaf leaf, ColumnResolver page, RowSet among, SearchBudget budget) {
     RowSet rows = RowSet.none(page.rowCount());
-    Field field = leaf.field();
-    for (Values values :
-        leaf.test().searchesNestedStrings()
-            ? page.resolveForTextSearch(field)
-            : page.resolve(field)) {
+    for (Values values : resolve(leaf, page)) {
       RowSet wanted = values.rows().valuesOf(among, values.count());
       RowSet matching = matching(values, leaf.test(), wanted, budget);
       if (!matching.isEmpty()) {
@@ -211,6 +207,15 @@ public final class PageFilter {
       }
     }
     return rows;
+  }
+
+  private static List<Values> resolve(Leaf leaf, ColumnResolver page) {
+    if (leaf.test() instanceof ComparisonPredicates.Anything) {
+      return page.resolveForPresence(leaf.field());
+    }
+    return leaf.test().searchesNestedStrings()
+        ? page.resolveForTextSearch(leaf.field())
+        : page.resolve(leaf.field());
   }
 
   private static RowSet matching(
