@@ -8,6 +8,8 @@ const QUIET_MILLIS = 700;
 const POLL_MILLIS = 10;
 /** Requests that stay open while their page does. */
 const ENDLESS = /TailLogs|ingest-feed/;
+/** A refinement improves the first answer, which the page already shows. */
+const REFINEMENT = '"accuracy":"ACCURACY_REFINE"';
 /** The headers that the UI sets itself. */
 const OWN_HEADER = /^(x-|content-type$|cache-control$)/;
 
@@ -95,7 +97,7 @@ export async function recordLoad(
   return { openedUnixMillis, millis, requests, text, errors };
 }
 
-/** Collects all requests of a page, also for its scripts, except polls and endless streams. */
+/** Collects all requests of a page, also for its scripts, except polls, endless streams and refinements. */
 function watch(page: Page, elapsed: () => number) {
   const exchanges = new Map<Request, Exchange>();
   const isPoll = (request: Request) =>
@@ -108,7 +110,8 @@ function watch(page: Page, elapsed: () => number) {
         earlier.postData() === request.postData(),
     );
   const start = (request: Request) => {
-    if (!ENDLESS.test(request.url()) && !isPoll(request)) {
+    const isRefinement = request.postData()?.includes(REFINEMENT);
+    if (!ENDLESS.test(request.url()) && !isPoll(request) && !isRefinement) {
       exchanges.set(request, { startMillis: elapsed() });
     }
   };

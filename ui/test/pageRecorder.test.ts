@@ -14,6 +14,7 @@ const TIMEOUT_MILLIS = 60_000;
 const SCRIPTS: Readonly<Record<string, string>> = {
   "/busy": `
     void fetch("/api/ingest-feed");
+    void fetch("/api/never", { method: "POST", body: '{"accuracy":"ACCURACY_REFINE"}' });
     const poll = () => fetch("/api/status").then((one) => one.json());
     await poll();
     setInterval(poll, 100);
@@ -63,7 +64,7 @@ describe.skipIf(!hasChromium)("recording a page", () => {
     server.close();
   });
 
-  test("keeps dependent requests, and no poll, endless stream or cancelled request", async () => {
+  test("keeps dependent requests, and no poll, endless stream, refinement or cancelled request", async () => {
     const { requests, text, errors, millis } = await record("/busy");
 
     expect(requests.map((one) => one.path)).toEqual([

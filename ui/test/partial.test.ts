@@ -77,7 +77,7 @@ const SOURCES: Record<string, Record<string, readonly string[]>> = {
 /** The status bar, keys, times, and the rows of single traces. */
 const NO_AGGREGATES = "footer, kbd, time, a:has(> time)";
 
-/** What a page with a truncated response presents as complete. Runs in the browser. */
+/** Lists the parts that look complete on a page with a truncated response. Runs in the browser. */
 function unmarkedParts({ isScanning, exact }: { isScanning: boolean; exact: string[] }): string[] {
   const main = document.querySelector("main")!;
   const isChecked = (one: Element) => !exact.some((selector) => one.closest(selector));

@@ -8,9 +8,11 @@ import java.util.List;
  * The outcome of one load of a page, in Chromium or replayed. Immutable.
  *
  * @param millis from the start of the first request until the last response
- * @param problems empty if the page was complete and right
+ * @param isEstimate whether a response was an estimate; its refinement is no part of the load
+ * @param problems empty if the page was right: complete, or an estimate near the truth
  */
-public record PageLoad(long millis, long slowestRequestMillis, List<Problem> problems) {
+public record PageLoad(
+    long millis, long slowestRequestMillis, boolean isEstimate, List<Problem> problems) {
 
   public PageLoad {
     problems = List.copyOf(problems);
@@ -23,6 +25,7 @@ public record PageLoad(long millis, long slowestRequestMillis, List<Problem> pro
     return new PageLoad(
         end - start,
         requests.stream().mapToLong(one -> one.endMillis() - one.startMillis()).max().orElse(0),
+        requests.stream().anyMatch(RecordedRequest::isEstimate),
         requests.stream().flatMap(request -> request.problem().stream()).toList());
   }
 
@@ -32,7 +35,8 @@ public record PageLoad(long millis, long slowestRequestMillis, List<Problem> pro
     List<Problem> problems = new ArrayList<>(responses.problems);
     page.errors().forEach(error -> problems.add(new Problem(Kind.FAILED, error)));
     truth.check(page, problems.isEmpty()).ifPresent(problems::add);
-    return new PageLoad(responses.millis, responses.slowestRequestMillis, problems);
+    return new PageLoad(
+        responses.millis, responses.slowestRequestMillis, responses.isEstimate, problems);
   }
 
   boolean has(Kind kind) {

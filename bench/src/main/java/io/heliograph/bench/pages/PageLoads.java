@@ -89,7 +89,10 @@ public final class PageLoads {
     return page.startsWith("/") ? "`" + page + "`" : page;
   }
 
-  /** A note for each page and kind of problem, with the time and the reasons of its last load. */
+  /**
+   * A note for each page and kind of problem, with the time and the reasons of its last load. A
+   * last note lists the pages with estimates.
+   */
   public List<String> notes(String phase) {
     List<String> notes = new ArrayList<>();
     loads
@@ -113,6 +116,17 @@ public final class PageLoads {
             }
           }
         });
+    List<String> estimated =
+        loads.entries().stream()
+            .filter(load -> load.getValue().isEstimate())
+            .map(load -> rowOf(load.getKey()))
+            .distinct()
+            .toList();
+    if (!estimated.isEmpty()) {
+      notes.add(
+          "The first answer was an **estimate**, %s: %s."
+              .formatted(phase, String.join(", ", estimated)));
+    }
     return notes;
   }
 

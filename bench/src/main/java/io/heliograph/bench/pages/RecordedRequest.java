@@ -70,6 +70,17 @@ record RecordedRequest(
     return partial.isEmpty() ? Optional.empty() : problem(Kind.PARTIAL, partial.getFirst());
   }
 
+  /** Whether the response is an estimate, which is neither complete nor partial. */
+  boolean isEstimate() {
+    try (MappingIterator<JsonNode> messages = JSON.readerFor(JsonNode.class).readValues(response)) {
+      return messages.readAll().stream()
+          .anyMatch(message -> message.path("statistics").has("estimate"));
+    } catch (IOException e) {
+      // The response is reported as failed.
+      return false;
+    }
+  }
+
   /** Takes a message that has statistics. */
   private static Optional<String> whyPartial(JsonNode result) {
     // An entry of the slow query log has the statistics of an earlier query.
@@ -86,6 +97,15 @@ record RecordedRequest(
           .findFirst();
     }
     JsonNode statistics = result.path("statistics");
+    // Only a warning says that an estimate lacks data. A smaller sample lacks none.
+    if (statistics.has("estimate") && !statistics.path("complete").asBoolean()) {
+      return statistics
+          .path("warnings")
+          .valueStream()
+          .map(JsonNode::asText)
+          .filter(warning -> !warning.contains("sample"))
+          .findFirst();
+    }
     return statistics.path("complete").asBoolean() && !statistics.has("covered")
         ? Optional.empty()
         : Optional.of(covered(statistics) + statistics.path("warnings"));

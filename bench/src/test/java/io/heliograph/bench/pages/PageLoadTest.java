@@ -61,6 +61,27 @@ final class PageLoadTest {
   }
 
   @Test
+  void estimate_hasATime_andIsNamed() {
+    RecordedRequest estimate = response(SEARCH, 200, "{'statistics':{'estimate':{},'covered':{}}}");
+    PageLoads loads = new PageLoads();
+
+    loads.add("/traces", PageLoad.of(List.of(COMPLETE, estimate)));
+    loads.add("/logs", PageLoad.of(List.of(COMPLETE)));
+
+    assertThat(loads.medianMillis("/traces")).isNotNaN();
+    assertThat(loads.notes("replayed"))
+        .containsExactly("The first answer was an **estimate**, replayed: `/traces`.");
+  }
+
+  @Test
+  void estimateWithoutAShard_isPartial() {
+    String statistics = "{'estimate':{},'warnings':['the sample was reduced','no shard']}";
+
+    assertThat(response(SEARCH, 200, "{'statistics':" + statistics + "}").problem())
+        .contains(new Problem(Kind.PARTIAL, SEARCH + ": no shard"));
+  }
+
+  @Test
   void promql_isJudgedByItsWarnings() {
     String query = "MetricService/Query";
     String restarted =
@@ -106,6 +127,10 @@ final class PageLoadTest {
         "/logs   | 35.9 M records             | WRONG",
         "/logs   | 36.0 K records             | WRONG",
         "/logs   | at least 3.07 M records    | PARTIAL",
+        "/traces | ≈\u202f2,800,000 traces    |",
+        "/traces | ≈\u202f2,780,000 traces    | WRONG",
+        "/logs   | ≈\u202f37 M records        |",
+        "/logs   | ≈\u202f40 M records        | WRONG",
         "/map    | 7 traces                   |"
       })
   void total_isJudgedAgainstTheTruth(String route, String line, String kind) {
@@ -125,10 +150,10 @@ final class PageLoadTest {
   @Test
   void partialLoad_neverMakesAMedianFaster() {
     PageLoads loads = new PageLoads();
-    PageLoad partial = new PageLoad(50, 50, List.of(new Problem(Kind.PARTIAL, "limit")));
-    loads.add("/", new PageLoad(10, 10, List.of()));
-    loads.add("/logs", new PageLoad(900, 900, List.of()));
-    loads.add("/logs", new PageLoad(1_200, 1_200, List.of()));
+    PageLoad partial = new PageLoad(50, 50, false, List.of(new Problem(Kind.PARTIAL, "limit")));
+    loads.add("/", new PageLoad(10, 10, false, List.of()));
+    loads.add("/logs", new PageLoad(900, 900, false, List.of()));
+    loads.add("/logs", new PageLoad(1_200, 1_200, false, List.of()));
     loads.add("/logs", partial);
     assertThat(loads.slowestMedianMillis(loads.pages())).isEqualTo(1_200);
 
