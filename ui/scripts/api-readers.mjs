@@ -208,7 +208,7 @@ function rpcs(files, http) {
       ({ method, route }) =>
         `  "${route.pattern.value.replace(ROOT, "")}": { parameter: ${parameters(method, route)}; response: ${imports.json(method.output)} };\n`,
     );
-  const withEnvironment = methods.filter((method) => method.input.field.environment).map(nameOfRpc);
+  const withField = (name) => methods.filter((method) => method.input.field[name]).map(nameOfRpc);
   return `export interface UnaryRpcs {
 ${signatures("unary")}}
 
@@ -219,7 +219,10 @@ export interface ShortForms {
 ${shortForms.join("")}}
 
 /** The RPCs whose request has the field \`environment\`. */
-export const WITH_ENVIRONMENT: readonly string[] = [${withEnvironment.join(", ")}];
+export const WITH_ENVIRONMENT: readonly string[] = [${withField("environment").join(", ")}];
+
+/** The RPCs that can estimate. */
+export const WITH_ACCURACY: readonly string[] = [${withField("accuracy").join(", ")}];
 `;
 }
 

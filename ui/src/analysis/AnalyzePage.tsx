@@ -1,6 +1,7 @@
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
-import { useMemo } from "react";
+import { lazy, Suspense, useMemo } from "react";
 import { listLogFields } from "../api/logFacets";
+import { ESTIMATED } from "../app/queries";
 import { useSession } from "../app/session";
 import { Failure, LoadingBar, Message } from "../controls/states";
 import { problemIn } from "../editor/problem";
@@ -17,8 +18,9 @@ import { logFields, spanFields } from "./fields";
 import { GroupResults } from "./GroupResults";
 import { logQueries, selectedRecords } from "./logQueries";
 import { selectedSpans, spanQueries, traceQueryOf } from "./spanQueries";
-import { SpanTable } from "./SpanTable";
 import { useAnalysis } from "./useAnalysis";
+
+const SpanTable = lazy(async () => ({ default: (await import("./SpanTable")).SpanTable }));
 
 const ALREADY_AGGREGATED = (
   <Message title="The filter is a metrics query">
@@ -65,7 +67,9 @@ function SpanAnalysis() {
       ) : makesSeries(spans) ? (
         ALREADY_AGGREGATED
       ) : analysis.view === "spans" ? (
-        <SpanTable spans={spans} fields={fields} />
+        <Suspense fallback={<LoadingBar on />}>
+          <SpanTable spans={spans} fields={fields} />
+        </Suspense>
       ) : (
         <GroupResults builder={spanQueries(spans, analysis.by, analysis.isExact)} />
       )}
@@ -82,6 +86,7 @@ function LogAnalysis() {
   const keys = useQuery({
     queryKey: ["log keys", ...listKey],
     queryFn: ({ signal }) => listLogFields(http, range, signal),
+    meta: ESTIMATED,
     placeholderData: keepPreviousData,
   });
   // The sample also reports the position of an error in the filter.

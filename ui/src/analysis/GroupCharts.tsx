@@ -21,11 +21,12 @@ export function GroupCharts({ analysis, series, colours, ...queries }: GroupChar
   const range = useMemo(() => coveredBy(series.grid), [series]);
   const lines = useMemo(
     () =>
-      series.values.map((ofGroups) =>
+      series.values.map((ofGroups, calculation) =>
         series.groups.map((group, index) => ({
           name: group.map(valueName).join(", ") || "all",
           colour: colours.get(keyOf(group)) ?? "",
           values: ofGroups[index],
+          band: series.bands?.[calculation][index],
         })),
       ),
     [series, colours],

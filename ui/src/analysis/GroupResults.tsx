@@ -1,8 +1,10 @@
 import { useQuery } from "@tanstack/react-query";
-import { useMemo } from "react";
-import { isPartial } from "../api/completeness";
+import { lazy, Suspense, useMemo } from "react";
+import { coverageOfResult } from "../api/completeness";
 import { BasedOn } from "../app/pageStatus";
+import { ESTIMATED } from "../app/queries";
 import { useSession } from "../app/session";
+import { useSteady } from "../app/steady";
 import { usePalette } from "../app/theme";
 import { Accuracy } from "../controls/Accuracy";
 import { ExportButton } from "../controls/ExportButton";
@@ -14,13 +16,14 @@ import { formatCount } from "../time/format";
 import { groupsCsv, seriesCsv } from "./csvTables";
 import { evaluator, largestError, windowOf } from "./evaluate";
 import { GeneratedQueries } from "./GeneratedQueries";
-import { GroupCharts } from "./GroupCharts";
 import { GROUPS_MAX, loadAllGroups, loadTopGroups, sortedRows, TOP_GROUPS } from "./groupRows";
 import { CHARTED_MAX, loadGroupSeries, stepsOf } from "./groupSeries";
 import { GroupTable, SHOWN_MAX } from "./GroupTable";
 import { isComplete, keyOf, type QueryBuilder } from "./model";
 import { useAnalysis } from "./useAnalysis";
 import css from "./analysis.module.css";
+
+const GroupCharts = lazy(async () => ({ default: (await import("./GroupCharts")).GroupCharts }));
 
 /** The generated queries and their results: the table of groups, and optionally its charts. */
 export function GroupResults({ builder }: { readonly builder: QueryBuilder }) {
@@ -29,7 +32,7 @@ export function GroupResults({ builder }: { readonly builder: QueryBuilder }) {
     () => ({ ...chosen, calculations: chosen.calculations.filter(isComplete) }),
     [chosen],
   );
-  const { table, rows, hasMany, chart } = useGroups(builder, analysis);
+  const { table, rows, hasMany, chart, loadRows, loadSeries } = useGroups(builder, analysis);
   const { range } = useSession();
   const palette = usePalette();
   const series = analysis.view === "chart" ? chart.data : undefined;
@@ -43,6 +46,15 @@ export function GroupResults({ builder }: { readonly builder: QueryBuilder }) {
   }, [series, analysis.by, palette]);
   const failed = table.error ? table : chart.error ? chart : undefined;
   const percentileError = largestError([table.data ?? undefined, series]);
+  const { isPartial, isTruncated } = coverageOfResult(table.data);
+  // An export has no estimates, so it repeats their queries exactly.
+  const csv = async (signal: AbortSignal) =>
+    series
+      ? seriesCsv(analysis, coverageOfResult(series).isEstimate ? await loadSeries(signal) : series)
+      : groupsCsv(
+          analysis,
+          coverageOfResult(table.data).isEstimate ? await loadRows(signal) : rows,
+        );
   return (
     <>
       <LoadingBar on={table.isFetching || chart.isFetching} />
@@ -67,20 +79,22 @@ export function GroupResults({ builder }: { readonly builder: QueryBuilder }) {
             <>
               {series && (
                 <BasedOn results={[series]}>
-                  <GroupCharts
-                    builder={builder}
-                    hasMany={hasMany}
-                    analysis={analysis}
-                    series={series}
-                    colours={colours}
-                  />
+                  <Suspense fallback={<LoadingBar on />}>
+                    <GroupCharts
+                      builder={builder}
+                      hasMany={hasMany}
+                      analysis={analysis}
+                      series={series}
+                      colours={colours}
+                    />
+                  </Suspense>
                 </BasedOn>
               )}
               <div className={css.bar}>
                 <span className="text3 grow">
-                  {isPartial(table.data) && "At least "}
+                  {isPartial && "At least "}
                   {formatCount(rows.length)} {rows.length === 1 ? "group" : "groups"}.
-                  {isPartial(table.data) && " The values are from the data that was read."}
+                  {isTruncated && " The values are from the data that was read."}
                   {rows.length > SHOWN_MAX && ` The table shows the first ${SHOWN_MAX}.`}
                   {series && hasMany && ` The charts show the first ${CHARTED_MAX}.`}
                   {rows.some((row) => row.hasTooFew.includes(true)) &&
@@ -93,9 +107,7 @@ export function GroupResults({ builder }: { readonly builder: QueryBuilder }) {
                     end={range.end}
                     format="csv"
                     title={series ? "Download the values of the charts" : "Download the groups"}
-                    content={async () =>
-                      series ? seriesCsv(analysis, series) : groupsCsv(analysis, rows)
-                    }
+                    content={csv}
                   >
                     Export CSV
                   </ExportButton>
@@ -132,25 +144,38 @@ function useGroups(
     queryKey: ["all groups", subject, ...key],
     queryFn: ({ signal }) => loadAllGroups(request(signal)),
     enabled: calculations.length > 0,
+    meta: ESTIMATED,
     placeholderData,
   });
   const top = useQuery({
     queryKey: ["top groups", subject, order, ...key],
     queryFn: ({ signal }) => loadTopGroups(request(signal), order),
     enabled: all.data === null,
+    meta: ESTIMATED,
     placeholderData,
   });
   const table = all.data === null ? top : all;
-  const rows = useMemo(() => sortedRows(table.data?.rows ?? [], order), [table.data, order]);
+  const steady = useSteady(coverageOfResult(table.data).origin, order);
+  const rows = useMemo(
+    () => steady.order(sortedRows(table.data?.rows ?? [], order), (row) => row.key),
+    [table.data, order, steady],
+  );
+  const loadRows = async (signal: AbortSignal) => {
+    const found =
+      (await loadAllGroups(request(signal))) ?? (await loadTopGroups(request(signal), order));
+    return sortedRows(found.rows, order);
+  };
   const groups = rows.slice(0, CHARTED_MAX).map((row) => row.group);
   const hasMany = rows.length > CHARTED_MAX;
+  const loadSeries = (signal: AbortSignal) =>
+    loadGroupSeries({ ...request(signal), groups, hasOthers: hasMany, grid: stepsOf(range) });
   const chart = useQuery({
     queryKey: ["group series", subject, groups.map(keyOf).sort(), view, ...key],
-    queryFn: ({ signal }) =>
-      loadGroupSeries({ ...request(signal), groups, hasOthers: hasMany, grid: stepsOf(range) }),
+    queryFn: ({ signal }) => loadSeries(signal),
+    meta: ESTIMATED,
     enabled: view === "chart" && groups.length > 0 && !table.isPlaceholderData,
     placeholderData,
     structuralSharing: false,
   });
-  return { table, rows, hasMany, chart };
+  return { table, rows, hasMany, chart, loadRows, loadSeries };
 }

@@ -1,6 +1,7 @@
 import { Link } from "@tanstack/react-router";
+import { useCoverage } from "../app/pageStatus";
 import type { AnalyzeSearch } from "../app/search";
-import { AtLeast } from "../controls/partial";
+import { Figure } from "../controls/Figure";
 import { plainText } from "../controls/plainText";
 import sections from "../controls/sections.module.css";
 import { withCondition } from "../query/traceQuery";
@@ -49,7 +50,11 @@ export function GroupTable({ analysis, builder, rows, colours }: GroupTableProps
     signal === "spans" && analysis.isExact && quantileOf(calculation.function) !== undefined;
   const direction = order.isAscending ? "ascending" : "descending";
   return (
-    <table className={`${sections.table} ${css.table}`} aria-label="Groups">
+    <table
+      className={`${sections.table} ${css.table}`}
+      aria-label="Groups"
+      data-steady={useCoverage().origin !== "" || undefined}
+    >
       <thead>
         <tr>
           {[...[...by, ...calculations.map(nameOf)].entries()].map(([column, name]) => (
@@ -70,7 +75,7 @@ export function GroupTable({ analysis, builder, rows, colours }: GroupTableProps
         </tr>
       </thead>
       <tbody>
-        {rows.slice(0, SHOWN_MAX).map(({ key, group, values, hasTooFew }) => (
+        {rows.slice(0, SHOWN_MAX).map(({ key, group, values, intervals, hasTooFew }) => (
           <tr key={key}>
             {group.map((value, index) => (
               <td key={by[index]} className={sections.address} title={plainText(value.text)}>
@@ -82,12 +87,18 @@ export function GroupTable({ analysis, builder, rows, colours }: GroupTableProps
             ))}
             {[...values.entries()].map(([index, value]) => (
               <td key={index} className={by.length + index === 0 ? sections.address : undefined}>
-                {calculations[index].function === "count" && <AtLeast />}
-                {formatValue(
-                  value,
-                  unitOf(signal, calculations[index]),
-                  showsAllDigits(calculations[index]),
-                )}
+                <Figure
+                  value={value}
+                  interval={intervals?.[index]}
+                  format={(one) =>
+                    formatValue(
+                      one,
+                      unitOf(signal, calculations[index]),
+                      showsAllDigits(calculations[index]),
+                    )
+                  }
+                  isCount={calculations[index].function === "count"}
+                />
                 {hasTooFew[index] && <span title="Too few values for this percentile">*</span>}
               </td>
             ))}

@@ -1,3 +1,4 @@
+import { readConfidenceIntervals, type ConfidenceIntervals } from "../api/generated/readers/common";
 import type { HttpClient } from "../api/http";
 import { queryLogs } from "../api/logql";
 import { gridEnd, type TimeGrid } from "../api/queried";
@@ -12,6 +13,7 @@ interface GroupSeries {
   readonly group: Group;
   readonly times: readonly UnixNanos[];
   readonly values: readonly number[];
+  readonly confidence?: ConfidenceIntervals | undefined;
   /** Whether a percentile of spans has too few values in the last step. */
   readonly hasTooFew?: boolean;
 }
@@ -66,6 +68,7 @@ export function evaluator(
           })),
           times: (one.timesUnixNano ?? []).map(readTime),
           values: (one.values ?? []).map(Number),
+          confidence: one.confidence && readConfidenceIntervals(one.confidence),
         };
       }),
       statistics: [response.statistics],

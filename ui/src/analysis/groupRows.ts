@@ -1,3 +1,4 @@
+import { intervalAt, type Interval } from "../api/intervals";
 import { evaluateFor, largestError, type Evaluate, type Evaluated } from "./evaluate";
 import { keyOf, type Calculation, type Group, type Order, type QueryBuilder } from "./model";
 
@@ -10,6 +11,8 @@ export interface GroupRow {
   readonly group: Group;
   /** One per calculation; NaN if the group has no numeric value. */
   readonly values: readonly number[];
+  /** One per calculation; undefined unless the result is an estimate. */
+  readonly intervals?: readonly (Interval | undefined)[];
   /** One per calculation: whether the group has too few values for that percentile. */
   readonly hasTooFew: readonly boolean[];
 }
@@ -81,6 +84,10 @@ function rowsOf(
       values: columns.map(
         (column, index) => column.get(key)?.values.at(-1) ?? (isCount(index) ? 0 : NaN),
       ),
+      intervals: columns.map((column) => {
+        const found = column.get(key);
+        return found && intervalAt(found.confidence, found.values.length - 1);
+      }),
       hasTooFew: columns.map((column) => column.get(key)?.hasTooFew ?? false),
     }))
     .filter((row) =>

@@ -1,6 +1,6 @@
 import { coverageOf } from "../api/completeness";
 import { coversStep, type TimeGrid } from "../api/queried";
-import { stepNanosFor } from "../series/chartData";
+import { stepNanosFor, type Line } from "../series/chartData";
 import type { ResolvedRange } from "../time/range";
 import { unixNanos } from "../time/units";
 import { evaluateFor, largestError, windowOf, type Evaluate } from "./evaluate";
@@ -15,6 +15,8 @@ export interface GroupSeries {
   readonly groups: readonly Group[];
   /** By calculation, group and step; NaN where there is no value. */
   readonly values: readonly (readonly Float64Array[])[];
+  /** By calculation and group: the confidence intervals of an estimate. */
+  readonly bands?: readonly (readonly Line["band"][])[];
   readonly percentileError: number | undefined;
 }
 
@@ -46,19 +48,28 @@ export async function loadGroupSeries(request: SeriesRequest): Promise<GroupSeri
       return hasOthers ? evaluateFor(groups, run) : run();
     }),
   );
-  const values = results.map(({ series, statistics }, index) => {
+  const lines = results.map(({ series, statistics }, index) => {
     const coverage = coverageOf(statistics);
     const byKey = new Map(series.map((one) => [keyOf(one.group), one]));
     return groups.map((group) => {
-      const steps = new Float64Array(grid.steps).map((_, step) =>
-        calculations[index].function === "count" && coversStep(coverage, grid, step) ? 0 : NaN,
-      );
-      const found = byKey.get(keyOf(group));
-      found?.times.forEach((time, point) => {
-        steps[Math.round(Number(time - grid.start) / grid.stepNanos)] = found.values[point];
-      });
-      return steps;
+      const { times = [], values = [], confidence } = byKey.get(keyOf(group)) ?? {};
+      const bySteps = (points: readonly number[]) => {
+        const steps = new Float64Array(grid.steps).map((_, step) =>
+          calculations[index].function === "count" && coversStep(coverage, grid, step) ? 0 : NaN,
+        );
+        times.forEach((time, point) => {
+          steps[Math.round(Number(time - grid.start) / grid.stepNanos)] = points[point];
+        });
+        return steps;
+      };
+      const band = confidence && {
+        low: bySteps(confidence.lower),
+        high: bySteps(confidence.upper),
+      };
+      return { values: bySteps(values), band };
     });
   });
-  return { grid, groups, values, percentileError: largestError(results) };
+  const values = lines.map((ofGroups) => ofGroups.map((one) => one.values));
+  const bands = lines.map((ofGroups) => ofGroups.map((one) => one.band));
+  return { grid, groups, values, bands, percentileError: largestError(results) };
 }

@@ -34,7 +34,15 @@ test("a result has the coverage of a response that its code ignores", async () =
     await coverageAfter([{ statistics: limited(40, 60) }], (signal) =>
       http.call("TraceService/QueryTraceMetrics", {}, signal),
     ),
-  ).toEqual({ isPartial: true, covered: { start: 40n, end: 60n }, warnings: ["row limit"] });
+  ).toEqual({
+    isPartial: true,
+    isTruncated: true,
+    isEstimate: false,
+    isPending: false,
+    origin: "",
+    covered: { start: 40n, end: 60n },
+    warnings: ["row limit"],
+  });
 });
 
 test.each([

@@ -1,5 +1,5 @@
 import type { ResolvedRange } from "../time/range";
-import type { QueryStatisticsJson } from "./generated/heliograph/v1/common_pb";
+import type { AccuracyJson, QueryStatisticsJson } from "./generated/heliograph/v1/common_pb";
 import { readStatistics, type Statistics } from "./statistics";
 
 /*
@@ -10,11 +10,22 @@ import { readStatistics, type Statistics } from "./statistics";
  * For example, the Traces plot sends two queries with one signal. One is complete, and the other
  * stops at a limit after 11:40 to 12:00. The function that builds the heatmap looks at neither
  * status, but `coverageOf(statisticsOf(heatmap))` is partial and covers 11:40 to 12:00.
+ *
+ * The accuracy travels the other way: `HttpClient` adds that of the signal's load to each request.
  */
 
 /** How much of the requested data some responses have read. */
 export interface Coverage {
+  /** Whether any response is not complete, for either of the next two reasons. */
   readonly isPartial: boolean;
+  /** Whether data is missing, so that counts are lower bounds. */
+  readonly isTruncated: boolean;
+  /** Whether values outside `covered` come from a sample, so that they may be too high or too low. */
+  readonly isEstimate: boolean;
+  /** Whether a query could not use a sample, so that its steps outside `covered` have no value yet. */
+  readonly isPending: boolean;
+  /** Identifies the estimates that the responses are or replace; empty if there are none. */
+  readonly origin: string;
   /**
    * The range whose steps are exact; it can be empty. Undefined if the result is complete, or if
    * any step may lack data, as with corrupt files or an unavailable shard.
@@ -24,19 +35,28 @@ export interface Coverage {
   readonly warnings: readonly string[];
 }
 
-const ofLoads = new WeakMap<AbortSignal, Statistics[]>();
+const ofLoads = new WeakMap<AbortSignal, { list: Statistics[]; accuracy?: AccuracyJson }>();
 const ofResults = new WeakMap<object, readonly Statistics[]>();
 
 /** Adds to a list the statistics of the responses to all later requests with this signal. */
-export function collect(signal: AbortSignal, list: Statistics[]): AbortSignal {
-  ofLoads.set(signal, list);
+export function collect(
+  signal: AbortSignal,
+  list: Statistics[],
+  accuracy?: AccuracyJson,
+): AbortSignal {
+  ofLoads.set(signal, { list, accuracy });
   return signal;
+}
+
+/** The accuracy that a signal's load asks for; undefined if the load never uses estimates. */
+export function accuracyOf(signal: AbortSignal | undefined): AccuracyJson | undefined {
+  return signal && ofLoads.get(signal)?.accuracy;
 }
 
 /** Adds statistics to the load that a signal belongs to. */
 export function report(signal: AbortSignal | undefined, statistics: readonly Statistics[]): void {
   if (signal) {
-    ofLoads.get(signal)?.push(...statistics);
+    ofLoads.get(signal)?.list.push(...statistics);
   }
 }
 
@@ -65,9 +85,10 @@ export function statisticsOf(result: unknown): readonly Statistics[] {
 export async function tracked<T>(
   load: (signal: AbortSignal) => Promise<T>,
   signal = new AbortController().signal,
+  accuracy?: AccuracyJson,
 ): Promise<T> {
   const statistics: Statistics[] = [];
-  return marked(await load(collect(signal, statistics)), statistics);
+  return marked(await load(collect(signal, statistics, accuracy)), statistics);
 }
 
 /** Makes the result of another load, such as a cached query, a part of the load with this signal. */
@@ -91,6 +112,9 @@ const PROMQL_PATH = /\/prometheus\/|\/MetricService\/(Query|ListSeries|ListLabel
 /** The warnings of a PromQL result that has read all stored data. */
 const NOT_PARTIAL = /^(PromQL warning: |retention rules have removed )/;
 
+/** Log facets and patterns also report an estimate in a warning, for older clients. */
+const SAMPLED = "counts are estimated from a sample";
+
 /** Reads the completeness of a response, or of one message of a stream; empty if it states none. */
 export function readCompleteness(path: string, json: ResponseJson): Statistics[] {
   if (PROMQL_PATH.test(path)) {
@@ -98,7 +122,9 @@ export function readCompleteness(path: string, json: ResponseJson): Statistics[]
     return [readStatistics({ complete: warnings.every((one) => NOT_PARTIAL.test(one)), warnings })];
   }
   const { statistics } = json.summary ?? json;
-  const warnings = [...(statistics?.warnings ?? []), ...(json.metrics?.warnings ?? [])];
+  const warnings = [...(statistics?.warnings ?? []), ...(json.metrics?.warnings ?? [])].filter(
+    (one) => !(statistics?.estimate && one.startsWith(SAMPLED)),
+  );
   return statistics ? [readStatistics({ ...statistics, warnings })] : [];
 }
 
@@ -109,6 +135,12 @@ export function coverageOf(all: readonly Statistics[]): Coverage {
   const isKnown = ranges.length > 0 && ranges.every((one) => one.end > 0n);
   return {
     isPartial: partial.length > 0,
+    isTruncated: partial.some((one) => !one.estimate),
+    isEstimate: all.some((one) => one.estimate),
+    isPending: all.some(
+      ({ estimate }) => estimate?.sampledItems === 0 && estimate.representedItems > 0,
+    ),
+    origin: [...new Set(all.flatMap((one) => one.origin ?? []))].join(),
     covered: isKnown ? ranges.reduce(intersection) : undefined,
     warnings: [...new Set([...partial, ...all].flatMap((one) => one.warnings))],
   };
@@ -118,6 +150,10 @@ function intersection(a: ResolvedRange, b: ResolvedRange): ResolvedRange {
   const start = a.start > b.start ? a.start : b.start;
   const end = a.end < b.end ? a.end : b.end;
   return { start: start < end ? start : end, end };
+}
+
+export function coverageOfResult(result: unknown): Coverage {
+  return coverageOf(statisticsOf(result));
 }
 
 export function isPartial(result: unknown): boolean {

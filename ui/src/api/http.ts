@@ -1,6 +1,11 @@
 import { BASE_PATH } from "./base";
-import { readCompleteness, report } from "./completeness";
-import type { ShortForms, StreamingRpcs, UnaryRpcs } from "./generated/rpcs";
+import { accuracyOf, readCompleteness, report } from "./completeness";
+import {
+  WITH_ACCURACY,
+  type ShortForms,
+  type StreamingRpcs,
+  type UnaryRpcs,
+} from "./generated/rpcs";
 import { notifySessionChange } from "./sessionChanges";
 
 /** Selects the tenant of a request; without it the default tenant is used. */
@@ -156,9 +161,10 @@ export class HttpClient {
   }
 
   private post(path: string, body: object, signal?: AbortSignal, headers = {}): Promise<Response> {
+    const canEstimate = WITH_ACCURACY.includes(path.slice(ROOT.length + 1));
     return this.send(path, {
       method: "POST",
-      body: JSON.stringify(body),
+      body: JSON.stringify(canEstimate ? { ...body, accuracy: accuracyOf(signal) } : body),
       headers: { "content-type": "application/json", ...headers },
       signal,
     });

@@ -1,5 +1,6 @@
 import type { ResolvedRange } from "../time/range";
 import { typeOf, valueText, type AttributeType } from "./attribute";
+import { accuracyOf } from "./completeness";
 import type { AttributeLevelJson } from "./generated/heliograph/v1/common_pb";
 import type { LogFacetJson } from "./generated/heliograph/v1/log_pb";
 import { readAttributeKey } from "./generated/readers/common";
@@ -40,6 +41,10 @@ interface LogSelection {
   readonly query: string;
 }
 
+/** Facets and patterns use a sample by default, and have no accuracy. */
+const exactness = (signal: AbortSignal | undefined) =>
+  accuracyOf(signal) === "ACCURACY_UNSPECIFIED" ? { exact: true } : {};
+
 /** @param fields by their names in the search box; none for all */
 export async function getLogFacets(
   http: HttpClient,
@@ -49,7 +54,11 @@ export async function getLogFacets(
   signal?: AbortSignal,
 ): Promise<LogFacets> {
   const request = { range: timeRangeJson(selection.range), query: selection.query, fields, limit };
-  const json = await http.call("LogService/GetLogFacets", request, signal);
+  const json = await http.call(
+    "LogService/GetLogFacets",
+    { ...request, ...exactness(signal) },
+    signal,
+  );
   return {
     facets: (json.facets ?? []).map(readFacet),
     total: readCount(json.total),
@@ -104,7 +113,11 @@ export async function getLogPatterns(
 ): Promise<LogPatterns> {
   const query = selection.isLogql ? { logql: selection.query } : { query: selection.query };
   const request = { range: timeRangeJson(selection.range), ...query, limit, buckets };
-  const json = await http.call("LogService/GetLogPatterns", request, signal);
+  const json = await http.call(
+    "LogService/GetLogPatterns",
+    { ...request, ...exactness(signal) },
+    signal,
+  );
   const examples = new Map(readLogBatch(json.examples).map((one) => [one.id, one]));
   return {
     patterns: (json.patterns ?? []).map((one) => ({

@@ -8,8 +8,10 @@ import type {
   SearchLogsRequestJson,
   SearchLogsResponseJson,
 } from "./generated/heliograph/v1/log_pb";
+import { readConfidenceIntervals } from "./generated/readers/common";
 import { readQueryReading, type QueryReading } from "./generated/readers/log";
 import type { HttpClient } from "./http";
+import { intervalAt, marginOf, type Interval } from "./intervals";
 import { timeRangeJson } from "./traces";
 import { readCount, readId, readText, readTime } from "./wire";
 
@@ -197,6 +199,8 @@ export interface LogHistogramBucket {
   readonly end: UnixNanos;
   /** In the order of SEVERITY_RANGES. */
   readonly counts: readonly number[];
+  /** The margin of the sum of the counts. Set only if they are estimated. */
+  readonly margin?: number | undefined;
 }
 
 export interface LogHistogram {
@@ -204,6 +208,8 @@ export interface LogHistogram {
   /** Adjacent, and oldest first. Those that the query did not read completely are omitted. */
   readonly buckets: readonly LogHistogramBucket[];
   readonly total: number;
+  /** Of an estimated total. */
+  readonly interval?: Interval | undefined;
 }
 
 export async function getLogHistogram(
@@ -219,13 +225,16 @@ export async function getLogHistogram(
     buckets,
   };
   const json = await http.call("LogService/GetLogHistogram", request, signal);
+  const confidence = readConfidenceIntervals(json.confidence);
   return {
     range: search.range,
-    buckets: (json.buckets ?? []).map((one) => ({
+    buckets: (json.buckets ?? []).map((one, bucket) => ({
       start: readTime(one.startUnixNano),
       end: readTime(one.endUnixNano),
       counts: SEVERITY_RANGES.map((_, index) => readCount(one.counts?.[index])),
+      margin: marginOf(intervalAt(confidence, bucket)) || undefined,
     })),
     total: readCount(json.total),
+    interval: intervalAt(readConfidenceIntervals(json.totalConfidence), 0),
   };
 }

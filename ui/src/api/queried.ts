@@ -3,6 +3,7 @@ import type { QueryResponseJson } from "./generated/heliograph/v1/metric_pb";
 import { readEvaluationStatistics, type EvaluationStatistics } from "./generated/readers/metric";
 import type { ResolvedRange } from "../time/range";
 import { unixNanos, type UnixNanos } from "../time/units";
+import type { Interval } from "./intervals";
 
 /** The evaluation timestamps of a query. */
 export interface TimeGrid {
@@ -28,6 +29,9 @@ export interface SeriesFrame {
   readonly labels: readonly Labels[];
   /** Series after series, one value a time; NaN where there is none. */
   readonly values: Float64Array;
+  /** Of an estimate: the bounds of the confidence intervals, in the layout of `values`. */
+  readonly lower?: Float64Array | undefined;
+  readonly upper?: Float64Array | undefined;
   readonly histograms: HistogramCells | undefined;
   /** The result is correct but may be surprising. */
   readonly infos: readonly string[];
@@ -64,20 +68,37 @@ export function valuesOf(frame: SeriesFrame, series: number): Float64Array {
   return frame.values.subarray(series * frame.grid.steps, (series + 1) * frame.grid.steps);
 }
 
+/** The confidence intervals of one series, by step; undefined unless the frame is an estimate. */
+export function bandOf(frame: SeriesFrame, series: number) {
+  const of = (values: Float64Array) => valuesOf({ ...frame, values }, series);
+  return frame.lower && frame.upper && { low: of(frame.lower), high: of(frame.upper) };
+}
+
+export function intervalIn(band: ReturnType<typeof bandOf>, step: number): Interval | undefined {
+  return band && band.low[step] <= band.high[step] ? [band.low[step], band.high[step]] : undefined;
+}
+
 export function readFrame(json: QueryResponseJson | undefined, grid: TimeGrid): SeriesFrame {
   const series = json?.series ?? [];
   const plain = series.filter((one) => (one.values ?? []).length > 0);
-  const values = new Float64Array(plain.length * grid.steps).fill(NaN);
-  plain.forEach((one, index) => {
-    const times = one.timesUnixNano ?? [];
-    (one.values ?? []).forEach((value, k) => {
-      values[index * grid.steps + stepOf(grid, times[k])] = Number(value);
+  const read = (field: (one: (typeof series)[number]) => readonly unknown[] | undefined) => {
+    const values = new Float64Array(plain.length * grid.steps).fill(NaN);
+    plain.forEach((one, index) => {
+      const times = one.timesUnixNano ?? [];
+      field(one)?.forEach((value, k) => {
+        values[index * grid.steps + stepOf(grid, times[k])] = Number(value);
+      });
     });
-  });
+    return values;
+  };
   return {
     grid,
     labels: plain.map((one) => one.labels ?? {}),
-    values,
+    values: read((one) => one.values),
+    ...(plain.some((one) => one.confidence) && {
+      lower: read((one) => one.confidence?.lower),
+      upper: read((one) => one.confidence?.upper),
+    }),
     histograms: readHistograms(series, grid),
     infos: json?.infos ?? [],
     evaluation: readEvaluationStatistics(json?.statistics),

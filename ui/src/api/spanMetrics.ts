@@ -28,6 +28,7 @@ export async function querySpanMetrics(
     ),
     timesUnixNano: one.timesUnixNano,
     values: one.values,
+    confidence: one.confidence,
   }));
   return {
     ...readFrame({ series }, grid),

@@ -11,7 +11,8 @@ import {
 export type { SpanSeriesResult };
 
 /** A series without the counts that only percentiles have. */
-export type SpanSeries = Omit<TraceMetricSeries, "valueCounts" | "minValueCount">;
+export type SpanSeries = Omit<TraceMetricSeries, "valueCounts" | "minValueCount" | "confidence"> &
+  Partial<Pick<TraceMetricSeries, "confidence">>;
 
 export interface SpanSeriesRequest {
   /** TraceQL that ends with a function of series, such as `{} | rate()`. */

@@ -1,5 +1,9 @@
-import type { QueryStatistics as Statistics } from "./generated/readers/common";
+import type { QueryStatistics } from "./generated/readers/common";
+
+export { readQueryStatistics as readStatistics } from "./generated/readers/common";
 
 /** The cost of a query and whether its result is complete. */
-export { readQueryStatistics as readStatistics } from "./generated/readers/common";
-export type { Statistics };
+export interface Statistics extends QueryStatistics {
+  /** Set by the UI, and equal for an estimate and all its refinements. */
+  readonly origin?: string;
+}

@@ -51,6 +51,8 @@ export class Clock {
   private pauses = 0;
   /** The page from which the current trace was opened. */
   private beforeTrace: HistoryEntry | undefined;
+  /** The number of refreshes that the user has caused. */
+  refreshes = 0;
 
   readonly read = (): Reading => this.reading;
 
@@ -60,7 +62,10 @@ export class Clock {
   };
 
   /** Advances to the present, at the user's request. */
-  readonly refresh = (): void => this.advance(0);
+  readonly refresh = (): void => {
+    this.refreshes++;
+    this.advance(0);
+  };
 
   /** Advances to the present, for a periodic refresh. */
   readonly tick = (): void => {

@@ -4,7 +4,7 @@ import {
   type Query,
   type QueryCache,
 } from "@tanstack/react-query";
-import { collect, isObject, isPartial, marked, statisticsOf } from "../api/completeness";
+import { collect, coverageOfResult, isObject, marked, statisticsOf } from "../api/completeness";
 import { ApiError } from "../api/http";
 import type { Statistics } from "../api/statistics";
 
@@ -14,27 +14,38 @@ export const BACKGROUND = { isBackground: true };
 /** The `meta` of a query whose component explains the warnings of a complete result itself. */
 export const OWN_WARNINGS = { hasOwnWarnings: true };
 
+/** The `meta` of a query whose result is only displayed, and so may begin as an estimate. */
+export const ESTIMATED = { allowsEstimates: true };
+
+/** The `meta` of a list of completions, which a sample can provide. It is never refined. */
+export const COMPLETIONS = { ...BACKGROUND, ...ESTIMATED };
+
 /** The query options that mark every cached result with the statistics of its responses. */
 export const TRACKING: DefaultOptions["queries"] = {
   // Of all options, only this one wraps every query function. It stores nothing.
   persister: async (load, context, query) => {
     const statistics = query.state.fetchMeta?.fetchMore ? [...statisticsOf(query.state.data)] : [];
+    const accuracy = query.meta?.allowsEstimates ? "ACCURACY_ESTIMATE" : undefined;
     // Reading the signal makes a query cancellable, so it is read only if the function reads it.
-    const signal = () => collect(context.signal, statistics);
+    const signal = () => collect(context.signal, statistics, accuracy);
     if (query.queryType === "infinite") {
       // The pages get the same signal, but not from this context.
       signal();
     }
     const data = await load(Object.create(context, { signal: { get: signal } }));
     const all = [...new Set([...statistics, ...statisticsOf(data)])];
-    marked(isObject(data) ? data : query, all);
+    const origin = accuracy && query.queryHash;
+    marked(
+      isObject(data) ? data : query,
+      all.map((one) => (one.estimate ? { ...one, origin } : one)),
+    );
     return data;
   },
   // A persister would change the default.
   networkMode: "online",
   // Equal values can differ in completeness, and then need different identities.
   structuralSharing: (before, data) =>
-    isPartial(before) || isPartial(data)
+    [before, data].flatMap(statisticsOf).some((one) => !one.complete || one.estimate)
       ? data
       : marked(replaceEqualDeep(before, data), statisticsOf(data)),
 };
@@ -73,11 +84,11 @@ export function statusesIn(cache: QueryCache): RequestStatus[] {
   );
 }
 
-export function hasPartialResult(query: Query): boolean {
-  return isPartial(markedPartOf(query));
+export function hasTruncatedResult(query: Query): boolean {
+  return coverageOfResult(markedPartOf(query)).isTruncated;
 }
 
 /** A primitive result cannot have a mark, so its query has it. */
-function markedPartOf(query: Query): unknown {
+export function markedPartOf(query: Query): unknown {
   return isObject(query.state.data) ? query.state.data : query;
 }

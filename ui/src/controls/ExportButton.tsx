@@ -15,7 +15,10 @@ interface ExportButtonProps {
   readonly end: UnixNanos;
   readonly format: keyof typeof TYPES;
   readonly title: string;
-  /** Its requests must use the signal. Without requests, the file is as complete as the page. */
+  /**
+   * Its requests must use the signal. Without requests, the file is as complete as the page,
+   * so it must repeat the queries of any estimates.
+   */
   readonly content: (signal: AbortSignal) => Promise<string>;
   readonly children: React.ReactNode;
 }
@@ -34,7 +37,7 @@ export function ExportButton({
   const saving = useMutation({
     mutationFn: async () => {
       const file = await tracked(async (signal) => ({ text: await content(signal) }));
-      if (statisticsOf(file).length > 0 ? isPartial(file) : shown.isPartial) {
+      if (statisticsOf(file).length > 0 ? isPartial(file) : shown.isTruncated) {
         download(`${name}-partial.${format}`, TYPES[format], withPartialField(file.text, format));
       } else {
         download(`${name}.${format}`, TYPES[format], file.text);

@@ -1,9 +1,12 @@
-import { useState } from "react";
+import { lazy, Suspense, useState } from "react";
+import { coverageOf } from "../api/completeness";
 import type { Statistics } from "../api/statistics";
 import { usePageStatus } from "../app/pageStatus";
 import { formatBytes, formatCount, formatRough } from "../time/format";
 import css from "./controls.module.css";
 import { Kbd } from "./text";
+
+const Refinement = lazy(() => import("./Refinement"));
 
 interface KeyHint {
   readonly keys: readonly string[];
@@ -22,11 +25,17 @@ interface StatusBarProps {
 /** The status line below a page: result completeness, query cost and keyboard shortcuts. */
 export function StatusBar({ children, keys = NO_KEYS, cost }: StatusBarProps) {
   const { statistics } = usePageStatus();
+  // The refinement keeps its state while an automatic refresh replaces all results.
+  const [hasEstimated, setEstimated] = useState(false);
+  if (!hasEstimated && coverageOf(statistics).isEstimate) {
+    setEstimated(true);
+  }
   return (
     <footer className={css.status}>
       {children}
       <Completeness />
       {cost ?? <Cost statistics={statistics} />}
+      <Suspense>{hasEstimated && <Refinement />}</Suspense>
       <span className={css.keys}>
         {keys.map((hint) => (
           <span key={hint.does}>
@@ -44,8 +53,9 @@ export function StatusBar({ children, keys = NO_KEYS, cost }: StatusBarProps) {
 /** The state of all requests of the page. A page that reads no telemetry is never "Complete". */
 function Completeness() {
   const { statistics, isLoading, isCancelled, failures } = usePageStatus();
+  const { isTruncated, isEstimate } = coverageOf(statistics);
   const problems = [
-    statistics.some((one) => !one.complete) && "Partial",
+    isTruncated && "Partial",
     failures.length > 0 && "A request failed",
     isCancelled && "Cancelled",
   ].filter(Boolean);
@@ -59,7 +69,8 @@ function Completeness() {
       {isLoading ? (
         <span>Loading…</span>
       ) : (
-        problems.length === 0 && statistics.length > 0 && <span>Complete</span>
+        problems.length === 0 &&
+        statistics.length > 0 && <span>{isEstimate ? "Estimated" : "Complete"}</span>
       )}
     </>
   );

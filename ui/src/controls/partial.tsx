@@ -1,7 +1,7 @@
 import { useQueryClient } from "@tanstack/react-query";
 import { coverageOf, type Coverage } from "../api/completeness";
 import { useCoverage, usePageStatus } from "../app/pageStatus";
-import { hasPartialResult } from "../app/queries";
+import { hasTruncatedResult } from "../app/queries";
 import { formatWall } from "../time/format";
 import type { ResolvedRange } from "../time/range";
 import { Button } from "./Button";
@@ -16,16 +16,16 @@ const WARNINGS_MAX = 3;
 export function PartialStrip() {
   const { statistics, isLoading } = usePageStatus();
   const queries = useQueryClient();
-  const { isPartial, warnings } = coverageOf(statistics);
+  const { isTruncated, warnings } = coverageOf(statistics);
   const reasons = plainText(warnings.slice(0, WARNINGS_MAX).join(" · "));
   const more = warnings.length > WARNINGS_MAX && ` · ${warnings.length - WARNINGS_MAX} more`;
-  if (!isPartial) {
+  if (!isTruncated) {
     return reasons !== "" && <Strip>{[reasons, more]}</Strip>;
   }
-  const limited = statistics.filter((one) => one.covered.end > 0n);
+  const limited = statistics.filter((one) => one.covered.end > 0n && !one.estimate);
   // A query that covers no range at all would hide the range of the others.
   const { covered } = coverageOf(limited.filter((one) => one.covered.start < one.covered.end));
-  const runAgain = () => void queries.invalidateQueries({ predicate: hasPartialResult });
+  const runAgain = () => void queries.invalidateQueries({ predicate: hasTruncatedResult });
   return (
     <Strip>
       <b className="strong">Partial results.</b>{" "}
@@ -48,27 +48,38 @@ export function PartialStrip() {
   );
 }
 
-/** Precedes a count, and says if it is only a lower bound. */
+/** Precedes a count, and says if it is only a lower bound or an estimate. */
 export function AtLeast({ inWords = false }: { readonly inWords?: boolean }) {
-  return useCoverage().isPartial && (inWords ? "at least " : "≥\u202f");
+  const { isTruncated, isEstimate } = useCoverage();
+  return isTruncated ? (inWords ? "at least " : "≥\u202f") : isEstimate && "≈\u202f";
 }
 
 const NONE_READ = "Nothing found in the data that was read";
 
+const isOnlyEstimate = (coverage: Coverage) => coverage.isEstimate && !coverage.isTruncated;
+const absenceIn = (coverage: Coverage) =>
+  isOnlyEstimate(coverage) && !coverage.isPending ? "None in the sample" : NONE_READ;
+
 /** A statement that there is no data, which a partial result cannot make. */
 export function IfComplete({ children }: { readonly children: React.ReactNode }) {
-  return useCoverage().isPartial ? `${NONE_READ}.` : children;
+  const coverage = useCoverage();
+  return coverage.isPartial || coverage.isEstimate ? `${absenceIn(coverage)}.` : children;
 }
 
 /** The `Message` for an empty result. */
 export function NoResults(props: React.ComponentProps<typeof Message>) {
-  return useCoverage().isPartial ? <NothingRead /> : <Message {...props} />;
+  const { isPartial, isEstimate } = useCoverage();
+  return isPartial || isEstimate ? <NothingRead /> : <Message {...props} />;
 }
 
 export function NothingRead() {
+  const coverage = useCoverage();
   return (
-    <Message title={NONE_READ}>
-      <p>The result is partial, so there may be matches in the rest.</p>
+    <Message title={absenceIn(coverage)}>
+      <p>
+        The result is {isOnlyEstimate(coverage) ? "an estimate" : "partial"}, so there may be
+        matches in the rest.
+      </p>
     </Message>
   );
 }
@@ -104,19 +115,27 @@ interface UnreadProps {
   readonly covered?: ResolvedRange | undefined;
 }
 
-/** Shades the part of a chart that was not read. */
+/** The attribute that styles a part as estimated or as not read. */
+const markOf = (coverage: Coverage) => ({
+  [isOnlyEstimate(coverage) ? "data-estimated" : "data-unread"]: true,
+});
+
+/** Shades the part of a chart that was not read, or is estimated. */
 export function Unread({ range, inset, covered }: UnreadProps) {
   const coverage = useCoverage();
+  const isKnown = coverage.covered && range && !coverage.isEstimate;
+  const ofEstimate = coverage.isPending ? "Pending" : "≈ Estimated";
+  const label = isOnlyEstimate(coverage) ? ofEstimate : isKnown ? "Not read" : "May be incomplete";
   return (
     coverage.isPartial && (
       <div className={css.unread} style={inset}>
         {unreadParts(covered ? { ...coverage, covered } : coverage, range).map(([from, to]) => (
           <div
             key={from}
-            data-unread
+            {...markOf(coverage)}
             style={{ left: `${100 * from}%`, right: `${100 - 100 * to}%` }}
           >
-            <span>{coverage.covered && range ? "Not read" : "May be incomplete"}</span>
+            <span>{label}</span>
           </div>
         ))}
       </div>
@@ -126,16 +145,17 @@ export function Unread({ range, inset, covered }: UnreadProps) {
 
 /** Like `Unread`, inside the SVG element of a sparkline. */
 export function UnreadRects({ range }: Pick<UnreadProps, "range">) {
-  return unreadParts(useCoverage(), range).map(([from, to]) => (
+  const coverage = useCoverage();
+  return unreadParts(coverage, range).map(([from, to]) => (
     <rect
       key={from}
-      data-unread
+      {...markOf(coverage)}
       className={css.unreadRect}
       x={`${100 * from}%`}
       width={`${100 * (to - from)}%`}
       height="100%"
     >
-      <title>Not read completely</title>
+      <title>{isOnlyEstimate(coverage) ? "Estimated" : "Not read completely"}</title>
     </rect>
   ));
 }

@@ -5,6 +5,7 @@ import {
   formatPercent,
   formatRate,
   formatRough,
+  formatRounded,
   formatShort,
 } from "../time/format";
 
@@ -17,16 +18,21 @@ const UNKNOWN = "?";
  *
  * For example, a scan that stopped early shows `≥ 12/s` for a rate, `48.0 ms*` for a percentile and
  * `?` for an error ratio of zero. It shows no change from the baseline, because a half-read range
- * would look like a drop of 50 %.
+ * would look like a drop of 50 %. An estimate shows `≈ 12/s`.
  */
 export function useFigures() {
-  const { isPartial } = useCoverage();
-  const ofRead = (text: string) => (isPartial && text !== "" ? `${text}*` : text);
-  const atLeast = (text: string) => (isPartial ? `≥\u202f${text}` : text);
+  const { isPartial, isTruncated, isEstimate } = useCoverage();
+  const about = (text: string) => (isEstimate && text !== "" ? `≈\u202f${text}` : text);
+  const ofRead = (text: string) => (isTruncated && text !== "" ? `${text}*` : about(text));
+  const atLeast = (text: string) => (isTruncated ? `≥\u202f${text}` : about(text));
   const marked =
     <Rest extends number[]>(format: (value: number, ...rest: Rest) => string, mark = atLeast) =>
-    (value: number, ...rest: Rest) =>
-      isPartial && value === 0 ? UNKNOWN : mark(format(value, ...rest));
+    (value: number, ...rest: Rest) => {
+      const text = (one: number) => format(one, ...rest);
+      return (isPartial || isEstimate) && value === 0
+        ? UNKNOWN
+        : mark(isEstimate ? formatRounded(value, 0, text) : text(value));
+    };
   return {
     formatRate: marked(formatRate),
     formatCount: marked<[]>(formatCount),

@@ -4,8 +4,8 @@ import css from "./dashboards.module.css";
 
 /** Shows which of a dashboard's panels the page's warnings are about. The tooltip has the full text. */
 export function PanelWarnings() {
-  const { isPartial, warnings } = useCoverage();
-  const text = plainText([...(isPartial ? ["Partial"] : []), ...warnings].join(" · "));
+  const { isTruncated, warnings } = useCoverage();
+  const text = plainText([...(isTruncated ? ["Partial"] : []), ...warnings].join(" · "));
   return (
     text !== "" && (
       <p className={css.footnote} role="status" title={text}>

@@ -1,8 +1,10 @@
 import { lazy, useMemo } from "react";
-import { BasedOn } from "../app/pageStatus";
+import { BasedOn, useCoverage } from "../app/pageStatus";
 import type { SharedSearch } from "../app/search";
 import { useSession } from "../app/session";
+import { useSteady } from "../app/steady";
 import { Accuracy } from "../controls/Accuracy";
+import { Figure } from "../controls/Figure";
 import { IfComplete, UnreadRects } from "../controls/partial";
 import { plainText } from "../controls/plainText";
 import { ErrorMessage } from "../controls/states";
@@ -11,7 +13,7 @@ import type { Line, Shape } from "../series/chartData";
 import { heatOf } from "../series/heat";
 import { Heatmap } from "../series/Heatmap";
 import { formatQuantity, unitOfQuery } from "../series/quantity";
-import { orderedBy, type SeriesSet } from "../series/seriesSet";
+import { lastInterval, orderedBy, type SeriesSet } from "../series/seriesSet";
 import { TimeChart } from "../series/TimeChart";
 import { useSeriesChoice } from "../series/useSeriesChoice";
 import { baselineGround, useBaselines } from "../series/useBaselines";
@@ -221,6 +223,14 @@ function Shown({
 
 const STATS = 6;
 
+/** The series' indexes, with the largest latest value first. */
+function useByLast(set: SeriesSet, names: readonly string[]): readonly number[] {
+  return useSteady(useCoverage().origin).order(
+    [...orderedBy(set, "last", false)],
+    (one) => names[one],
+  );
+}
+
 /** The latest values as large numbers. */
 function Stat({
   set,
@@ -230,12 +240,14 @@ function Stat({
 }: Omit<ShownProps, "title" | "show"> & { readonly lines: readonly Line[] }) {
   return (
     <div className={css.stats}>
-      {[...orderedBy(set, "last", false)].slice(0, STATS).map((series) => (
-        <div key={series}>
-          <Value value={set.last[series]} {...format} />
-          {names.length > 1 && <small className="cut">{plainText(names[series])}</small>}
-        </div>
-      ))}
+      {useByLast(set, names)
+        .slice(0, STATS)
+        .map((series) => (
+          <div key={series}>
+            <Value set={set} series={series} {...format} />
+            {names.length > 1 && <small className="cut">{plainText(names[series])}</small>}
+          </div>
+        ))}
       {names.length === 1 && lines.length === 1 && <Sparkline values={lines[0].values} />}
     </div>
   );
@@ -243,20 +255,27 @@ function Stat({
 
 /** A number or its mapped text, coloured by level. */
 function Value({
-  value,
+  set,
+  series,
   className = "",
   unit,
   thresholds,
   mappings,
-}: Pick<ShownProps, "unit" | "thresholds" | "mappings"> & {
-  readonly value: number;
+}: Pick<ShownProps, "set" | "unit" | "thresholds" | "mappings"> & {
+  readonly series: number;
   readonly className?: string;
 }) {
+  const value = set.last[series];
   const mapped = mappings && mappingOf(value, mappings);
   const level = mapped?.level ?? levelOf(value, thresholds);
   return (
     <b className={`${className} ${level ? LEVEL_TEXTS[level] : ""}`}>
-      {plainText(mapped?.text || formatQuantity(value, unit))}
+      <Figure
+        value={value}
+        interval={lastInterval(set, series)}
+        format={(one) => plainText(mapped?.text || formatQuantity(one, unit))}
+        isCount={false}
+      />
     </b>
   );
 }
@@ -281,14 +300,16 @@ function Sparkline({ values }: { readonly values: Float64Array }) {
 function Table({ set, names, ...format }: Omit<ShownProps, "title" | "show">) {
   return (
     <div className={css.tableBox} tabIndex={0} role="region" aria-label="Values">
-      {[...orderedBy(set, "last", false)].slice(0, 500).map((series) => (
-        <div key={series}>
-          <span className="cut" title={names[series]}>
-            {plainText(names[series])}
-          </span>
-          <Value value={set.last[series]} className="number medium" {...format} />
-        </div>
-      ))}
+      {useByLast(set, names)
+        .slice(0, 500)
+        .map((series) => (
+          <div key={series}>
+            <span className="cut" title={names[series]}>
+              {plainText(names[series])}
+            </span>
+            <Value set={set} series={series} className="number medium" {...format} />
+          </div>
+        ))}
     </div>
   );
 }

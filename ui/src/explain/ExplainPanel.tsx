@@ -36,7 +36,7 @@ export default function ExplainPanel({
   const { formatCount } = useFigures();
   const { differences, first, error, isFetching, retry } = useExplanation(selections);
   const { items } = selections[0];
-  const { isPartial } = useCoverage();
+  const { isTruncated } = useCoverage();
   return (
     <aside className={css.panel} aria-label="Explain">
       <header className={css.head}>
@@ -62,7 +62,7 @@ export default function ExplainPanel({
               </span>
             </p>
             <p className={css.note}>
-              {isPartial
+              {isTruncated
                 ? `Only some ${items} compared`
                 : first?.sampledShare === 1
                   ? `All ${items} compared`

@@ -2,6 +2,7 @@ import { useQueries, useQuery } from "@tanstack/react-query";
 import { explain, type ComparedSets, type Explanation } from "../api/explanation";
 import { querySpanSeries } from "../api/spanSeries";
 import { timeRangeJson } from "../api/traces";
+import { ESTIMATED } from "../app/queries";
 import { useSession } from "../app/session";
 import { narrowed, quoted } from "../query/traceql";
 import { bestCombination, combinationQuery, standingOut } from "./combination";
@@ -71,6 +72,7 @@ export function useCombination(
   return useQuery({
     queryKey: ["combination", http.tenant, ...textOf(selection), names, ...conditions],
     enabled: selection.items === "spans" && conditions.length > 0,
+    meta: ESTIMATED,
     queryFn: async ({ signal }) => {
       const count = ({ range, query }: Selection["part"]) =>
         querySpanSeries(

@@ -1,6 +1,7 @@
 import { useQuery } from "@tanstack/react-query";
 import { ArrowLeftRight, ChevronDown } from "lucide-react";
 import { useMemo } from "react";
+import { COMPLETIONS } from "../app/queries";
 import { Select } from "../controls/fields";
 import analysisCss from "../analysis/analysis.module.css";
 import { spanFields } from "../analysis/fields";
@@ -89,6 +90,7 @@ function useOperations(): readonly Suggestion[] {
   const { http, range, listKey } = useSession();
   const { data } = useQuery({
     queryKey: ["operations by count", ...listKey],
+    meta: COMPLETIONS,
     queryFn: async ({ signal }) => {
       const request = { query: OPERATIONS, range, stepNanos: 0 };
       return [...(await querySpanSeries(http, request, signal)).series]

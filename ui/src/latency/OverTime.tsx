@@ -4,6 +4,7 @@ import { coveredBy } from "../analysis/evaluate";
 import { stepsOf } from "../analysis/groupSeries";
 import type { LatencyDistribution } from "../api/latency";
 import { BasedOn } from "../app/pageStatus";
+import { ESTIMATED } from "../app/queries";
 import { useSession } from "../app/session";
 import { usePalette } from "../app/theme";
 import { Accuracy } from "../controls/Accuracy";
@@ -32,6 +33,7 @@ export function OverTime({ distribution }: { readonly distribution: LatencyDistr
   const result = useQuery({
     queryKey: ["latency steps", request, ...key],
     queryFn: ({ signal }) => loadSteps(http, { ...request, grid: stepsOf(range) }, signal),
+    meta: ESTIMATED,
     placeholderData: keepPreviousData,
     structuralSharing: false,
   });

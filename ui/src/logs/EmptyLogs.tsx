@@ -1,11 +1,13 @@
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
-import { isPartial } from "../api/completeness";
 import { getLogHistogram, type QueryReading } from "../api/logs";
+import { BasedOn } from "../app/pageStatus";
+import { ESTIMATED } from "../app/queries";
 import { useSession } from "../app/session";
 import { Button } from "../controls/Button";
+import { Figure } from "../controls/Figure";
 import { Message } from "../controls/states";
-import { formatAge, formatCount, formatDuration, formatWall } from "../time/format";
+import { formatAge, formatDuration, formatWall } from "../time/format";
 import type { ResolvedRange } from "../time/range";
 import { MINUTE, unixNanos, unixNanosOfMillis, type UnixNanos } from "../time/units";
 import { useEmptyStore } from "../traces/useEmptyStore";
@@ -100,6 +102,7 @@ function NothingMatches({
   const counts = useQuery({
     queryKey: ["log hints", query, ...key],
     enabled: parts.length > 1,
+    meta: ESTIMATED,
     queryFn: ({ signal }) =>
       Promise.all(
         parts.map(
@@ -112,15 +115,14 @@ function NothingMatches({
     .map((one, index) => ({ ...one, count: counts.data?.[index] ?? 0 }))
     .filter((one) => one.count > 0);
   const actions = (
-    <>
+    <BasedOn results={[counts.data]}>
       {telling.map((one) => (
         <Button key={one.part} onClick={() => runQuery(one.rest)}>
-          without <code className="mono">{one.part}</code> {isPartial(counts.data) && "≥ "}
-          {formatCount(one.count)}
+          without <code className="mono">{one.part}</code> <Figure value={one.count} />
         </Button>
       ))}
       <Button onClick={() => runQuery("")}>Clear the query</Button>
-    </>
+    </BasedOn>
   );
   return (
     <Message title="No matching records" actions={actions}>

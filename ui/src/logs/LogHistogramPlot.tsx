@@ -1,14 +1,17 @@
 import { useLayoutEffect, useMemo, useRef, useState, type PointerEvent } from "react";
-import { isPartial } from "../api/completeness";
+import { covers } from "../api/completeness";
 import { SEVERITY_RANGES, type LogHistogram, type LogHistogramBucket } from "../api/logs";
+import { useCoverage } from "../app/pageStatus";
+import { useSteady } from "../app/steady";
 import { usePalette } from "../app/theme";
+import { Figure } from "../controls/Figure";
 import controls from "../controls/controls.module.css";
-import { AtLeast, Unread } from "../controls/partial";
+import { Unread } from "../controls/partial";
 import { ChartNotes } from "../notes/ChartNotes";
 import { formatQuantity } from "../series/quantity";
 import { contextFor } from "../styles/canvas";
 import { useSize } from "../styles/useSize";
-import { formatCount, formatShort, formatChartTime } from "../time/format";
+import { formatCount, formatRounded, formatShort, formatChartTime } from "../time/format";
 import type { ResolvedRange } from "../time/range";
 import { nanosBetween, type UnixNanos } from "../time/units";
 import {
@@ -40,6 +43,8 @@ export function LogHistogramPlot({ histogram, inView, zoomTo, jumpTo }: LogHisto
   const canvas = useRef<HTMLCanvasElement>(null);
   const { width, height } = useSize(box);
   const palette = usePalette();
+  const { isTruncated, isEstimate, origin } = useCoverage();
+  const steady = useSteady(origin);
   const bars = useMemo(() => (histogram ? barsOf(histogram) : []), [histogram]);
   const severities = legend(histogram?.buckets ?? []);
   const read = bars.filter((one) => !one.isUnread);
@@ -48,9 +53,9 @@ export function LogHistogramPlot({ histogram, inView, zoomTo, jumpTo }: LogHisto
   useLayoutEffect(() => {
     const context = canvas.current && width > 0 && contextFor(canvas.current, width, height);
     if (context) {
-      drawHistogram(context, bars, width, height, palette);
+      drawHistogram(context, bars, width, height, palette, steady);
     }
-  }, [bars, width, height, palette]);
+  }, [bars, width, height, palette, steady]);
   const at = (event: PointerEvent<HTMLElement>) =>
     event.clientX - event.currentTarget.getBoundingClientRect().left;
   const release = () => {
@@ -68,16 +73,20 @@ export function LogHistogramPlot({ histogram, inView, zoomTo, jumpTo }: LogHisto
   const colours = severityColours(palette);
   return (
     <div className={css.plot}>
-      <div className={css.plotHead}>
+      <div className={css.plotHead} data-steady={origin !== "" || undefined}>
         <b className="strong">
           {histogram &&
-            (isPartial(histogram) && histogram.total === 0 ? (
+            (isTruncated && histogram.total === 0 ? (
               "Total unknown"
             ) : (
-              <>
-                <AtLeast inWords />
-                {`${formatShort(histogram.total)} ${histogram.total === 1 ? "record" : "records"}`}
-              </>
+              <Figure
+                value={histogram.total}
+                interval={histogram.interval}
+                format={formatShort}
+                place="headline"
+              >
+                {histogram.total === 1 ? " record" : " records"}
+              </Figure>
             ))}
         </b>
         {severities.map(({ range, count }) => (
@@ -85,8 +94,7 @@ export function LogHistogramPlot({ histogram, inView, zoomTo, jumpTo }: LogHisto
             <i style={{ background: colours[SEVERITY_RANGES.indexOf(range)] }} />
             {range}{" "}
             <span className={range === "error" || range === "fatal" ? "errorText" : "text2"}>
-              <AtLeast />
-              {formatShort(count)}
+              <Figure value={count} format={formatShort} />
             </span>
           </span>
         ))}
@@ -116,7 +124,10 @@ export function LogHistogramPlot({ histogram, inView, zoomTo, jumpTo }: LogHisto
           ref={canvas}
           role="img"
           aria-label={`Records by time and severity: ${severities
-            .map((one) => `${one.count} ${one.range}`)
+            .map(
+              (one) =>
+                `${isEstimate ? `about ${formatRounded(one.count, 0, String)}` : one.count} ${one.range}`,
+            )
             .join(", ")}`}
         />
         {bars.length > 0 && (
@@ -177,6 +188,8 @@ function BarNote({
   readonly width: number;
   readonly bar: Bar;
 }) {
+  const coverage = useCoverage();
+  const isEstimate = coverage.isEstimate && !covers(coverage, bar.start, bar.end - 1n);
   const isLeft = x > width / 2;
   return (
     <div
@@ -186,10 +199,21 @@ function BarNote({
       <b className="medium">{formatChartTime(bar.start)}</b>
       {legend([bar]).map((one) => (
         <span key={one.range}>
-          {one.range} <b className="medium">{formatCount(one.count)}</b>
+          {one.range}{" "}
+          <b className="medium">
+            {isEstimate ? <Figure value={one.count} /> : formatCount(one.count)}
+          </b>
         </span>
       ))}
-      {legend([bar]).length === 0 && <span>{bar.isUnread ? "not read" : "none"}</span>}
+      {isEstimate ? (
+        <span>
+          <Figure value={bar.total} interval={bar.interval} place="tooltip">
+            {" in all"}
+          </Figure>
+        </span>
+      ) : (
+        bar.total === 0 && <span>{bar.isUnread ? "not read" : "none"}</span>
+      )}
     </div>
   );
 }

@@ -25,7 +25,7 @@ interface StoredRecordsProps {
 export function StoredRecords({ loader, url, target, moved, setInView }: StoredRecordsProps) {
   const loaded = useSyncExternalStore(loader.subscribe, loader.snapshot);
   useInPageStatus(loaded);
-  const { timeline, error } = loaded;
+  const { timeline, error, anchor } = loaded;
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined);
   useEffect(() => () => clearTimeout(timer.current), []);
   /** The rows at which scrolling stopped before their records were loaded. */
@@ -69,6 +69,7 @@ export function StoredRecords({ loader, url, target, moved, setInView }: StoredR
         opened={url.opened}
         setOpened={url.setOpened}
         target={target}
+        anchor={anchor}
         onView={onView}
       />
       {timeline.uncounted && <Older load={loader.loadOlder} />}

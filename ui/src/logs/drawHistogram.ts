@@ -1,11 +1,14 @@
 import { isPartial } from "../api/completeness";
+import { countInterval, type Interval } from "../api/intervals";
 import {
   SEVERITY_RANGES,
   type LogHistogram,
   type LogHistogramBucket,
   type SeverityRange,
 } from "../api/logs";
+import type { Steady } from "../app/steady";
 import { stepNanosFor } from "../series/chartData";
+import { drawInterval } from "../styles/canvas";
 import type { Palette } from "../styles/palette";
 import { formatShort } from "../time/format";
 import { tickText, timeTicks } from "../time/ticks";
@@ -49,6 +52,9 @@ const BUCKETS_MAX = 1_000n;
 export interface Bar extends LogHistogramBucket {
   /** Whether the response omits any of its buckets. Such a bar has no counts. */
   readonly isUnread: boolean;
+  readonly total: number;
+  /** Of an estimated total. */
+  readonly interval: Interval | undefined;
 }
 
 /** Neighbouring buckets as one, so that no more are left than can be drawn as bars. */
@@ -58,13 +64,20 @@ export function barsOf(histogram: LogHistogram): Bar[] {
   return Array.from({ length: Math.ceil(buckets.length / width) }, (_, k) => {
     const part = buckets.slice(k * width, (k + 1) * width);
     const isUnread = part.some((one) => one.counts.length === 0);
+    const counts = SEVERITY_RANGES.map((_range, index) =>
+      isUnread ? 0 : part.reduce((sum, one) => sum + one.counts[index], 0),
+    );
+    const total = counts.reduce((sum, count) => sum + count);
+    // The margin of an empty bucket is only a bound, and those do not add up.
+    const margins = part.map((one) => (one.counts.some(Boolean) && one.margin) || 0);
+    const interval = countInterval(total, Math.hypot(...margins));
     return {
       start: part[0].start,
       end: part[part.length - 1].end,
       isUnread,
-      counts: SEVERITY_RANGES.map((_range, index) =>
-        isUnread ? 0 : part.reduce((sum, one) => sum + one.counts[index], 0),
-      ),
+      counts,
+      total,
+      interval,
     };
   });
 }
@@ -107,16 +120,15 @@ export function barAt<T>(x: number, width: number, buckets: readonly T[]): T {
 
 export function drawHistogram(
   context: CanvasRenderingContext2D,
-  buckets: readonly LogHistogramBucket[],
+  buckets: readonly Bar[],
   width: number,
   height: number,
   palette: Palette,
+  steady?: Steady,
 ): void {
   context.clearRect(0, 0, width, height);
-  const most = Math.max(
-    1,
-    ...buckets.map((one) => one.counts.reduce((sum, count) => sum + count, 0)),
-  );
+  const highest = Math.max(1, ...buckets.map((one) => one.total));
+  const most = Math.ceil(steady?.axis(0, highest)[1] ?? highest);
   const floor = height - BOTTOM;
   drawAxes(context, buckets, most, width, floor, palette);
   const colours = severityColours(palette);
@@ -130,6 +142,17 @@ export function drawHistogram(
       context.fillStyle = colours[severity];
       context.fillRect(LEFT + index * step, top - tall, Math.max(1, step - 1), tall);
       top -= tall;
+    }
+    if (bucket.interval) {
+      const [low, high] = bucket.interval.map((count) => Math.min(1, count / most) * (floor - 4));
+      drawInterval(
+        context,
+        palette.text2,
+        LEFT + index * step,
+        Math.max(1, step - 1),
+        floor - high,
+        floor - low,
+      );
     }
   });
 }

@@ -1,8 +1,9 @@
 import { coverageOf, covers } from "../api/completeness";
 import type { QueryResponseJson } from "../api/generated/heliograph/v1/metric_pb";
 import type { HttpClient } from "../api/http";
+import { countInterval, marginOf } from "../api/intervals";
 import { queryLogs } from "../api/logql";
-import { gridEnd, readFrame, valuesOf, type TimeGrid } from "../api/queried";
+import { bandOf, gridEnd, intervalIn, readFrame, valuesOf, type TimeGrid } from "../api/queried";
 import {
   getLogHistogram,
   searchLogs,
@@ -145,6 +146,7 @@ async function countLines(
     signal,
   );
   const frame = readFrame(answer.series, grid);
+  const coverage = coverageOf([answer.statistics]);
   const buckets = Array.from({ length: grid.steps }, (_, k) => {
     const start = range.start + BigInt(step) * BigInt(k);
     const end = start + BigInt(step);
@@ -152,23 +154,32 @@ async function countLines(
       start: unixNanos(start),
       end: end > range.end ? range.end : unixNanos(end),
       counts: SEVERITY_RANGES.map(() => 0),
+      margin: coverage.isEstimate && !covers(coverage, start, end - 1n) ? 0 : undefined,
     };
   });
   frame.labels.forEach((labels, series) => {
     const severity = SEVERITY_RANGES.indexOf(levelRange(labels.detected_level));
-    valuesOf(frame, series).forEach((value, bucket) => {
-      buckets[bucket].counts[severity] += value || 0;
+    const band = bandOf(frame, series);
+    valuesOf(frame, series).forEach((value, k) => {
+      const bucket = buckets[k];
+      bucket.counts[severity] += value || 0;
+      if (bucket.margin !== undefined) {
+        bucket.margin = Math.hypot(bucket.margin, marginOf(intervalIn(band, k)));
+      }
     });
   });
   const total = buckets.reduce(
     (sum, bucket) => bucket.counts.reduce((inner, count) => inner + count, sum),
     0,
   );
-  const coverage = coverageOf([answer.statistics]);
+  const interval = countInterval(total, Math.hypot(...buckets.map((one) => one.margin ?? 0)));
   // The timestamp of a step is the last nanosecond of its bucket.
   const isRead = ({ start, end, counts: own }: (typeof buckets)[number]) =>
-    !coverage.covered || own.some(Boolean) || covers(coverage, start, end - 1n);
-  return { range, buckets: buckets.filter(isRead), total };
+    !coverage.covered ||
+    coverage.isEstimate ||
+    own.some(Boolean) ||
+    covers(coverage, start, end - 1n);
+  return { range, buckets: buckets.filter(isRead), total, interval };
 }
 
 function levelRange(level: string | undefined) {

@@ -1,5 +1,6 @@
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { useEffect, useMemo } from "react";
+import { ESTIMATED } from "../app/queries";
 import { useSession } from "../app/session";
 import { RecordLoader } from "./list/recordLoader";
 import { Timeline } from "./list/timeline";
@@ -8,6 +9,10 @@ import { keyOf, type LogSource, type NewestLogs } from "./source";
 
 /** Enough buckets to navigate a long list; the plot merges adjacent ones. */
 const BUCKETS = 900;
+
+/** The server can refine an estimate only if the buckets divide the range. 400 divide whole milliseconds. */
+const bucketsOf = ({ start, end }: ResolvedRange) =>
+  [BUCKETS, 400].find((count) => (end - start) % BigInt(count) === 0n) ?? BUCKETS;
 
 export interface SourceLogs extends NewestLogs {
   readonly source: LogSource;
@@ -28,6 +33,7 @@ export function useLogs(source: LogSource, plotted: ResolvedRange) {
       source,
       ...(await source.newest(signal)),
     }),
+    meta: ESTIMATED,
     placeholderData: keepPreviousData,
     structuralSharing: false,
   });
@@ -39,8 +45,9 @@ export function useLogs(source: LogSource, plotted: ResolvedRange) {
       (newest.data !== undefined && newest.data.series === undefined && !newest.isPlaceholderData),
     queryFn: async ({ signal }) => ({
       key: keyOf({ ...source, range: plotted }).join(),
-      ...(await source.histogram(plotted, BUCKETS, signal)),
+      ...(await source.histogram(plotted, bucketsOf(plotted), signal)),
     }),
+    meta: ESTIMATED,
     placeholderData: keepPreviousData,
     structuralSharing: false,
   });

@@ -38,6 +38,10 @@ export function joinedSets(answers: readonly QueryResult[]): JoinedSeries | unde
       ...first.frame,
       labels: answers.flatMap((one) => one.set.frame.labels),
       values: columns((one) => one.frame.values),
+      ...(answers.some((one) => one.set.frame.lower) && {
+        lower: columns(({ frame }) => frame.lower ?? frame.values),
+        upper: columns(({ frame }) => frame.upper ?? frame.values),
+      }),
     },
     names,
     last: columns((one) => one.last),

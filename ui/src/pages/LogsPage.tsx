@@ -3,6 +3,7 @@ import { isPartial } from "../api/completeness";
 import { useKeys } from "../app/keys";
 import { BasedOn } from "../app/pageStatus";
 import { useHoldsClock, useSession } from "../app/session";
+import { usePageVisible } from "../app/usePageVisible";
 import { NothingRead } from "../controls/partial";
 import { Failure, LoadingBar, Message } from "../controls/states";
 import { StatusBar } from "../controls/StatusBar";
@@ -12,18 +13,14 @@ import { ChartMenu } from "../dashboards/ChartMenu";
 import { problemIn } from "../editor/problem";
 import { SavedSearches } from "../saved/SavedSearches";
 import type { ResolvedRange } from "../time/range";
-import { EmptyLogs } from "../logs/EmptyLogs";
 import { ExportLogs } from "../logs/ExportLogs";
 import { FacetPanel } from "../logs/facets/FacetPanel";
 import { useFacets } from "../logs/facets/useFacets";
 import { PendingRows } from "../logs/list/PendingRows";
-import { LiveRecords } from "../logs/live/LiveRecords";
-import { useFollowed, useHeldRange, usePageVisible } from "../logs/live/following";
+import { useFollowed, useHeldRange } from "../logs/live/following";
 import { LogHistogramPlot } from "../logs/LogHistogramPlot";
 import { LogQueryBar } from "../logs/LogQueryBar";
 import { LogToolbar } from "../logs/LogToolbar";
-import { LogFields } from "../logs/patterns/LogFields";
-import { LogPatterns } from "../logs/patterns/LogPatterns";
 import { keyOf, logqlSource, searchSource } from "../logs/source";
 import { StoredRecords } from "../logs/StoredRecords";
 import { useListPlace } from "../logs/useListPlace";
@@ -34,6 +31,16 @@ import css from "../logs/logs.module.css";
 const LogSeries = lazy(() =>
   import("../logs/LogSeries").then((module) => ({ default: module.LogSeries })),
 );
+const LogFields = lazy(async () => ({
+  default: (await import("../logs/patterns/LogFields")).LogFields,
+}));
+const LogPatterns = lazy(async () => ({
+  default: (await import("../logs/patterns/LogPatterns")).LogPatterns,
+}));
+const LiveRecords = lazy(async () => ({
+  default: (await import("../logs/live/LiveRecords")).LiveRecords,
+}));
+const EmptyLogs = lazy(async () => ({ default: (await import("../logs/EmptyLogs")).EmptyLogs }));
 
 const KEYS = [
   { keys: ["j", "k"], does: "move" },
@@ -49,6 +56,7 @@ export function LogsPage() {
   const url = useLogsUrl();
   const { http, range: current, live, setLive, refresh } = useSession();
   const { language, query } = url;
+  // A live tail stops while the page is hidden, and then resumes with the missed records.
   const isFollowing = usePageVisible() && live && url.view === undefined;
   const { range, isHeld } = useHeldRange(isFollowing);
   const source = useMemo(
@@ -143,13 +151,15 @@ export function LogsPage() {
                 />
               </BasedOn>
               {followed ? (
-                <LiveRecords
-                  key={keyOf(followed.source).join()}
-                  source={followed.source}
-                  begun={followed.records}
-                  url={url}
-                  stop={stop}
-                />
+                <Suspense fallback={<LoadingBar on />}>
+                  <LiveRecords
+                    key={keyOf(followed.source).join()}
+                    source={followed.source}
+                    begun={followed.records}
+                    url={url}
+                    stop={stop}
+                  />
+                </Suspense>
               ) : (
                 <LogToolbar view={url.view} setView={url.setView}>
                   <ExportLogs
@@ -160,23 +170,25 @@ export function LogsPage() {
                   />
                 </LogToolbar>
               )}
-              {url.view === "patterns" && (
-                <LogPatterns source={source} choose={url.choosePattern} />
-              )}
-              {url.view === "fields" && <LogFields source={source} choose={url.toggleFacet} />}
-              {url.view === undefined &&
-                !followed &&
-                isEmpty &&
-                (isPartial(newest.data) ? (
-                  <NothingRead />
-                ) : (
-                  <EmptyLogs
-                    source={source}
-                    reading={newest.data.reading}
-                    runQuery={url.runQuery}
-                    zoomTo={url.zoomTo}
-                  />
-                ))}
+              <Suspense fallback={<LoadingBar on />}>
+                {url.view === "patterns" && (
+                  <LogPatterns source={source} choose={url.choosePattern} />
+                )}
+                {url.view === "fields" && <LogFields source={source} choose={url.toggleFacet} />}
+                {url.view === undefined &&
+                  !followed &&
+                  isEmpty &&
+                  (isPartial(newest.data) ? (
+                    <NothingRead />
+                  ) : (
+                    <EmptyLogs
+                      source={source}
+                      reading={newest.data.reading}
+                      runQuery={url.runQuery}
+                      zoomTo={url.zoomTo}
+                    />
+                  ))}
+              </Suspense>
               {url.view === undefined && !followed && !isEmpty && loader && (
                 <div className={`${css.records} ${newest.isPlaceholderData ? css.stale : ""}`}>
                   <StoredRecords

@@ -1,6 +1,6 @@
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { listAttributeKeys, type KnownKey } from "../api/traces";
-import { BACKGROUND } from "../app/queries";
+import { COMPLETIONS } from "../app/queries";
 import { useSession } from "../app/session";
 
 /** The attribute keys of the spans in the time range; empty until they are loaded. */
@@ -11,7 +11,7 @@ export function useAttributeKeys(enabled = true): readonly KnownKey[] {
     queryFn: ({ signal }) => listAttributeKeys(http, range, signal),
     enabled,
     placeholderData: keepPreviousData,
-    meta: BACKGROUND,
+    meta: COMPLETIONS,
   });
   return keys.data ?? [];
 }

@@ -5,7 +5,7 @@ import {
   type KnownValue,
   type ValueSource,
 } from "../api/traces";
-import { BACKGROUND } from "../app/queries";
+import { BACKGROUND, COMPLETIONS } from "../app/queries";
 import { useSession } from "../app/session";
 import {
   levelOf,
@@ -31,7 +31,7 @@ export function useSuggestions(
     queryFn: ({ signal }) => listAttributeKeys(http, range, signal),
     enabled: enabled && place.kind === "key",
     placeholderData: keepPreviousData,
-    meta: BACKGROUND,
+    meta: COMPLETIONS,
   });
   const source = place.kind === "value" ? valueSource(language, place.key) : undefined;
   const fixed = source && "intrinsic" in source ? FIXED[source.intrinsic] : undefined;

@@ -1,5 +1,7 @@
 import type { MetricExemplar } from "../api/metrics";
-import type { TimeGrid } from "../api/queried";
+import { coversStep, intervalIn, type TimeGrid } from "../api/queried";
+import { useCoverage } from "../app/pageStatus";
+import { Figure } from "../controls/Figure";
 import controls from "../controls/controls.module.css";
 import { plainText } from "../controls/plainText";
 import { formatChartTime } from "../time/format";
@@ -31,6 +33,9 @@ const LINES_SHOWN = 12;
 /** A tooltip with the values at the pointer's time, largest first. It never covers the target. */
 export function ChartNote({ pointed, grid, lines, unit, width, left }: ChartNoteProps) {
   const time = unixNanos(grid.start + BigInt(pointed.index) * BigInt(grid.stepNanos));
+  const coverage = useCoverage();
+  const isEstimate = coverage.isEstimate && !coversStep(coverage, grid, pointed.index);
+  const format = (value: number) => formatQuantity(value, unit);
   const values = lines
     .map((line) => ({ line, value: line.values[pointed.index] }))
     .filter((one) => !Number.isNaN(one.value))
@@ -60,13 +65,29 @@ export function ChartNote({ pointed, grid, lines, unit, width, left }: ChartNote
         <span key={line.name} className={css.noteLine}>
           <i style={{ background: line.colour }} />
           <span className="cut">{plainText(line.name)}</span>
-          <b>{formatQuantity(value, unit)}</b>
+          <b>
+            {isEstimate && !line.isLimit ? (
+              <Figure
+                value={value}
+                interval={intervalIn(line.band, pointed.index)}
+                format={format}
+                isCount={false}
+                place="tooltip"
+              />
+            ) : (
+              format(value)
+            )}
+          </b>
         </span>
       ))}
       {values.length > LINES_SHOWN && (
         <span className="text3">{values.length - LINES_SHOWN} more</span>
       )}
-      {values.length === 0 && <span className="text3">no value</span>}
+      {values.length === 0 && (
+        <span className="text3">
+          {!isEstimate ? "no value" : coverage.isPending ? "pending" : "none in the sample"}
+        </span>
+      )}
     </div>
   );
 }

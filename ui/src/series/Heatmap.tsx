@@ -2,6 +2,7 @@ import { useLayoutEffect, useMemo, useRef, useState, type PointerEvent } from "r
 import type { MetricExemplar } from "../api/metrics";
 import type { TimeGrid } from "../api/queried";
 import { usePalette } from "../app/theme";
+import { Figure } from "../controls/Figure";
 import controls from "../controls/controls.module.css";
 import { Unread } from "../controls/partial";
 import { ChartNotes } from "../notes/ChartNotes";
@@ -158,7 +159,9 @@ function CellNote({
       <span>
         {formatQuantity(lower[cell], unit)} to {formatQuantity(upper[cell], unit)}
       </span>
-      <b className="medium">{formatQuantity(count[cell], "")}</b>
+      <b className="medium">
+        <Figure value={count[cell]} format={(one) => formatQuantity(one, "")} isCount={false} />
+      </b>
     </div>
   );
 }

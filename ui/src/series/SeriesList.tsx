@@ -1,11 +1,14 @@
 import { ChevronDown, ChevronUp } from "lucide-react";
 import { useMemo, useState } from "react";
+import { useCoverage } from "../app/pageStatus";
+import { useSteady } from "../app/steady";
 import { Input } from "../controls/fields";
+import { Figure } from "../controls/Figure";
 import { plainText } from "../controls/plainText";
 import { VirtualRows } from "../rows/VirtualRows";
 import { formatCount } from "../time/format";
 import { formatQuantity } from "./quantity";
-import { orderedBy, type Column, type SeriesSet } from "./seriesSet";
+import { lastInterval, orderedBy, type Column, type SeriesSet } from "./seriesSet";
 import type { SeriesChoice } from "./useSeriesChoice";
 import css from "./series.module.css";
 
@@ -31,7 +34,11 @@ export function SeriesList({ set, names, units, choice }: SeriesListProps) {
     isAscending: false,
   });
   const [wanted, setWanted] = useState("");
-  const sorted = useMemo(() => orderedBy(set, order.column, order.isAscending), [set, order]);
+  const steady = useSteady(useCoverage().origin, order);
+  const sorted = useMemo(
+    () => steady.order([...orderedBy(set, order.column, order.isAscending)], (one) => names[one]),
+    [set, names, order, steady],
+  );
   const text = wanted.trim().toLowerCase();
   const shown = useMemo(
     () =>
@@ -99,7 +106,12 @@ export function SeriesList({ set, names, units, choice }: SeriesListProps) {
               </span>
               {COLUMNS.map(([column]) => (
                 <span key={column} className="number">
-                  {formatQuantity(set[column][index], units[index])}
+                  <Figure
+                    value={set[column][index]}
+                    interval={column === "last" ? lastInterval(set, index) : undefined}
+                    format={(value) => formatQuantity(value, units[index])}
+                    isCount={false}
+                  />
                 </span>
               ))}
             </button>

@@ -1,6 +1,7 @@
 import { useEffect, useMemo, useRef, useState } from "react";
 import type { TimeGrid } from "../api/queried";
 import { useCoverage } from "../app/pageStatus";
+import { useSteady } from "../app/steady";
 import { usePalette } from "../app/theme";
 import { Unread } from "../controls/partial";
 import { ChartNotes } from "../notes/ChartNotes";
@@ -27,6 +28,10 @@ export interface Ground {
 
 const BARE: Ground = { moments: [] };
 const NO_BANDS: readonly Band[] = [];
+
+/** The chart library is loaded with the first chart. Later ones do not wait, which would flicker. */
+let library: typeof import("./openChart") | undefined;
+const loadLibrary = async () => (library = await import("./openChart"));
 
 interface TimeChartProps {
   readonly label: string;
@@ -66,6 +71,8 @@ export function TimeChart({
   const palette = usePalette();
   const coverage = useCoverage();
   const lines = useMemo(() => withGaps(given, grid, coverage), [given, grid, coverage]);
+  // Selecting other series changes the axis.
+  const steady = useSteady(coverage.origin, shape, given[0]?.name, given[1]?.name);
   const [pointed, setPointed] = useState<Pointed>();
   const [axisPixels, setAxisPixels] = useState(AXIS_PIXELS);
   const latest = useRef({ zoomTo, pick, exemplars, moveLimit });
@@ -77,8 +84,7 @@ export function TimeChart({
   useEffect(() => {
     let close: (() => void) | undefined;
     let isOver = width === 0 || height === 0;
-    // The chart library is loaded with the first chart.
-    void import("./openChart").then(({ openChart }) => {
+    const open = ({ openChart }: NonNullable<typeof library>) => {
       if (!isOver && box.current) {
         const style = {
           palette,
@@ -89,6 +95,7 @@ export function TimeChart({
           limit: ground.limit,
           least: ground.least ?? -Infinity,
           most: ground.most ?? Infinity,
+          steady,
           from: Number(range.start) / 1e9,
           to: Number(range.end) / 1e9,
           width,
@@ -114,12 +121,17 @@ export function TimeChart({
           },
         );
       }
-    });
+    };
+    if (library) {
+      open(library);
+    } else {
+      void loadLibrary().then(open);
+    }
     return () => {
       isOver = true;
       close?.();
     };
-  }, [grid, range, lines, unit, shape, list, isMeasured, ground, palette, width, height]);
+  }, [grid, range, lines, unit, shape, list, isMeasured, ground, steady, palette, width, height]);
   return (
     <div className={css.chart} data-exemplar={pointed?.exemplar !== undefined || undefined}>
       <div ref={box} className={css.chartBox} role="img" aria-label={label} />

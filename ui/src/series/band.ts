@@ -1,8 +1,9 @@
 import type uPlot from "uplot";
 import type { UnixNanos } from "../time/units";
 import type { Palette } from "../styles/palette";
+import type { Line } from "./chartData";
 
-/** A baseline range per grid timestamp; NaN where unknown. */
+/** A baseline range or a confidence interval per grid timestamp; not finite where unknown. */
 export interface Band {
   readonly low: Float64Array;
   readonly high: Float64Array;
@@ -19,16 +20,19 @@ const MARK_PIXELS = 3;
 
 /** The band behind the lines, broken where nothing is known. */
 export function drawBand(
-  { ctx, data: [times], valToPos }: uPlot,
+  { ctx, bbox, data: [times], valToPos }: uPlot,
   { low, high, colour }: Band,
   palette: Palette,
 ): void {
   ctx.save();
+  ctx.beginPath();
+  ctx.rect(bbox.left, bbox.top, bbox.width, bbox.height);
+  ctx.clip();
   ctx.fillStyle = colour ?? palette.text3;
   ctx.globalAlpha = colour === undefined ? ALPHA : COLOUR_ALPHA;
   for (let from = 0; from < times.length; from++) {
     let to = from;
-    while (to < times.length && !Number.isNaN(low[to]) && !Number.isNaN(high[to])) {
+    while (to < times.length && Number.isFinite(high[to] - low[to])) {
       to++;
     }
     if (to > from) {
@@ -45,6 +49,17 @@ export function drawBand(
     }
   }
   ctx.restore();
+}
+
+/** The confidence intervals of the lines, each raised to where its line is drawn in a stack. */
+export function drawIntervals(plot: uPlot, lines: readonly Line[], palette: Palette): void {
+  lines.forEach(({ band, values, colour }, index) => {
+    const raised = (bound: number, k: number) =>
+      bound - values[k] + (plot.data[index + 1][k] ?? NaN);
+    if (band) {
+      drawBand(plot, { low: band.low.map(raised), high: band.high.map(raised), colour }, palette);
+    }
+  });
 }
 
 /** Marks at the foot where a line left its band. */

@@ -14,6 +14,8 @@ export interface Line {
   readonly colour: string;
   /** One per grid timestamp; NaN where there is no value. */
   readonly values: Float64Array;
+  /** The confidence intervals of estimated values. */
+  readonly band?: { readonly low: Float64Array; readonly high: Float64Array } | undefined;
   /** Its index among the series in the response. */
   readonly series?: number;
   /** True for a threshold line rather than a series. Threshold lines come last. */

@@ -1,10 +1,11 @@
 import uPlot from "uplot";
+import type { Steady } from "../app/steady";
 import "uplot/dist/uPlot.min.css";
 import type { MetricExemplar } from "../api/metrics";
 import type { Palette } from "../styles/palette";
 import { tickText, timeTicks } from "../time/ticks";
 import { SECOND, unixNanosOfMillis, type UnixNanos } from "../time/units";
-import { drawBand, drawLeft, drawMoments, withBands, type Band } from "./band";
+import { drawBand, drawIntervals, drawLeft, drawMoments, withBands, type Band } from "./band";
 import { AXIS_PIXELS, END_PIXELS, isolated, type Line, type Shape } from "./chartData";
 import type { Pointed } from "./ChartNote";
 import {
@@ -28,6 +29,7 @@ export interface ChartStyle {
   readonly limit: number | undefined;
   readonly least: number;
   readonly most: number;
+  readonly steady: Steady;
   /** Of the axis, in Unix seconds. */
   readonly from: number;
   readonly to: number;
@@ -73,6 +75,7 @@ export function openChart(
       ],
       drawAxes: [
         (drawn) => style.baselines.forEach((band) => drawBand(drawn, band, style.palette)),
+        (drawn) => drawIntervals(drawn, lines, style.palette),
       ],
       draw: [
         (drawn) => {
@@ -155,7 +158,11 @@ function chartOptions(
           );
           return min === null || max === null || (min === 0 && max === 0)
             ? [0, 1]
-            : uPlot.rangeNum(shape === "lines" ? min : Math.min(0, min), max, 0.08, true);
+            : uPlot.rangeNum(
+                ...style.steady.axis(shape === "lines" ? min : Math.min(0, min), max),
+                0.08,
+                true,
+              );
         },
       },
     },

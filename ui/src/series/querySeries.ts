@@ -1,4 +1,4 @@
-import { included, marked } from "../api/completeness";
+import { accuracyOf, included, marked } from "../api/completeness";
 import { ApiError } from "../api/http";
 import type { SeriesQuery, SeriesReply, SeriesRequest } from "./seriesMessages";
 import type { SeriesSet } from "./seriesSet";
@@ -27,7 +27,7 @@ export function querySeries(
       send({ id, query: "abort" });
       reject(signal.reason);
     });
-    send({ id, tenant, query });
+    send({ id, tenant, query, accuracy: accuracyOf(signal) });
   });
   return included(signal, running);
 }

@@ -27,8 +27,12 @@ self.onmessage = async ({ data: request }: MessageEvent<SeriesRequest>) => {
   try {
     const { environment = "", bypassCache } = request.query;
     const http = new EnvironmentClient(request.tenant, environment, "", bypassCache);
-    const { id, query } = request;
-    const frame = await tracked((signal) => fetchSeries(http, query, signal), abort.signal);
+    const { id, query, accuracy } = request;
+    const frame = await tracked(
+      (signal) => fetchSeries(http, query, signal),
+      abort.signal,
+      accuracy,
+    );
     reply({ id, set: seriesSetOf(frame), statistics: statisticsOf(frame) }, [
       frame.values.buffer as ArrayBuffer,
     ]);

@@ -1,3 +1,4 @@
+import type { AccuracyJson } from "../api/generated/heliograph/v1/common_pb";
 import type { TimeGrid } from "../api/queried";
 import type { Statistics } from "../api/statistics";
 import type { SeriesSet } from "./seriesSet";
@@ -15,7 +16,12 @@ export interface SeriesQuery {
 }
 
 export type SeriesRequest =
-  | { readonly id: number; readonly tenant: string; readonly query: SeriesQuery }
+  | {
+      readonly id: number;
+      readonly tenant: string;
+      readonly query: SeriesQuery;
+      readonly accuracy?: AccuracyJson;
+    }
   | { readonly id: number; readonly query: "abort" };
 
 export type SeriesReply =

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { gridOf, readFrame } from "../api/queried";
 import { unixNanos } from "../time/units";
-import { legendOf, orderedBy, seriesSetOf } from "./seriesSet";
+import { lastInterval, legendOf, orderedBy, seriesSetOf } from "./seriesSet";
 import { sampleExemplars } from "./sampleExemplars";
 
 const grid = gridOf({ start: unixNanos(0n), end: unixNanos(3n) }, 1);
@@ -58,4 +58,18 @@ test("of many exemplars the greatest of each interval of time stay", () => {
     10,
   );
   expect(left.map((one) => one.value)).toEqual([9, 1]);
+});
+
+test("an estimate with empty steps has no minimum or mean", () => {
+  const confidence = { lower: [50, 120], upper: [190, "Infinity" as const] };
+  const series = [
+    ["0", "1"],
+    ["0", "2"],
+  ].map((timesUnixNano) => ({ timesUnixNano, values: [100, 200], confidence }));
+  const estimate = seriesSetOf(readFrame({ series }, grid));
+  expect([[...estimate.min], [...estimate.mean]]).toEqual([
+    [100, NaN],
+    [150, NaN],
+  ]);
+  expect(lastInterval(estimate, 1)).toEqual([120, Infinity]);
 });

@@ -1,4 +1,5 @@
-import { valuesOf, type Labels, type SeriesFrame } from "../api/queried";
+import type { Interval } from "../api/intervals";
+import { bandOf, intervalIn, valuesOf, type Labels, type SeriesFrame } from "../api/queried";
 
 /**
  * Series with their distinguishing names and summary statistics, one entry per series. Immutable.
@@ -24,13 +25,27 @@ export function seriesSetOf(frame: SeriesFrame): SeriesSet {
     mean: new Float64Array(count),
   };
   for (let series = 0; series < count; series++) {
-    const { last, min, max, mean } = summaryOf(valuesOf(frame, series));
+    const values = valuesOf(frame, series);
+    const { last, min, max, mean } = summaryOf(values);
+    // A sample misses the steps with few items, so the minimum and mean of the others are too high.
+    const isSparse = frame.lower !== undefined && hasGaps(values);
     set.last[series] = last;
-    set.min[series] = min;
+    set.min[series] = isSparse ? NaN : min;
     set.max[series] = max;
-    set.mean[series] = mean;
+    set.mean[series] = isSparse ? NaN : mean;
   }
   return set;
+}
+
+function hasGaps(values: Float64Array): boolean {
+  return values
+    .subarray(values.findIndex(Number.isFinite), values.findLastIndex(Number.isFinite))
+    .some(Number.isNaN);
+}
+
+/** The interval of a series' latest value. The other summaries have none. */
+export function lastInterval({ frame }: SeriesSet, series: number): Interval | undefined {
+  return intervalIn(bandOf(frame, series), valuesOf(frame, series).findLastIndex(Number.isFinite));
 }
 
 function summaryOf(values: Float64Array) {

@@ -1,5 +1,7 @@
 import { useMemo, useState } from "react";
-import { valuesOf } from "../api/queried";
+import { bandOf, valuesOf } from "../api/queried";
+import { useCoverage } from "../app/pageStatus";
+import { useSteady } from "../app/steady";
 import { usePalette } from "../app/theme";
 import { colourPlace, serviceOf, servicePlaces } from "../styles/serviceColours";
 import type { Line } from "./chartData";
@@ -33,8 +35,9 @@ export function useSeriesChoice(set: SeriesSet, names: readonly string[]): Serie
   const [chosen, setChosen] = useState<ReadonlySet<string>>(new Set());
   // A refresh creates new objects for the same series, so identify them by their labels.
   const keys = useMemo(() => keysOf(set.frame.labels), [set]);
+  const steady = useSteady(useCoverage().origin);
   return useMemo(() => {
-    const greatest = orderedBy(set, "max", false);
+    const greatest = steady.order([...orderedBy(set, "max", false)], (one) => keys[one]);
     const isChosen = chosen.size > 0 && keys.some((key) => chosen.has(key));
     const drawn = [
       ...(isChosen ? greatest.filter((one) => chosen.has(keys[one])) : greatest),
@@ -49,6 +52,7 @@ export function useSeriesChoice(set: SeriesSet, names: readonly string[]): Serie
         name: names[series],
         colour: colours[place],
         values: valuesOf(set.frame, series),
+        band: bandOf(set.frame, series),
       })),
       leftOut: isChosen ? 0 : set.names.length - drawn.length,
       isChosen,
@@ -61,5 +65,5 @@ export function useSeriesChoice(set: SeriesSet, names: readonly string[]): Serie
       },
       clear: () => setChosen(new Set()),
     };
-  }, [set, names, keys, chosen, palette]);
+  }, [set, names, keys, chosen, palette, steady]);
 }

@@ -3,6 +3,7 @@ import type { Coverage } from "../api/changes";
 import { HttpClient } from "../api/http";
 import type { ServiceCalls, ServiceFigures, SpanFigures } from "../api/red";
 import { unixNanos } from "../time/units";
+import { countedVersions } from "../traces/countedVersions";
 import { deploysOf } from "../traces/deploys";
 import { callQuery, nodeLink } from "./callQuery";
 import { baselineName, baselineOf, changeText, compare } from "./comparison";
@@ -12,7 +13,7 @@ import { distinguished } from "./patternText";
 import { rowsOf } from "./serviceRows";
 import { heatOf, stepped, steppedToEnd } from "./steps";
 import { trendsOf } from "./trends";
-import { countedVersions, currentVersions } from "./useVersions";
+import { currentVersions } from "./useVersions";
 
 const COMPLETE: Coverage = { isComplete: true, incompleteServices: [] };
 const INCOMPLETE: Coverage = { isComplete: false, incompleteServices: ["a"] };

@@ -1,12 +1,8 @@
 import { keepPreviousData, useQuery, useQueryClient } from "@tanstack/react-query";
 import { included } from "../api/completeness";
-import type { HttpClient } from "../api/http";
-import { queryMetrics } from "../api/metrics";
-import { gridOf, valuesOf } from "../api/queried";
 import { querySpanSeries, type SpanSeries } from "../api/spanSeries";
 import { useSession } from "../app/session";
-import type { ResolvedRange } from "../time/range";
-import { SECOND, unixNanos } from "../time/units";
+import { countedVersions } from "../traces/countedVersions";
 import { deploysOf, VERSIONS_QUERY } from "../traces/deploys";
 import { heatStep } from "../traces/heat";
 import { serviceFiguresQuery } from "./useServiceFigures";
@@ -16,7 +12,6 @@ import { serviceFiguresQuery } from "./useServiceFigures";
  * behind and omit late spans.
  */
 const SCANNED_SPANS_MAX = 2_000_000;
-const SPAN_METRICS_STEP = 10 * SECOND;
 
 /** The deploys in the session's range, and the versions that each service ran last. */
 export function useVersions() {
@@ -43,30 +38,6 @@ export function useVersions() {
     },
     structuralSharing: false,
     placeholderData: keepPreviousData,
-  });
-}
-
-/** The result of {@link VERSIONS_QUERY}, from span metrics. */
-export async function countedVersions(
-  http: HttpClient,
-  range: ResolvedRange,
-  signal?: AbortSignal,
-): Promise<SpanSeries[]> {
-  const grid = gridOf(range, Math.max(SPAN_METRICS_STEP, heatStep(range)));
-  const query = `sum by (service, service_version) (increase(traces_spanmetrics_versions_total{service_version!=""}[${grid.stepNanos / SECOND}s]))`;
-  const frame = await queryMetrics(http, query, grid, signal);
-  return frame.labels.map((labels, series) => {
-    const steps = [...valuesOf(frame, series).entries()].filter(([, count]) => count > 0);
-    return {
-      labels: ["service", "service_version"].map((key) => ({
-        key,
-        type: "str",
-        text: labels[key] ?? "",
-      })),
-      times: steps.map(([step]) => unixNanos(grid.start + BigInt(step) * BigInt(grid.stepNanos))),
-      values: steps.map(([, count]) => count),
-      exemplars: [],
-    };
   });
 }
 

@@ -1,7 +1,7 @@
 import { notifyManager } from "@tanstack/react-query";
 
 /** Not `select`, whose menu takes the release of the button from the page. */
-const CONTROLS = "a, button, input, label, summary, tr, [role=option], [role=row]";
+const CONTROLS = "a, button, input, label, summary, tr, [role=option], [role=row], .u-over";
 
 /** Makes a click reach the element on which it began, although content arrives before it ends. */
 export function protectClicks(): void {

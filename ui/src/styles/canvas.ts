@@ -21,3 +21,18 @@ export function contextFor(
   context?.setTransform(ratio, 0, 0, ratio, 0, 0);
   return context;
 }
+
+/** Draws the confidence interval of one step as a translucent band. */
+export function drawInterval(
+  context: CanvasRenderingContext2D,
+  colour: string,
+  left: number,
+  width: number,
+  top: number,
+  bottom: number,
+): void {
+  context.fillStyle = colour;
+  context.globalAlpha = 0.25;
+  context.fillRect(left, top, width, bottom - top);
+  context.globalAlpha = 1;
+}

@@ -99,6 +99,21 @@ export function formatShort(count: number): string {
   return `${value.toFixed(value < 10 ? 2 : value < 100 ? 1 : 0)} ${name}`;
 }
 
+/**
+ * Formats an estimate without the digits that its margin makes meaningless: 2,876,543 ± 40,000 is
+ * `2,880,000`. Without a finite margin, it has two digits.
+ */
+export function formatRounded(
+  value: number,
+  margin: number,
+  format: (value: number) => string,
+): string {
+  const place = (one: number) => Math.floor(Math.log10(Math.abs(one)));
+  const digits = margin > 0 && margin < Infinity ? place(value) - place(margin) + 1 : 2;
+  const rounded = Number(value.toPrecision(Math.min(6, Math.max(1, digits))));
+  return format(rounded).replace(/\.0+\b|(\.\d*[1-9])0+\b/, "$1");
+}
+
 export function formatRate(count: number, seconds: number): string {
   const rate = count / Math.max(1e-9, seconds);
   return `${rate < 10 ? Number(rate.toPrecision(2)) : formatShort(Math.round(rate))}/s`;

@@ -1,6 +1,5 @@
 import { useRef, useState, type KeyboardEvent, type PointerEvent } from "react";
-import { AtLeast } from "../controls/partial";
-import { formatCount, formatRough, formatChartTime } from "../time/format";
+import { formatRough, formatChartTime } from "../time/format";
 import { firstBox, shifted, tallyIn, type Box, type Shift } from "./box";
 import {
   boxOf,
@@ -14,6 +13,7 @@ import {
 } from "./boxDrag";
 import type { Heat } from "./heat";
 import type { PlotScale } from "./plotScale";
+import { Count, Errors, Quantile } from "./TallyFigures";
 import css from "./traces.module.css";
 
 interface BoxLayerProps {
@@ -130,8 +130,11 @@ export function BoxLayer({
       {shown && rectangle && !drag && children && (
         <div className={css.brushFloat} style={floatPlace(rectangle, scale)}>
           <b className="strong">
-            <AtLeast inWords />
-            {formatCount(tallyIn(shown, heat).count)} {heat.items}
+            <Count
+              tally={tallyIn(shown, heat)}
+              range={shown}
+              place="headline"
+            >{` ${heat.items}`}</Count>
           </b>
           <p>
             {formatChartTime(shown.start)} to {formatChartTime(shown.end)}
@@ -189,10 +192,19 @@ function Readout({ heat, scale, hasDurations, x, y }: ReadoutProps) {
   const box = hasDurations
     ? boxOf({ x0: x - 2, x1: x + 2, y0: y - 2, y1: y + 2 }, scale, heat, true)
     : undefined;
-  const { count, errors } = box
-    ? tallyIn({ ...box, start: heat.columnStart(column), end: heat.columnStart(column + 1) }, heat)
-    : heat.tally(column, column + 1);
-  const quantile = (share: number) => formatRough(heat.quantile(share, column, column + 1) ?? 0);
+  const range = { start: heat.columnStart(column), end: heat.columnStart(column + 1) };
+  const tally = box ? tallyIn({ ...box, ...range }, heat) : heat.tally(column, column + 1);
+  const { count, errors } = tally;
+  const figure = { tally, range, place: "tooltip" } as const;
+  const quantile = (share: number) => (
+    <Quantile
+      heat={heat}
+      share={share}
+      columns={[column, column + 1]}
+      range={range}
+      place="tooltip"
+    />
+  );
   const side = x < scale.width / 2 ? { left: x + 14 } : { right: scale.width - x + 14 };
   return (
     <div
@@ -207,13 +219,11 @@ function Readout({ heat, scale, hasDurations, x, y }: ReadoutProps) {
         </span>
       )}
       <b>
-        <AtLeast />
-        {formatCount(count)} {count === 1 ? heat.items.slice(0, -1) : heat.items}
+        <Count {...figure}>{` ${count === 1 ? heat.items.slice(0, -1) : heat.items}`}</Count>
       </b>
       {errors > 0 && (
         <span className="errorText">
-          <AtLeast />
-          {formatCount(errors)} failed
+          <Errors {...figure}>{" failed"}</Errors>
         </span>
       )}
       {!box && count > 0 && (

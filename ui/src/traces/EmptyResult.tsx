@@ -1,6 +1,8 @@
 import { Link, useNavigate } from "@tanstack/react-router";
 import { isPartial } from "../api/completeness";
+import { BasedOn } from "../app/pageStatus";
 import { Button } from "../controls/Button";
+import { Figure } from "../controls/Figure";
 import { Message } from "../controls/states";
 import { useSession } from "../app/session";
 import type { StoreStatus } from "../api/status";
@@ -90,8 +92,10 @@ function FilteredAway({
         <Button key={hint.condition} onClick={() => change({ ...query, text: hint.remaining })}>
           Without <code className="mono">{hint.condition}</code>
           <span className="text3">
-            {isPartial(hints.data) && "≥ "}
-            {formatShort(hint.count)} spans
+            <BasedOn results={[hints.data]}>
+              <Figure value={hint.count} format={formatShort} />
+            </BasedOn>{" "}
+            spans
           </span>
         </Button>
       ))}

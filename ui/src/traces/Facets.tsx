@@ -1,6 +1,7 @@
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { ChevronDown, ChevronRight } from "lucide-react";
 import { useState } from "react";
+import { coverageOfResult } from "../api/completeness";
 import * as conventions from "../api/generated/conventions";
 import {
   listAttributeKeys,
@@ -9,11 +10,14 @@ import {
   type ValueSource,
 } from "../api/traces";
 import { BasedOn } from "../app/pageStatus";
+import { ESTIMATED } from "../app/queries";
 import { useSession } from "../app/session";
+import { useSteady } from "../app/steady";
 import { useRemembered } from "../app/useRemembered";
 import { Input } from "../controls/fields";
+import { Figure } from "../controls/Figure";
 import controls from "../controls/controls.module.css";
-import { AtLeast, IfComplete } from "../controls/partial";
+import { IfComplete } from "../controls/partial";
 import { plainText } from "../controls/plainText";
 import { ServiceSquare } from "../controls/text";
 import { traceKey } from "../explain/condition";
@@ -72,6 +76,7 @@ export function Facets({ range, query, change }: FacetsProps) {
   const known = useQuery({
     queryKey: ["attribute keys", ...key],
     queryFn: ({ signal }) => listAttributeKeys(http, range, signal),
+    meta: ESTIMATED,
     placeholderData: keepPreviousData,
   });
   const facets = [...OWN, ...attributeFacets(known.data ?? [], wanted)].filter((one) =>
@@ -136,7 +141,8 @@ type FacetSectionProps = FacetsProps & {
 function FacetSection({ facet, open, toggle, range, query, change }: FacetSectionProps) {
   const [all, setAll] = useState(false);
   const values = useFacetValues(facet, range, query, open);
-  const listed = values.data ?? [];
+  const { origin, isPartial, isEstimate } = coverageOfResult(values.data);
+  const listed = useSteady(origin).order(values.data ?? [], (one) => `${one.type} ${one.text}`);
   const chosen = chosenValues(
     query,
     facet.key,
@@ -159,7 +165,7 @@ function FacetSection({ facet, open, toggle, range, query, change }: FacetSectio
             </span>
             {open && listed.length > 0 && (
               <small>
-                <AtLeast />
+                {(isPartial || isEstimate) && "≥\u202f"}
                 {listed.length}
               </small>
             )}
@@ -185,9 +191,8 @@ function FacetSection({ facet, open, toggle, range, query, change }: FacetSectio
                 {plainText(value.text) || "(empty)"}
               </span>
               {values.data && (
-                <small title={`${formatCount(value.count)} spans`}>
-                  <AtLeast />
-                  {formatShort(value.count)}
+                <small title={isEstimate ? undefined : `${formatCount(value.count)} spans`}>
+                  <Figure value={value.count} format={formatShort} />
                 </small>
               )}
             </label>
@@ -221,6 +226,7 @@ function useFacetValues(
     queryFn: ({ signal }) =>
       listAttributeValues(http, { source, contains: "", range, filter, query: traceql }, signal),
     enabled,
+    meta: ESTIMATED,
     placeholderData: keepPreviousData,
   });
 }

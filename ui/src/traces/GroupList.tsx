@@ -1,13 +1,16 @@
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { ListFilter, ListX } from "lucide-react";
-import { useMemo, useRef } from "react";
-import { isPartial } from "../api/completeness";
+import { useMemo, useRef, useState } from "react";
+import { coverageOfResult } from "../api/completeness";
 import { querySpanSeries } from "../api/spanSeries";
 import { useKeys } from "../app/keys";
 import { BasedOn } from "../app/pageStatus";
+import { ESTIMATED } from "../app/queries";
 import { useSession } from "../app/session";
+import { useSteady } from "../app/steady";
 import { useRemembered, useRememberedScroll } from "../app/useRemembered";
-import { AtLeast, NoResults } from "../controls/partial";
+import { Figure } from "../controls/Figure";
+import { NoResults } from "../controls/partial";
 import { Failure, LoadingBar } from "../controls/states";
 import { plainText } from "../controls/plainText";
 import { useAttributeKeys } from "../query/useAttributeKeys";
@@ -22,6 +25,7 @@ import {
 } from "./groups";
 import { withLevel } from "./groupKey";
 import { Spark } from "./Spark";
+import { Count, ErrorShare } from "./TallyFigures";
 import type { Spans } from "./traceView";
 import { rangeKey } from "./useTraceSearch";
 import css from "./lists.module.css";
@@ -52,13 +56,13 @@ export default function GroupList({ spans, by: chosen, marked, mark, narrow }: G
   const by = withLevel(chosen, useAttributeKeys());
   const result = useGroups(spans, by);
   const [order, setOrder] = useRemembered<Order>("order of groups", "count");
-  const groups = useMemo(
-    () =>
-      [...(result.data ?? [])]
-        .sort((a, b) => ORDERS[order](b) - ORDERS[order](a))
-        .slice(0, SHOWN_MAX),
-    [result.data, order],
-  );
+  const [sorts, setSorts] = useState(0);
+  const { isTruncated, origin } = coverageOfResult(result.data);
+  const steady = useSteady(origin, sorts);
+  const groups = useMemo(() => {
+    const sorted = [...(result.data ?? [])].sort((a, b) => ORDERS[order](b) - ORDERS[order](a));
+    return steady.order(sorted, ({ value }) => `${value.type} ${value.text}`).slice(0, SHOWN_MAX);
+  }, [result.data, order, steady]);
   const scroller = useRef<HTMLDivElement>(null);
   const [active, setActive] = useRemembered("active group", -1);
   useRememberedScroll(scroller, "groups", result.data !== undefined);
@@ -86,12 +90,24 @@ export default function GroupList({ spans, by: chosen, marked, mark, narrow }: G
       type="button"
       className="number"
       aria-pressed={order === column}
-      onClick={() => setOrder(column)}
+      onClick={() => {
+        setOrder(column);
+        setSorts(sorts + 1);
+      }}
       title="Sort descending"
     >
       {name}
     </button>
   );
+  const duration = (group: Group, name: "p50" | "p99") =>
+    (group[name] > 0 || !isTruncated) && (
+      <Figure
+        value={group[name]}
+        interval={group[`${name}Interval`]}
+        format={formatRough}
+        isCount={false}
+      />
+    );
   const most = Math.max(1, ...groups.map((one) => one.count));
   const total = groups.reduce((sum, one) => sum + one.count, 0);
   return (
@@ -144,21 +160,22 @@ export default function GroupList({ spans, by: chosen, marked, mark, narrow }: G
               <Share group={group} most={most} />
               <span className="number">
                 <b className="medium">
-                  <AtLeast />
-                  {formatCount(group.count)}
+                  <Count tally={group} />
                 </b>{" "}
-                <small className="text3">{formatPercent(group.count, total)}</small>
+                <small className="text3">
+                  <Figure
+                    value={group.count / total}
+                    format={(share) => formatPercent(share, 1)}
+                    isCount={false}
+                  />
+                </small>
               </span>
               <Spark values={group.spark} range={spans.range} width={110} />
               <span className={`number ${group.errors > 0 ? "errorText" : "text3"}`}>
-                {formatPercent(group.errors, group.count)}
+                <ErrorShare tally={group} />
               </span>
-              <span className="number">
-                {group.p50 > 0 || !isPartial(result.data) ? formatRough(group.p50) : ""}
-              </span>
-              <span className="number strong">
-                {group.p99 > 0 || !isPartial(result.data) ? formatRough(group.p99) : ""}
-              </span>
+              <span className="number">{duration(group, "p50")}</span>
+              <span className="number strong">{duration(group, "p99")}</span>
               <span className={css.acts}>
                 <button
                   type="button"
@@ -219,6 +236,7 @@ function useGroups({ range, query }: Spans, by: string) {
       ]);
       return groupsOf(counts.series, durations.series, range);
     },
+    meta: ESTIMATED,
     placeholderData: keepPreviousData,
   });
 }

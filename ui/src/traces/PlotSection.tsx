@@ -2,12 +2,11 @@ import { lazy, Suspense } from "react";
 import { useCoverage } from "../app/pageStatus";
 import { Button } from "../controls/Button";
 import { Segments } from "../controls/fields";
-import { AtLeast } from "../controls/partial";
 import { Message, Strip } from "../controls/states";
-import { formatCount, formatRough, formatPercent } from "../time/format";
 import type { Box } from "./box";
 import type { Heat } from "./heat";
 import { SpanPlot } from "./SpanPlot";
+import { Count, ErrorShare, Quantile } from "./TallyFigures";
 import type { PlotKind, TraceView } from "./traceView";
 import { useDeploys, useHeat } from "./useTraceSearch";
 import css from "./traces.module.css";
@@ -33,8 +32,8 @@ interface PlotSectionProps {
 
 /** The spans over time, above the lists: how many, how slow, how many failed, and when. */
 export function PlotSection({ view, result, change, select, children }: PlotSectionProps) {
-  const deploys = useDeploys();
   const heat = result.data;
+  const deploys = useDeploys(result);
   return (
     <section className={css.plot} aria-label="Plot" data-table={view.plot === "table" || undefined}>
       <div className={css.plotHead}>
@@ -97,44 +96,43 @@ export function PlotSection({ view, result, change, select, children }: PlotSect
 }
 
 function Figures({ heat, rootsOnly }: { readonly heat: Heat; readonly rootsOnly: boolean }) {
-  const { count, errors } = heat.tally();
-  const { isPartial } = useCoverage();
-  const quantile = (share: number) => formatRough(heat.quantile(share) ?? 0);
-  if (isPartial && count === 0) {
+  const tally = heat.tally();
+  const { count, errors } = tally;
+  const { isTruncated, origin } = useCoverage();
+  if (isTruncated && count === 0) {
     return <p className={css.figures}>Total unknown</p>;
   }
   return (
-    <p className={css.figures}>
+    <p className={css.figures} data-steady={origin !== "" || undefined}>
       <b>
-        <AtLeast inWords />
-        {formatCount(count)} {rootsOnly ? "trace" : "span"}
-        {count === 1 ? "" : "s"}
+        <Count tally={tally} place="headline">
+          {` ${rootsOnly ? "trace" : "span"}${count === 1 ? "" : "s"}`}
+        </Count>
       </b>
       {count > 0 && (
         <>
-          {isPartial && <span>of these:</span>}
+          {isTruncated && <span>of these:</span>}
           <span>
-            p50 <b>{quantile(0.5)}</b>
+            p50{" "}
+            <b>
+              <Quantile heat={heat} share={0.5} />
+            </b>
           </span>
           <span>
-            p99 <b>{quantile(0.99)}</b>
+            p99{" "}
+            <b>
+              <Quantile heat={heat} share={0.99} />
+            </b>
           </span>
         </>
       )}
-      {heat.lacksErrors ? (
-        <span
-          className="warnText"
-          title="The search for failed spans reached a limit, so the plot marks only failed root spans"
-        >
-          errors: partial
+      {errors > 0 && (
+        <span>
+          {rootsOnly ? "with errors" : "errors"}{" "}
+          <b className="errorText">
+            <ErrorShare tally={tally} />
+          </b>
         </span>
-      ) : (
-        errors > 0 && (
-          <span>
-            {rootsOnly ? "with errors" : "errors"}{" "}
-            <b className="errorText">{formatPercent(errors, count)}</b>
-          </span>
-        )
       )}
     </p>
   );

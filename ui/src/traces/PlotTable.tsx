@@ -1,8 +1,9 @@
 import { covers } from "../api/completeness";
 import { useCoverage } from "../app/pageStatus";
-import { formatCount, formatRough, formatChartTime } from "../time/format";
+import { formatCount, formatChartTime } from "../time/format";
 import { zoneName } from "../time/zone";
 import type { Heat } from "./heat";
+import { Count, Errors, Quantile } from "./TallyFigures";
 import css from "./traces.module.css";
 
 const ROWS = 15;
@@ -15,10 +16,6 @@ export function PlotTable({ heat }: { readonly heat: Heat }) {
     from: row * width,
     to: Math.min(heat.columns, (row + 1) * width),
   }));
-  const duration = (share: number, from: number, to: number) => {
-    const nanos = heat.quantile(share, from, to);
-    return nanos === undefined ? "" : formatRough(nanos);
-  };
   return (
     <div className={css.plotTable} tabIndex={0} role="region" aria-label="Spans by time">
       <table>
@@ -34,21 +31,25 @@ export function PlotTable({ heat }: { readonly heat: Heat }) {
         </thead>
         <tbody>
           {rows.map(({ from, to }) => {
-            const { count, errors } = heat.tally(from, to);
-            const isExact = covers(coverage, heat.columnStart(from), heat.columnStart(to));
+            const tally = heat.tally(from, to);
+            const { count, errors } = tally;
+            const range = { start: heat.columnStart(from), end: heat.columnStart(to) };
+            const isExact = covers(coverage, range.start, range.end);
+            const figure = { tally, range, place: "tooltip" } as const;
             const counted = (value: number) =>
               isExact ? formatCount(value) : count > 0 ? `≥ ${formatCount(value)}` : "not read";
             return (
               <tr key={from}>
                 <th scope="row">{formatChartTime(heat.columnStart(from))}</th>
-                <td>{counted(count)}</td>
+                <td>{coverage.isEstimate ? <Count {...figure} /> : counted(count)}</td>
                 <td className={errors > 0 ? "errorText" : "text3"}>
-                  {isExact && heat.lacksErrors && "≥ "}
-                  {counted(errors)}
+                  {coverage.isEstimate ? <Errors {...figure} /> : counted(errors)}
                 </td>
-                <td>{duration(0.5, from, to)}</td>
-                <td>{duration(0.9, from, to)}</td>
-                <td>{duration(0.99, from, to)}</td>
+                {[0.5, 0.9, 0.99].map((share) => (
+                  <td key={share}>
+                    <Quantile heat={heat} share={share} columns={[from, to]} range={range} />
+                  </td>
+                ))}
               </tr>
             );
           })}

@@ -1,8 +1,12 @@
 import { useLayoutEffect, useMemo, useRef, useState } from "react";
+import { intervalAt } from "../api/intervals";
 import { irregularIntervals, type SpanSeries } from "../api/spanSeries";
+import { useCoverage } from "../app/pageStatus";
 import { useSession } from "../app/session";
+import { useSteady } from "../app/steady";
 import { usePalette } from "../app/theme";
 import { Accuracy, ExactSwitch } from "../controls/Accuracy";
+import { Figure } from "../controls/Figure";
 import { NoResults, Unread } from "../controls/partial";
 import { plainText } from "../controls/plainText";
 import { Failure } from "../controls/states";
@@ -13,6 +17,7 @@ import { SERVICE_COLOURS, seriesPlace } from "../styles/serviceColours";
 import { useSize } from "../styles/useSize";
 import { formatCount, formatDuration, formatExact, formatShort } from "../time/format";
 import { drawAxes, drawSeries } from "./drawPlot";
+import { heatStep } from "./heat";
 import { INSET, PlotScale } from "./plotScale";
 import type { useSpanSeries } from "./useTraceSearch";
 import css from "./traces.module.css";
@@ -29,7 +34,15 @@ export default function SeriesResult({
   readonly result: ReturnType<typeof useSpanSeries>;
   readonly run: (query: string) => void;
 }) {
-  const series = useMemo(() => result.data?.series.slice(0, SHOWN_MAX) ?? [], [result.data]);
+  // A series' colour can depend on its position.
+  const steady = useSteady(useCoverage().origin);
+  const series = useMemo(
+    () =>
+      steady
+        .order(result.data?.series ?? [], (one) => JSON.stringify(one.labels))
+        .slice(0, SHOWN_MAX),
+    [result.data, steady],
+  );
   const accuracy = result.data?.percentileAccuracy;
   const irregular = irregularIntervals(result.data?.intervals ?? []);
   const format = MAKES_SECONDS.test(query)
@@ -74,6 +87,7 @@ function Lines({
   const { width, height } = useSize(frame);
   const { range } = useSession();
   const palette = usePalette();
+  const steady = useSteady(useCoverage().origin);
   useLayoutEffect(() => {
     const context = canvas.current && width > 0 && contextFor(canvas.current, width, height);
     if (context) {
@@ -86,7 +100,7 @@ function Lines({
         range,
         {
           low: 0,
-          high: (most || 1) * 1.08,
+          high: steady.axis(0, (most || 1) * 1.08)[1],
           axis: "linear",
           unit: isDuration ? "duration" : "number",
         },
@@ -94,9 +108,9 @@ function Lines({
         height,
       );
       drawAxes(context, scale, palette);
-      drawSeries(context, series, factor, scale, palette);
+      drawSeries(context, series, factor, scale, palette, heatStep(range));
     }
-  }, [series, isDuration, range, palette, width, height]);
+  }, [series, isDuration, range, palette, steady, width, height]);
   return (
     <div
       ref={frame}
@@ -118,7 +132,12 @@ interface LegendProps {
 
 function Legend({ series, format, total }: LegendProps) {
   const [order, setOrder] = useState<"last" | "mean" | "max">("max");
-  const rows = series
+  const { origin, isEstimate } = useCoverage();
+  const step = BigInt(heatStep(useSession().range));
+  // A sample misses the steps with few spans, so the mean of the others is too high.
+  const isSparse = ({ times }: SpanSeries) =>
+    isEstimate && times.some((time, k) => k > 0 && time - times[k - 1] > step);
+  const sorted = series
     .map((one, index) => ({
       index,
       place: seriesPlace(one.labels, index) % SERVICE_COLOURS,
@@ -130,10 +149,14 @@ function Legend({ series, format, total }: LegendProps) {
           )
           .join("  ") || "all spans",
       last: one.values.at(-1) ?? 0,
-      mean: one.values.reduce((sum, value) => sum + value, 0) / Math.max(1, one.values.length),
+      interval: intervalAt(one.confidence, one.values.length - 1),
+      mean: isSparse(one)
+        ? NaN
+        : one.values.reduce((sum, value) => sum + value, 0) / Math.max(1, one.values.length),
       max: one.values.reduce((most, value) => Math.max(most, value), 0),
     }))
-    .sort((a, b) => b[order] - a[order]);
+    .sort((a, b) => (b[order] || 0) - (a[order] || 0));
+  const rows = useSteady(origin, order).order(sorted, (row) => row.name);
   return (
     <div className={css.legend} tabIndex={0} role="region" aria-label="Series">
       <table>
@@ -158,9 +181,16 @@ function Legend({ series, format, total }: LegendProps) {
                 <i style={{ background: `var(--svc-${row.place + 1})` }} />
                 <span className="mono">{plainText(row.name)}</span>
               </th>
-              <td>{format(row.last)}</td>
-              <td>{format(row.mean)}</td>
-              <td>{format(row.max)}</td>
+              {(["last", "mean", "max"] as const).map((name) => (
+                <td key={name}>
+                  <Figure
+                    value={row[name]}
+                    interval={name === "last" ? row.interval : undefined}
+                    format={format}
+                    isCount={false}
+                  />
+                </td>
+              ))}
             </tr>
           ))}
         </tbody>

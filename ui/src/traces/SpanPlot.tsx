@@ -3,6 +3,7 @@ import { useLayoutEffect, useMemo, useRef } from "react";
 import { useCoverage } from "../app/pageStatus";
 import { keepShared } from "../app/search";
 import { useSession } from "../app/session";
+import { useSteady, type Steady } from "../app/steady";
 import { usePalette } from "../app/theme";
 import { Unread } from "../controls/partial";
 import { ChartNotes } from "../notes/ChartNotes";
@@ -91,21 +92,24 @@ export function SpanPlot({
   const [{ heat: drawn, covered }, drawnBefore] = useMemo(() => {
     const merged = heat.coarser(factor);
     // The last merged column can end after the query's range, and lacks nothing there.
-    const read = coverage.covered && {
-      start: coverage.covered.start,
-      end:
-        coverage.covered.end >= range.end
-          ? merged.columnStart(merged.columns)
-          : coverage.covered.end,
-    };
+    const read = coverage.covered &&
+      !coverage.isEstimate && {
+        start: coverage.covered.start,
+        end:
+          coverage.covered.end >= range.end
+            ? merged.columnStart(merged.columns)
+            : coverage.covered.end,
+      };
     return [
       read ? merged.within(read) : { heat: merged, covered: undefined },
       before?.coarser(factor),
     ] as const;
   }, [heat, before, factor, coverage, range]);
+  const steady = useSteady(coverage.origin, kind, axis);
   const scale = useMemo(
-    () => new PlotScale(range, valuesOf(drawn, drawnBefore, kind, axis), width, height),
-    [range, drawn, drawnBefore, kind, axis, width, height],
+    () =>
+      new PlotScale(range, kept(valuesOf(drawn, drawnBefore, kind, axis), steady), width, height),
+    [range, drawn, drawnBefore, kind, axis, steady, width, height],
   );
   useLayoutEffect(() => {
     const context = canvas.current && width > 0 && contextFor(canvas.current, width, height);
@@ -159,6 +163,14 @@ export function SpanPlot({
       <ChartNotes range={range} left={scale.left} right={width - scale.right} marked={box} />
     </div>
   );
+}
+
+function kept(values: Values, steady: Steady): Values {
+  const [low, high] =
+    values.axis === "log"
+      ? steady.axis(Math.log(values.low), Math.log(values.high)).map(Math.exp)
+      : steady.axis(values.low, values.high);
+  return steady.isActive ? { ...values, low, high } : values;
 }
 
 function valuesOf(heat: Heat, before: Heat | undefined, kind: DrawnKind, axis: ValueAxis): Values {

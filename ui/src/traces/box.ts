@@ -1,6 +1,7 @@
+import type { Tally } from "../api/intervals";
 import type { ResolvedRange } from "../time/range";
 import { unixNanos, type UnixNanos } from "../time/units";
-import { bucketOf, bucketStart, type Heat, type Measure, type Tally } from "./heat";
+import { bucketOf, bucketStart, type Heat, type Measure } from "./heat";
 
 /** A selection in a plot: a time range and, on a heatmap, a duration range. Starts are inclusive, ends exclusive. */
 export interface Box extends ResolvedRange {

@@ -1,4 +1,6 @@
+import { countInterval, intervalAt, type Interval } from "../api/intervals";
 import type { SpanSeries } from "../api/spanSeries";
+import { drawInterval } from "../styles/canvas";
 import type { Palette } from "../styles/palette";
 import { seriesPlace } from "../styles/serviceColours";
 import type { UnixNanos } from "../time/units";
@@ -8,6 +10,8 @@ import type { PlotScale } from "./plotScale";
 const CELL_PIXELS_MIN = 4;
 const ERROR_DOT_PIXELS = 2;
 const LEVELS = 7;
+const BLOCK_WIDTHS = [1, 2, 4];
+const BLOCK_SAMPLES = 60;
 
 export function drawAxes(
   context: CanvasRenderingContext2D,
@@ -61,6 +65,22 @@ function rowsOf(heat: Heat, scale: PlotScale): Row[] {
   return rows;
 }
 
+/**
+ * The ranges of columns that are drawn as one. A sample of 20 traces per column would leave most of
+ * 40 rows empty, and look like noise. So up to four estimated columns share their mean.
+ */
+function blocksOf(heat: Heat): (readonly [from: number, to: number])[] {
+  const columns = Array.from({ length: heat.columns }, (_, column) => column);
+  const estimated = columns.filter((column) => heat.tally(column, column + 1).margin);
+  const end = (estimated.at(-1) ?? -1) + 1;
+  const perColumn = heat.sampleSize(0, end) / estimated.length;
+  const width =
+    BLOCK_WIDTHS.find((one) => one * perColumn >= BLOCK_SAMPLES) ?? Math.max(...BLOCK_WIDTHS);
+  return columns
+    .filter((column) => column >= end || column % width === 0)
+    .map((from) => [from, from < end ? Math.min(end, from + width) : from + 1]);
+}
+
 /** Counts on a logarithmic scale of colours; a dot where spans failed. */
 export function drawHeat(
   context: CanvasRenderingContext2D,
@@ -68,18 +88,18 @@ export function drawHeat(
   scale: PlotScale,
   palette: Palette,
 ): void {
-  const cells = rowsOf(heat, scale).flatMap((row) =>
-    Array.from({ length: heat.columns }, (_, column) => ({
-      row,
-      column,
-      ...heat.tally(column, column + 1, row.low, row.high),
-    })).filter((cell) => cell.count > 0),
-  );
-  const most = cells.reduce((max, cell) => Math.max(max, cell.count), 2);
-  for (const { row, column, count } of cells) {
+  const cellsOf = (blocks: ReturnType<typeof blocksOf>) =>
+    rowsOf(heat, scale).flatMap((row) =>
+      blocks
+        .map(([column, to]) => ({ row, column, to, ...heat.tally(column, to, row.low, row.high) }))
+        .filter((cell) => cell.count > 0),
+    );
+  const cells = cellsOf(blocksOf(heat));
+  const most = cells.reduce((max, cell) => Math.max(max, cell.count / (cell.to - cell.column)), 2);
+  for (const { row, column, to, count } of cells) {
     const left = scale.x(heat.columnStart(column));
-    const width = scale.x(heat.columnStart(column + 1)) - left;
-    context.fillStyle = palette.heat[levelOf(count, most)];
+    const width = scale.x(heat.columnStart(to)) - left;
+    context.fillStyle = palette.heat[levelOf(Math.max(1, count / (to - column)), most)];
     context.fillRect(
       left,
       row.top,
@@ -88,7 +108,10 @@ export function drawHeat(
     );
   }
   context.fillStyle = palette.error;
-  for (const { row, column, errors } of cells) {
+  // A burst of errors keeps its own column.
+  for (const { row, column, errors } of cellsOf(
+    Array.from({ length: heat.columns }, (_, k) => [k, k + 1]),
+  )) {
     if (errors > 0) {
       context.beginPath();
       context.arc(
@@ -121,7 +144,7 @@ export function drawRate(
 ): void {
   const seconds = heat.stepNanos / 1e9;
   for (let column = 0; column < heat.columns; column++) {
-    const { count, errors } = heat.tally(column, column + 1);
+    const { count, errors, margin = 0 } = heat.tally(column, column + 1);
     const left = scale.x(heat.columnStart(column));
     const width = Math.max(1, scale.x(heat.columnStart(column + 1)) - left - 1);
     const bar = (value: number, colour: string) => {
@@ -133,6 +156,13 @@ export function drawRate(
     if (errors > 0) {
       bar(errors, palette.error);
     }
+    band(
+      context,
+      scale,
+      palette.text2,
+      [left, left + width],
+      countInterval(count / seconds, margin / seconds),
+    );
   }
   if (before) {
     dashed(
@@ -142,6 +172,21 @@ export function drawRate(
       palette,
       (column) => before.tally(column, column + 1).count / seconds,
     );
+  }
+}
+
+/** The confidence interval of one column. An infinite bound ends at the edge of the plot. */
+function band(
+  context: CanvasRenderingContext2D,
+  scale: PlotScale,
+  colour: string,
+  [left, right]: readonly number[],
+  interval: Interval | undefined,
+  factor = 1,
+): void {
+  if (interval) {
+    const [bottom, top] = interval.map((value) => scale.y(value * factor));
+    drawInterval(context, colour, left, right - left, top, bottom);
   }
 }
 
@@ -233,6 +278,16 @@ export function drawQuantiles(
   let labelTop = 0;
   context.textAlign = "left";
   for (const { share, name, level } of QUANTILES) {
+    for (let column = 0; column < heat.columns; column++) {
+      const edges = [column, column + 1].map((one) => scale.x(heat.columnStart(one)));
+      band(
+        context,
+        scale,
+        palette.heat[level],
+        edges,
+        heat.quantileInterval(share, column, column + 1),
+      );
+    }
     context.strokeStyle = palette.heat[level];
     context.lineWidth = 1.5;
     line(context, heat, scale, (column) => heat.quantile(share, column, column + 1));
@@ -285,11 +340,27 @@ export function drawSeries(
   factor: number,
   scale: PlotScale,
   palette: Palette,
+  stepNanos: number,
 ): void {
   context.lineWidth = 1.5;
   context.lineJoin = "round";
-  series.forEach(({ labels, times, values }, index) => {
-    context.strokeStyle = palette.services[seriesPlace(labels, index) % palette.services.length];
+  const halfStep =
+    ((scale.right - scale.left) * stepNanos) / Number(scale.range.end - scale.range.start) / 2;
+  series.forEach(({ labels, times, values, confidence }, index) => {
+    const colour = palette.services[seriesPlace(labels, index) % palette.services.length];
+    times.forEach((time, k) => {
+      const interval = intervalAt(confidence, k);
+      const edges = [scale.x(time) - halfStep, scale.x(time) + halfStep];
+      band(
+        context,
+        scale,
+        colour,
+        edges,
+        interval?.every(Number.isFinite) ? interval : undefined,
+        factor,
+      );
+    });
+    context.strokeStyle = colour;
     context.beginPath();
     times.forEach((time, k) => context.lineTo(scale.x(time), scale.y(values[k] * factor)));
     context.stroke();

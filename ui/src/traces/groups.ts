@@ -1,4 +1,5 @@
 import type { Attribute } from "../api/attribute";
+import { intervalAt, marginOf, type Interval, type Tally } from "../api/intervals";
 import type { SpanSeries } from "../api/spanSeries";
 import { written } from "../explain/condition";
 import { fieldOf } from "../query/traceql";
@@ -9,15 +10,15 @@ const STEPS = 40;
 const STEPS_MAX = 200n;
 
 /** Spans that have a value in common. */
-export interface Group {
+export interface Group extends Tally {
   /** Of type `empty`: the spans without one. */
   readonly value: Attribute;
-  readonly count: number;
-  readonly errors: number;
   /** Spans by step. */
   readonly spark: readonly number[];
   readonly p50: number;
   readonly p99: number;
+  readonly p50Interval?: Interval;
+  readonly p99Interval?: Interval;
 }
 
 /**
@@ -53,9 +54,9 @@ export function groupsOf(
   const length = Number((range.end + stepNanos - 1n) / stepNanos - first);
   const groups = new Map<string, Group & { spark: number[] }>();
   const keyOf = (value: Attribute) => `${value.type} ${value.text}`;
-  for (const { labels, times, values } of counts) {
+  for (const { labels, times, values, confidence } of counts) {
     const key = keyOf(labels[0]);
-    const group = groups.get(key) ?? {
+    const group: Group & { spark: number[] } = groups.get(key) ?? {
       value: labels[0],
       count: 0,
       errors: 0,
@@ -68,19 +69,26 @@ export function groupsOf(
       group.spark[Math.min(length - 1, Math.max(0, Number(time / stepNanos - first) - 1))] +=
         values[index];
     });
+    const hasFailed = labels[1]?.text === "true";
+    const margin = Math.hypot(...values.map((_, index) => marginOf(intervalAt(confidence, index))));
     groups.set(key, {
       ...group,
       count: group.count + sum,
-      errors: group.errors + (labels[1]?.text === "true" ? sum : 0),
+      errors: group.errors + (hasFailed ? sum : 0),
+      ...(confidence && { margin: Math.hypot(group.margin ?? 0, margin) }),
+      ...(confidence && hasFailed && { errorMargin: margin }),
     });
   }
-  for (const { labels, values } of durations) {
+  for (const { labels, values, confidence } of durations) {
     const key = keyOf(labels[0]);
     const group = groups.get(key);
     if (group) {
+      const name = labels.at(-1)?.text === "0.5" ? "p50" : "p99";
+      const interval = intervalAt(confidence, values.length - 1);
       groups.set(key, {
         ...group,
-        [labels.at(-1)?.text === "0.5" ? "p50" : "p99"]: (values.at(-1) ?? 0) * 1e9,
+        [name]: (values.at(-1) ?? 0) * 1e9,
+        ...(interval && { [`${name}Interval`]: interval.map((seconds) => seconds * 1e9) }),
       });
     }
   }

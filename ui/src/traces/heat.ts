@@ -1,3 +1,4 @@
+import { intervalAt, marginOf, type Interval, type Tally } from "../api/intervals";
 import type { SpanSeries, SpanSeriesResult } from "../api/spanSeries";
 import { hasIntervals, tokensOf } from "../query/traceqlTokens";
 import type { ResolvedRange } from "../time/range";
@@ -10,10 +11,18 @@ import { roundStep } from "../trace/timeScale";
  */
 /** The bounds of the buckets from 1 to 2. They are the server's constants, so that a box selects exactly its cells. */
 const BOUNDS = [
-  1, 1.0905077326652577, 1.189207115002721, 1.2968395546510096, 1.4142135623730951,
-  1.5422108254079407, 1.681792830507429, 1.8340080864093424,
+  1,
+  1.0905077326652577,
+  1.189207115002721,
+  1.2968395546510096,
+  Math.SQRT2,
+  1.5422108254079407,
+  1.681792830507429,
+  1.8340080864093424,
 ];
 const COLUMNS = 180;
+/** The standard deviations in a margin. */
+const Z_95 = 1.96;
 
 export function heatStep(range: ResolvedRange): number {
   return roundStep(Number(range.end - range.start) / COLUMNS);
@@ -60,11 +69,6 @@ export function bucketOf(duration: number): number {
   return [near + 1, near].find((bucket) => bucketStart(bucket) <= duration) ?? near - 1;
 }
 
-export interface Tally {
-  readonly count: number;
-  readonly errors: number;
-}
-
 /** Spans by time and duration. Immutable. */
 export class Heat {
   constructor(
@@ -80,8 +84,8 @@ export class Heat {
     private readonly errors: Float64Array,
     /** The counted items; root spans represent their traces. */
     readonly items: "spans" | "traces",
-    /** Whether traces count as failed only by their root span, so that errors are a lower bound. */
-    readonly lacksErrors = false,
+    /** Of an estimate: the squared margins of the cells, which add up like counts. */
+    private readonly squares?: Heat,
   ) {}
 
   /** Reads the response to {@link heatQuery}. */
@@ -98,29 +102,36 @@ export class Heat {
     const lowest = buckets.reduce((least, one) => Math.min(least, one), Infinity);
     const highest = buckets.reduce((most, one) => Math.max(most, one + 1), -Infinity);
     const rows = Math.max(0, highest - lowest);
-    const counts = new Float64Array(rows * columns);
-    const errors = new Float64Array(rows * columns);
-    const add = (one: SpanSeries, cells: Float64Array) => {
-      const bucket = bucketNumber(one) - lowest;
-      one.times.forEach((time, index) => {
-        const column = Number((time - start) / step) - 1;
-        if (column >= 0 && column < columns && bucket >= 0 && bucket < rows) {
-          cells[column * rows + bucket] += one.values[index];
-        }
-      });
+    type ValueAt = (one: SpanSeries, index: number) => number;
+    const heatOf = (valueAt: ValueAt, squares?: Heat) => {
+      const counts = new Float64Array(rows * columns);
+      const errors = new Float64Array(rows * columns);
+      for (const one of series) {
+        const row = bucketNumber(one) - lowest;
+        one.times.forEach((time, index) => {
+          const column = Number((time - start) / step) - 1;
+          if (column >= 0 && column < columns) {
+            counts[column * rows + row] += valueAt(one, index);
+            errors[column * rows + row] += one.labels[1]?.text === "true" ? valueAt(one, index) : 0;
+          }
+        });
+      }
+      const [low, high] = rows > 0 ? [lowest, highest] : [0, 0];
+      return new Heat(
+        unixNanos(start),
+        stepNanos,
+        columns,
+        low,
+        high,
+        counts,
+        errors,
+        items,
+        squares,
+      );
     };
-    series.forEach((one) => add(one, counts));
-    series.filter((one) => one.labels[1]?.text === "true").forEach((one) => add(one, errors));
-    return new Heat(
-      unixNanos(start),
-      stepNanos,
-      columns,
-      rows > 0 ? lowest : 0,
-      rows > 0 ? highest : 0,
-      counts,
-      errors,
-      items,
-    );
+    const squareAt: ValueAt = (one, index) => marginOf(intervalAt(one.confidence, index)) ** 2;
+    const isEstimate = series.some((one) => one.confidence);
+    return heatOf((one, index) => one.values[index], isEstimate ? heatOf(squareAt) : undefined);
   }
 
   /** Merges adjacent columns, for statistics that need more than a few spans. */
@@ -145,6 +156,7 @@ export class Heat {
           join(this.counts),
           join(this.errors),
           this.items,
+          this.squares?.coarser(factor),
         );
   }
 
@@ -200,7 +212,35 @@ export class Heat {
         errors += this.errors[column * rows + row];
       }
     }
-    return { count, errors };
+    if (!this.squares) {
+      return { count, errors };
+    }
+    // A trace is in one bucket, but its spans are in many, whose deviations therefore do not cancel.
+    const width = this.items === "traces" ? high - low : 1;
+    let margin = 0;
+    let errorMargin = 0;
+    for (let bucket = low; bucket < high; bucket += width) {
+      const squares = this.squares.tally(from, to, bucket, bucket + width);
+      margin += Math.sqrt(squares.count);
+      errorMargin += Math.sqrt(squares.errors);
+    }
+    return { count, errors, margin, errorMargin };
+  }
+
+  /** The size of a uniform sample that is as accurate as some estimated columns. */
+  sampleSize(from: number, to: number): number {
+    const { count, margin = 0 } = this.tally(from, to);
+    return ((Z_95 * count) / margin) ** 2;
+  }
+
+  /**
+   * The confidence interval of an estimated quantile, from that of its rank. For example, the median
+   * of 100 sampled spans lies between their p40 and p60, and their p99 has no upper bound.
+   */
+  quantileInterval(share: number, from: number, to: number): Interval | undefined {
+    const ranks = Z_95 * Math.sqrt((share * (1 - share)) / this.sampleSize(from, to));
+    const at = (rank: number) => this.quantile(Math.max(0, rank), from, to) ?? Infinity;
+    return ranks > 0 ? [at(share - ranks), at(share + ranks)] : undefined;
   }
 
   /** The duration that a share of the spans of some columns did not exceed; undefined without spans. */

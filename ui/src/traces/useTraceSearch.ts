@@ -1,6 +1,8 @@
 import { keepPreviousData, useInfiniteQuery, useQuery } from "@tanstack/react-query";
+import { coverageOfResult, report, tracked } from "../api/completeness";
 import { querySpanSeries } from "../api/spanSeries";
 import { searchTraces, type TraceOrder } from "../api/traces";
+import { ESTIMATED } from "../app/queries";
 import { useSession } from "../app/session";
 import { topLevelParts, withoutPart } from "../query/edit";
 import { parseQuery } from "../query/filter";
@@ -60,6 +62,7 @@ export function useHeat(spans: Spans, enabled: boolean) {
       return Heat.read(response, range, stepNanos, areRoots ? "traces" : "spans");
     },
     enabled,
+    meta: ESTIMATED,
     // A heatmap is not a plain object, so structural sharing would break it.
     structuralSharing: false,
     placeholderData: keepPreviousData,
@@ -74,24 +77,35 @@ export function useSpanSeries(query: string, enabled: boolean) {
     queryFn: ({ signal }) =>
       querySpanSeries(http, { query, range, stepNanos: heatStep(range) }, signal),
     enabled,
+    meta: ESTIMATED,
     placeholderData: keepPreviousData,
   });
 }
 
 /** Service version changes in the session's range. */
-export function useDeploys() {
+export function useDeploys(plot: ReturnType<typeof useHeat>) {
   const { http, range, key } = useSession();
   return useQuery({
     queryKey: ["deploys", ...key],
     queryFn: async ({ signal }) => {
       const stepNanos = heatStep(range);
-      const { series } = await querySpanSeries(
-        http,
-        { range, query: VERSIONS_QUERY, stepNanos },
-        signal,
-      );
-      return deploysOf(series, stepNanos);
+      const scan = (own: AbortSignal) =>
+        querySpanSeries(http, { range, query: VERSIONS_QUERY, stepNanos }, own);
+      const quick = coverageOfResult(plot.data).isEstimate
+        ? undefined
+        : await tracked(scan, AbortSignal.any([signal]), "ACCURACY_ESTIMATE");
+      if (quick && !quick.statistics.estimate) {
+        report(signal, [quick.statistics]);
+        return deploysOf(quick.series, stepNanos);
+      }
+      // A version that is missing from a sample would look like a deploy. Span metrics may be disabled.
+      const counted = await (
+        await import("./countedVersions")
+      ).countedVersions(http, range, signal);
+      return deploysOf(counted.length > 0 ? counted : (await scan(signal)).series, stepNanos);
     },
+    // The plot is answered first, and shows whether the range has too many spans to scan.
+    enabled: plot.data !== undefined && !plot.isPlaceholderData,
     placeholderData: keepPreviousData,
   });
 }
@@ -154,6 +168,7 @@ export function useHints(query: string) {
       );
       return found.filter((one) => one.count > 0);
     },
+    meta: ESTIMATED,
   });
 }
 

@@ -1,4 +1,5 @@
 import { useMemo, useState } from "react";
+import { Figure } from "../../controls/Figure";
 import { plainText } from "../../controls/plainText";
 import { formatQuantity } from "../../series/quantity";
 import type { SeriesSet } from "../../series/seriesSet";
@@ -42,7 +43,9 @@ export default function NodeGraph({
         {listed.map(({ from, to, value }, index) => (
           <span key={index}>
             {plainText(from)} → {plainText(to)}{" "}
-            <b className="medium">{formatQuantity(value, unit)}</b>
+            <b className="medium">
+              <Figure value={value} format={(one) => formatQuantity(one, unit)} isCount={false} />
+            </b>
           </span>
         ))}
       </p>

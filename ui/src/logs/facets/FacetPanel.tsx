@@ -1,6 +1,6 @@
 import { ChevronDown, ChevronRight, Search } from "lucide-react";
 import { useState } from "react";
-import { AtLeast } from "../../controls/partial";
+import { Figure } from "../../controls/Figure";
 import { plainText } from "../../controls/plainText";
 import { ServiceSquare } from "../../controls/text";
 import { formatShort } from "../../time/format";
@@ -114,8 +114,7 @@ function FacetSection({ facet, isOpen, turn, toggle }: FacetSectionProps) {
             )}
             <ValueName value={value} />
             <small>
-              <AtLeast />
-              {formatShort(value.count)}
+              <Figure value={value.count} format={formatShort} />
             </small>
           </label>
         ))}

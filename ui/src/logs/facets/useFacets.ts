@@ -3,7 +3,7 @@ import { useCallback } from "react";
 import type { HttpClient } from "../../api/http";
 import { getLogFacets } from "../../api/logFacets";
 import { listLogStreams } from "../../api/logql";
-import { OWN_WARNINGS } from "../../app/queries";
+import { ESTIMATED, OWN_WARNINGS } from "../../app/queries";
 import { useSession } from "../../app/session";
 import type { ResolvedRange } from "../../time/range";
 import type { FindFacets } from "../query/searchLanguage";
@@ -48,7 +48,7 @@ function facetQuery(
       ...keyOf({ language: "search", query, range }),
     ],
     // The panel says when its counts are from a sample.
-    meta: OWN_WARNINGS,
+    meta: { ...OWN_WARNINGS, ...ESTIMATED },
     queryFn: ({ signal }: { signal: AbortSignal }) =>
       getLogFacets(
         http,
@@ -124,6 +124,7 @@ function useStreamFacets(source: LogSource, isEnabled: boolean): LoadedFacets {
     queryKey: ["log streams", http.tenant, ...keyOf({ ...source, query: "" })],
     enabled: isEnabled,
     queryFn: ({ signal }) => listLogStreams(http, "", range, signal),
+    meta: ESTIMATED,
     placeholderData: keepPreviousData,
   });
   return {

@@ -1,4 +1,4 @@
-import { useCallback, useEffect, useRef, useState } from "react";
+import { useCallback, useEffect, useLayoutEffect, useRef, useState } from "react";
 import type { LogRecord } from "../../api/logs";
 import { useKeys } from "../../app/keys";
 import type { SharedSearch } from "../../app/search";
@@ -18,6 +18,8 @@ interface LogListProps {
   readonly opened: RecordMark | undefined;
   readonly setOpened: (record: LogRecord | undefined) => void;
   readonly target?: Target;
+  /** A new value scrolls this row to the top. */
+  readonly anchor?: { readonly row: number } | undefined;
   /** Called with the rows in view, from `first` to before `end`. */
   readonly onView?: (first: number, end: number) => void;
 }
@@ -30,6 +32,7 @@ export function LogList({
   opened,
   setOpened,
   target,
+  anchor,
   onView,
 }: LogListProps) {
   const list = useRef<RowsHandle>(null);
@@ -37,6 +40,12 @@ export function LogList({
   const openIndex = rowOf(rows, opened);
   const openRecord = rows.at(openIndex);
   const leaveTarget = useTarget(rows, target, list);
+  const anchored = useRef(anchor);
+  useLayoutEffect(() => {
+    if (anchor && anchor !== anchored.current) {
+      list.current?.showFirst(anchor.row);
+    }
+  }, [anchor]);
   const latest = useRef({ opened, setOpened });
   useEffect(() => {
     latest.current = { opened, setOpened };

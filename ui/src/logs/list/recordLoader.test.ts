@@ -121,3 +121,35 @@ test("a failure is reported and retried only on request", async () => {
   await source.settle();
   expect(loader.snapshot().timeline.at(0)?.id).toBe(String(COUNT - 1));
 });
+
+/** Ten estimated buckets of 10,000 records each, oldest first. */
+function estimated(...counts: number[]) {
+  const source = new FakeSource();
+  const loader = new RecordLoader(source, new Timeline([], RANGE));
+  const bound = (k: number) => unixNanos(BigInt(k * 10_000));
+  loader.count(
+    counts.map((count, k) => ({ start: bound(k), end: bound(k + 1), counts: [count], margin: 1 })),
+  );
+  return { source, loader };
+}
+
+test("the list skips no records of an estimated bucket that the sample missed", async () => {
+  const { source, loader } = estimated(...Array<number>(9).fill(9_000), 0);
+  loader.setVisibleRows(0, 30);
+  expect(source.requests[0].what).toBe("count 1");
+  await source.settle();
+  const { timeline, anchor } = loader.snapshot();
+  expect([timeline.at(0)?.time, timeline.rowAt(unixNanos(89_999n)).row, anchor]).toEqual([
+    99_999n,
+    10_000,
+    undefined,
+  ]);
+});
+
+test("the rows in view stay there when an estimate above them is corrected", async () => {
+  const { source, loader } = estimated(...Array<number>(10).fill(9_000));
+  loader.setVisibleRows(9_000, 9_030);
+  await source.settle();
+  const { timeline, anchor } = loader.snapshot();
+  expect([anchor?.row, timeline.at(10_000)?.time]).toEqual([10_000, 89_999n]);
+});

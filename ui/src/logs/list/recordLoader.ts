@@ -22,6 +22,8 @@ export interface LoadedLogs extends RequestStatus {
   readonly timeline: Timeline;
   /** Why records in view are missing. */
   readonly error: unknown;
+  /** A new value asks the list to scroll to this row, because the number of rows above it changed. */
+  readonly anchor?: { readonly row: number };
 }
 
 /**
@@ -114,9 +116,15 @@ export class RecordLoader {
       const known = await this.read(stretch, request.signal);
       if (!request.signal.aborted) {
         this.running.delete(stretch);
-        this.change({
-          timeline: this.state.timeline.with(stretch, known).trimmed(...this.view, KEPT_ROWS),
-        });
+        const before = this.state.timeline;
+        const timeline = before.with(stretch, known);
+        const [first, end] = this.view;
+        if (stretch.isEstimate && first > 0 && before.endOf(stretch) < end) {
+          const shift = Math.max(-first, timeline.count - before.count);
+          this.view = [first + shift, end + shift];
+          this.state = { ...this.state, anchor: { row: first + shift } };
+        }
+        this.change({ timeline: timeline.trimmed(...this.view, KEPT_ROWS) });
         this.setVisibleRows(...this.view);
       }
     } catch (error) {
@@ -131,7 +139,7 @@ export class RecordLoader {
   private async read(stretch: Stretch, signal: AbortSignal): Promise<Stretch[]> {
     const { range, count } = stretch;
     const width = Number(range.end - range.start);
-    if (count > LOADED_RECORDS_MAX && width > 1) {
+    if ((count > LOADED_RECORDS_MAX || stretch.isEstimate) && width > 1) {
       const buckets = Math.min(BUCKETS_MAX, width, Math.ceil(count / DIVIDED_RECORDS));
       const parts = divided(stretch, (await this.source.histogram(range, buckets, signal)).buckets);
       if (parts === undefined) {

@@ -6,6 +6,8 @@ import { unixNanos, type UnixNanos } from "../../time/units";
 export interface Stretch {
   readonly range: ResolvedRange;
   readonly count: number;
+  /** An estimated count is at least 1, so that the stretch has a row, and is counted when it is viewed. */
+  readonly isEstimate?: boolean | undefined;
   /** Newest first; undefined until they are loaded. */
   readonly records: readonly LogRecord[] | undefined;
 }
@@ -62,7 +64,8 @@ export class Timeline {
         const loaded = one.end > uncounted.end ? this.countBetween(uncounted.end, one.end) : 0;
         return {
           range: { start: one.start, end: one.end > uncounted.end ? uncounted.end : one.end },
-          count: Math.max(0, total(one) - loaded),
+          count: Math.max(one.margin === undefined ? 0 : 1, total(one) - loaded),
+          ...(one.margin !== undefined && { isEstimate: true }),
           records: undefined,
         };
       });
@@ -98,6 +101,11 @@ export class Timeline {
       }
     }
     return found;
+  }
+
+  /** The row after the last one of a stretch. */
+  endOf(stretch: Stretch): number {
+    return this.firstRows[this.stretches.indexOf(stretch)] + stretch.count;
   }
 
   /** Returns a copy with one stretch replaced by the given ones. */
@@ -172,6 +180,7 @@ function joined(stretches: readonly Stretch[]): Stretch[] {
       all[all.length - 1] = {
         range: { start: one.range.start, end: last.range.end },
         count: last.count + one.count,
+        ...((last.isEstimate || one.isEstimate) && { isEstimate: true }),
         records: undefined,
       };
     } else {

@@ -1,17 +1,7 @@
-import { useEffect, useState, useSyncExternalStore } from "react";
+import { useEffect, useState } from "react";
 import { useSession } from "../../app/session";
 import { resolveRange, type ResolvedRange } from "../../time/range";
 import type { SourceLogs } from "../useLogs";
-
-/** A live tail stops while the page is hidden. It resumes, with the missed records, when the page is visible again. */
-export function usePageVisible(): boolean {
-  return useSyncExternalStore(subscribe, () => !document.hidden);
-}
-
-function subscribe(listener: () => void): () => void {
-  document.addEventListener("visibilitychange", listener);
-  return () => document.removeEventListener("visibilitychange", listener);
-}
 
 /** The session's range; during a live tail, the range at the start of the tail, once known. */
 export function useHeldRange(isFollowing: boolean): {

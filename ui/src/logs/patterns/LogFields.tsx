@@ -1,8 +1,9 @@
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { getLogFacets, type LogFacet } from "../../api/logFacets";
 import { BasedOn } from "../../app/pageStatus";
+import { ESTIMATED } from "../../app/queries";
 import { useSession } from "../../app/session";
-import { AtLeast } from "../../controls/partial";
+import { Figure } from "../../controls/Figure";
 import { plainText } from "../../controls/plainText";
 import { Failure, LoadingBar } from "../../controls/states";
 import { VirtualRows } from "../../rows/VirtualRows";
@@ -29,6 +30,7 @@ export function LogFields({ source, choose }: LogFieldsProps) {
   const result = useQuery({
     queryKey: ["log fields", http.tenant, ...keyOf(source)],
     queryFn: ({ signal }) => getLogFacets(http, { range: source.range, query }, [], VALUES, signal),
+    meta: ESTIMATED,
     placeholderData: keepPreviousData,
   });
   if (result.error) {
@@ -79,7 +81,13 @@ function FieldRow({
         {facet.field}
       </span>
       <span className="text3">{LEVELS[facet.level ?? ""] ?? "record"}</span>
-      <span className="number text2">{formatPercent(facet.records, total)}</span>
+      <span className="number text2">
+        <Figure
+          value={facet.records / total}
+          format={(one) => formatPercent(one, 1)}
+          isCount={false}
+        />
+      </span>
       <span className="number text2">
         {formatShort(facet.distinct)}
         {facet.isAtLeast && "+"}
@@ -94,8 +102,7 @@ function FieldRow({
           >
             <span className="cut">{plainText(one.text) || "empty"}</span>
             <small>
-              <AtLeast />
-              {formatShort(one.count)}
+              <Figure value={one.count} format={formatShort} />
             </small>
           </button>
         ))}

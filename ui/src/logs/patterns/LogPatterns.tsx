@@ -4,8 +4,10 @@ import { isPartial } from "../../api/completeness";
 import { getLogPatterns, type LogPattern } from "../../api/logFacets";
 import { SEVERITY_RANGES } from "../../api/logs";
 import { BasedOn } from "../../app/pageStatus";
+import { ESTIMATED } from "../../app/queries";
 import { useSession } from "../../app/session";
-import { AtLeast, NoResults, UnreadRects } from "../../controls/partial";
+import { Figure } from "../../controls/Figure";
+import { NoResults, UnreadRects } from "../../controls/partial";
 import { plainText, withoutColours } from "../../controls/plainText";
 import { Failure, LoadingBar } from "../../controls/states";
 import { VirtualRows } from "../../rows/VirtualRows";
@@ -32,6 +34,7 @@ export function LogPatterns({ source, choose }: LogPatternsProps) {
     queryKey: ["log patterns", http.tenant, ...keyOf(source)],
     queryFn: ({ signal }) =>
       getLogPatterns(http, { range: source.range, query, isLogql }, PATTERNS, BUCKETS, signal),
+    meta: ESTIMATED,
     placeholderData: keepPreviousData,
   });
   if (result.error) {
@@ -111,10 +114,15 @@ function PatternRow({ pattern, total, choose, isComparable }: PatternRowProps) {
       title="Show these records"
     >
       <span className="number">
-        <AtLeast />
-        {formatShort(pattern.count)}
+        <Figure value={pattern.count} format={formatShort} />
       </span>
-      <span className="number text3">{formatPercent(pattern.count, total)}</span>
+      <span className="number text3">
+        <Figure
+          value={pattern.count / total}
+          format={(one) => formatPercent(one, 1)}
+          isCount={false}
+        />
+      </span>
       <Counts counts={pattern.timeCounts} />
       <span>{isNew && <small className="warnText">new</small>}</span>
       <span className="mono cut">

@@ -1,0 +1,33 @@
+import type { HttpClient } from "../api/http";
+import { queryMetrics } from "../api/metrics";
+import { gridOf, valuesOf } from "../api/queried";
+import type { SpanSeries } from "../api/spanSeries";
+import type { ResolvedRange } from "../time/range";
+import { SECOND, unixNanos } from "../time/units";
+import { heatStep } from "./heat";
+
+const SPAN_METRICS_STEP = 10 * SECOND;
+
+/** The result of `VERSIONS_QUERY`, from span metrics. */
+export async function countedVersions(
+  http: HttpClient,
+  range: ResolvedRange,
+  signal?: AbortSignal,
+): Promise<SpanSeries[]> {
+  const grid = gridOf(range, Math.max(SPAN_METRICS_STEP, heatStep(range)));
+  const query = `sum by (service, service_version) (increase(traces_spanmetrics_versions_total{service_version!=""}[${grid.stepNanos / SECOND}s]))`;
+  const frame = await queryMetrics(http, query, grid, signal);
+  return frame.labels.map((labels, series) => {
+    const steps = [...valuesOf(frame, series).entries()].filter(([, count]) => count > 0);
+    return {
+      labels: ["service", "service_version"].map((key) => ({
+        key,
+        type: "str",
+        text: labels[key] ?? "",
+      })),
+      times: steps.map(([step]) => unixNanos(grid.start + BigInt(step) * BigInt(grid.stepNanos))),
+      values: steps.map(([, count]) => count),
+      exemplars: [],
+    };
+  });
+}
