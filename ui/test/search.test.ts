@@ -33,7 +33,7 @@ describe.skipIf(!hasChromium)("search and services", () => {
     const bounds = (await plot().boundingBox())!;
     await page.mouse.move(bounds.x + bounds.width * 0.6, bounds.y + 12);
     await page.mouse.down();
-    await page.mouse.move(bounds.x + bounds.width * 0.97, bounds.y + bounds.height * 0.3, {
+    await page.mouse.move(bounds.x + bounds.width * 0.97, bounds.y + bounds.height * 0.33, {
       steps: 4,
     });
     await page.mouse.up();
