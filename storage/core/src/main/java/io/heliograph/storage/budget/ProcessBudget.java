@@ -32,6 +32,9 @@ public record ProcessBudget(long heapBytes, int processors) {
   private static final long HEAP_BYTES_WITHOUT_TENANTS = 64L << 20;
   private static final int TENANTS_MIN = 100;
 
+  private static final long HEAP_BYTES_PER_OPEN_PARTITION = 15 << 10;
+  private static final int MAPPINGS_PER_OPEN_PARTITION = 6;
+
   /** The number of threads in each pool that does CPU work. */
   public int threads() {
     return (int) Math.min(processors, Math.max(THREADS_MIN, heapBytes / HEAP_BYTES_PER_THREAD));
@@ -46,6 +49,19 @@ public record ProcessBudget(long heapBytes, int processors) {
   public int tenants() {
     long fitting = (heapBytes - HEAP_BYTES_WITHOUT_TENANTS) / HEAP_BYTES_PER_TENANT;
     return Math.clamp(fitting, TENANTS_MIN, Integer.MAX_VALUE);
+  }
+
+  /**
+   * The number of sealed partitions whose files may be open, in all stores.
+   *
+   * @param mappingsMax the memory mappings that the process may have, of which they get half
+   */
+  public int openPartitions(long mappingsMax) {
+    long fitting =
+        Math.min(
+            heapBytes / 32 / HEAP_BYTES_PER_OPEN_PARTITION,
+            mappingsMax / 2 / MAPPINGS_PER_OPEN_PARTITION);
+    return Math.clamp(fitting, 1, Integer.MAX_VALUE);
   }
 
   /** The memory for spans and log records not yet in a page. Stores flush before it runs out. */

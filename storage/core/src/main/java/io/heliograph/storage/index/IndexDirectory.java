@@ -6,8 +6,11 @@ import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import org.apache.lucene.index.IndexFileNames;
 import org.apache.lucene.index.SegmentInfos;
+import org.apache.lucene.store.Directory;
 import org.apache.lucene.store.FSDirectory;
 import org.apache.lucene.store.FilterDirectory;
+import org.apache.lucene.store.IOContext;
+import org.apache.lucene.store.IndexInput;
 import org.apache.lucene.store.MMapDirectory;
 import org.apache.lucene.store.NIOFSDirectory;
 import org.apache.lucene.store.NoLockFactory;
@@ -31,6 +34,20 @@ final class IndexDirectory extends FilterDirectory {
             ? new MMapDirectory(path, NoLockFactory.INSTANCE)
             : new NIOFSDirectory(path, NoLockFactory.INSTANCE);
     return new IndexDirectory(files, path);
+  }
+
+  /**
+   * A view for the index writer, which opens every compound file again after each commit. It reads
+   * them through channels, because Lucene keeps all mappings of a segment while a reader has one.
+   */
+  Directory forWriter() throws IOException {
+    Directory channels = new NIOFSDirectory(path, NoLockFactory.INSTANCE);
+    return new FilterDirectory(this) {
+      @Override
+      public IndexInput openInput(String name, IOContext context) throws IOException {
+        return (name.endsWith(".cfs") ? channels : in).openInput(name, context);
+      }
+    };
   }
 
   /**

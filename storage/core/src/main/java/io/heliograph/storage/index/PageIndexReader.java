@@ -1,6 +1,7 @@
 package io.heliograph.storage.index;
 
 import static com.google.common.base.Preconditions.checkState;
+import static java.util.Objects.requireNonNull;
 
 import io.heliograph.storage.file.ReadableFile;
 import io.heliograph.storage.postings.PagePostingsFormat;
@@ -41,6 +42,14 @@ public final class PageIndexReader implements Closeable {
 
   static PageIndexReader open(DirectoryReader reader) throws IOException {
     return new PageIndexReader(reader, sizeBytes(reader), null);
+  }
+
+  /**
+   * Opens the index's newest commit, which must be newer than this one. It shares the unchanged
+   * segments: opening them again would add memory mappings that last as long as the segment.
+   */
+  public PageIndexReader next() throws IOException {
+    return open(requireNonNull(DirectoryReader.openIfChanged(reader), "no newer commit"));
   }
 
   /* Call only while the commit is the latest; its files may be deleted afterwards. */

@@ -28,6 +28,13 @@ public final class PageIndexWriter implements Closeable {
   /** The number of similarly sized segments that are merged into one. */
   private static final int MERGE_FACTOR = 16;
 
+  /**
+   * A smaller segment is one compound file, which takes one memory mapping instead of five. The
+   * open partitions of 500 tenants have up to 15,000 segments, and Linux allows 65,530 mappings by
+   * default.
+   */
+  private static final int COMPOUND_SEGMENT_MIB_MAX = 1;
+
   /** The memory of Lucene's writer, and of a buffer's initial arrays. */
   private static final long WRITER_BYTES = 32 << 10;
 
@@ -48,7 +55,7 @@ public final class PageIndexWriter implements Closeable {
     IndexDirectory directory = IndexDirectory.open(path);
     try {
       directory.deleteOlderCommits();
-      return new PageIndexWriter(directory, new IndexWriter(directory, config()));
+      return new PageIndexWriter(directory, new IndexWriter(directory.forWriter(), config()));
     } catch (IOException | RuntimeException e) {
       directory.close();
       throw e;
@@ -58,7 +65,8 @@ public final class PageIndexWriter implements Closeable {
   private static IndexWriterConfig config() {
     LogByteSizeMergePolicy merges = new LogByteSizeMergePolicy();
     merges.setMergeFactor(MERGE_FACTOR);
-    merges.setNoCFSRatio(0);
+    merges.setNoCFSRatio(1);
+    merges.setMaxCFSSegmentSizeMB(COMPOUND_SEGMENT_MIB_MAX);
     return new IndexWriterConfig()
         .setCodec(new PageIndexCodec())
         .setMergePolicy(merges)
@@ -69,7 +77,7 @@ public final class PageIndexWriter implements Closeable {
 
   private IndexWriter writer() throws IOException {
     if (writer == null) {
-      writer = new IndexWriter(directory, config());
+      writer = new IndexWriter(directory.forWriter(), config());
     }
     return writer;
   }
@@ -149,6 +157,8 @@ public final class PageIndexWriter implements Closeable {
   /** Merges everything into one segment; durable with the next commit. */
   public void mergeAll() throws IOException {
     writeBuffer();
+    // A sealed partition has no compound file.
+    writer().getConfig().getMergePolicy().setNoCFSRatio(0);
     writer().forceMerge(1);
   }
 

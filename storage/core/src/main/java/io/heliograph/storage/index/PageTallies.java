@@ -23,22 +23,20 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PageTallies {
 
-  private final PageIndexReader index;
-
   /** Maps page offsets to document numbers. */
   private @Nullable LongMap documents;
 
   /** Decoded keys, by segment ordinal (upper 32 bits) and key ordinal (lower 32 bits). */
   private final Map<Long, Bytes> keys = new HashMap<>();
 
-  public PageTallies(PageIndexReader index) {
-    this.index = index;
-  }
-
-  /** The tally of a page of the index, or {@link RowCounts#NONE}. */
-  public synchronized RowCounts of(PageAddress page) throws IOException {
+  /**
+   * The tally of a page, or {@link RowCounts#NONE}.
+   *
+   * @param index a reader of the same commit in every call
+   */
+  public synchronized RowCounts of(PageIndexReader index, PageAddress page) throws IOException {
     if (documents == null) {
-      documents = documents();
+      documents = documents(index);
     }
     int document = documents.get(page.offset());
     if (document == LongMap.ABSENT) {
@@ -49,7 +47,7 @@ public final class PageTallies {
     return read(segment, document - segment.docBase, page.summary().rowCount());
   }
 
-  private LongMap documents() throws IOException {
+  private static LongMap documents(PageIndexReader index) throws IOException {
     LongMap found = new LongMap(index.pageCount());
     for (LeafReaderContext segment : index.segments()) {
       NumericDocValues offsets = DocValues.getNumeric(segment.reader(), PageFields.OFFSET);

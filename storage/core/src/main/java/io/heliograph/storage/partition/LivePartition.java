@@ -66,7 +66,7 @@ public final class LivePartition implements Closeable {
     this.readable = readable;
     this.readableLeases = new RefCount(readable::close);
     this.state = state;
-    this.reader = newReader();
+    this.reader = newReader(index.reader());
   }
 
   /** Creates a new partition in {@code parent}, with an empty first commit. */
@@ -133,15 +133,15 @@ public final class LivePartition implements Closeable {
     }
   }
 
-  private PartitionReader newReader() throws IOException {
-    PageIndexReader commit = index.reader();
+  private PartitionReader newReader(PageIndexReader commit) {
     readableLeases.retain();
     return new PartitionReader(
         directory,
         id,
         state,
         readable,
-        new LocalIndex(directory, commit, false),
+        new LocalIndex(
+            directory, () -> new LocalIndex.Lease(commit, () -> {}), commit.sizeBytes(), false),
         ThinnedParts.NONE,
         () -> {
           closeUnchecked(commit);
@@ -215,7 +215,9 @@ public final class LivePartition implements Closeable {
       pages.appendPage(source.bytes(page), state.pages());
       state = state.with(page.summary(), pages.length());
     }
-    index.addMoved(source.index(), offsets);
+    try (LocalIndex.Lease moved = source.index()) {
+      index.addMoved(moved.reader(), offsets);
+    }
   }
 
   /**
@@ -262,7 +264,9 @@ public final class LivePartition implements Closeable {
       // Most partitions of a server with many tenants are idle most of the time.
       index.release();
       PartitionReader old = reader;
-      reader = newReader();
+      try (LocalIndex.Lease previous = old.index()) {
+        reader = newReader(previous.reader().next());
+      }
       old.release();
       return state;
     });

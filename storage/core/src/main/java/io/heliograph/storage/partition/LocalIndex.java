@@ -15,13 +15,23 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.apache.lucene.index.CorruptIndexException;
 
 /** A commit of an index on the local disk. Thread-safe. */
 final class LocalIndex implements PartitionIndex {
 
+  /** Keeps the index open until it is closed. */
+  record Lease(PageIndexReader reader, Runnable release) implements AutoCloseable {
+    @Override
+    public void close() {
+      release.run();
+    }
+  }
+
   private final Path directory;
-  private final PageIndexReader index;
+  private final Supplier<Lease> leases;
+  private final long sizeBytes;
   private final Object verification = new Object();
 
   /** Whether the index's checksums must be verified before its results can be trusted. */
@@ -31,19 +41,20 @@ final class LocalIndex implements PartitionIndex {
    * @param directory the partition's directory
    * @param isUnverified whether the files were found on the disk, not written by this process
    */
-  LocalIndex(Path directory, PageIndexReader index, boolean isUnverified) {
+  LocalIndex(Path directory, Supplier<Lease> leases, long sizeBytes, boolean isUnverified) {
     this.directory = directory;
-    this.index = index;
+    this.leases = leases;
+    this.sizeBytes = sizeBytes;
     this.isUnverified = isUnverified;
   }
 
-  PageIndexReader reader() {
-    return index;
+  Lease lease() {
+    return leases.get();
   }
 
   @Override
   public long sizeBytes() {
-    return index.sizeBytes();
+    return sizeBytes;
   }
 
   @Override
@@ -53,32 +64,30 @@ final class LocalIndex implements PartitionIndex {
 
   @Override
   public List<PageAddress> candidates(Candidates candidates, long minTime, long maxTime) {
-    try {
-      verifyOnce();
-      return index.candidates(candidates, minTime, maxTime);
+    try (Lease index = lease()) {
+      return verified(index.reader()).candidates(candidates, minTime, maxTime);
     } catch (IOException e) {
-      throw failure(e);
+      throw failure(directory, e);
     }
   }
 
   @Override
   public List<PageAddress> tally(
       long minTime, long maxTime, Predicate<PageSummary> isWhole, Consumer<RowCounts> tallies) {
-    try {
-      verifyOnce();
-      return index.tally(minTime, maxTime, isWhole, tallies);
+    try (Lease index = lease()) {
+      return verified(index.reader()).tally(minTime, maxTime, isWhole, tallies);
     } catch (IOException e) {
-      throw failure(e);
+      throw failure(directory, e);
     }
   }
 
   Function<PageAddress, RowCounts> pageTallies() {
-    PageTallies tallies = new PageTallies(index);
+    PageTallies tallies = new PageTallies();
     return page -> {
-      try {
-        return tallies.of(page);
+      try (Lease index = lease()) {
+        return tallies.of(index.reader(), page);
       } catch (IOException e) {
-        throw failure(e);
+        throw failure(directory, e);
       }
     };
   }
@@ -87,7 +96,7 @@ final class LocalIndex implements PartitionIndex {
    * Lucene does not verify the checksums of terms and postings when it reads them, so a flipped
    * bit could hide a page. Reading the files once, at the first search, rules that out.
    */
-  private void verifyOnce() throws IOException {
+  private PageIndexReader verified(PageIndexReader index) throws IOException {
     if (isUnverified) {
       synchronized (verification) {
         if (isUnverified) {
@@ -96,9 +105,10 @@ final class LocalIndex implements PartitionIndex {
         }
       }
     }
+    return index;
   }
 
-  private RuntimeException failure(IOException e) {
+  static RuntimeException failure(Path directory, IOException e) {
     return e instanceof CorruptIndexException
         ? new CorruptFileException(directory.resolve(LivePartition.INDEX), 0, e)
         : new StorageUnavailableException("cannot read the index of " + directory, e);

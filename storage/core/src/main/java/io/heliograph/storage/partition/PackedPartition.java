@@ -81,14 +81,16 @@ public final class PackedPartition implements PackedUnit {
     checkState(
         last.equals(PageFileLayout.FILE_NAME), "wrong last file: %s (expected: pages)", last);
     PartitionReader reader = partition.reader();
-    SummaryWriter.write(
-        new SummaryWriter.Source(
-            ManifestJson.write(partition.manifest()),
-            reader.index(),
-            indexFiles,
-            page -> reader.open(page, DecodeMeter.NONE),
-            identifiers),
-        summary);
+    try (LocalIndex.Lease index = reader.index()) {
+      SummaryWriter.write(
+          new SummaryWriter.Source(
+              ManifestJson.write(partition.manifest()),
+              index.reader(),
+              indexFiles,
+              page -> reader.open(page, DecodeMeter.NONE),
+              identifiers),
+          summary);
+    }
   }
 
   @Override

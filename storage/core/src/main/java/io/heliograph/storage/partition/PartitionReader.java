@@ -8,7 +8,6 @@ import io.heliograph.storage.file.FilePart;
 import io.heliograph.storage.file.ReadableFile;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.index.PageAddress;
-import io.heliograph.storage.index.PageIndexReader;
 import io.heliograph.storage.index.PageSummary;
 import io.heliograph.storage.index.RowCounts;
 import io.heliograph.storage.page.ColumnCache;
@@ -175,9 +174,9 @@ public final class PartitionReader {
     return (EvictedIndex) index;
   }
 
-  /** The index of a partition that is not evicted. */
-  PageIndexReader index() {
-    return ((LocalIndex) index).reader();
+  /** The index of a partition that is not evicted. The caller must close it. */
+  LocalIndex.Lease index() {
+    return ((LocalIndex) index).lease();
   }
 
   /** The page file. All readers of it share this object, and its pages never change. */

@@ -4,9 +4,7 @@ import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.storage.file.FileLinks;
 import io.heliograph.storage.file.ReadableFile;
 import io.heliograph.storage.file.StorageUnavailableException;
-import io.heliograph.storage.index.PageIndexReader;
 import io.heliograph.storage.partition.format.ManifestJson;
-import io.heliograph.storage.partition.format.PageFileLayout;
 import io.heliograph.storage.partition.format.PartitionManifest;
 import io.heliograph.storage.summary.PartitionSummary;
 import java.io.IOException;
@@ -23,6 +21,7 @@ import java.util.concurrent.Executor;
 public final class SealedPartition {
 
   private final PartitionManifest manifest;
+  private final SealedFiles files;
   private final PartitionReader reader;
 
   /** The action to run on the directory after the last reader has finished. */
@@ -33,10 +32,12 @@ public final class SealedPartition {
   private SealedPartition(
       Path directory,
       PartitionManifest manifest,
+      SealedFiles files,
       ReadableFile pages,
       PartitionIndex index,
       Runnable closing) {
     this.manifest = manifest;
+    this.files = files;
     this.reader =
         new PartitionReader(
             directory,
@@ -70,25 +71,22 @@ public final class SealedPartition {
    */
   static SealedPartition open(Path directory, boolean isUnverified, RemotePartitions remote)
       throws IOException {
+    return open(directory, isUnverified, remote, OpenPartitions.OF_THIS_PROCESS);
+  }
+
+  static SealedPartition open(
+      Path directory, boolean isUnverified, RemotePartitions remote, OpenPartitions limit)
+      throws IOException {
     PartitionManifest manifest = readManifest(directory);
-    for (PartitionManifest.FileEntry file : manifest.files()) {
-      checkSize(directory.resolve(file.name()), file.sizeBytes());
+    SealedFiles files = new SealedFiles(directory, manifest, limit);
+    if (manifest.remote().isEmpty()) {
+      LocalIndex index = new LocalIndex(directory, files::index, files.indexBytes(), isUnverified);
+      return new SealedPartition(directory, manifest, files, files, index, files::close);
     }
-    if (manifest.remote().isPresent()) {
-      PartitionSummary summary = PartitionSummary.open(Stubs.summary(directory));
-      ReadableFile data = remote.objects().open(manifest.remote().get(), directory);
-      EvictedIndex index = new EvictedIndex(summary, data, remote);
-      return new SealedPartition(directory, manifest, index.pageFile(), index, index::close);
-    }
-    ReadableFile pages = ReadableFile.open(directory.resolve(PageFileLayout.FILE_NAME));
-    try {
-      PageIndexReader commit = PageIndexReader.open(directory.resolve(LivePartition.INDEX));
-      LocalIndex index = new LocalIndex(directory, commit, isUnverified);
-      return new SealedPartition(directory, manifest, pages, index, () -> close(pages, commit));
-    } catch (IOException | RuntimeException e) {
-      pages.close();
-      throw e;
-    }
+    PartitionSummary summary = PartitionSummary.open(files);
+    ReadableFile data = remote.objects().open(manifest.remote().get(), directory);
+    EvictedIndex index = new EvictedIndex(summary, data, remote);
+    return new SealedPartition(directory, manifest, files, index.pageFile(), index, index::close);
   }
 
   static PartitionManifest readManifest(Path directory) throws IOException {
@@ -131,15 +129,6 @@ public final class SealedPartition {
     reader.release();
   }
 
-  private static void close(ReadableFile pages, PageIndexReader index) {
-    try {
-      pages.close();
-      index.close();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
   /**
    * Marks the directory as dropped and releases the owner's reference. {@code executor} deletes the
    * directory after the last reference is released.
@@ -147,7 +136,7 @@ public final class SealedPartition {
   public void drop(Executor executor) {
     isCurrent = false;
     try {
-      Path dropped = PartitionFiles.markDropped(reader.directory());
+      Path dropped = files.rename(PartitionFiles::markDropped);
       dropWith(executor, () -> FileLinks.deleteTree(dropped));
     } catch (IOException e) {
       throw new StorageUnavailableException("cannot delete partition " + reader.directory(), e);
@@ -184,7 +173,7 @@ public final class SealedPartition {
     isCurrent = false;
     Path directory = reader.directory();
     try {
-      Path dropped = PartitionFiles.replace(directory);
+      Path dropped = files.rename(PartitionFiles::replace);
       SealedPartition successor = open(directory, false, remote);
       dropWith(executor, () -> FileLinks.deleteTree(dropped));
       return successor;

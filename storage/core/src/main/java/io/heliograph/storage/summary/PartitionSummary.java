@@ -47,7 +47,11 @@ public final class PartitionSummary implements AutoCloseable {
    * @throws UnknownVersionException if another version of the program wrote it
    */
   public static PartitionSummary open(Path path) throws IOException {
-    ReadableFile file = ReadableFile.open(path);
+    return open(ReadableFile.open(path));
+  }
+
+  /** As {@link #open(Path)}. Takes ownership of the file, also if it fails. */
+  public static PartitionSummary open(ReadableFile file) {
     try {
       return new PartitionSummary(file, SummaryHead.read(file));
     } catch (RuntimeException e) {

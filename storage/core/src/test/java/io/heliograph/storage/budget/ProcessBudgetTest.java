@@ -24,4 +24,11 @@ class ProcessBudgetTest {
     assertThat(budget.lanes()).isEqualTo(lanes);
     assertThat(budget.tenants()).isEqualTo(tenants);
   }
+
+  @ParameterizedTest
+  @CsvSource({"990, 65530, 2112", "8192, 65530, 5460", "8192, 1048576, 17476"})
+  void openPartitions_fitTheHeapAndTheMappings(long heapMib, long mappingsMax, int partitions) {
+    assertThat(new ProcessBudget(heapMib << 20, 2).openPartitions(mappingsMax))
+        .isEqualTo(partitions);
+  }
 }

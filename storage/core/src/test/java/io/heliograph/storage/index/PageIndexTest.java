@@ -193,13 +193,13 @@ class PageIndexTest {
       writer.add(terms, page(8), RowCounts.NONE);
       writer.commit(Map.of());
       try (PageIndexReader reader = writer.reader()) {
-        PageTallies tallies = new PageTallies(reader);
-        assertThat(tallies.of(page(8))).isEqualTo(RowCounts.NONE);
-        assertThat(tallies.of(page(6))).isEqualTo(new RowCounts(1, Map.of()));
-        assertThat(tallies.of(page(4))).isEqualTo(tally(1, "a", 3));
-        assertThat(tallies.of(page(3))).isEqualTo(tally(1, "c", 2));
-        assertThat(tallies.of(page(2))).isEqualTo(tally(1, "b", 1));
-        assertThat(tallies.of(page(5))).isEqualTo(RowCounts.NONE);
+        PageTallies tallies = new PageTallies();
+        assertThat(tallies.of(reader, page(8))).isEqualTo(RowCounts.NONE);
+        assertThat(tallies.of(reader, page(6))).isEqualTo(new RowCounts(1, Map.of()));
+        assertThat(tallies.of(reader, page(4))).isEqualTo(tally(1, "a", 3));
+        assertThat(tallies.of(reader, page(3))).isEqualTo(tally(1, "c", 2));
+        assertThat(tallies.of(reader, page(2))).isEqualTo(tally(1, "b", 1));
+        assertThat(tallies.of(reader, page(5))).isEqualTo(RowCounts.NONE);
       }
     }
   }
