@@ -12,6 +12,7 @@ import io.heliograph.storage.file.UnknownVersionException;
 import io.heliograph.storage.remote.RemoteObject;
 import io.heliograph.storage.remote.RemoteObjects;
 import java.io.IOException;
+import java.lang.ref.SoftReference;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
@@ -37,7 +38,10 @@ public final class BlockReader {
   private final BlockEnds ends;
   private final @Nullable RemoteObject remote;
   private final AtomicInteger references = new AtomicInteger(1);
-  private volatile @Nullable BlockIndex index;
+
+  /** The garbage collector takes the index back before the heap runs out. */
+  private volatile SoftReference<@Nullable BlockIndex> index = new SoftReference<>(null);
+
   private volatile @Nullable ExemplarIndex exemplarIndex;
 
   /** The rows that have exemplars, once known. The set is small, so it outlives the index. */
@@ -175,17 +179,17 @@ public final class BlockReader {
 
   /** The index, from memory or from the file. */
   public BlockIndex index() {
-    BlockIndex cached = index;
+    BlockIndex cached = index.get();
     if (cached == null) {
       cached = loadIndex();
-      index = cached;
+      index = new SoftReference<>(cached);
     }
     return cached;
   }
 
   /** Returns the index without caching it if it has to be loaded. */
   public BlockIndex uncachedIndex() {
-    BlockIndex cached = index;
+    BlockIndex cached = index.get();
     return cached == null ? loadIndex() : cached;
   }
 
@@ -263,7 +267,7 @@ public final class BlockReader {
 
   /** The memory of the currently loaded indexes. */
   public long indexBytes() {
-    BlockIndex cached = index;
+    BlockIndex cached = index.get();
     ExemplarIndex exemplars = exemplarIndex;
     return (cached == null ? 0 : cached.sizeBytes())
         + (exemplars == null ? 0 : 48L * exemplars.count());
@@ -271,7 +275,7 @@ public final class BlockReader {
 
   /** Drops the indexes; the next read loads them again. */
   public void dropIndex() {
-    index = null;
+    index.clear();
     exemplarIndex = null;
   }
 

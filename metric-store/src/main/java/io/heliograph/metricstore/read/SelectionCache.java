@@ -27,6 +27,7 @@ public final class SelectionCache {
             .concurrencyLevel(1)
             .maximumWeight(limitBytes)
             .<Key, CachedSelection<?>>weigher((_, entry) -> Ints.saturatedCast(entry.sizeBytes()))
+            .softValues()
             .expireAfterAccess(IDLE_TIME)
             .build();
   }

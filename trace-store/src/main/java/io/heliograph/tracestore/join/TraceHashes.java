@@ -27,6 +27,7 @@ public final class TraceHashes {
       CacheBuilder.newBuilder()
           .maximumWeight(BYTES_MAX)
           .weigher((PageKey _, int[] hashes) -> ENTRY_BYTES + Integer.BYTES * hashes.length)
+          .softValues()
           .expireAfterAccess(IDLE_TIME_MAX)
           .build();
 
