@@ -7,6 +7,7 @@ import io.heliograph.cluster.ShardingReport;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.LogConsumer;
+import io.heliograph.ingestlog.Signal;
 import io.heliograph.ingestlog.TimeFrames;
 import io.heliograph.objectstore.ObjectStore;
 import io.heliograph.receiver.retry.DigestingLog;
@@ -47,9 +48,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -219,9 +223,11 @@ record Backend(
     return () -> sharding.map(Sharding::map).orElse(ShardMap.SINGLE);
   }
 
-  /** Whether all received telemetry goes to this server's stores. */
-  boolean storesAllThatItReceives() {
-    return role == Role.FRONT && shardMap().get().isSingle();
+  /** The tenants that are known to have data of a signal, here or on another shard. */
+  Collection<String> tenants(Signal signal) {
+    Set<String> all = new HashSet<>(storage.tenants(signal));
+    sharding.ifPresent(present -> all.addAll(present.tenantsOf(signal)));
+    return all;
   }
 
   /** Makes a rate limit apply to all front servers together, once the cluster has shards. */

@@ -253,11 +253,7 @@ public final class HeliographServer implements WarmUp.ScratchServer {
     Storage storage = backend.storage();
     IngestPolicy policy =
         IngestPolicySettings.read(
-            settings,
-            storage,
-            backend.meter(),
-            backend::shareRate,
-            backend::storesAllThatItReceives);
+            settings, storage, backend.meter(), backend::shareRate, backend::tenants);
     TenantIngestUsage ledger =
         new TenantIngestUsage(settings, UnixNanos.of(startTime), policy, System::nanoTime);
     IngestFeedRing feed = new IngestFeedRing();

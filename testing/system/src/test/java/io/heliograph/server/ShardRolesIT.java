@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
+import static org.awaitility.Awaitility.await;
 
 import com.google.common.collect.Sets;
 import io.heliograph.api.v1.ChangeShardsRequest;
@@ -56,6 +57,10 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(300)
 class ShardRolesIT {
+
+  private static final String ZIPKIN = "/zipkin/api/v2/spans";
+  private static final String SPAN =
+      "[{\"traceId\":\"000000000000000a\",\"id\":\"000000000000000b\",\"timestamp\":1700000000000000}]";
 
   private static LocalBrokers brokers;
 
@@ -127,7 +132,7 @@ class ShardRolesIT {
     push(
         receiver,
         "zipkin",
-        "/zipkin/api/v2/spans",
+        ZIPKIN,
         IntStream.range(1, 30).mapToObj(span::formatted).toList().toString());
 
     assertThat(exports(0)).isEmpty();
@@ -148,6 +153,33 @@ class ShardRolesIT {
     assertThatThrownBy(() -> start("one", Map.of("cluster.shard", "2")))
         .isInstanceOf(ConfigException.class)
         .hasMessageContaining("has the data of a shard-1 server");
+  }
+
+  @Test
+  void tenant_beyond_the_limit_is_rejected_by_a_server_that_has_seen_no_tenant() throws Exception {
+    HeliographServer front = start("front", Map.of("max-tenants", "2"));
+    start("one", Map.of("cluster.shard", "1", "max-tenants", "2"));
+    var _ = change(front, add(1).addRemove(0).setNow(true));
+    push(front, "a", ZIPKIN, SPAN);
+    push(front, "b", ZIPKIN, SPAN);
+    assertThat(request(front, ZIPKIN, SPAN, "c").body()).contains("no room for the new tenant 'c'");
+    await()
+        .atMost(TIMEOUT)
+        .untilAsserted(() ->
+            assertThat(
+                    request(
+                            front,
+                            "/api/heliograph/v1/documents/tenant-list/current",
+                            "",
+                            "_cluster")
+                        .body())
+                .contains("\"b\""));
+    HeliographServer receiver =
+        start("receiver", Map.of("cluster.role", "receiver", "max-tenants", "2"));
+
+    assertThat(request(receiver, ZIPKIN, SPAN, "c").body())
+        .contains("no room for the new tenant 'c'");
+    push(receiver, "a", ZIPKIN, SPAN);
   }
 
   @Test

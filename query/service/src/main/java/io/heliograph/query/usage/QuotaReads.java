@@ -1,6 +1,8 @@
 package io.heliograph.query.usage;
 
+import com.google.common.collect.Maps;
 import io.grpc.Status;
+import io.heliograph.ingestlog.Signal;
 import io.heliograph.logindex.LogIndex;
 import io.heliograph.metricstore.MetricStore;
 import io.heliograph.query.call.Budgets;
@@ -22,6 +24,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -65,6 +68,22 @@ public final class QuotaReads {
           .list()
           .stream()
           .collect(Collectors.toMap(Partial::shard, Partial::value));
+    }
+  }
+
+  /**
+   * The tenants that have data on any shard, by signal.
+   *
+   * @throws io.grpc.StatusRuntimeException if a shard is unavailable
+   */
+  public Map<Signal, Set<String>> tenants() {
+    try (SearchBudget budget = budgets.begin(() -> false)) {
+      Map<String, ShardUsage.Totals> all =
+          ShardUsage.tenants(shards, new Call(TenantScope.all(ShardMap.TENANT), budget));
+      return Map.of(
+          Signal.TRACES, Maps.filterValues(all, totals -> totals.traces().rows() > 0).keySet(),
+          Signal.LOGS, Maps.filterValues(all, totals -> totals.logs().rows() > 0).keySet(),
+          Signal.METRICS, Maps.filterValues(all, totals -> totals.metrics().points() > 0).keySet());
     }
   }
 

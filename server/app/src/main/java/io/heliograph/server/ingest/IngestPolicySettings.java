@@ -1,11 +1,11 @@
 package io.heliograph.server.ingest;
 
+import io.heliograph.ingestlog.Signal;
 import io.heliograph.receiver.ingest.IngestPolicy;
 import io.heliograph.receiver.ingest.PointTimes;
 import io.heliograph.receiver.ingest.RateLimit;
 import io.heliograph.receiver.ingest.Redaction;
 import io.heliograph.receiver.ingest.RedactionCount;
-import io.heliograph.receiver.ingest.TenantLimit;
 import io.heliograph.receiver.redaction.DefaultRules;
 import io.heliograph.receiver.redaction.RedactionRule;
 import io.heliograph.receiver.redaction.RuleRedaction;
@@ -23,11 +23,11 @@ import io.opentelemetry.api.metrics.ObservableLongMeasurement;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 /** Reads the settings of limits and redaction. */
 public final class IngestPolicySettings {
@@ -37,14 +37,14 @@ public final class IngestPolicySettings {
   /**
    * @param meter the meter for the redaction counter
    * @param shared receives the token buckets of each rate limit, to share them with other servers
-   * @param hasAllTenants whether this server's stores get all data that it receives
+   * @param tenants the tenants that are known to have data of a signal
    */
   public static IngestPolicy read(
       Settings settings,
       Storage storage,
       Meter meter,
       BiConsumer<ConfigKey, TenantBuckets> shared,
-      BooleanSupplier hasAllTenants) {
+      Function<Signal, Collection<String>> tenants) {
     return new IngestPolicy(
         rates(settings, shared),
         redaction(settings, storage.root(), meter),
@@ -52,18 +52,10 @@ public final class IngestPolicySettings {
           TimeRange accepted = storage.metrics().acceptedTimes(tenant, receivedUnixNanos);
           return new PointTimes(accepted.startUnixNanos(), accepted.endUnixNanos());
         },
-        tenants(settings, storage, hasAllTenants));
-  }
-
-  private static TenantLimit tenants(
-      Settings settings, Storage storage, BooleanSupplier hasAllTenants) {
-    TenantLimit stored =
         new StoredTenants(
-            storage::tenants,
+            tenants,
             settings.count(ConfigKey.MAX_TENANTS),
-            ProcessBudget.OF_THIS_PROCESS.tenants());
-    return (tenant, signal) ->
-        hasAllTenants.getAsBoolean() ? stored.tryAdmit(tenant, signal) : Optional.empty();
+            ProcessBudget.OF_THIS_PROCESS.tenants()));
   }
 
   private static Redaction redaction(Settings settings, Path root, Meter meter) {

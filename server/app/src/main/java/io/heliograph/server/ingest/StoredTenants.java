@@ -14,11 +14,11 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Rejects a new tenant before the acknowledgement if its store is full. The store would drop the
- * tenant's data later, without an error for the exporter. Thread-safe.
+ * Enforces the limit on tenants before the acknowledgement. Thread-safe.
  *
  * <p>The stores lag behind the acknowledgements, so a tenant counts from its first request. With a
- * limit of 100, 98 stored tenants and 5 new ones at once, the first 2 are admitted.
+ * limit of 100, 98 stored tenants and 5 new ones at once, the first 2 are admitted. Servers that
+ * admit tenants at the same time can exceed the limit together, so the stores have room for more.
  */
 final class StoredTenants implements TenantLimit {
 
@@ -28,8 +28,8 @@ final class StoredTenants implements TenantLimit {
   private final Map<Signal, Admitted> bySignal = new EnumMap<>(Signal.class);
 
   /**
-   * @param stored the tenants of a signal's store
-   * @param configured the stores' limit
+   * @param stored the tenants that have data of a signal
+   * @param configured the limit of the settings
    * @param ofHeap the number of tenants that fit into the heap
    */
   StoredTenants(Function<Signal, Collection<String>> stored, int configured, int ofHeap) {

@@ -2,6 +2,8 @@ package io.heliograph.server.shard;
 
 import com.google.common.collect.Comparators;
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.heliograph.cluster.Member;
+import io.heliograph.cluster.Membership;
 import io.heliograph.documentstore.ChangeResult;
 import io.heliograph.ingestlog.AppendResult;
 import io.heliograph.ingestlog.SizeCutoff;
@@ -35,7 +37,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The lease holder's periodic work in a cluster with shards: it keeps the addresses in the map
  * current, sends the periods of retention rules to the shards, removes expired periods and shards
- * from the map, and divides the tenants' series and size limits among the shards.
+ * from the map, and divides the tenants' series and size limits among the shards. With shards or
+ * receivers, it also updates the {@link ClusterTenants}.
  *
  * <p>While a shard is unavailable, the last allowances stay in force. Thread-safe.
  */
@@ -81,7 +84,7 @@ public final class ShardMaintenance implements AutoCloseable {
             metrics.retention().tenantSizesBytes());
   }
 
-  /** Starts the thread, which does nothing until a map is written. */
+  /** Starts the thread, which does nothing without a map or a receiver. */
   public static ShardMaintenance start(
       Settings settings,
       Sharding sharding,
@@ -107,9 +110,29 @@ public final class ShardMaintenance implements AutoCloseable {
         if (isDue && sharding.dependencies().log().membership().isHeld() && tryRound(map)) {
           doneVersion = map.version();
         }
+        if (second % INTERVAL_SECONDS == 0) {
+          listTenants(map);
+        }
       }
     } catch (InterruptedException e) {
       // Closing.
+    }
+  }
+
+  /** Separate from the other work, which fails while a shard lags. */
+  private void listTenants(ShardMap map) throws InterruptedException {
+    Membership membership = sharding.dependencies().log().membership();
+    boolean isNeeded =
+        !map.isSingle()
+            || sharding.tenants().exists()
+            || membership.others().stream().anyMatch(Member::isReceiver);
+    try {
+      if (isNeeded && membership.isHeld()) {
+        sharding.tenants().update(quotas.tenants(), changes);
+      }
+    } catch (RuntimeException e) {
+      // The status reports an unavailable shard or log, and the last list stays in force.
+      LOG.debug("cannot list the tenants of all shards; retrying", e);
     }
   }
 

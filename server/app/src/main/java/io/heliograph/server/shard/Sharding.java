@@ -8,6 +8,7 @@ import io.heliograph.ingestlog.AppendResult;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.ShardWriter;
+import io.heliograph.ingestlog.Signal;
 import io.heliograph.kafkalog.ShardTopics;
 import io.heliograph.kafkalog.TopicOrigin;
 import io.heliograph.receiver.routing.ShardRouter;
@@ -75,6 +76,7 @@ public final class Sharding implements AutoCloseable {
   private final Dependencies dependencies;
   private final StoredShardMap map;
   private final ShardHistories histories;
+  private final ClusterTenants tenants;
   private final ScheduledThreadPoolExecutor joinTimers;
   private final ShardRouter router;
   private final SharedRates rates = new SharedRates();
@@ -102,6 +104,7 @@ public final class Sharding implements AutoCloseable {
         new StoredShardMap(
             dependencies.storage().documents(), dependencies.log().topic().config().topic());
     this.histories = new ShardHistories(dependencies.storage().documents(), map);
+    this.tenants = new ClusterTenants(dependencies.storage().documents());
     this.joinTimers =
         new ScheduledThreadPoolExecutor(
             Math.max(1, ProcessBudget.OF_THIS_PROCESS.threads() / 2),
@@ -256,6 +259,15 @@ public final class Sharding implements AutoCloseable {
         .filter(_ -> shard != 0)
         .flatMap(known -> topics().knownOrigin(known.topic()))
         .map(TopicOrigin::id);
+  }
+
+  /** The tenants that have data of a signal on any shard, as of the leader's last round. */
+  public List<String> tenantsOf(Signal signal) {
+    return tenants.of(signal);
+  }
+
+  ClusterTenants tenants() {
+    return tenants;
   }
 
   ShardHistories histories() {

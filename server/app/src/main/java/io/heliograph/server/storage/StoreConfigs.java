@@ -1,5 +1,6 @@
 package io.heliograph.server.storage;
 
+import com.google.common.math.IntMath;
 import io.heliograph.ingestlog.file.FileIngestLogConfig;
 import io.heliograph.ingestlog.file.PayloadCompression;
 import io.heliograph.logindex.LogIndexConfig;
@@ -21,6 +22,8 @@ import java.util.function.Supplier;
 public final class StoreConfigs {
 
   private static final HeapShares HEAP = HeapShares.ofThisProcess();
+
+  private static final int TENANTS_FACTOR = 10;
 
   private StoreConfigs() {}
 
@@ -57,7 +60,7 @@ public final class StoreConfigs {
             defaults.pageSpans(),
             defaults
                 .pages()
-                .keeping(tracesRetention(settings), settings.count(ConfigKey.MAX_TENANTS))
+                .keeping(tracesRetention(settings), tenantsMax(settings))
                 .sampling(settings.count(ConfigKey.SAMPLE_ROWS))));
   }
 
@@ -68,7 +71,7 @@ public final class StoreConfigs {
             defaults.pageRows(),
             defaults
                 .pages()
-                .keeping(logsRetention(settings), settings.count(ConfigKey.MAX_TENANTS))
+                .keeping(logsRetention(settings), tenantsMax(settings))
                 .sampling(settings.count(ConfigKey.SAMPLE_ROWS))));
   }
 
@@ -81,7 +84,7 @@ public final class StoreConfigs {
             Math.min(defaults.headBytes(), HEAP.budget().metricHeadBytes()),
             settings.count(ConfigKey.METRICS_MAX_SERIES),
             settings.count(ConfigKey.METRICS_MAX_SERIES_PER_METRIC),
-            settings.count(ConfigKey.MAX_TENANTS),
+            tenantsMax(settings),
             defaults.futureTolerance(),
             HEAP.budget().metricIndexCacheBytes(),
             settings.enabled(ConfigKey.METRICS_SPAN_METRICS),
@@ -153,5 +156,13 @@ public final class StoreConfigs {
     } catch (IllegalArgumentException | ArithmeticException e) {
       throw new ConfigException("invalid configuration: " + e.getMessage());
     }
+  }
+
+  /**
+   * A store can only drop acknowledged data, so the receiver enforces {@code max-tenants}. The
+   * stores' higher limit protects them from servers of earlier releases, which admit any tenant.
+   */
+  private static int tenantsMax(Settings settings) {
+    return IntMath.saturatedMultiply(settings.count(ConfigKey.MAX_TENANTS), TENANTS_FACTOR);
   }
 }

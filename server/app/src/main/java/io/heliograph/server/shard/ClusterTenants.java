@@ -1,0 +1,73 @@
+package io.heliograph.server.shard;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.heliograph.documentstore.Document;
+import io.heliograph.documentstore.DocumentChange;
+import io.heliograph.documentstore.DocumentKey;
+import io.heliograph.documentstore.DocumentStore;
+import io.heliograph.documentstore.DocumentVersion;
+import io.heliograph.ingestlog.Signal;
+import io.heliograph.query.document.DocumentChanges;
+import io.heliograph.storage.file.CorruptFileException;
+import io.heliograph.storage.shard.ShardMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+
+/**
+ * A document with the tenants that have data on any shard. A receiver stores no telemetry, and a
+ * front server only that of its shard, so neither could otherwise tell a new tenant from an
+ * existing one. The leader keeps the document current. Thread-safe.
+ */
+final class ClusterTenants {
+
+  private static final DocumentKey KEY = new DocumentKey("tenant-list", "current", "");
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private final DocumentStore documents;
+
+  ClusterTenants(DocumentStore documents) {
+    this.documents = documents;
+  }
+
+  boolean exists() {
+    return version() > 0;
+  }
+
+  /** The tenants that have data of a signal; none until the leader has written the document. */
+  List<String> of(Signal signal) {
+    return read(version()).path(signal.label()).valueStream().map(JsonNode::asText).toList();
+  }
+
+  /** Writes the document if it differs. After a conflict, the next call tries again. */
+  void update(Map<Signal, Set<String>> tenants, DocumentChanges changes)
+      throws InterruptedException {
+    ObjectNode next = JSON.createObjectNode();
+    tenants.forEach(
+        (signal, names) -> new TreeSet<>(names).forEach(next.putArray(signal.label())::add));
+    long version = version();
+    if (!next.equals(read(version))) {
+      DocumentChange change = new DocumentChange(KEY, version, "", next.toString());
+      var _ = changes.change(ShardMap.TENANT, change, UUID.randomUUID());
+    }
+  }
+
+  private long version() {
+    return documents.newest(ShardMap.TENANT, KEY).map(DocumentVersion::version).orElse(0L);
+  }
+
+  private JsonNode read(long version) {
+    try {
+      return JSON.readTree(
+          documents.read(ShardMap.TENANT, KEY, version).map(Document::json).orElse("{}"));
+    } catch (JsonProcessingException | CorruptFileException e) {
+      // Without the list, the server admits too many tenants, which is safer than too few.
+      return JSON.createObjectNode();
+    }
+  }
+}
