@@ -143,6 +143,10 @@ public final class RetentionApi implements BindableService {
           .addAllThinnings(RetentionStatus.thinnings(rules, states))
           .addAllBlockers(documents.failures(call.tenant()));
       blockers.addAll(RetentionStatus.blockers(rules, states));
+      host.leaderProblem()
+          .ifPresent(problem ->
+              blockers.add(
+                  new Blocker(problem + ", so no thinning is planned", Remedy.RESTORE_LEADER)));
       if (host.wallUnixNanos() - rules.nowUnixNanos() > CLOCK_TOLERANCE.toNanos()) {
         blockers.add(
             new Blocker(
@@ -154,6 +158,7 @@ public final class RetentionApi implements BindableService {
     } else if (!documents.isPlanned(call.tenant())) {
       RetentionStatus.forgottenRule(states).ifPresent(blockers::add);
     }
+    blockers.addAll(RetentionStatus.failingRewrites(states));
     return response.addAllBlockers(Lists.transform(blockers, Blocker::message)).build();
   }
 }

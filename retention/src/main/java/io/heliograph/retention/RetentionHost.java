@@ -31,6 +31,9 @@ public interface RetentionHost {
   /** The other running front servers that report no loss of documents. */
   List<String> intactReplicas();
 
+  /** Why no server can run the planner now; empty if one can. */
+  Optional<String> leaderProblem();
+
   /** The wall clock. */
   long wallUnixNanos();
 

@@ -195,7 +195,7 @@ public final class RetentionPlanner {
         }
       }
     }
-    return finishRound(tenant, rules);
+    return finishRound(tenant, rules) && RetentionStatus.failingRewrites(states).isEmpty();
   }
 
   private void thinSeries(Decisions.Target target, SeriesThinningStatus status)

@@ -37,6 +37,24 @@ final class RetentionStatus {
         .toList();
   }
 
+  /** The rewrites that fail in the stores. They do not stop decisions for other partitions. */
+  static List<Blocker> failingRewrites(States states) {
+    List<Blocker> blockers = new ArrayList<>();
+    for (Partial<State> shard : states.shards()) {
+      for (RuleSignal signal : List.of(RuleSignal.TRACES, RuleSignal.LOGS)) {
+        int count = shard.value().pages(signal).failingPartitions();
+        if (count > 0) {
+          blockers.add(
+              new Blocker(
+                  "shard %d cannot rewrite %d of its partitions of %s"
+                      .formatted(shard.shard(), count, signal.text()),
+                  Remedy.REPAIR_PARTITION));
+        }
+      }
+    }
+    return blockers;
+  }
+
   /**
    * The stores record the longest rule, in case its document is lost. Nothing ends that extension
    * for a tenant that the planner does not know.

@@ -23,6 +23,7 @@ import io.heliograph.api.v1.RetentionRuleState;
 import io.heliograph.api.v1.TraceServiceGrpc;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.query.Telemetry;
+import io.heliograph.storage.Remedy;
 import io.opentelemetry.proto.logs.v1.LogRecord;
 import io.opentelemetry.proto.metrics.v1.Metric;
 import io.opentelemetry.proto.metrics.v1.MetricsData;
@@ -261,10 +262,36 @@ class RetentionApiTest {
     cluster.isLeader = false;
     cluster.pass(ofHours(1));
     assertThat(cluster.frames).hasValue(0);
+    assertThat(cluster.blockers())
+        .containsExactly(
+            "the cluster has no leader, so no thinning is planned; "
+                + Remedy.RESTORE_LEADER.text());
 
     cluster.isLeader = true;
     cluster.pass(ofHours(1));
     assertThat(cluster.records()).hasSize(6);
+    assertThat(cluster.blockers()).isEmpty();
+  }
+
+  @Test
+  void rewriteThatFails_isABlocker_untilARetrySucceeds() throws InterruptedException {
+    send();
+    cluster.save("debug", "logs", DEBUG, "1d");
+    cluster.doRewritesFail = true;
+    cluster.pass(ofDays(2));
+    cluster.pass(ofHours(1));
+
+    assertThat(cluster.records()).hasSize(10);
+    assertThat(cluster.blockers())
+        .containsExactly(
+            "shard 0 cannot rewrite 1 of its partitions of logs; "
+                + Remedy.REPAIR_PARTITION.text());
+    assertThat(cluster.planner().progress().blockedTenants()).isOne();
+
+    cluster.doRewritesFail = false;
+    cluster.pass(ofHours(1));
+    assertThat(cluster.records()).hasSize(6);
+    assertThat(cluster.blockers()).isEmpty();
   }
 
   /** A server of an earlier release saves any JSON. */

@@ -1,5 +1,6 @@
 package io.heliograph.retention;
 
+import static com.google.common.base.Preconditions.checkState;
 import static io.heliograph.query.QueryFixture.TENANT;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -75,6 +76,7 @@ final class RetentionCluster implements AutoCloseable {
   volatile boolean limitsSavedRules = true;
   volatile boolean isLeader = true;
   volatile boolean doAllRunLogql = true;
+  volatile boolean doRewritesFail;
 
   /** The settings that the stores get at the next restart. */
   volatile Retention logRetention = new Retention(LOGS, 0);
@@ -274,7 +276,15 @@ final class RetentionCluster implements AutoCloseable {
       do {
         server.tick();
       } while (shard.traces().thin(List.of(), () -> false)
-          || shard.logs().thin(List.of(), LogRuleFilters::compile, () -> false));
+          || shard
+              .logs()
+              .thin(
+                  List.of(),
+                  filter -> {
+                    checkState(!doRewritesFail, "injected failure");
+                    return LogRuleFilters.compile(filter);
+                  },
+                  () -> false));
       server.tick();
     });
   }
@@ -393,6 +403,11 @@ final class RetentionCluster implements AutoCloseable {
     @Override
     public List<String> intactReplicas() {
       return intactReplicas;
+    }
+
+    @Override
+    public Optional<String> leaderProblem() {
+      return isLeader ? Optional.empty() : Optional.of("the cluster has no leader");
     }
 
     @Override

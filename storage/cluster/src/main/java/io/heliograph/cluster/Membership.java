@@ -244,6 +244,18 @@ public final class Membership implements Lease, AutoCloseable {
             .anyMatch(other -> other.isReady() && other.report().lag().compareTo(clearlyLower) < 0);
   }
 
+  /** Why no server runs the leader's tasks that need all stores; empty if one is known to. */
+  public Optional<String> leaderProblem() {
+    LeaseState lease = memberList.lease();
+    if (lease.isFree() || memberList.leaseSilence().compareTo(Candidate.SILENCE) >= 0) {
+      return Optional.of("the cluster has no leader");
+    }
+    return members().stream()
+        .filter(member -> member.name().equals(lease.holder()) && !member.isReady())
+        .findFirst()
+        .map(leader -> "the stores of the leader " + leader.name() + " are not current");
+  }
+
   /** This server's current status. */
   public ServerReport report() {
     return health.report(identity);

@@ -98,6 +98,19 @@ class LeaseTest {
   }
 
   @Test
+  void missingLeader_isReported_untilAServerHasTheLease() throws Exception {
+    assertThat(second.membership.leaderProblem()).contains("the cluster has no leader");
+    rounds(2, first, second);
+    assertThat(second.membership.leaderProblem()).isEmpty();
+
+    clock.advance(Candidate.SILENCE);
+    assertThat(second.membership.leaderProblem()).contains("the cluster has no leader");
+
+    rounds(10, second);
+    assertThat(second.membership.leaderProblem()).isEmpty();
+  }
+
+  @Test
   void outageOfTheLog_isMeasured_andTheLastHolderKnowsItsEpoch() throws Exception {
     rounds(2, first, second);
     assertThat(first.membership.logUnavailableFor()).isZero();

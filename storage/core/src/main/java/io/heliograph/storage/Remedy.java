@@ -25,6 +25,10 @@ public enum Remedy {
   CHECK_CLOCK("correct the clock if it is wrong; otherwise wait"),
   REPAIR_THINNING(
       "repair the corrupt data or the object store, or narrow the filters; the leader retries every 15 minutes"),
+  REPAIR_PARTITION(
+      "check the disk and the object store, and run heliograph verify on the server whose log names the partition; it retries every minute"),
+  RESTORE_LEADER(
+      "check that a front server runs, reaches Kafka and catches up; heliograph servers shows their states"),
   CHECK_DOCUMENT_STORE("check the ingest log and the document store"),
   CHECK_FRONT_SERVERS(
       "check that the shard is added, and that the front servers run this version and report no problem"),
@@ -33,7 +37,7 @@ public enum Remedy {
   // Backup
   CHECK_OBJECT_STORE("check the object store, its credentials and the server's log"),
   REPAIR_SNAPSHOT(
-      "if the server's log names a stopped store or corrupt data, repair it or accept its loss; otherwise check the object store"),
+      "if the server's log names a corrupt document, save it again or delete it; if it names a stopped store or other corrupt data, repair it or accept its loss; otherwise check the object store"),
   RECOVER_OBJECTS("recover the objects, or start a server that still has the data"),
   REPAIR_GARBAGE_COLLECTION(
       "check the permission to delete objects; if the server's log names a corrupt snapshot, delete it"),

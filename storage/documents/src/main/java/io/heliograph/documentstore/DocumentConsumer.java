@@ -7,10 +7,12 @@ import io.heliograph.ingestlog.LogEntry;
 import io.heliograph.ingestlog.Outcomes;
 import io.heliograph.storage.DiskSpace;
 import io.heliograph.storage.LogPosition;
+import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.storage.file.FileLinks;
 import io.heliograph.storage.file.StoreSnapshot;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -205,6 +207,18 @@ final class DocumentConsumer implements LogConsumer {
       public void capture() throws IOException {
         synchronized (filesLock) {
           files.link(links);
+        }
+      }
+
+      /* No restore would use a corrupt snapshot, and in time it would displace the intact ones. */
+      @Override
+      public void finish() throws IOException {
+        List<String> corruption = new ArrayList<>();
+        DocumentVerifier.verifySnapshot(links.linkOf(directory), corruption::add);
+        if (!corruption.isEmpty()) {
+          log.error("a corrupt document prevents snapshots: {}", String.join("; ", corruption));
+          // All tenants see this message, so it names no document.
+          throw new CorruptFileException(directory, 0, "a document is corrupt");
         }
       }
     };

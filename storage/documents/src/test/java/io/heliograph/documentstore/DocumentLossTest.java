@@ -3,8 +3,11 @@ package io.heliograph.documentstore;
 import static io.heliograph.documentstore.FedStore.TENANT;
 import static io.heliograph.documentstore.FedStore.dashboard;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.heliograph.documentstore.DocumentFile.Span;
+import io.heliograph.storage.file.FileLinks;
+import io.heliograph.storage.file.StoreSnapshot;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,6 +61,35 @@ class DocumentLossTest {
   private List<String> verify() throws IOException {
     List<String> corruption = new ArrayList<>();
     var _ = DocumentVerifier.verify(directory, corruption::add);
+    return corruption;
+  }
+
+  @Test
+  void corruptVersion_preventsSnapshots_untilItsDocumentIsSavedAgain(@TempDir Path snapshot)
+      throws IOException {
+    byte[] bytes = Files.readAllBytes(file(1));
+    bytes[bytes.length / 2] ^= 1;
+    Files.write(file(1), bytes);
+
+    try (FedStore fed = new FedStore(directory)) {
+      FileLinks links = new FileLinks(directory.resolve("..").normalize(), snapshot);
+      StoreSnapshot taken = fed.store.consumer().snapshot(links);
+      taken.capture();
+      assertThatThrownBy(taken::finish).hasMessageEndingWith("a document is corrupt");
+      assertThat(errorsAtRestore(snapshot)).singleElement().asString().contains("d1", TENANT);
+
+      fed.put(dashboard("d1"), 1, "{}");
+      fed.commit();
+      taken.capture();
+      taken.finish();
+    }
+    assertThat(errorsAtRestore(snapshot)).isEmpty();
+    assertThat(verify()).as("the old version is still corrupt").hasSize(1);
+  }
+
+  private List<String> errorsAtRestore(Path snapshot) throws IOException {
+    List<String> corruption = new ArrayList<>();
+    DocumentVerifier.verifySnapshot(snapshot.resolve(directory.getFileName()), corruption::add);
     return corruption;
   }
 

@@ -178,6 +178,11 @@ public final class ServerRetention implements RetentionHost {
     return replicas().filter(replica -> pauseOf(replica).isEmpty()).map(Member::name).toList();
   }
 
+  @Override
+  public Optional<String> leaderProblem() {
+    return running.sharedLog().flatMap(log -> log.membership().leaderProblem());
+  }
+
   /** The other running servers of this shard that have stores. */
   private Stream<Member> replicas() {
     return running.sharedLog().stream()

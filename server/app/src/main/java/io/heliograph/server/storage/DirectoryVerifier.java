@@ -76,6 +76,6 @@ public final class DirectoryVerifier {
     StoreVerifier.verify(root.resolve(DataSnapshots.TRACES), corruption);
     StoreVerifier.verify(root.resolve(DataSnapshots.LOGS), corruption);
     BlockVerifier.verify(root.resolve(DataSnapshots.METRICS), corruption);
-    DocumentVerifier.verify(root.resolve(DataSnapshots.DOCUMENTS), corruption);
+    DocumentVerifier.verifySnapshot(root.resolve(DataSnapshots.DOCUMENTS), corruption);
   }
 }

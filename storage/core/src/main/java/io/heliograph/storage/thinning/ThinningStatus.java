@@ -9,12 +9,14 @@ import java.util.List;
  * @param thinningAgesNanos the ages at which partitions are expected to be thinned
  * @param appliedOffset the store has applied the frames below this offset
  * @param partitions the sealed partitions, by end offset
+ * @param failingPartitions the number of partitions whose last rewrite has failed
  */
 public record ThinningStatus(
     long extensionNanos,
     List<Long> thinningAgesNanos,
     long appliedOffset,
-    List<Partition> partitions) {
+    List<Partition> partitions,
+    int failingPartitions) {
 
   /**
    * A sealed partition.

@@ -76,6 +76,9 @@ public final class Thinnings {
   /** The time of each partition's recent failure, by directory. */
   private final Map<Path, Long> failedNanos = new HashMap<>();
 
+  /** The directories of the partitions whose last rewrite has failed. Any thread may read it. */
+  private final Set<Path> failing = ConcurrentHashMap.newKeySet();
+
   private volatile @Nullable ThinningTask task;
 
   /**
@@ -97,6 +100,7 @@ public final class Thinnings {
     task = null;
     executed.clear();
     failedNanos.clear();
+    failing.clear();
     ledger.load();
   }
 
@@ -140,6 +144,7 @@ public final class Thinnings {
     SealedPartition partition = finished.partition();
     Path directory = partition.reader().directory();
     boolean isWanted = partition.isCurrent() && !deletions.await(partition);
+    failing.remove(directory);
     switch (result) {
       case ThinningTask.Result.Written(Path copy, TimeRange times) when isWanted -> {
         PartitionFiles.offer(copy, directory);
@@ -151,7 +156,10 @@ public final class Thinnings {
       case ThinningTask.Result.Written(Path copy, _) -> discard(copy);
       case ThinningTask.Result.Unchanged _ when isWanted ->
           executed.add(new Executed(finished.decision(), directory));
-      case ThinningTask.Result.Failed _ when isWanted -> failedNanos.put(directory, nowNanos);
+      case ThinningTask.Result.Failed _ when isWanted -> {
+        failedNanos.put(directory, nowNanos);
+        failing.add(directory);
+      }
       case ThinningTask.Result.Unchanged _, ThinningTask.Result.Failed _ -> {}
     }
   }
@@ -234,7 +242,11 @@ public final class Thinnings {
         partitions(name)
             .sorted(Comparator.comparingLong(Thinnings::endOffset))
             .map(partition -> status(tenant, partition))
-            .toList());
+            .toList(),
+        (int)
+            partitions(name)
+                .filter(partition -> failing.contains(partition.reader().directory()))
+                .count());
   }
 
   /** Describes one sealed partition. Any thread. */
