@@ -223,9 +223,7 @@ public final class HeadWriter {
    * @param isDue whether to retry failed work
    */
   public void retry(boolean isDue) {
-    if (isCompactionRequested
-        || counts.hasUntried()
-        || (isDue && (!counts.isEmpty() || compactor.isBehind()))) {
+    if (isCompactionRequested || (isDue && (!counts.isEmpty() || compactor.isBehind()))) {
       compact();
     }
   }
@@ -247,6 +245,7 @@ public final class HeadWriter {
   /** Reports a deletion's outcome once its series in evicted blocks are counted. Thread-safe. */
   public void whenCounted(SeriesCount count, Consumer<DeletedSeries> outcome) {
     counts.report(count, outcome);
+    isCompactionRequested = true;
   }
 
   /** Schedules a tenant's oldest blocks to be dropped. */

@@ -16,7 +16,6 @@ final class PendingDeletionCounts {
   private record Waiting(SeriesCount count, Consumer<DeletedSeries> outcome) {}
 
   private final Queue<Waiting> waiting = new ConcurrentLinkedQueue<>();
-  private volatile boolean hasUntried;
 
   /** Reports the outcome now if the count is done, otherwise from a later {@link #run}. */
   void report(SeriesCount count, Consumer<DeletedSeries> outcome) {
@@ -24,7 +23,6 @@ final class PendingDeletionCounts {
       outcome.accept(count.result());
     } else {
       waiting.add(new Waiting(count, outcome));
-      hasUntried = true;
     }
   }
 
@@ -32,14 +30,8 @@ final class PendingDeletionCounts {
     return waiting.isEmpty();
   }
 
-  /** Whether a count was added since the last run began. */
-  boolean hasUntried() {
-    return hasUntried;
-  }
-
   /** Continues each count as far as its objects are readable. Runs on the compaction thread. */
   void run() {
-    hasUntried = false;
     int failures = 0;
     for (int remaining = waiting.size();
         remaining > 0 && failures < FAILURES_PER_RUN_MAX;
