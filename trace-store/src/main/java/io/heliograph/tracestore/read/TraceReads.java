@@ -4,6 +4,7 @@ import com.google.common.math.LongMath;
 import io.heliograph.storage.LogEnds;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
+import io.heliograph.storage.budget.Truncation;
 import io.heliograph.storage.file.CapacityExceededException;
 import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.storage.index.Candidates;
@@ -247,7 +248,7 @@ public final class TraceReads {
 
   /** Records a warning that a trace was omitted for lack of memory. Thread-safe. */
   public void omitted(TraceId traceId) {
-    warnings.add("trace %s omitted: its spans exceed the search memory limit".formatted(traceId));
+    warnings.add("trace %s omitted: its spans %s".formatted(traceId, Truncation.TOO_LARGE));
   }
 
   /**

@@ -28,13 +28,9 @@ final class QueryLimits {
     }
   }
 
-  /**
-   * The first warning that reports a limit. A trace that is too large is skipped, without a stop.
-   */
+  /** The first warning that reports a limit. */
   static Optional<String> reason(Collection<String> warnings) {
-    return warnings.stream()
-        .filter(warning -> Truncation.isReason(warning) || warning.endsWith("search memory limit"))
-        .findFirst();
+    return warnings.stream().filter(Truncation::isLimit).findFirst();
   }
 
   /** Whether a query failed at a limit, by itself or in {@link #check}. */

@@ -18,6 +18,9 @@ public record Truncation(long coveredFromUnixNanos) {
   /** No part of the result is known to be exact. */
   public static final Truncation NOTHING_COVERED = new Truncation(Long.MAX_VALUE);
 
+  /** Ends the warning about an item that was omitted for its size. The read continues after it. */
+  public static final String TOO_LARGE = "exceed the search memory limit";
+
   /** The messages of {@link SearchBudget}. Every release that has shards uses the same words. */
   private static final Pattern REASON =
       Pattern.compile("search [a-z ]+ limit exceeded \\(|search was cancelled");
@@ -30,6 +33,11 @@ public record Truncation(long coveredFromUnixNanos) {
   /** Whether a warning reports a limit, and not corrupt or unavailable data. */
   public static boolean isReason(String warning) {
     return REASON.matcher(warning).find();
+  }
+
+  /** Whether a warning reports that a limit has stopped a read, or has made it omit an item. */
+  public static boolean isLimit(String warning) {
+    return isReason(warning) || warning.endsWith(TOO_LARGE);
   }
 
   /**
