@@ -18,6 +18,7 @@ import io.heliograph.server.ReflectedGrpc;
 import io.heliograph.server.TenantQuestions;
 import io.heliograph.server.TenantQuestions.Question;
 import io.heliograph.storage.UnixNanos;
+import io.heliograph.storage.budget.Truncation;
 import io.heliograph.testkit.otlp.OtlpValues;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -71,7 +72,7 @@ final class Routes {
           "\\$trace|\\$record|\"(id|name)\":|name=zebra|searchDepth|/(errors|hosts|slos|incidents|documents|metrics)/(?!correlated)\\w");
 
   /** After a gap in the log, a route without warnings reports an empty result with this error. */
-  private static final String EMPTY_IN_GAP = ", but the search was incomplete";
+  private static final String INCOMPLETE = ", but the search was incomplete";
 
   /** An outage of the {@link Bucket}, and a feature that {@link Deployment} turns off. */
   private static final Pattern SIMULATED =
@@ -177,12 +178,17 @@ final class Routes {
             boolean isAbsent =
                 e.getStatus().getCode() == Status.Code.NOT_FOUND
                     && LOOKUP.matcher(question.request()).find();
-            if (isAbsent || e.toString().contains(EMPTY_IN_GAP)) {
+            if (isAbsent || isEmptyInGap(e.toString())) {
               return e.toString();
             }
             throw e;
           }
         });
+  }
+
+  /** A gap has no data that could have the text. Data that is unread or corrupt may have it. */
+  private static boolean isEmptyInGap(String error) {
+    return error.contains(INCOMPLETE) && !Truncation.isLimit(error) && !error.contains("corrupt");
   }
 
   private String readAuditLog() {

@@ -29,7 +29,8 @@ final class SmallStorage {
   private static final Retention POINTS =
       new Retention(Duration.ofDays(36_500), 1L << 40, ages(), Map.of());
 
-  static final Storage.Config CONFIG = config(32 << 10);
+  /** A head takes 384 bytes and 32 per point, so a few requests force a checkpoint. */
+  static final Storage.Config CONFIG = config(1 << 10);
 
   /**
    * The same for background tasks that wait until they are let: a head never grows so large that
