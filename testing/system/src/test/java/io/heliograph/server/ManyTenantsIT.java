@@ -98,6 +98,7 @@ class ManyTenantsIT {
             .until(() ->
                 Files.exists(data.resolve("warm-up")) || server.output().contains("warm-up ended"));
         traffic.stopQueries();
+        traffic.queryAllTenants(QUERY_CLIENTS);
         Tally.note(name + "queries", traffic.successfulQueries());
         Tally.note(name + "rejected or failed queries", traffic.failedQueries());
         Tally.note(name + "peak anonymous MiB", traffic.peakAnonymousMib());

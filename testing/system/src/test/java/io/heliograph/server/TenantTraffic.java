@@ -16,12 +16,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Exporters and query clients of many tenants, and the server's peak usage. Confined to one thread.
@@ -43,11 +48,11 @@ final class TenantTraffic implements AutoCloseable {
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private final ExecutorService exporters = Executors.newFixedThreadPool(EXPORTERS);
   private final ExecutorService queries = Executors.newVirtualThreadPerTaskExecutor();
-  private final List<Future<?>> queryClients = new ArrayList<>();
   private final AtomicLong successfulQueries = new AtomicLong();
   private final AtomicLong failedQueries = new AtomicLong();
   private final AtomicLong peakAnonymousKib = new AtomicLong();
   private final AtomicLong peakThreads = new AtomicLong();
+  private Future<?> queryLoop = CompletableFuture.completedFuture(null);
   private volatile boolean isQuerying = true;
 
   TenantTraffic(ServerProcess server, int tenants) {
@@ -55,17 +60,43 @@ final class TenantTraffic implements AutoCloseable {
     this.tenants = tenants;
   }
 
-  /** Starts clients that each send the next query as soon as they have a response. */
+  /**
+   * Starts clients that all query at the same time, and then pause for three times as long.
+   *
+   * <p>A server lets queries come before indexing on a quarter of its cores. With simulated
+   * processors, that exceeds the real cores, so queries without a pause would stop the indexing.
+   */
   void startQueries(int clients) {
-    AtomicLong sequence = new AtomicLong();
-    for (int client = 0; client < clients; client++) {
-      queryClients.add(
-          queries.submit(() -> {
-            while (isQuerying) {
-              query(sequence.getAndIncrement());
-            }
-            return null;
-          }));
+    queryLoop =
+        queries.submit(() -> {
+          for (long first = 0; isQuerying; first += clients) {
+            long startNanos = System.nanoTime();
+            query(first, clients, clients);
+            LockSupport.parkNanos(3 * (System.nanoTime() - startNanos));
+          }
+          return null;
+        });
+  }
+
+  /** Runs every query for every tenant without a pause, which fills the caches. */
+  void queryAllTenants(int clients) throws InterruptedException, ExecutionException {
+    query(0, tenants * QUERIES.size(), clients);
+  }
+
+  private void query(long first, int count, int clients)
+      throws InterruptedException, ExecutionException {
+    AtomicLong next = new AtomicLong(first);
+    Callable<@Nullable Void> client =
+        () -> {
+          for (long number = next.getAndIncrement();
+              number < first + count;
+              number = next.getAndIncrement()) {
+            query(number);
+          }
+          return null;
+        };
+    for (Future<?> ended : queries.invokeAll(Collections.nCopies(clients, client))) {
+      ended.get();
     }
   }
 
@@ -94,9 +125,7 @@ final class TenantTraffic implements AutoCloseable {
 
   void stopQueries() throws InterruptedException, ExecutionException {
     isQuerying = false;
-    for (Future<?> client : queryClients) {
-      client.get();
-    }
+    queryLoop.get();
   }
 
   /** Sends the same three requests for every tenant, and waits for their acknowledgements. */
