@@ -63,6 +63,9 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
   public static final Executor THREAD_EACH =
       part -> Thread.ofVirtual().name("search-part").start(part);
 
+  /** Counts the usage. It is another budget only for a {@link #branch}. */
+  private final SearchBudget root;
+
   private final Limits limits;
   private final MemoryBudget memory;
   private final LongSupplier nanoTime;
@@ -106,6 +109,7 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
       LongSupplier nanoTime,
       BooleanSupplier isAbandoned,
       Executor threads) {
+    this.root = this;
     this.limits = limits;
     this.memory = memory;
     this.nanoTime = nanoTime;
@@ -113,6 +117,31 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
     this.threads = threads;
     this.startNanos = nanoTime.getAsLong();
     this.limitNanos = limits.time().toNanos();
+  }
+
+  private SearchBudget(SearchBudget parent) {
+    this.root = parent.root;
+    this.limits = parent.limits;
+    this.memory = parent.memory;
+    this.nanoTime = parent.nanoTime;
+    this.isAbandoned = parent.isAbandoned;
+    this.threads = parent.threads;
+    this.startNanos = parent.startNanos;
+    this.limitNanos = parent.limitNanos;
+    this.allowed = parent.allowed;
+  }
+
+  /**
+   * A budget for a part of the search that makes attempts while other parts run. It has the same
+   * limits and usage, but its attempts neither stop those parts nor release their memory. It need
+   * not be closed.
+   */
+  public SearchBudget branch() {
+    return new SearchBudget(this);
+  }
+
+  private boolean isBranch() {
+    return !root.equals(this);
   }
 
   /** Creates a budget that is limited only by {@code memory}. */
@@ -165,7 +194,10 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
    * @throws SearchBudgetExceededException during a local attempt
    */
   public void checkRemote() {
-    if (attempt.filter(Attempt::isLocal).isPresent()) {
+    if (attempt
+        .filter(Attempt::isLocal)
+        .or(() -> root.attempt.filter(Attempt::isLocal))
+        .isPresent()) {
       throw stopAttempt();
     }
   }
@@ -187,8 +219,8 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
   /** The largest fraction that the search has used of its allowed time, bytes or rows. */
   public double usedShare() {
     double time = (double) (nanoTime.getAsLong() - startNanos) / limitNanos;
-    double bytes = (double) bytesDecoded.get() / limits.bytes();
-    double rows = (double) rowsRead.get() / limits.rows();
+    double bytes = (double) root.bytesDecoded.get() / limits.bytes();
+    double rows = (double) root.rowsRead.get() / limits.rows();
     return Math.max(time, Math.max(bytes, rows)) / allowed;
   }
 
@@ -209,7 +241,7 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
   @Override
   public void decoding(long rawBytes) {
     long limit = allowed(limits.bytes());
-    if (!add(bytesDecoded, rawBytes, limit)) {
+    if (!add(root.bytesDecoded, rawBytes, limit)) {
       throw exceeded("decoded size", HumanUnits.size(limit));
     }
     checkTime();
@@ -222,7 +254,7 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
    */
   public void reading(long rows) {
     long limit = allowed(limits.rows());
-    if (!add(rowsRead, rows, limit)) {
+    if (!add(root.rowsRead, rows, limit)) {
       throw exceeded("row", limit);
     }
   }
@@ -234,6 +266,7 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
   private String recordExceeded(String subject, Object limit) {
     String message = "search " + subject + " limit exceeded (" + limit + "); narrow the query";
     exceeded = message;
+    root.exceeded = message;
     return message;
   }
 
@@ -264,7 +297,7 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
    */
   @Override
   public void checkTime() {
-    if (checkTime(allowed(limitNanos)) > attemptEndNanos) {
+    if (checkTime(allowed(limitNanos)) > Math.min(attemptEndNanos, root.attemptEndNanos)) {
       throw stopAttempt();
     }
   }
@@ -300,6 +333,11 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
    */
   @Override
   public void reserve(long bytes) {
+    if (isBranch()) {
+      root.reserve(bytes);
+      reservedBytes.addAndGet(bytes);
+      return;
+    }
     if (!add(reservedBytes, bytes, limits.memoryBytes())) {
       throw new CapacityExceededException(
           recordExceeded("memory", HumanUnits.size(limits.memoryBytes())));
@@ -323,7 +361,11 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
     long before =
         reservedBytes.getAndAccumulate(
             bytes, (reserved, released) -> Math.max(0, reserved - released));
-    memory.release(TAG, Math.min(before, bytes));
+    if (isBranch()) {
+      root.release(Math.min(before, bytes));
+    } else {
+      memory.release(TAG, Math.min(before, bytes));
+    }
   }
 
   /** Releases the memory that was reserved since {@link #reservedBytes} had the given value. */
@@ -346,64 +388,64 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
 
   /** Counts a searched partition. */
   public void partition() {
-    partitions.incrementAndGet();
+    root.partitions.incrementAndGet();
   }
 
   /** Counts candidate pages returned by the index. */
   public void candidatePages(int pages) {
-    pagesCandidate.addAndGet(pages);
+    root.pagesCandidate.addAndGet(pages);
   }
 
   /** Counts an opened page. */
   public void pageDecoded() {
-    pagesDecoded.incrementAndGet();
+    root.pagesDecoded.incrementAndGet();
   }
 
   public void rowsMatched(long rows) {
-    rowsMatched.addAndGet(rows);
+    root.rowsMatched.addAndGet(rows);
   }
 
   /** Adds another server's work to the statistics. It does not count against the limits. */
   public void include(SearchStatistics remote) {
-    partitions.addAndGet(remote.partitions());
-    pagesCandidate.addAndGet(remote.pagesCandidate());
-    pagesDecoded.addAndGet(remote.pagesDecoded());
-    remoteBytesDecoded.addAndGet(remote.bytesDecoded());
-    rowsMatched.addAndGet(remote.rowsMatched());
+    root.partitions.addAndGet(remote.partitions());
+    root.pagesCandidate.addAndGet(remote.pagesCandidate());
+    root.pagesDecoded.addAndGet(remote.pagesDecoded());
+    root.remoteBytesDecoded.addAndGet(remote.bytesDecoded());
+    root.rowsMatched.addAndGet(remote.rowsMatched());
   }
 
   /** Records that retention rules affect the result. */
   public void thinned(ThinnedRange range) {
-    thinned.merge(range.signal(), range, ThinnedRange::span);
+    root.thinned.merge(range.signal(), range, ThinnedRange::span);
   }
 
   /** The ranges in which retention rules affect the result so far: one per signal, by name. */
   public List<ThinnedRange> thinned() {
-    Map<String, ThinnedRange> all = new TreeMap<>(thinned);
-    thinnedSources.forEach(source ->
+    Map<String, ThinnedRange> all = new TreeMap<>(root.thinned);
+    root.thinnedSources.forEach(source ->
         source.get().ifPresent(range -> all.merge(range.signal(), range, ThinnedRange::span)));
     return List.copyOf(all.values());
   }
 
   /** Adds a source of {@link #thinned()}, for a read that learns its range only at its end. */
   public void addThinnedSource(Supplier<Optional<ThinnedRange>> source) {
-    thinnedSources.add(source);
+    root.thinnedSources.add(source);
   }
 
   /** The usage so far. */
   public SearchStatistics statistics() {
     return new SearchStatistics(
-        partitions.get(),
-        pagesCandidate.get(),
-        pagesDecoded.get(),
-        bytesDecoded.get() + remoteBytesDecoded.get(),
-        rowsMatched.get(),
+        root.partitions.get(),
+        root.pagesCandidate.get(),
+        root.pagesDecoded.get(),
+        root.bytesDecoded.get() + root.remoteBytesDecoded.get(),
+        root.rowsMatched.get(),
         nanoTime.getAsLong() - startNanos);
   }
 
   /** Releases the memory. */
   @Override
   public void close() {
-    memory.release(TAG, reservedBytes.getAndSet(0));
+    release(Long.MAX_VALUE);
   }
 }

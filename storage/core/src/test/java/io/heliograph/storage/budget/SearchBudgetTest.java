@@ -34,6 +34,32 @@ class SearchBudgetTest {
   }
 
   @Test
+  void attempt_of_a_branch_neither_stops_other_parts_nor_releases_their_memory() {
+    SearchBudget budget = budget(Duration.ofNanos(100), 100, 100);
+    SearchBudget branch = budget.branch();
+
+    var _ =
+        new Attempt(Duration.ofNanos(10), true)
+            .run(
+                branch,
+                () -> {
+                  branch.reserve(30);
+                  branch.decoding(60);
+                  budget.reserve(20);
+                  nanos = 11;
+                  budget.checkTime();
+                  budget.checkRemote();
+                  assertThatThrownBy(branch::checkTime).hasMessageContaining("attempt");
+                  assertThatThrownBy(() -> branch.reserve(51)).hasMessageContaining("memory");
+                  return true;
+                })
+            .orElseThrow();
+
+    assertThat(budget.reservedBytes()).isEqualTo(20);
+    assertThatThrownBy(() -> budget.decoding(41)).hasMessageContaining("decoded size");
+  }
+
+  @Test
   void search_without_a_waiting_caller_ends() {
     AtomicBoolean isAbandoned = new AtomicBoolean();
     SearchBudget budget =
