@@ -32,6 +32,7 @@ import io.heliograph.logindex.search.RecordSource;
 import io.heliograph.logindex.search.RecordThinning;
 import io.heliograph.logindex.search.RecordsInOrder;
 import io.heliograph.logindex.search.RemovedRecords;
+import io.heliograph.logindex.search.SampledReads;
 import io.heliograph.logindex.search.Sampling;
 import io.heliograph.logindex.search.TimeBuckets;
 import io.heliograph.logindex.search.TimeCounts;
@@ -40,6 +41,7 @@ import io.heliograph.storage.UnitSize;
 import io.heliograph.storage.aggregate.Accumulator;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.change.ChangeTracker;
+import io.heliograph.storage.count.KeyTypes;
 import io.heliograph.storage.engine.PageStore;
 import io.heliograph.storage.engine.stripe.PageStoreEnvironment;
 import io.heliograph.storage.engine.thinning.Thinnings;
@@ -232,6 +234,18 @@ public final class LogIndex implements AutoCloseable {
     return count(scope, budget, source -> source.aggregateCovered(query, accumulators));
   }
 
+  /** As {@link #aggregate}, for a sample of at most about this many rows. Pages have weights. */
+  public <A extends Accumulator<MatchedPage, A>> Aggregated<A> aggregateSample(
+      TenantScope scope,
+      TimeRange range,
+      Filter pages,
+      long rows,
+      SearchBudget budget,
+      Supplier<A> accumulators) {
+    RecordQuery query = RecordQuery.wholePages(pages, range, ScanOrder.NEWEST_FIRST);
+    return sampled(scope, budget, reads -> reads.sample(query, rows, accumulators));
+  }
+
   /**
    * Counts the pages that a search must read according to the index.
    *
@@ -260,19 +274,23 @@ public final class LogIndex implements AutoCloseable {
    * @throws IllegalArgumentException as {@link #search}
    */
   public LogStreams streams(
-      TenantScope scope, TimeRange range, Filter pages, Filter filter, SearchBudget budget) {
+      TenantScope scope,
+      TimeRange range,
+      Filter pages,
+      Filter filter,
+      Sampling sampling,
+      SearchBudget budget) {
     RecordQuery query =
         RecordQuery.of(filter, range, ScanOrder.NEWEST_FIRST)
             .among(RecordQuery.of(pages, range, ScanOrder.OLDEST_FIRST).candidates());
     PageStreams wholePages = filter.equals(Filter.ALL) ? pageStreams : null;
-    return count(
-        scope,
-        budget,
-        source -> {
-          Aggregated<StreamCounts> counts =
-              source.aggregateCovered(query, () -> new StreamCounts(wholePages, budget));
-          return new LogStreams(counts.merged().streams(), counts.statistics());
-        });
+    SearchBudget own = budget.branch();
+    Aggregated<StreamCounts> counts =
+        sampled(
+            scope,
+            own,
+            reads -> reads.aggregate(query, sampling, () -> new StreamCounts(wholePages, own)));
+    return new LogStreams(counts.merged().streams(), counts.statistics());
   }
 
   /**
@@ -314,6 +332,12 @@ public final class LogIndex implements AutoCloseable {
     return read(scope, budget, reads -> reads.records(keys, range));
   }
 
+  /** As {@link #records} for the examples of estimated patterns. Evicted ones may be omitted. */
+  public FoundRecords examples(
+      TenantScope scope, Set<RecordKey> keys, TimeRange range, SearchBudget budget) {
+    return sampled(scope, budget.branch(), reads -> reads.examples(keys, range));
+  }
+
   /**
    * Finds the time that the pages with possible matches cover. Reads no records.
    *
@@ -327,12 +351,17 @@ public final class LogIndex implements AutoCloseable {
   /**
    * Counts matching records by time and severity.
    *
+   * @param sampleRows the size of the sample to read; 0 for exact counts
    * @throws IllegalArgumentException as {@link #search}
    */
   public LogHistogram histogram(
-      TenantScope scope, TimeBuckets buckets, Filter filter, SearchBudget budget) {
+      TenantScope scope, TimeBuckets buckets, Filter filter, long sampleRows, SearchBudget budget) {
     RecordQuery query = RecordQuery.of(filter, buckets.range(), ScanOrder.NEWEST_FIRST);
-    return count(scope, budget, source -> TimeCounts.histogram(source, query, buckets));
+    Supplier<TimeCounts> counts = () -> new TimeCounts(buckets);
+    return TimeCounts.histogram(
+        sampleRows == 0
+            ? count(scope, budget, source -> source.aggregateCovered(query, counts))
+            : sampled(scope, budget, reads -> reads.sample(query, sampleRows, counts)));
   }
 
   /**
@@ -351,8 +380,8 @@ public final class LogIndex implements AutoCloseable {
       Sampling sampling,
       SearchBudget budget) {
     fields.forEach(RecordFields::check);
-    return count(
-        scope, budget, source -> FacetCounts.count(source, range, filter, fields, sampling));
+    return sampled(
+        scope, budget.branch(), reads -> FacetCounts.count(reads, range, filter, fields, sampling));
   }
 
   /**
@@ -369,15 +398,13 @@ public final class LogIndex implements AutoCloseable {
       RecordPredicate test,
       Sampling sampling,
       SearchBudget budget) {
-    try (RollupReader reader = rollups.reader(scope, budget)) {
-      return new PatternReadScan(reader, filter, buckets, sampling, budget).count(test);
-    }
+    return patterns(scope, buckets, filter, sampling, budget.branch(), scan -> scan.count(test));
   }
 
   /**
    * Counts matching records in two time ranges by the template of their message's first line.
    *
-   * @param sampling whether and when counts below warning level may be estimates
+   * @param sampling whether and when counts may be estimates
    * @throws IllegalArgumentException as {@link #search}
    * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the time or byte limit is
    *     exceeded before anything was found
@@ -389,14 +416,32 @@ public final class LogIndex implements AutoCloseable {
       Filter filter,
       Sampling sampling,
       SearchBudget budget) {
+    return patterns(
+        scope, buckets, filter, sampling, budget.branch(), scan -> scan.compare(baseline));
+  }
+
+  private PartialPatterns patterns(
+      TenantScope scope,
+      TimeBuckets buckets,
+      Filter filter,
+      Sampling sampling,
+      SearchBudget budget,
+      Function<PatternReadScan, PartialPatterns> action) {
     try (RollupReader reader = rollups.reader(scope, budget)) {
-      return new PatternReadScan(reader, filter, buckets, sampling, budget).compare(baseline);
+      SampledReads reads =
+          new SampledReads(storedSamples(), scope.tenant(), reader.snapshot(), budget);
+      return action.apply(new PatternReadScan(reader, reads, filter, buckets, sampling, budget));
     }
   }
 
   /** The attribute keys of the pages that have a record in the range. */
-  public LogKeys keys(TenantScope scope, TimeRange range, SearchBudget budget) {
-    return read(scope, budget, reads -> reads.keys(range));
+  public LogKeys keys(TenantScope scope, TimeRange range, Sampling sampling, SearchBudget budget) {
+    RecordQuery query = RecordQuery.of(Filter.ALL, range, ScanOrder.NEWEST_FIRST);
+    PageKeys found = new PageKeys(new KeyTypes(budget), scope.isAll());
+    ResultStatistics statistics =
+        sampled(scope, budget.branch(), reads -> reads.aggregate(query, sampling, () -> found))
+            .statistics();
+    return new LogKeys(found.keys().keys(), statistics);
   }
 
   /**
@@ -440,6 +485,12 @@ public final class LogIndex implements AutoCloseable {
   private <T> T count(TenantScope scope, SearchBudget budget, Function<RecordSource, T> action) {
     try (SearchSnapshot snapshot = store.snapshot(scope)) {
       return action.apply(new RecordSource(snapshot, budget));
+    }
+  }
+
+  private <T> T sampled(TenantScope scope, SearchBudget budget, Function<SampledReads, T> action) {
+    try (SearchSnapshot snapshot = store.snapshot(scope)) {
+      return action.apply(new SampledReads(storedSamples(), scope.tenant(), snapshot, budget));
     }
   }
 

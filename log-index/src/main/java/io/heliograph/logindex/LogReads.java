@@ -1,15 +1,12 @@
 package io.heliograph.logindex;
 
-import io.heliograph.logindex.record.RecordPage;
 import io.heliograph.logindex.result.LogContext;
-import io.heliograph.logindex.result.LogKeys;
 import io.heliograph.logindex.result.LogRecordId;
 import io.heliograph.logindex.result.LogSearchResult;
 import io.heliograph.logindex.result.ResultStatistics;
 import io.heliograph.logindex.search.BatchBuilder;
 import io.heliograph.logindex.search.FoundRecord;
 import io.heliograph.logindex.search.FoundRecords;
-import io.heliograph.logindex.search.MatchedPage;
 import io.heliograph.logindex.search.Neighbourhood;
 import io.heliograph.logindex.search.RecordContext;
 import io.heliograph.logindex.search.RecordKey;
@@ -20,15 +17,10 @@ import io.heliograph.logindex.search.RecordSource;
 import io.heliograph.logindex.search.RecordsInOrder;
 import io.heliograph.storage.LogEnds;
 import io.heliograph.storage.TenantScope;
-import io.heliograph.storage.attribute.Level;
-import io.heliograph.storage.attribute.LevelItems;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
-import io.heliograph.storage.count.KeyTypes;
 import io.heliograph.storage.file.StorageUnavailableException;
-import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.paging.Cursor;
-import io.heliograph.storage.search.ScanOrder;
 import io.heliograph.storage.search.SearchSnapshot;
 import io.heliograph.storage.search.TimeRange;
 import java.util.ArrayList;
@@ -37,7 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Implements the reads of {@link LogIndex} and {@link LogTail} that return records or keys, on one
+ * Implements the reads of {@link LogIndex} and {@link LogTail} that return records, on one
  * snapshot. Confined to the calling thread.
  */
 final class LogReads {
@@ -111,25 +103,6 @@ final class LogReads {
     List<FoundRecord> found = new ArrayList<>();
     source.run(() -> found.addAll(RecordContext.records(source, keys, range).values()));
     return new FoundRecords(found, source.statistics());
-  }
-
-  LogKeys keys(TimeRange range) {
-    RecordSource source = new RecordSource(snapshot, budget);
-    RecordQuery query = RecordQuery.of(Filter.ALL, range, ScanOrder.NEWEST_FIRST);
-    KeyTypes keys = new KeyTypes(budget);
-    source.readAll(query, found -> addKeys(found, keys));
-    return new LogKeys(keys.keys(), source.statistics());
-  }
-
-  private void addKeys(MatchedPage found, KeyTypes keys) {
-    RecordPage page = found.page();
-    for (Level level : RecordPage.LEVELS) {
-      if (snapshot.mask().hidesNothing() || found.rows().isFull()) {
-        keys.addAll(level, page.attributes(level));
-      } else {
-        keys.add(level, page.attributes(level), page.items(level, LevelItems.ones(found.rows())));
-      }
-    }
   }
 
   /**

@@ -18,6 +18,7 @@ import io.heliograph.storage.search.ScannedPage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -66,7 +67,7 @@ final class PageStreams {
     RecordPage page = new RecordPage(scanned.openMasked());
     List<LogStream> streams = new ArrayList<>();
     long sizeBytes = PAGE_BYTES;
-    for (LogStream stream : count(page, RowSet.all(page.rowCount()))) {
+    for (LogStream stream : count(page, RowSet.all(page.rowCount()), _ -> 1)) {
       SharedMessage resource = resources.intern(stream.resource());
       sizeBytes += STREAM_BYTES + (resource == stream.resource() ? resource.message().length() : 0);
       streams.add(new LogStream(resource, stream.records(), stream.bodyBytes()));
@@ -76,18 +77,20 @@ final class PageStreams {
   }
 
   /** The counts of some rows. */
-  static List<LogStream> count(RecordPage page, RowSet rows) {
+  static List<LogStream> count(RecordPage page, RowSet rows, IntToLongFunction weights) {
     int[] resourceOfRow = page.resources().toInts();
     BodiesOfType strings = page.stringBodies();
     int[] entries = strings.entriesByRow();
     long[] records = new long[page.attributes(Level.RESOURCE).rowCount()];
     long[] bodyBytes = new long[records.length];
     for (int row : rows.toArray()) {
-      records[resourceOfRow[row]]++;
+      long weight = weights.applyAsLong(row);
+      records[resourceOfRow[row]] += weight;
       bodyBytes[resourceOfRow[row]] +=
-          entries[row] == BodiesOfType.NONE
-              ? page.bodyLength(row)
-              : strings.column().length(entries[row]);
+          weight
+              * (entries[row] == BodiesOfType.NONE
+                  ? page.bodyLength(row)
+                  : strings.column().length(entries[row]));
     }
     OriginEncoder origins = page.origins();
     return IntStream.range(0, records.length)

@@ -52,7 +52,7 @@ final class StreamCounts implements Accumulator<MatchedPage, StreamCounts> {
 
   @Override
   public void add(MatchedPage matched) {
-    PageStreams.count(matched.page(), matched.rows()).forEach(this::addStream);
+    PageStreams.count(matched.page(), matched.rows(), matched::weight).forEach(this::addStream);
   }
 
   private void addStream(LogStream stream) {

@@ -137,13 +137,16 @@ class EvictedRecordsRandomizedTest {
         "streams",
         budget -> {
           LogStreams streams =
-              index().streams(TenantScope.all(TENANT), range, Filter.ALL, filter, budget);
+              index()
+                  .streams(
+                      TenantScope.all(TENANT), range, Filter.ALL, filter, Sampling.NONE, budget);
           return answer(streams.streams().size(), streams.statistics());
         });
     addQuery(
         "keys",
         budget -> {
-          LogKeys keys = index().keys(TenantScope.all(TENANT), TimeRange.ALL, budget);
+          LogKeys keys =
+              index().keys(TenantScope.all(TENANT), TimeRange.ALL, Sampling.NONE, budget);
           return answer(keys.keys(), keys.statistics());
         });
   }

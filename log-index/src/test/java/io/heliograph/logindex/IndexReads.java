@@ -33,7 +33,7 @@ record IndexReads(LogIndex index, SearchBudget budget) {
   LogHistogram histogram(TimeRange range, Filter filter, int most) {
     ResultStatistics ofExtent = extent(range, filter).statistics();
     return buckets(range, filter, most)
-        .map(buckets -> index.histogram(TenantScope.all(TENANT), buckets, filter, budget))
+        .map(buckets -> index.histogram(TenantScope.all(TENANT), buckets, filter, 0, budget))
         .map(found ->
             new LogHistogram(
                 found.buckets(), found.total(), ofExtent.followedBy(found.statistics())))
@@ -75,6 +75,9 @@ record IndexReads(LogIndex index, SearchBudget budget) {
     return partial.patterns(
         buckets,
         all -> all.stream().limit(limit).toList(),
-        keys -> index.records(TenantScope.all(TENANT), keys, buckets.range(), budget));
+        keys ->
+            partial.sampledRecords() > 0
+                ? index.examples(TenantScope.all(TENANT), keys, buckets.range(), budget)
+                : index.records(TenantScope.all(TENANT), keys, buckets.range(), budget));
   }
 }

@@ -3,6 +3,7 @@ package io.heliograph.logindex;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.logindex.result.KnownLogKeys;
+import io.heliograph.logindex.search.Sampling;
 import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.count.AttributeKey;
@@ -50,7 +51,7 @@ class KnownKeysTest {
       TimeRange range = new TimeRange(start, start + random.nextLong(1, 2 * HOUR));
       try (SearchBudget budget = logs.budget()) {
         List<AttributeKey> scanned =
-            logs.index().keys(TenantScope.all(TENANT), range, budget).keys();
+            logs.index().keys(TenantScope.all(TENANT), range, Sampling.NONE, budget).keys();
         assertThat(known(range, budget).keys()).containsAll(scanned);
       }
     }

@@ -54,7 +54,7 @@ class LogCorruptionTest {
           new IndexReads(index, budget)
               .patterns(TimeRange.ALL, Filter.ALL, 10, 10, Sampling.NONE)
               .statistics(),
-          index.keys(TenantScope.all(TENANT), TimeRange.ALL, budget).statistics());
+          index.keys(TenantScope.all(TENANT), TimeRange.ALL, Sampling.NONE, budget).statistics());
     }
   }
 

@@ -188,6 +188,7 @@ class LogIndexRandomizedTest {
                 range,
                 Filter.ALL,
                 filter,
+                Sampling.NONE,
                 fixture.budget())
             .streams()) {
       counts.merge(Answers.resource(stream.resource()), stream.records(), Long::sum);

@@ -15,6 +15,7 @@ import io.heliograph.logindex.result.LogContext;
 import io.heliograph.logindex.result.LogHistogram;
 import io.heliograph.logindex.result.LogRecordId;
 import io.heliograph.logindex.result.LogSearchResult;
+import io.heliograph.logindex.search.Sampling;
 import io.heliograph.logindex.searchbox.SearchBox;
 import io.heliograph.logindex.searchbox.SearchBoxException;
 import io.heliograph.storage.Retention;
@@ -378,7 +379,11 @@ class LogIndexTest {
     fixture.send(Requests.of("gateway", at(3).addAttributes(attribute("live", "x")).build()));
 
     try (SearchBudget budget = fixture.budget()) {
-      assertThat(fixture.index().keys(TenantScope.all(TENANT), TimeRange.ALL, budget).keys())
+      assertThat(
+              fixture
+                  .index()
+                  .keys(TenantScope.all(TENANT), TimeRange.ALL, Sampling.NONE, budget)
+                  .keys())
           .containsExactly(
               new AttributeKey("code", Level.ITEM, Set.of(ValueType.STRING, ValueType.INT)),
               new AttributeKey("live", Level.ITEM, Set.of(ValueType.STRING)),

@@ -6,9 +6,13 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.heliograph.logindex.pattern.LogPatterns;
 import io.heliograph.logindex.pattern.MessagePattern;
+import io.heliograph.logindex.search.Sampling;
+import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
 import io.opentelemetry.proto.logs.v1.LogRecord;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -17,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class PatternComparisonTest {
 
-  private static final int RECORDS = 1_100_000;
+  private static final int RECORDS = 110_000;
 
   @TempDir private Path directory;
 
@@ -27,12 +31,14 @@ class PatternComparisonTest {
    */
   @Test
   @Tag("slow")
-  void manyRecords_areEstimated_butEachErrorCounts() {
-    try (LogIndexFixture fixture = new LogIndexFixture(LogIndexConfig.DEFAULT, directory)) {
+  void manyRecords_areEstimated_butEachErrorCounts() throws IOException {
+    try (LogIndexFixture fixture =
+        new LogIndexFixture(
+            new LogIndexConfig(8_192, LogIndexConfig.DEFAULT.pages().sampling(4_096)), directory)) {
       long middle = LogIndexFixture.START_UNIX_NANOS + RECORDS / 2;
-      for (int from = 0; from < RECORDS; from += 100_000) {
+      for (int from = 0; from < RECORDS; from += 10_000) {
         List<LogRecord> records = new ArrayList<>();
-        for (int i = from; i < from + 100_000; i++) {
+        for (int i = from; i < from + 10_000; i++) {
           // Messages alternate, so a sample of every second record would miss one kind.
           records.add(at(i, i % 2 == 0 ? "begin" : "end"));
         }
@@ -40,12 +46,16 @@ class PatternComparisonTest {
       }
       LogRecord error = at(RECORDS - 1, "broken").toBuilder().setSeverityNumberValue(17).build();
       fixture.send(Requests.of("gateway", List.of(error)));
+      fixture.pass(Duration.ofSeconds(11));
+      fixture.index().rollups().updateAll(List.of());
 
       LogPatterns found =
           new IndexReads(fixture.index(), fixture.budget())
               .comparedPatterns(
                   new TimeRange(middle, middle + RECORDS),
-                  new TimeRange(LogIndexFixture.START_UNIX_NANOS, middle));
+                  new TimeRange(LogIndexFixture.START_UNIX_NANOS, middle),
+                  Filter.ALL,
+                  new Sampling(12_500));
 
       assertThat(found.patterns())
           .extracting(MessagePattern::template)
@@ -60,12 +70,12 @@ class PatternComparisonTest {
           assertThat(pattern.compared().lookedAt()).isLessThan(RECORDS / 3);
         }
       }
-      assertThat(found.total()).isEqualTo(RECORDS / 2 + 1);
+      assertThat(found.total()).isCloseTo(RECORDS / 2 + 1, within(RECORDS / 100L));
       assertThat(found.statistics().complete()).isTrue();
       assertThat(found.statistics().warnings())
           .singleElement()
           .asString()
-          .contains("a sample of one in 2");
+          .contains("estimated from a sample");
     }
   }
 }

@@ -26,6 +26,7 @@ import io.heliograph.storage.search.SearchSnapshot;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.testkit.fs.FaultFileSystem;
 import io.opentelemetry.proto.logs.v1.LogsData;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -49,7 +50,9 @@ class ServiceClustersTest {
 
   private final LogIndexFixture fixture =
       new LogIndexFixture(
-          SmallConfig.of(PAGE_ROWS, Duration.ofHours(1)), FaultFileSystem.create().path("/logs"));
+          new LogIndexConfig(
+              PAGE_ROWS, SmallConfig.of(PAGE_ROWS, Duration.ofHours(1)).pages().sampling(200)),
+          FaultFileSystem.create().path("/logs"));
 
   @BeforeEach
   void reachTheVolume() {
@@ -155,7 +158,8 @@ class ServiceClustersTest {
   }
 
   @Test
-  void sampledCounts_areCloseForEveryService_alsoAfterADeletionHasRewrittenThePages() {
+  void sampledCounts_areCloseForEveryService_alsoAfterADeletionHasRewrittenThePages()
+      throws IOException {
     sendTraces(200);
     checkpoint();
     checkSample(220);
@@ -173,7 +177,8 @@ class ServiceClustersTest {
     checkSample(198);
   }
 
-  private void checkSample(long traces) {
+  private void checkSample(long traces) throws IOException {
+    fixture.index().rollups().updateAll(List.of());
     LogFacets sampled =
         fixture
             .index()
@@ -182,7 +187,7 @@ class ServiceClustersTest {
                 TimeRange.ALL,
                 Filter.ALL,
                 List.of(Field.anyAttribute("owner")),
-                new Sampling(100),
+                new Sampling(1_000),
                 fixture.budget())
             .top(20);
     assertThat(sampled.sampledRecords()).isBetween(1L, sent.size() / 3L);

@@ -1,7 +1,6 @@
 package io.heliograph.logindex.facet;
 
 import io.heliograph.logindex.result.ResultStatistics;
-import io.heliograph.logindex.search.Sampled;
 import io.heliograph.storage.filter.Field;
 import java.util.Comparator;
 import java.util.List;
@@ -40,7 +39,7 @@ public record PartialFacets(
             .filter(facet -> facet.records() > 0)
             .sorted(MAX_RECORDS_FIRST)
             .toList();
-    ResultStatistics annotated = Sampled.annotate(statistics, sampledRecords);
+    ResultStatistics annotated = statistics.withSampleWarning(sampledRecords);
     return new LogFacets(
         facets,
         records,

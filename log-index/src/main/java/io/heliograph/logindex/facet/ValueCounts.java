@@ -1,7 +1,6 @@
 package io.heliograph.logindex.facet;
 
 import io.heliograph.logindex.facet.FieldFacet.ValueCount;
-import io.heliograph.logindex.search.SampleWeight;
 import io.heliograph.storage.attribute.ValueType;
 import io.heliograph.storage.attribute.Values;
 import io.heliograph.storage.count.TypedValue;
@@ -30,6 +29,8 @@ public final class ValueCounts {
 
   /** Longer values are not counted, because they are not useful as filter choices. */
   private static final int VALUE_BYTES_MAX = 1_024;
+
+  private static final int SAMPLED_ROWS_BITS = 24;
 
   /** Each entry is a type code followed by the value's bytes, or by a sortable 8-byte number. */
   private BytesDictionary values = new BytesDictionary();
@@ -85,12 +86,23 @@ public final class ValueCounts {
   }
 
   /**
-   * Scales the counts. A value sampled once keeps the count 1, as most such values are unique IDs.
+   * The weight of a row of a sample, until {@link #endSample}. Its low bits count the rows, so a
+   * sum has both the estimate and the number of rows behind it.
    */
-  void scale(SampleWeight weight) {
-    records = weight.scale(records);
-    undercount = weight.scale(undercount);
-    Arrays.setAll(counts, value -> counts[value] > 1 ? weight.scale(counts[value]) : counts[value]);
+  static long ofSampledRow(long weight) {
+    return weight << SAMPLED_ROWS_BITS | 1;
+  }
+
+  /**
+   * Leaves the estimates. A value sampled once gets the count 1, as most such values are unique
+   * IDs.
+   */
+  void endSample() {
+    records >>= SAMPLED_ROWS_BITS;
+    undercount >>= SAMPLED_ROWS_BITS;
+    long rowsMask = (1L << SAMPLED_ROWS_BITS) - 1;
+    Arrays.setAll(
+        counts, value -> (counts[value] & rowsMask) == 1 ? 1 : counts[value] >> SAMPLED_ROWS_BITS);
   }
 
   private void add(byte[] encoded, int offset, int length, long count) {

@@ -14,7 +14,7 @@ import java.util.List;
  * @param examples the latest record of each pattern; fewer if the search ended early
  * @param kinds total number of patterns, including those beyond the limit
  * @param total records that matched
- * @param sampledRecords the records that were read if pages were sampled; else 0
+ * @param sampledRecords the records that were read if counts are estimates; else 0
  * @param statistics completeness and cost
  */
 public record LogPatterns(

@@ -6,9 +6,9 @@ import io.heliograph.logindex.search.BatchBuilder;
 import io.heliograph.logindex.search.FoundRecord;
 import io.heliograph.logindex.search.FoundRecords;
 import io.heliograph.logindex.search.RecordKey;
-import io.heliograph.logindex.search.Sampled;
 import io.heliograph.logindex.search.TimeBuckets;
 import io.heliograph.storage.budget.SearchBudget;
+import io.heliograph.storage.estimate.SampledRows;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -22,8 +22,8 @@ import java.util.stream.IntStream;
  * because {@code TemplateMerge} is not associative: three names in each of two indexes are six
  * patterns if merged apart, and one if merged together. Confined to one thread at a time.
  *
- * @param sampledRecords the records that were read if pages were sampled; else 0
- * @param samplingInterval at least one in this many records below warning level was examined
+ * @param sampledRecords the records that were read if counts are estimates; else 0
+ * @param samplingInterval at least one in this many records of a baseline was examined
  * @param statistics completeness and cost of the scan
  */
 public record PartialPatterns(
@@ -39,7 +39,8 @@ public record PartialPatterns(
     budget.reserve(sum.sizeBytes());
     return new PartialPatterns(
         sum,
-        Sampled.recordsOf(parts, PartialPatterns::sampledRecords, part -> part.templates.records),
+        SampledRows.recordsOf(
+            parts, PartialPatterns::sampledRecords, part -> part.templates.records),
         parts.stream().mapToInt(PartialPatterns::samplingInterval).max().orElse(1),
         ResultStatistics.merge(
             parts.stream().map(PartialPatterns::statistics), budget.statistics()));
@@ -82,13 +83,14 @@ public record PartialPatterns(
   }
 
   private ResultStatistics annotated(ResultStatistics ofReads) {
-    ResultStatistics result = Sampled.annotate(ofReads, sampledRecords);
+    ResultStatistics result = ofReads.withSampleWarning(sampledRecords);
     // The warning about a sample already says that rare patterns may be missing.
     if (templates.hasForgotten && sampledRecords == 0) {
       result =
           result.withIncompleteWarning("rare patterns were omitted: too many distinct patterns");
     }
-    return samplingInterval == 1
+    // A released shard reports the sample of a comparison only by its interval.
+    return samplingInterval == 1 || sampledRecords > 0
         ? result
         : result.withWarning(
             "counts of records below warning severity are estimated from a sample of one in "

@@ -2,9 +2,8 @@ package io.heliograph.logindex.pattern;
 
 import io.heliograph.logindex.result.SeverityRange;
 import io.heliograph.logindex.search.MatchedPage;
-import io.heliograph.logindex.search.SampleWeight;
-import io.heliograph.logindex.search.ScalableCounts;
 import io.heliograph.logindex.search.TimeBuckets;
+import io.heliograph.storage.aggregate.Accumulator;
 import io.heliograph.storage.budget.Reservation;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.page.Bytes;
@@ -14,7 +13,7 @@ import java.util.Arrays;
 import java.util.function.IntUnaryOperator;
 
 /** Counts matching records by template. Confined to one thread at a time. */
-final class PatternCounts implements ScalableCounts<PatternCounts> {
+final class PatternCounts implements Accumulator<MatchedPage, PatternCounts> {
 
   /** How the records contribute to the result. */
   enum Role {
@@ -29,7 +28,7 @@ final class PatternCounts implements ScalableCounts<PatternCounts> {
 
   private final TimeBuckets buckets;
   private final MessageScope scope;
-  private final RecordSampler sampler;
+
   private final Role role;
   private final SearchBudget budget;
   private final Reservation memory;
@@ -37,17 +36,11 @@ final class PatternCounts implements ScalableCounts<PatternCounts> {
 
   /**
    * @param scope the part of each message to compare
-   * @param sampler the sample of records to examine
    */
-  PatternCounts(
-      TimeBuckets buckets,
-      MessageScope scope,
-      RecordSampler sampler,
-      Role role,
-      SearchBudget budget) {
+  PatternCounts(TimeBuckets buckets, MessageScope scope, Role role, SearchBudget budget) {
     this.buckets = buckets;
     this.scope = scope;
-    this.sampler = sampler;
+
     this.role = role;
     this.budget = budget;
     this.memory = new Reservation(budget);
@@ -62,13 +55,12 @@ final class PatternCounts implements ScalableCounts<PatternCounts> {
     int[] bucketByRow = buckets.bucketsOf(matched);
     // Decodes all columns, which can fail, before anything is counted.
     var _ = matched.key(rows.next(0));
-    int[] sampled =
-        rows.where(row -> sampler.weight(row, times.at(row), severities[row]) > 0).toArray();
-    TemplateCounts[] tallies = new TemplateCounts[sampled.length];
-    Arrays.setAll(tallies, i -> all.tally(templateOf.applyAsInt(sampled[i]), buckets.count()));
-    for (int i = 0; i < sampled.length; i++) {
-      int row = sampled[i];
-      int weight = sampler.weight(row, times.at(row), severities[row]);
+    int[] selected = rows.toArray();
+    TemplateCounts[] tallies = new TemplateCounts[selected.length];
+    Arrays.setAll(tallies, i -> all.tally(templateOf.applyAsInt(selected[i]), buckets.count()));
+    for (int i = 0; i < selected.length; i++) {
+      int row = selected[i];
+      long weight = matched.weight(row);
       if (role == Role.BASELINE) {
         tallies[i].addBaseline(weight);
       } else {
@@ -77,7 +69,7 @@ final class PatternCounts implements ScalableCounts<PatternCounts> {
       }
     }
     all.tallies.forEach(tally -> tally.end(matched));
-    all.records += role == Role.BASELINE ? 0 : rows.count();
+    all.records += role == Role.BASELINE ? 0 : matched.records();
     enforceLimits(budget::checkTime);
   }
 
@@ -112,13 +104,6 @@ final class PatternCounts implements ScalableCounts<PatternCounts> {
 
     other.memory.release();
     enforceLimits(() -> {});
-  }
-
-  @Override
-  public void scale(SampleWeight weight) {
-    SampleWeight.ByBucket byBucket = weight.byBucket(buckets);
-    all.records = weight.scale(all.records);
-    all.tallies.forEach(tally -> tally.scale(weight, byBucket));
   }
 
   /**

@@ -1,25 +1,31 @@
 package io.heliograph.logindex.pattern;
 
+import com.google.common.primitives.Ints;
 import io.heliograph.logindex.pattern.PatternCounts.Role;
+import io.heliograph.logindex.result.Aggregated;
+import io.heliograph.logindex.result.ResultStatistics;
 import io.heliograph.logindex.search.RecordPredicate;
 import io.heliograph.logindex.search.RecordQuery;
 import io.heliograph.logindex.search.RecordSource;
-import io.heliograph.logindex.search.Sampled;
-import io.heliograph.logindex.search.SampledAggregation;
+import io.heliograph.logindex.search.SampledReads;
 import io.heliograph.logindex.search.Sampling;
 import io.heliograph.logindex.search.TimeBuckets;
 import io.heliograph.storage.budget.SearchBudget;
+import io.heliograph.storage.estimate.SampledRows;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.rollup.RollupReader;
 import io.heliograph.storage.rollup.TimeSteps;
 import io.heliograph.storage.search.ScanOrder;
 import io.heliograph.storage.search.TimeRange;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
  * Counts the records of one index by template. A query that is too large to scan, or whose records
  * were thinned, reads summaries if they can decide its filter. It scans the records that they do
- * not cover, or samples them if there are too many. Confined to the calling thread.
+ * not cover. If those are too many, or evicted, it estimates the whole range from the sample.
+ * Confined to the calling thread.
  */
 public final class PatternReadScan {
 
@@ -27,7 +33,8 @@ public final class PatternReadScan {
   private static final int REST_FACTOR = 4;
 
   private final RollupReader rollups;
-  private final RecordSource source;
+  private final SampledReads reads;
+  private final SearchBudget budget;
   private final Filter filter;
   private final RecordQuery query;
   private final TimeBuckets buckets;
@@ -38,12 +45,14 @@ public final class PatternReadScan {
    */
   public PatternReadScan(
       RollupReader rollups,
+      SampledReads reads,
       Filter filter,
       TimeBuckets buckets,
       Sampling sampling,
       SearchBudget budget) {
     this.rollups = rollups;
-    this.source = new RecordSource(rollups.snapshot(), budget);
+    this.reads = reads;
+    this.budget = budget;
     this.filter = filter;
     this.query = RecordQuery.of(filter, buckets.range(), ScanOrder.NEWEST_FIRST);
     this.buckets = buckets;
@@ -52,49 +61,67 @@ public final class PatternReadScan {
 
   /** Counts the templates of whole messages. */
   public PartialPatterns count(RecordPredicate test) {
-    Supplier<PatternCounts> counts = counts(MessageScope.WHOLE, RecordSampler.ALL, Role.SUBJECT);
-    PatternCounts sum = counts.get();
-    RecordSource rest =
-        test.equals(RecordPredicate.ALL) && needsSummaries(query)
-            ? addSummaries(sum, TimeSteps.every(buckets.range(), buckets.widthNanos()))
-            : source;
-    Sampled<PatternCounts> scanned =
-        SampledAggregation.run(rest, query.where(test), samplingOf(rest), counts);
-    sum.merge(scanned.counts());
-    return new PartialPatterns(sum.templates(), scanned.sampledRecords(), 1, source.statistics());
+    boolean usesSummaries = test.equals(RecordPredicate.ALL) && needsSummaries(query);
+    Aggregated<PatternCounts> counted =
+        count(query.where(test), usesSummaries, MessageScope.WHOLE, Role.SUBJECT);
+    ResultStatistics statistics = counted.statistics();
+    return new PartialPatterns(
+        counted.merged().templates(), statistics.sampledRecords(), 1, statistics);
   }
 
   /** Counts the templates of first lines, also in a baseline range. */
   public PartialPatterns compare(TimeRange baseline) {
     RecordQuery earlier = query.within(baseline);
-    PatternCounts sum = counts(MessageScope.FIRST_LINES, RecordSampler.ALL, Role.SUBJECT).get();
-    PatternCounts ofBaseline =
-        counts(MessageScope.FIRST_LINES, RecordSampler.ALL, Role.BASELINE).get();
-    RecordSource now = source;
-    RecordSource before = source;
-    if (needsSummaries(query) || needsSummaries(earlier)) {
-      now = addSummaries(sum, TimeSteps.every(buckets.range(), buckets.widthNanos()));
-      before = addSummaries(ofBaseline, TimeSteps.whole(baseline));
-    }
-    RecordSampler sampler =
-        RecordSampler.of(
-            now.countCandidates(query) + before.countCandidates(earlier),
-            samplingOf(now).exactRowsMax());
-    sum.merge(ofBaseline);
-    sum.merge(before.aggregate(earlier, counts(MessageScope.FIRST_LINES, sampler, Role.BASELINE)));
-    sum.merge(now.aggregate(query, counts(MessageScope.FIRST_LINES, sampler, Role.SUBJECT)));
-    return new PartialPatterns(sum.templates(), 0, sampler.interval(), source.statistics());
+    boolean usesSummaries = needsSummaries(query) || needsSummaries(earlier);
+    Aggregated<PatternCounts> before =
+        count(earlier, usesSummaries, MessageScope.FIRST_LINES, Role.BASELINE);
+    Aggregated<PatternCounts> now =
+        count(query, usesSummaries, MessageScope.FIRST_LINES, Role.SUBJECT);
+    now.merged().merge(before.merged());
+    ResultStatistics statistics = before.statistics().followedBy(now.statistics());
+    int interval =
+        Ints.saturatedCast(before.statistics().sample().map(SampledRows::weightMax).orElse(1L));
+    return new PartialPatterns(
+        now.merged().templates(), statistics.sampledRecords(), interval, statistics);
   }
 
   private boolean needsSummaries(RecordQuery records) {
     return !sampling.equals(Sampling.NONE)
         && SummaryFilter.isDecidable(filter)
         && (rollups.snapshot().isThinned(records.range())
-            || source.hasMoreCandidates(records, sampling.exactRowsMax()));
+            || !reads.isAffordable(records, sampling.exactRowsMax()));
+  }
+
+  private Aggregated<PatternCounts> count(
+      RecordQuery records, boolean usesSummaries, MessageScope scope, Role role) {
+    Supplier<PatternCounts> counts = () -> new PatternCounts(buckets, scope, role, budget);
+    if (!usesSummaries) {
+      return reads.aggregate(records, sampling, counts);
+    }
+    TimeSteps steps =
+        role == Role.BASELINE
+            ? TimeSteps.whole(records.range())
+            : TimeSteps.every(records.range(), buckets.widthNanos());
+    // The sample lacks thinned records, so it cannot replace their summaries.
+    boolean isThinned = rollups.snapshot().isThinned(records.range());
+    Function<RecordSource, Optional<Aggregated<PatternCounts>>> summarized =
+        source -> {
+          PatternCounts sum = counts.get();
+          RecordSource rest = addSummaries(source, sum, steps);
+          if (!isThinned
+              && !rest.isAffordable(
+                  records, (rest.isRest() ? REST_FACTOR : 1) * sampling.exactRowsMax())) {
+            return Optional.empty();
+          }
+          sum.merge(rest.aggregate(records, counts));
+          return Optional.of(new Aggregated<>(sum, source.statistics()));
+        };
+    return (isThinned ? summarized.apply(reads.source()) : reads.ifQuick(summarized))
+        .orElseGet(() -> reads.estimate(records, sampling, counts));
   }
 
   /** Adds the slices that lie within a step, and returns the source of the other records. */
-  private RecordSource addSummaries(PatternCounts counts, TimeSteps steps) {
+  private RecordSource addSummaries(RecordSource source, PatternCounts counts, TimeSteps steps) {
     SummaryFilter groups = new SummaryFilter(filter, rollups.snapshot().scope(), source.budget());
     return source.except(() ->
         rollups.slices(
@@ -105,13 +132,5 @@ public final class PatternReadScan {
               PatternSummaryCodec.read(slice, groups::matches, summary);
               counts.add(summary, step);
             }));
-  }
-
-  private Sampling samplingOf(RecordSource records) {
-    return records.isRest() ? new Sampling(REST_FACTOR * sampling.records()) : sampling;
-  }
-
-  private Supplier<PatternCounts> counts(MessageScope scope, RecordSampler sampler, Role role) {
-    return () -> new PatternCounts(buckets, scope, sampler, role, source.budget());
   }
 }

@@ -3,7 +3,6 @@ package io.heliograph.logindex.pattern;
 import io.heliograph.logindex.result.SeverityRange;
 import io.heliograph.logindex.search.MatchedPage;
 import io.heliograph.logindex.search.RecordKey;
-import io.heliograph.logindex.search.SampleWeight;
 import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.storage.table.Counts;
@@ -63,7 +62,7 @@ final class TemplateCounts {
    *
    * @param weight number of records that it represents
    */
-  void add(int row, long timeUnixNanos, int severity, int bucket, int weight) {
+  void add(int row, long timeUnixNanos, int severity, int bucket, long weight) {
     lookedAt++;
     count += weight;
     bySeverity[severity] += weight;
@@ -104,19 +103,8 @@ final class TemplateCounts {
     }
   }
 
-  /** Turns the counts of a sample into estimates. The times stay those of the sample. */
-  void scale(SampleWeight weight, SampleWeight.ByBucket byBucket) {
-    Arrays.setAll(bySeverity, severity -> weight.scale(bySeverity[severity]));
-    count = Arrays.stream(bySeverity).sum();
-    long[] estimates = byBucket.distribute(count, byTime());
-    byTime = new Counts(bytes -> {});
-    for (int bucket = 0; bucket < buckets; bucket++) {
-      byTime.add(bucket, estimates[bucket]);
-    }
-  }
-
   /** Adds a record of the baseline range. */
-  void addBaseline(int weight) {
+  void addBaseline(long weight) {
     lookedAt++;
     baselineCount += weight;
   }

@@ -1,5 +1,6 @@
 package io.heliograph.logindex.record;
 
+import io.heliograph.storage.attribute.LevelItems;
 import io.heliograph.storage.attribute.ValueRows;
 import io.heliograph.storage.attribute.Values;
 import io.heliograph.storage.count.ValueCounter;
@@ -73,7 +74,8 @@ public final class RecordServices {
         new ValueCounter(
             ValueCounter.EntryFilter.ALL,
             (name, count) -> records.merge(name.bytes(), count, Long::sum));
-    new RecordTally(page, rows, (field, values, weights) -> counter.count(values, weights))
+    new RecordTally(
+            page, LevelItems.ones(rows), (field, values, weights) -> counter.count(values, weights))
         .field(Field.intrinsic(RecordFields.SERVICE));
     return new RowCounts(rows.count(), records);
   }

@@ -2,11 +2,10 @@ package io.heliograph.logindex.record;
 
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.attribute.LevelItems;
+import io.heliograph.storage.attribute.ValueRows;
 import io.heliograph.storage.attribute.Values;
-import io.heliograph.storage.count.ValueCounter;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.page.Bytes;
-import io.heliograph.storage.page.RowSet;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
@@ -37,17 +36,16 @@ public final class RecordTally {
 
   private final RecordPage page;
   private final Sink sink;
-  private final RowSet rows;
+
   private final long[] weights;
 
   /**
-   * @param rows the selected records
+   * @param weights for each row, 0 unless it is selected; as in {@link LevelItems#ones}
    */
-  public RecordTally(RecordPage page, RowSet rows, Sink sink) {
+  public RecordTally(RecordPage page, long[] weights, Sink sink) {
     this.page = page;
     this.sink = sink;
-    this.rows = rows;
-    this.weights = LevelItems.ones(rows);
+    this.weights = weights;
   }
 
   /** Visits every field except bodies and IDs, which are mostly unique per record. */
@@ -108,7 +106,19 @@ public final class RecordTally {
       // Filters also see the strings nested in a body, but these are not values of the body.
       List<Values> columns =
           name.equals(RecordFields.BODY) ? page.bodies().byType() : page.resolve(field);
-      columns.forEach(values -> emit.accept(values, ValueCounter.firstOfEach(values, rows)));
+      columns.forEach(values -> emit.accept(values, ofFirstValues(values)));
     }
+  }
+
+  /** Gives the weight of each row to its first value. */
+  private long[] ofFirstValues(Values values) {
+    int[] first = values.rows().firstValues(values.count());
+    long[] ofValues = new long[values.count()];
+    for (int row = 0; row < page.rowCount(); row++) {
+      if (weights[row] != 0 && first[row] != ValueRows.NOTHING) {
+        ofValues[first[row]] += weights[row];
+      }
+    }
+    return ofValues;
   }
 }

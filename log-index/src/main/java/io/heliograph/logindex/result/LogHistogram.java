@@ -16,10 +16,15 @@ public record LogHistogram(List<Bucket> buckets, long total, ResultStatistics st
    * @param startUnixNanos inclusive
    * @param endUnixNanos exclusive
    * @param counts one for each {@link SeverityRange}, in its order
+   * @param variance that of the sum of the counts; 0 if they are exact
    */
-  public record Bucket(long startUnixNanos, long endUnixNanos, List<Long> counts) {
+  public record Bucket(long startUnixNanos, long endUnixNanos, List<Long> counts, double variance) {
     public Bucket {
       counts = List.copyOf(counts);
+    }
+
+    public long total() {
+      return counts.stream().mapToLong(Long::longValue).sum();
     }
   }
 

@@ -2,7 +2,9 @@ package io.heliograph.logindex.result;
 
 import io.heliograph.storage.budget.SearchStatistics;
 import io.heliograph.storage.budget.Truncation;
+import io.heliograph.storage.estimate.SampledRows;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -14,12 +16,14 @@ import java.util.stream.Stream;
  * @param cost the work that the search did
  * @param truncation present if a limit stopped the search; it follows from the warnings unless the
  *     search knows what it covered
+ * @param sample present if counts are estimates; a released shard does not send it
  */
 public record ResultStatistics(
     boolean complete,
     List<String> warnings,
     SearchStatistics cost,
-    Optional<Truncation> truncation) {
+    Optional<Truncation> truncation,
+    Optional<SampledRows> sample) {
 
   public ResultStatistics {
     warnings = List.copyOf(warnings);
@@ -27,18 +31,39 @@ public record ResultStatistics(
   }
 
   public ResultStatistics(boolean complete, List<String> warnings, SearchStatistics cost) {
-    this(complete, warnings, cost, Optional.empty());
+    this(complete, warnings, cost, Optional.empty(), Optional.empty());
+  }
+
+  /** The matching records behind the estimates; 0 if counts are exact. */
+  public long sampledRecords() {
+    return sample.map(SampledRows::matchedRows).orElse(0L);
+  }
+
+  /** Adds a warning if there are sampled records. The response stays complete. */
+  public ResultStatistics withSampleWarning(long sampledRecords) {
+    return sampledRecords == 0
+        ? this
+        : withWarning(
+            String.format(
+                Locale.ROOT,
+                "counts are estimated from a sample of %,d records, and rare entries may be"
+                    + " missing; narrow the query or request exact counts",
+                sampledRecords));
   }
 
   /** Returns a copy with an additional warning that does not affect completeness. */
   public ResultStatistics withWarning(String warning) {
     return new ResultStatistics(
-        complete, Stream.concat(warnings.stream(), Stream.of(warning)).toList(), cost, truncation);
+        complete,
+        Stream.concat(warnings.stream(), Stream.of(warning)).toList(),
+        cost,
+        truncation,
+        sample);
   }
 
   /** Returns a copy with an additional warning, flagged as incomplete. */
   public ResultStatistics withIncompleteWarning(String warning) {
-    return new ResultStatistics(false, withWarning(warning).warnings(), cost, truncation);
+    return new ResultStatistics(false, withWarning(warning).warnings(), cost, truncation, sample);
   }
 
   /**
@@ -52,7 +77,8 @@ public record ResultStatistics(
         all.stream().allMatch(ResultStatistics::complete),
         all.stream().flatMap(part -> part.warnings.stream()).distinct().toList(),
         cost,
-        Truncation.ofAll(all.stream().map(ResultStatistics::truncation)));
+        Truncation.ofAll(all.stream().map(ResultStatistics::truncation)),
+        all.stream().flatMap(part -> part.sample.stream()).reduce(SampledRows::plus));
   }
 
   /** Combines these statistics with those of a later read that had the same budget. */

@@ -3,6 +3,8 @@ package io.heliograph.logindex.search;
 import io.heliograph.logindex.record.RecordPage;
 import io.heliograph.storage.index.PageSummary;
 import io.heliograph.storage.page.RowSet;
+import java.util.Arrays;
+import java.util.Optional;
 
 /**
  * A page with at least one row that matches.
@@ -10,12 +12,21 @@ import io.heliograph.storage.page.RowSet;
  * @param summary covers all rows of the page
  * @param partition number of the log partition that its records came from
  * @param rows the matching rows
+ * @param weights for a page of a sample, the number of records that each row stands for
  */
-public record MatchedPage(RecordPage page, PageSummary summary, int partition, RowSet rows) {
+public record MatchedPage(
+    RecordPage page, PageSummary summary, int partition, RowSet rows, Optional<long[]> weights) {
 
-  /** Returns the same page with a non-empty subset of the matching rows. */
-  MatchedPage only(RowSet fewer) {
-    return new MatchedPage(page, summary, partition, fewer);
+  /** The number of records that a row stands for. */
+  public long weight(int row) {
+    return weights.isPresent() ? weights.get()[row] : 1;
+  }
+
+  /** The number of records that the matching rows stand for. */
+  public long records() {
+    return weights.isPresent()
+        ? Arrays.stream(rows.toArray()).mapToLong(this::weight).sum()
+        : rows.count();
   }
 
   /** The key of a row. */

@@ -10,6 +10,7 @@ import io.heliograph.storage.aggregate.Aggregation;
 import io.heliograph.storage.aggregate.PageInput;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
+import io.heliograph.storage.estimate.SampledRows;
 import io.heliograph.storage.filter.CandidateDerivation;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.index.Candidates;
@@ -19,6 +20,7 @@ import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.rollup.RestOfPages;
+import io.heliograph.storage.sample.Sample;
 import io.heliograph.storage.search.PageScan;
 import io.heliograph.storage.search.ParallelPageEvaluator;
 import io.heliograph.storage.search.ScanOrder;
@@ -27,12 +29,15 @@ import io.heliograph.storage.search.SearchSnapshot;
 import io.heliograph.storage.search.SliceScan;
 import io.heliograph.storage.search.TimeRange;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAccumulator;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -53,6 +58,12 @@ public final class RecordSource {
   /** The records that the read did not get from summaries; null for all. */
   private final @Nullable RestOfPages rest;
 
+  /** Null unless the snapshot is that of a sample. */
+  private @Nullable Sample sample;
+
+  private final LongAdder matchedRows = new LongAdder();
+  private final LongAccumulator matchedWeightMax = new LongAccumulator(Math::max, 1);
+
   private final Map<Filter, Candidates> candidatesOfParts = new ConcurrentHashMap<>();
 
   /** Reads all frames of the snapshot. */
@@ -68,6 +79,12 @@ public final class RecordSource {
     this.visible = visible;
     this.exhausted = new LinkedHashSet<>();
     this.rest = null;
+  }
+
+  /** Reads a sample, whose pages have weights. */
+  RecordSource(Sample sample, SearchBudget budget) {
+    this(sample.snapshot(), budget);
+    this.sample = sample.isExact() ? null : sample;
   }
 
   private RecordSource(RecordSource all, RestOfPages rest) {
@@ -126,7 +143,19 @@ public final class RecordSource {
     List<String> warnings = new ArrayList<>();
     exhausted.forEach(reason -> warnings.add("the search ended early: " + reason));
     warnings.addAll(snapshot.missing());
-    return new ResultStatistics(warnings.isEmpty(), warnings, budget.statistics());
+    return new ResultStatistics(
+        warnings.isEmpty(),
+        warnings,
+        budget.statistics(),
+        Optional.empty(),
+        Optional.ofNullable(sample)
+            .map(read ->
+                new SampledRows(
+                    read.sampledRows(),
+                    read.representedRows(),
+                    matchedRows.sum(),
+                    read.weightMax(),
+                    matchedWeightMax.get())));
   }
 
   /** The time that the candidate pages cover, or empty if there is none. */
@@ -150,28 +179,20 @@ public final class RecordSource {
         : evaluate(pages, query, page -> Optional.of(page.summary())).next();
   }
 
-  /** Counts the rows of the candidate pages using only the index, as an estimate of the work. */
-  public long countCandidates(RecordQuery query) {
-    return countCandidates(query, Long.MAX_VALUE);
-  }
+  /** Whether the candidate pages have at most a number of rows. Uses only the index. */
+  public boolean isAffordable(RecordQuery query, long rowsMax) {
 
-  /** Whether the candidate pages have more than a number of rows. */
-  public boolean hasMoreCandidates(RecordQuery query, long rows) {
-    return countCandidates(query, rows) > rows;
-  }
-
-  private long countCandidates(RecordQuery query, long enough) {
     PageScan pages = pages(query, query.order());
     long rows = 0;
     for (Optional<ScannedPage> page = pages.next();
-        page.isPresent() && rows <= enough;
+        page.isPresent() && rows <= rowsMax;
         page = pages.next()) {
       rows += page.get().summary().rowCount();
     }
-    return rows;
+    return rows <= rowsMax;
   }
 
-  PageScan pages(RecordQuery query, ScanOrder order) {
+  private PageScan pages(RecordQuery query, ScanOrder order) {
     return rest == null
         ? snapshot.scan(query.candidates(), query.range(), order, budget)
         : snapshot.scan(rest.among(query.candidates()), query.range(), order, budget);
@@ -218,10 +239,14 @@ public final class RecordSource {
     ResultStatistics read = statistics();
     return new Aggregated<>(
         aggregation.merged(),
-        isFinished
+        isFinished || sample != null
             ? read
             : new ResultStatistics(
-                false, read.warnings(), read.cost(), Optional.of(pages.truncation())));
+                false,
+                read.warnings(),
+                read.cost(),
+                Optional.of(pages.truncation()),
+                Optional.empty()));
   }
 
   /**
@@ -253,7 +278,7 @@ public final class RecordSource {
   }
 
   /** Adds the matching records of some pages to an aggregation; throws if the budget runs out. */
-  void feed(Aggregation<MatchedPage, ?> aggregation, RecordQuery query, PageScan pages) {
+  private void feed(Aggregation<MatchedPage, ?> aggregation, RecordQuery query, PageScan pages) {
     aggregation.run(snapshot, pages, input(query));
   }
 
@@ -319,9 +344,15 @@ public final class RecordSource {
       rows.and(query.matcher().match(page, rows, budget));
     }
     budget.rowsMatched(rows.count());
-    return rows.isEmpty()
-        ? Optional.empty()
-        : Optional.of(new MatchedPage(page, summary, scanned.logPartition(), rows));
+    if (rows.isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<long[]> weights = sample == null ? Optional.empty() : sample.weights(columns);
+    matchedRows.add(rows.count());
+    weights.ifPresent(all ->
+        matchedWeightMax.accumulate(
+            Arrays.stream(rows.toArray()).mapToLong(row -> all[row]).max().orElse(1)));
+    return Optional.of(new MatchedPage(page, summary, scanned.logPartition(), rows, weights));
   }
 
   private Candidates candidates(Filter part) {

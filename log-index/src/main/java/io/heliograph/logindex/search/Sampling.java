@@ -7,8 +7,8 @@ import com.google.common.math.LongMath;
 /**
  * Bounds the work of an aggregation whose counts may be estimates. Immutable.
  *
- * @param records the approximate number of matching records below warning level to read; a query
- *     whose candidate pages have at most four times as many rows is exact
+ * @param records the approximate number of matching records to read; a query whose candidate pages
+ *     have at most four times as many rows is exact
  */
 public record Sampling(long records) {
 
@@ -18,6 +18,9 @@ public record Sampling(long records) {
   /** Keeps facets and patterns interactive. */
   public static final Sampling DEFAULT = new Sampling(125_000);
 
+  /** For keys and streams, which cost little per record, and of which the rare ones matter. */
+  public static final Sampling LARGE = new Sampling(500_000);
+
   public Sampling {
     checkArgument(records > 0, "invalid number of sampled records: %s (expected: > 0)", records);
   }
@@ -25,9 +28,5 @@ public record Sampling(long records) {
   /** The most rows of candidate pages that are read without sampling. */
   public long exactRowsMax() {
     return LongMath.saturatedMultiply(records, 4);
-  }
-
-  boolean isExactFor(long candidateRows) {
-    return candidateRows <= exactRowsMax();
   }
 }

@@ -24,15 +24,16 @@ public final class TimeCounts implements Accumulator<MatchedPage, TimeCounts> {
   /** The counts, indexed by bucket, then by severity range. */
   private final long[] counts;
 
-  private TimeCounts(TimeBuckets buckets) {
+  private final double[] variances;
+
+  public TimeCounts(TimeBuckets buckets) {
     this.buckets = buckets;
+    this.variances = new double[buckets.count()];
     this.counts = new long[buckets.count() * SEVERITIES];
   }
 
-  /** Counts the records of a query whose range is that of the buckets. */
-  public static LogHistogram histogram(
-      RecordSource source, RecordQuery query, TimeBuckets buckets) {
-    Aggregated<TimeCounts> counted = source.aggregateCovered(query, () -> new TimeCounts(buckets));
+  /** The result of a query whose range is that of the buckets. */
+  public static LogHistogram histogram(Aggregated<TimeCounts> counted) {
     return counted.merged().histogram(counted.statistics());
   }
 
@@ -43,6 +44,7 @@ public final class TimeCounts implements Accumulator<MatchedPage, TimeCounts> {
     for (LogHistogram part : parts) {
       int cell = 0;
       for (LogHistogram.Bucket bucket : part.buckets()) {
+        sum.variances[cell / SEVERITIES] += bucket.variance();
         for (long count : bucket.counts()) {
           sum.counts[cell++] += count;
         }
@@ -64,7 +66,9 @@ public final class TimeCounts implements Accumulator<MatchedPage, TimeCounts> {
     LongColumn severities = matched.page().severities();
     RowSet rows = matched.rows();
     int common = buckets.bucketOfAll(matched.summary());
-    if (rows.isFull()) {
+    if (matched.weights().isPresent()) {
+      addSample(matched);
+    } else if (rows.isFull()) {
       severities.scan(common >= 0 ? new OneBucket(common) : new ByRow(buckets.bucketsOf(matched)));
     } else if (rows.isSparse()) {
       LongColumn times = matched.page().orderTimes();
@@ -77,6 +81,16 @@ public final class TimeCounts implements Accumulator<MatchedPage, TimeCounts> {
       for (int row : rows.toArray()) {
         counts[cell(bucketByRow[row], severityByRow[row])]++;
       }
+    }
+  }
+
+  private void addSample(MatchedPage matched) {
+    int[] severityByRow = matched.page().severities().toInts();
+    int[] bucketByRow = buckets.bucketsOf(matched);
+    for (int row : matched.rows().toArray()) {
+      long weight = matched.weight(row);
+      counts[cell(bucketByRow[row], severityByRow[row])] += weight;
+      variances[bucketByRow[row]] += weight * (weight - 1.0);
     }
   }
 
@@ -131,12 +145,14 @@ public final class TimeCounts implements Accumulator<MatchedPage, TimeCounts> {
   @Override
   public void merge(TimeCounts other) {
     Arrays.setAll(counts, i -> counts[i] + other.counts[i]);
+    Arrays.setAll(variances, i -> variances[i] + other.variances[i]);
   }
 
   private LogHistogram.Bucket bucket(int bucket) {
     return new LogHistogram.Bucket(
         buckets.startUnixNanos(bucket),
         buckets.endUnixNanos(bucket),
-        Longs.asList(counts).subList(bucket * SEVERITIES, (bucket + 1) * SEVERITIES));
+        Longs.asList(counts).subList(bucket * SEVERITIES, (bucket + 1) * SEVERITIES),
+        variances[bucket]);
   }
 }

@@ -48,9 +48,9 @@ record PatternChanges(List<PatternChange> patterns, LogBatch examples, boolean h
             ranges.range(),
             ranges.baseline(),
             query.scope().ofResources(),
-            patterns -> {
+            (patterns, interval) -> {
               weight.set(sampling.baselineWeight(patterns));
-              return increased(patterns, query, weight.get());
+              return increased(patterns, query, weight.get(), interval);
             });
     LogPatterns found = logs.patterns(query.call(), comparison);
     return new Found<>(
@@ -64,9 +64,10 @@ record PatternChanges(List<PatternChange> patterns, LogBatch examples, boolean h
 
   /**
    * @param weight the number of records that one record of the baseline stands for
+   * @param interval the most stored records of the baseline that one read record stands for
    */
   private static List<MessagePattern> increased(
-      List<MessagePattern> patterns, ChangeQuery query, double weight) {
+      List<MessagePattern> patterns, ChangeQuery query, double weight, int interval) {
     double exposure = query.ranges().baselineLengths() / weight;
     Comparator<MessagePattern> order =
         Comparator.comparing((MessagePattern pattern) -> !isMostlyErrors(pattern))
@@ -76,11 +77,21 @@ record PatternChanges(List<PatternChange> patterns, LogBatch examples, boolean h
     return patterns.stream()
         .filter(pattern ->
             pattern.compared().count() == 0
-                ? weight <= 1 || pattern.count() * exposure >= MIN_EXPECTED_RECORDS
+                ? isNew(pattern, exposure, weight, interval)
                 : factor(pattern, exposure) >= MIN_FACTOR)
         .sorted(order)
         .limit(query.limit())
         .toList();
+  }
+
+  /**
+   * For a pattern that the baseline lacks. The stored sample favours errors, so it has rare ones.
+   */
+  private static boolean isNew(
+      MessagePattern pattern, double exposure, double weight, int interval) {
+    int missed = isMostlyErrors(pattern) ? 1 : interval;
+    return (weight <= 1 && missed == 1)
+        || pattern.count() * exposure / missed >= MIN_EXPECTED_RECORDS;
   }
 
   /**

@@ -26,7 +26,8 @@ final class DetectedLabels {
   /** Lists the labels with their cardinality. */
   static HttpResponse labels(ApiCalls calls, LokiParameters parameters) {
     ListLogStreamsResponse streams =
-        StreamPaths.streams(calls, parameters.text(LokiParameters.QUERY), parameters.range());
+        StreamPaths.streams(
+            calls, parameters, parameters.text(LokiParameters.QUERY), parameters.range());
     Map<String, Set<String>> values = new TreeMap<>();
     streams
         .getStreamsList()

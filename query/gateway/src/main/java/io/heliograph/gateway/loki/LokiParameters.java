@@ -30,8 +30,10 @@ import java.util.function.Function;
  *
  * @param now when the request arrived
  * @param isCategorized whether to return each line's own labels separately from the stream labels
+ * @param asksForEstimate whether the client accepts estimates
  */
-record LokiParameters(QueryParams given, Instant now, boolean isCategorized) {
+record LokiParameters(
+    QueryParams given, Instant now, boolean isCategorized, boolean asksForEstimate) {
 
   static final String QUERY = "query";
 

@@ -31,6 +31,9 @@ public final class LokiPaths {
   /** The header with which a client requests categorized labels. */
   private static final String ENCODING_FLAGS = "x-loki-response-encoding-flags";
 
+  /** With the value {@code estimate}, metric queries and lists of streams may use a sample. */
+  private static final String ACCURACY = "x-heliograph-accuracy";
+
   private final Channel channel;
   private final InstantSource clock;
 
@@ -123,7 +126,8 @@ public final class LokiPaths {
             .add(context.queryParams())
             .build(),
         clock.instant(),
-        Arrays.asList(flags.split("\\s*,\\s*", -1)).contains(LokiQueryPaths.CATEGORIZED));
+        Arrays.asList(flags.split("\\s*,\\s*", -1)).contains(LokiQueryPaths.CATEGORIZED),
+        "estimate".equalsIgnoreCase(context.request().headers().get(ACCURACY)));
   }
 
   private static HttpResponse notServed(ServiceRequestContext context, HttpRequest request) {

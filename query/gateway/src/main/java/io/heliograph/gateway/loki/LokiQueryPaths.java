@@ -15,6 +15,7 @@ import io.heliograph.logql.syntax.MetricExpr;
 import io.heliograph.logql.syntax.Parser;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.syntax.SyntaxException;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** Serves LogQL queries. */
@@ -61,12 +62,19 @@ final class LokiQueryPaths {
     QueryLogsResponse response =
         calls.stream(
                 LogServiceGrpc.getQueryLogsMethod(),
-                request.setQuery(parameters.text(LokiParameters.QUERY)).build())
+                request
+                    .setQuery(parameters.text(LokiParameters.QUERY))
+                    .setAccuracy(calls.accuracy(parameters.asksForEstimate()))
+                    .build())
             .next();
     return LokiJson.success(
-        Stream.concat(
-                TruncatedResult.warnings(response.getStatistics()).stream(),
-                response.getMetrics().getWarningsList().stream())
+        Stream.of(
+                TruncatedResult.warnings(response.getStatistics()),
+                response.getMetrics().getWarningsList(),
+                response.getStatistics().hasEstimate()
+                    ? response.getMetrics().getInfosList()
+                    : List.<String>of())
+            .flatMap(List::stream)
             .toList(),
         out -> {
           out.writeStartObject();

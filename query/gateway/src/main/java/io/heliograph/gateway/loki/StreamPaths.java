@@ -1,6 +1,7 @@
 package io.heliograph.gateway.loki;
 
 import com.linecorp.armeria.common.HttpResponse;
+import io.heliograph.api.text.TruncatedResult;
 import io.heliograph.api.v1.ListLogStreamsRequest;
 import io.heliograph.api.v1.ListLogStreamsResponse;
 import io.heliograph.api.v1.LogServiceGrpc;
@@ -29,10 +30,24 @@ final class StreamPaths {
    *
    * @param selector the stream selector in LogQL; empty for all
    */
-  static ListLogStreamsResponse streams(ApiCalls calls, String selector, TimeRange range) {
-    return calls.unary(
-        LogServiceGrpc.getListLogStreamsMethod(),
-        ListLogStreamsRequest.newBuilder().setQuery(selector).setRange(range).build());
+  static ListLogStreamsResponse streams(
+      ApiCalls calls, LokiParameters parameters, String selector, TimeRange range) {
+    ListLogStreamsResponse streams =
+        calls.unary(
+            LogServiceGrpc.getListLogStreamsMethod(),
+            ListLogStreamsRequest.newBuilder()
+                .setQuery(selector)
+                .setRange(range)
+                .setAccuracy(calls.accuracy(parameters.asksForEstimate()))
+                .build());
+    if (!streams.getStatistics().hasEstimate()) {
+      return streams;
+    }
+    ListLogStreamsResponse.Builder warned = streams.toBuilder();
+    warned
+        .getStatisticsBuilder()
+        .addWarnings(TruncatedResult.coverage(streams.getStatistics()).orElseThrow());
+    return warned.build();
   }
 
   static HttpResponse labels(ApiCalls calls, LokiParameters parameters) {
@@ -49,7 +64,10 @@ final class StreamPaths {
 
   private static ListLogStreamsResponse selectedStreams(ApiCalls calls, LokiParameters parameters) {
     return streams(
-        calls, parameters.text(LokiParameters.QUERY), parameters.range(DEFAULT_LABELS_LOOKBACK));
+        calls,
+        parameters,
+        parameters.text(LokiParameters.QUERY),
+        parameters.range(DEFAULT_LABELS_LOOKBACK));
   }
 
   private static Stream<Map<String, String>> labelSets(ListLogStreamsResponse streams) {
@@ -70,7 +88,7 @@ final class StreamPaths {
     Set<Map<String, String>> series = new LinkedHashSet<>();
     Set<String> warnings = new LinkedHashSet<>();
     for (String selector : selectors.isEmpty() ? List.of("") : selectors) {
-      ListLogStreamsResponse streams = streams(calls, selector, parameters.range());
+      ListLogStreamsResponse streams = streams(calls, parameters, selector, parameters.range());
       labelSets(streams).forEach(series::add);
       warnings.addAll(streams.getStatistics().getWarningsList());
     }
@@ -88,7 +106,7 @@ final class StreamPaths {
   /** How much a query would read. */
   static HttpResponse statistics(ApiCalls calls, LokiParameters parameters) {
     ListLogStreamsResponse streams =
-        streams(calls, parameters.text(LokiParameters.QUERY), parameters.range());
+        streams(calls, parameters, parameters.text(LokiParameters.QUERY), parameters.range());
     return LokiJson.result(
         streams.getStatistics().getWarningsList(),
         out -> {

@@ -53,7 +53,7 @@ final class VolumePaths {
     Volumes volumes = new Volumes(VolumeLabels.of(parameters));
     String selector = parameters.text(LokiParameters.QUERY);
     for (TimeRange part : parts) {
-      ListLogStreamsResponse streams = StreamPaths.streams(calls, selector, part);
+      ListLogStreamsResponse streams = StreamPaths.streams(calls, parameters, selector, part);
       if (parts.size() > 1 && streams.getStatistics().hasCovered()) {
         // A total may be a lower bound, but a half-read step would look like a drop in volume.
         streams = streams.toBuilder().clearStreams().build();

@@ -71,6 +71,11 @@ final class LogSeries implements SeriesSource {
       long fromUnixMillis,
       long toUnixMillis,
       Consumer<StoredSeries> sink) {
+    result(matchers).forEach(sink);
+  }
+
+  /** The result of the aggregation that a selector stands for. */
+  RangeResult result(List<LabelMatcher> matchers) {
     String name =
         matchers.stream()
             .filter(matcher -> matcher.name().equals(LabelMatcher.METRIC_NAME))
@@ -81,6 +86,6 @@ final class LogSeries implements SeriesSource {
     SharedScan scan = requireNonNull(scans.get(aggregation));
     RangeResult result = scan.result(aggregation, search, source, execution);
     result.unwrapWarning().ifPresent(warnings::add);
-    result.forEach(sink);
+    return result;
   }
 }

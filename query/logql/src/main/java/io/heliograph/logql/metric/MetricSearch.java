@@ -11,6 +11,8 @@ import io.heliograph.promql.evaluation.EvaluationBudget;
 import io.heliograph.promql.evaluation.EvaluationSteps;
 import io.heliograph.promql.evaluation.PromqlQuery;
 import io.heliograph.promql.evaluation.PromqlResult;
+import io.heliograph.promql.series.SeriesSource;
+import io.heliograph.promql.syntax.Expr;
 import io.heliograph.storage.budget.SearchBudget;
 import java.util.function.Consumer;
 
@@ -21,9 +23,11 @@ import java.util.function.Consumer;
  * @param expression the parsed query
  * @param steps the evaluation steps; a single step for an instant query
  * @param seriesMax maximum number of series per range aggregation, unless the query reduces them
+ * @param sampleRows the size of the sample to read in each store, for a {@link MetricEstimate};
+ *     else 0
  */
 public record MetricSearch(
-    String text, MetricExpr expression, EvaluationSteps steps, int seriesMax) {
+    String text, MetricExpr expression, EvaluationSteps steps, int seriesMax, long sampleRows) {
 
   /** Disables lookback, because the series have samples exactly at the steps. */
   private static final PromqlQuery.Settings SETTINGS =
@@ -34,6 +38,10 @@ public record MetricSearch(
 
   public MetricSearch {
     checkArgument(seriesMax > 0, "invalid series limit: %s (expected: > 0)", seriesMax);
+  }
+
+  public MetricSearch(String text, MetricExpr expression, EvaluationSteps steps, int seriesMax) {
+    this(text, expression, steps, seriesMax, 0);
   }
 
   /**
@@ -60,20 +68,27 @@ public record MetricSearch(
       MetricSource source, PipelineExecution execution, Consumer<String> warnings) {
     Pushdown pushdown = new Pushdown(expression);
     var tree = pushdown.of(expression.tree());
-    MetricSearch limited =
-        Pushdown.returnsEachSeries(tree)
-            ? this
-            : new MetricSearch(
-                text,
-                expression,
-                steps,
-                IntMath.saturatedMultiply(seriesMax, REDUCED_SERIES_FACTOR));
-    LogSeries series = new LogSeries(pushdown.aggregations(), limited, source, execution);
-    PromqlResult result =
-        QueryEvaluation.evaluate(
-            new PromqlQuery(text, tree, steps, series, SETTINGS, new Budget(execution.budget())));
+    LogSeries series = new LogSeries(pushdown.aggregations(), limitedFor(tree), source, execution);
+    PromqlResult result = evaluate(tree, series, execution);
     series.warnings().forEach(warnings);
     return result;
+  }
+
+  /** This search with the series limit for its prepared tree. */
+  MetricSearch limitedFor(Expr tree) {
+    return Pushdown.returnsEachSeries(tree)
+        ? this
+        : new MetricSearch(
+            text,
+            expression,
+            steps,
+            IntMath.saturatedMultiply(seriesMax, REDUCED_SERIES_FACTOR),
+            sampleRows);
+  }
+
+  PromqlResult evaluate(Expr tree, SeriesSource series, PipelineExecution execution) {
+    return QueryEvaluation.evaluate(
+        new PromqlQuery(text, tree, steps, series, SETTINGS, new Budget(execution.budget())));
   }
 
   /** Charges the PromQL engine's work to the search's budget. */

@@ -4,6 +4,7 @@ import io.heliograph.logql.pipeline.LineScan;
 import io.heliograph.logql.pipeline.LogSource;
 import io.heliograph.logql.pipeline.OrderedLines;
 import io.heliograph.logql.pipeline.PipelineExecution;
+import io.heliograph.storage.estimate.SampledRows;
 import java.util.List;
 
 /** The stores that a metric query reads. Confined to the query's thread. */
@@ -11,6 +12,11 @@ public interface MetricSource extends OrderedLines {
 
   /** Runs a scan on each store. The order of the results must not depend on timing. */
   List<ScanResult> aggregate(RangeScan scan);
+
+  /** The samples of all scans so far. */
+  default SampledRows sample() {
+    return SampledRows.NONE;
+  }
 
   /** The lines of one store. */
   static MetricSource of(LogSource source, PipelineExecution execution) {

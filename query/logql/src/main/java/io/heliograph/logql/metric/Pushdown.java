@@ -86,7 +86,7 @@ final class Pushdown {
     return of(series);
   }
 
-  private static boolean canPushDown(Aggregator aggregator, RangeOperation operation) {
+  static boolean canPushDown(Aggregator aggregator, RangeOperation operation) {
     return switch (operation) {
       case COUNT_OVER_TIME, RATE, BYTES_OVER_TIME, BYTES_RATE, SUM_OVER_TIME ->
           aggregator == Aggregator.SUM;

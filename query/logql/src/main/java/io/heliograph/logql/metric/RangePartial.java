@@ -8,7 +8,6 @@ import io.heliograph.logql.pipeline.Pipeline;
 import io.heliograph.logql.pipeline.SeriesLabels;
 import io.heliograph.logql.syntax.Printer;
 import io.heliograph.logql.syntax.RangeAggregation;
-import io.heliograph.logql.syntax.RangeOperation;
 import io.heliograph.promql.evaluation.EvaluationSteps;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.storage.aggregate.GroupNumbers;
@@ -56,11 +55,9 @@ final class RangePartial {
     this.budget = budget;
     this.memory = new Reservation(budget);
     this.cursor = new SliceCursor(WindowTimes.of(aggregation, search.steps()));
-    this.prototype = PartialAggregate.of(aggregation);
+    this.prototype = PartialAggregate.of(aggregation, search.sampleRows() > 0);
     this.lineBytes = prototype.lineBytes();
-    this.isBytes =
-        aggregation.operation() == RangeOperation.BYTES_OVER_TIME
-            || aggregation.operation() == RangeOperation.BYTES_RATE;
+    this.isBytes = aggregation.operation().isBytes();
   }
 
   /** Whether only the number of lines matters. */
@@ -262,6 +259,6 @@ final class RangePartial {
 
   /** The series of all lines that were added. */
   RangeResult result(EvaluationSteps times) {
-    return new RangeResult(aggregation, series, times, budget);
+    return new RangeResult(aggregation, prototype, series, times, budget);
   }
 }

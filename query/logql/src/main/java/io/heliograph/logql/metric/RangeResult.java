@@ -10,10 +10,15 @@ import io.heliograph.promql.series.HistogramSamples;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.promql.series.StoredSeries;
 import io.heliograph.storage.budget.SearchBudget;
+import io.heliograph.storage.estimate.EstimatedValue;
+import io.heliograph.storage.estimate.SampledRows;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
 
 /**
  * The series of a range aggregation after the last merge. Confined to one thread.
@@ -22,6 +27,7 @@ import java.util.function.Consumer;
  */
 record RangeResult(
     RangeAggregation aggregation,
+    PartialAggregate prototype,
     Map<Labels, SeriesSlices> series,
     EvaluationSteps steps,
     SearchBudget budget) {
@@ -30,20 +36,49 @@ record RangeResult(
    * Passes each series to the sink, sorted by labels, with a sample at each step that has lines.
    */
   void forEach(Consumer<StoredSeries> sink) {
-    PartialAggregate prototype = PartialAggregate.of(aggregation);
     WindowTimes times = WindowTimes.of(aggregation, steps);
+    forEach(_ -> (lines, step) -> lines.value(aggregation, times.end(step)), sink);
+  }
+
+  /** The same for the lines of a sample, with the value or a bound of each estimate. */
+  void forEach(
+      ToDoubleFunction<EstimatedValue> part, SampledRows sample, Consumer<StoredSeries> sink) {
+    forEach(
+        slices -> {
+          SampledTotal.Margin margin = margin(slices, sample);
+          return (lines, _) -> part.applyAsDouble(lines.estimate(aggregation, margin));
+        },
+        sink);
+  }
+
+  private SampledTotal.Margin margin(SeriesSlices slices, SampledRows sample) {
+    if (!(prototype.empty() instanceof SampledTotal all)) {
+      return SampledTotal.Margin.NONE;
+    }
+    IntStream.range(0, slices.size()).forEach(slice -> all.merge(slices.aggregate(slice)));
+    return all.margin(sample);
+  }
+
+  /** Computes the sample of a step from the lines of its window. */
+  private interface StepValue {
+    double of(PartialAggregate lines, int step);
+  }
+
+  private void forEach(Function<SeriesSlices, StepValue> functions, Consumer<StoredSeries> sink) {
     long[] millis = new long[steps.count()];
     double[] values = new double[steps.count()];
     // Sorted, so that the order in which workers found the series does not affect the result.
     for (Labels labels : series.keySet().stream().sorted().toList()) {
-      SlidingWindow window = new SlidingWindow(requireNonNull(series.get(labels)), prototype);
+      SeriesSlices slices = requireNonNull(series.get(labels));
+      StepValue function = functions.apply(slices);
+      SlidingWindow window = new SlidingWindow(slices, prototype);
       int size = 0;
       for (int step = window.advance(0); step >= 0; step = window.advance(step + 1)) {
         if (size == 0 || prototype.lineBytes() > 0) {
           budget.checkTimeToFinish();
         }
         millis[size] = steps.start() + step * steps.interval();
-        values[size++] = window.aggregate().value(aggregation, times.end(step));
+        values[size++] = function.of(window.aggregate(), step);
       }
       if (size > 0) {
         budget.reserve((long) (Long.BYTES + Double.BYTES) * size);

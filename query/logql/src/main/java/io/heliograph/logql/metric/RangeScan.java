@@ -38,7 +38,8 @@ public final class RangeScan {
       int seriesMax,
       List<String> aggregations,
       long startUnixNanos,
-      long endUnixNanos) {}
+      long endUnixNanos,
+      long sampleRows) {}
 
   private final MetricSearch search;
 
@@ -73,9 +74,15 @@ public final class RangeScan {
     return pipelines.stream().flatMap(List::stream).toList();
   }
 
+  /** The size of the sample to read; 0 for all lines. */
+  public long sampleRows() {
+    return search.sampleRows();
+  }
+
   public Printed print() {
     List<String> names = aggregations().stream().map(Printer::print).toList();
-    return new Printed(search.text(), search.steps(), search.seriesMax(), names, start, end);
+    return new Printed(
+        search.text(), search.steps(), search.seriesMax(), names, start, end, search.sampleRows());
   }
 
   /**
@@ -96,7 +103,7 @@ public final class RangeScan {
         scan.aggregations,
         known.keySet());
     return new RangeScan(
-        new MetricSearch(scan.query, query, scan.steps, scan.seriesMax),
+        new MetricSearch(scan.query, query, scan.steps, scan.seriesMax, scan.sampleRows),
         scan.aggregations.stream().map(name -> requireNonNull(known.get(name))).toList(),
         scan.startUnixNanos,
         scan.endUnixNanos);

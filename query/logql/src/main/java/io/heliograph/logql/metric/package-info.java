@@ -7,7 +7,8 @@
  * of a selector once for all its aggregations, in any order. Each worker fills a {@code
  * RangePartial} per aggregation, with a {@code PartialAggregate} per series and time slice. After
  * the workers' results are merged, and then those of all stores ({@code RangeScan}), a {@code
- * SlidingWindow} combines the slices of each step.
+ * SlidingWindow} combines the slices of each step. {@code MetricEstimate} runs the same scans on a
+ * sample.
  *
  * <p>A partial result is confined to one thread at a time. All other objects are confined to the
  * query's thread.

@@ -49,6 +49,11 @@ public enum RangeOperation {
     return name().toLowerCase(Locale.ROOT);
   }
 
+  /** Whether it adds the sizes of lines. */
+  public boolean isBytes() {
+    return this == BYTES_OVER_TIME || this == BYTES_RATE;
+  }
+
   Input input() {
     return input;
   }

@@ -39,13 +39,16 @@ public final class CachedLogHistogram {
       return logs.histogram(call, range, filter, buckets);
     }
     Counts counts = cache.get(call, ChangedStore.LOGS, new Counting(call, range, filter, buckets));
-    long total =
-        counts.buckets.stream().flatMap(bucket -> bucket.counts().stream()).reduce(0L, Long::sum);
+    long total = counts.buckets.stream().mapToLong(Bucket::total).sum();
     return new LogHistogram(
         counts.buckets,
         total,
         new ResultStatistics(
-            counts.isComplete, counts.warnings, call.budget().statistics(), counts.truncation));
+            counts.isComplete,
+            counts.warnings,
+            call.budget().statistics(),
+            counts.truncation,
+            Optional.empty()));
   }
 
   private record Counts(

@@ -1,30 +1,38 @@
 package io.heliograph.query.cache;
 
+import com.google.common.collect.Range;
+import com.google.common.math.LongMath;
 import io.heliograph.api.v1.EvaluationStatistics;
 import io.heliograph.api.v1.QueryLogsRequest;
 import io.heliograph.api.v1.QueryLogsResponse;
+import io.heliograph.api.v1.QueryResponse;
 import io.heliograph.logql.syntax.MetricExpr;
 import io.heliograph.logql.syntax.Stage;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.ResponseStream;
+import io.heliograph.query.logql.LogqlEstimate;
 import io.heliograph.query.logql.LogqlQueries;
 import io.heliograph.query.logql.LogqlResult;
+import io.heliograph.storage.budget.Truncation;
+import io.heliograph.storage.search.TimeRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Evaluates LogQL metric queries through the result cache. Thread-safe. */
+/** Evaluates LogQL metric queries through the result cache, or estimates them. Thread-safe. */
 public final class CachedLogql {
 
   /** Matches the template function that reads the clock. A false match only disables caching. */
   private static final Pattern NOW = Pattern.compile("\\bnow\\b");
 
   private final ResultCache cache;
+  private final Estimator estimator;
   private final LogqlQueries queries;
 
-  public CachedLogql(ResultCache cache, LogqlQueries queries) {
+  public CachedLogql(ResultCache cache, Estimator estimator, LogqlQueries queries) {
     this.cache = cache;
+    this.estimator = estimator;
     this.queries = queries;
   }
 
@@ -32,42 +40,136 @@ public final class CachedLogql {
   public void execute(
       Call call, QueryLogsRequest request, ResponseStream<QueryLogsResponse> responses)
       throws InterruptedException {
-    if (!cache.isBypassed(call)
-        && LogqlQueries.parse("query", request.getQuery()) instanceof MetricExpr metric
-        && !readsClock(metric)) {
-      responses.send(metrics(call, request, metric));
+    if (LogqlQueries.parse("query", request.getQuery()) instanceof MetricExpr metric) {
+      Metrics query = new Metrics(call, request, metric);
+      responses.send(query.response(estimator.run(call, request.getAccuracy(), query)));
     } else {
       queries.execute(call, request, responses);
     }
   }
 
-  private QueryLogsResponse metrics(Call call, QueryLogsRequest request, MetricExpr metric) {
-    String text = request.getQuery();
-    StepTimes grid = StepTimes.of(LogqlQueries.steps(request));
-    List<EvaluationStatistics> statistics = new ArrayList<>();
-    LogqlInstant.Evaluator evaluator =
-        (part, steps, isCached) ->
-            get(call, part, LogqlQueries.metric(part), steps, isCached, statistics);
-    LogqlResult result =
-        LogqlInstant.of(metric, grid)
-            .flatMap(instant ->
-                ResultCache.withFallback(
-                    call, () -> instant.evaluate(call, text, evaluator), Optional::empty))
-            .orElseGet(() -> get(call, text, metric, grid, true, statistics));
-    return result.with(QueryResponses.total(statistics)).response(call, request);
-  }
+  /** One metric query. Confined to the thread of the call. */
+  private final class Metrics implements EstimableQuery<LogqlResult, LogqlEstimate> {
+    private final Call call;
+    private final QueryLogsRequest request;
+    private final MetricExpr metric;
+    private final StepTimes grid;
+    private final List<EvaluationStatistics> statistics = new ArrayList<>();
 
-  private LogqlResult get(
-      Call call,
-      String text,
-      MetricExpr metric,
-      StepTimes grid,
-      boolean isCached,
-      List<EvaluationStatistics> statistics) {
-    LogqlSteps query = new LogqlSteps(queries, call, text, metric, grid);
-    LogqlResult result = isCached ? cache.get(call, ChangedStore.LOGS, query) : query.evaluate();
-    statistics.addAll(query.statistics());
-    return result;
+    /**
+     * The time from which the last exact evaluation has cached its steps, or the buckets of its
+     * windows.
+     */
+    private long cachedFromUnixNanos;
+
+    Metrics(Call call, QueryLogsRequest request, MetricExpr metric) {
+      this.call = call;
+      this.request = request;
+      this.metric = metric;
+      this.grid = StepTimes.of(LogqlQueries.steps(request));
+    }
+
+    @Override
+    public Object key() {
+      return request.toBuilder().clearAccuracy().build();
+    }
+
+    @Override
+    public ChangedStore store() {
+      return ChangedStore.LOGS;
+    }
+
+    /** An instant query progresses through its window. */
+    @Override
+    public TimeRange range() {
+      return new TimeRange(
+          grid.count() > 1 ? grid.firstUnixNanos() : lines().startUnixNanos(),
+          LongMath.saturatedAdd(grid.lastUnixNanos(), 1));
+    }
+
+    /** Contains the times of the steps and of their lines. */
+    private TimeRange lines() {
+      Range<Long> times =
+          new LogqlSteps(queries, call, request.getQuery(), metric, grid)
+              .reads().stream()
+                  .reduce(Range.closed(grid.firstUnixNanos(), grid.lastUnixNanos()), Range::span);
+      return new TimeRange(
+          Math.max(1, times.lowerEndpoint()), LongMath.saturatedAdd(times.upperEndpoint(), 1));
+    }
+
+    @Override
+    public Exact<LogqlResult> exact() {
+      boolean isCached = !cache.isBypassed(call) && !readsClock(metric);
+      cachedFromUnixNanos = isCached ? Long.MIN_VALUE : Long.MAX_VALUE;
+      LogqlResult result = isCached ? cached() : queries.evaluate(call, request, metric);
+      return new Exact<>(
+          result,
+          result.warnings(),
+          result
+              .truncation()
+              .map(steps -> grid.count() > 1 ? steps : new Truncation(cachedFromUnixNanos)));
+    }
+
+    private LogqlResult cached() {
+      String text = request.getQuery();
+      LogqlInstant.Evaluator evaluator =
+          (part, steps, isCached) -> get(part, LogqlQueries.metric(part), steps, isCached);
+      return LogqlInstant.of(metric, grid)
+          .flatMap(instant ->
+              ResultCache.withFallback(
+                  call, () -> instant.evaluate(call, text, evaluator), Optional::empty))
+          .orElseGet(() -> get(text, metric, grid, true))
+          .with(QueryResponses.total(statistics));
+    }
+
+    private LogqlResult get(String text, MetricExpr part, StepTimes steps, boolean isCached) {
+      LogqlSteps query = new LogqlSteps(queries, call, text, part, steps);
+      LogqlResult result = isCached ? cache.get(call, ChangedStore.LOGS, query) : query.evaluate();
+      statistics.addAll(query.statistics());
+      if (isCached) {
+        cachedFromUnixNanos =
+            Math.max(
+                cachedFromUnixNanos,
+                result
+                    .truncation()
+                    .map(Truncation::coveredFromUnixNanos)
+                    .orElse(steps.firstUnixNanos()));
+      }
+      return result;
+    }
+
+    @Override
+    public Optional<Sampled<LogqlEstimate>> estimate(long rows) {
+      return queries
+          .estimate(call, request, metric, lines(), rows)
+          .map(found ->
+              new Sampled<>(
+                  found,
+                  found.warnings(),
+                  found.sample().sampledRows(),
+                  found.sample().representedRows(),
+                  found.sample().matchedRows(),
+                  2 * QueryResponses.sizeBytes(found.metrics())));
+    }
+
+    QueryLogsResponse response(Outcome<LogqlResult, LogqlEstimate> outcome) {
+      if (outcome.estimate().isEmpty()) {
+        return outcome.exact().orElseThrow().result().response(call, request);
+      }
+      long from = outcome.exactFromUnixNanos();
+      long firstStep =
+          grid.count() > 1 ? LogqlResult.firstStepFrom(from, grid.inMillis()) : Long.MAX_VALUE;
+      QueryResponse exact =
+          outcome
+              .exact()
+              .map(found -> found.result().metrics())
+              .orElse(QueryResponse.getDefaultInstance());
+      long end = LongMath.saturatedAdd(request.getRange().getEndUnixNano(), 1);
+      return QueryLogsResponse.newBuilder()
+          .setMetrics(outcome.estimate().get().result().refinedBy(exact, firstStep))
+          .setStatistics(outcome.statistics(call, grid.count() > 1 ? firstStep : from, end))
+          .build();
+    }
   }
 
   private static boolean readsClock(MetricExpr metric) {

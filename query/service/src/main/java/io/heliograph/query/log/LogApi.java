@@ -12,7 +12,6 @@ import io.heliograph.api.v1.GetLogPatternsRequest;
 import io.heliograph.api.v1.GetLogPatternsResponse;
 import io.heliograph.api.v1.ListLogFieldsRequest;
 import io.heliograph.api.v1.ListLogFieldsResponse;
-import io.heliograph.api.v1.LogHistogramBucket;
 import io.heliograph.api.v1.LogServiceGrpc;
 import io.heliograph.api.v1.QueryReading;
 import io.heliograph.api.v1.SearchLogsRequest;
@@ -20,13 +19,14 @@ import io.heliograph.api.v1.SearchLogsResponse;
 import io.heliograph.logindex.LogSearch;
 import io.heliograph.logindex.facet.LogFacets;
 import io.heliograph.logindex.result.LogContext;
-import io.heliograph.logindex.result.LogHistogram;
 import io.heliograph.logindex.result.LogKeys;
 import io.heliograph.logindex.result.LogSearchResult;
 import io.heliograph.logindex.search.Sampling;
 import io.heliograph.logindex.searchbox.SearchBox;
 import io.heliograph.query.cache.CachedLogHistogram;
 import io.heliograph.query.cache.CachedLogql;
+import io.heliograph.query.cache.EstimatedLogHistogram;
+import io.heliograph.query.cache.Estimator;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Budgets;
@@ -39,12 +39,12 @@ import io.heliograph.query.feature.QueryFeature;
 import io.heliograph.query.filter.AttributeKeyMessages;
 import io.heliograph.query.filter.LogFilters;
 import io.heliograph.query.logql.LogqlQueries;
+import io.heliograph.query.logql.SampledStatistics;
 import io.heliograph.query.records.LineCondition;
 import io.heliograph.query.records.Logs;
 import io.heliograph.query.records.PatternSearch;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -67,6 +67,7 @@ public final class LogApi implements BindableService {
   private final Logs logs;
   private final CallRunner calls;
 
+  private final Estimator estimator;
   private final Tails tails;
   private final LogqlQueries logql;
   private final CachedLogql cachedLogql;
@@ -75,8 +76,9 @@ public final class LogApi implements BindableService {
   private LogApi(QueryContext context) {
     this.logs = context.logs();
     this.calls = context.calls();
+    this.estimator = context.estimator();
     this.logql = new LogqlQueries(logs, context.clock());
-    this.cachedLogql = new CachedLogql(context.cache(), logql);
+    this.cachedLogql = new CachedLogql(context.cache(), estimator, logql);
     this.histograms = new CachedLogHistogram(context.cache(), logs);
     this.tails = new Tails(logs, logql, context.backgroundBudgets());
   }
@@ -200,33 +202,13 @@ public final class LogApi implements BindableService {
 
   private GetLogHistogramResponse histogram(Call call, GetLogHistogramRequest request) {
     int buckets = ApiErrors.limit("buckets", request.getBuckets(), DEFAULT_BUCKETS, MAX_BUCKETS);
-    LogHistogram histogram =
-        histograms.histogram(
-            call,
+    EstimatedLogHistogram.Request counts =
+        new EstimatedLogHistogram.Request(
             ApiConversions.range(request.getRange(), "range"),
             filter(call, request.getFilter(), request.getQuery()),
             buckets);
-    GetLogHistogramResponse.Builder response =
-        GetLogHistogramResponse.newBuilder()
-            .setTotal(histogram.total())
-            .setStatistics(LogMessages.statistics(histogram.statistics()));
-    List<LogHistogram.Bucket> covered = histogram.coveredBuckets();
-    if (histogram.statistics().truncation().isPresent()) {
-      long end =
-          histogram.buckets().isEmpty() || request.getRange().getEndUnixNano() != 0
-              ? request.getRange().getEndUnixNano()
-              : histogram.buckets().getLast().endUnixNanos();
-      long from = covered.isEmpty() ? Long.MAX_VALUE : covered.getFirst().startUnixNanos();
-      response.getStatisticsBuilder().setCovered(ApiConversions.covered(from, end));
-    }
-    for (LogHistogram.Bucket bucket : covered) {
-      response.addBuckets(
-          LogHistogramBucket.newBuilder()
-              .setStartUnixNano(bucket.startUnixNanos())
-              .setEndUnixNano(bucket.endUnixNanos())
-              .addAllCounts(bucket.counts()));
-    }
-    return response.build();
+    return new EstimatedLogHistogram(histograms, logs, call, counts)
+        .response(estimator, request.getAccuracy());
   }
 
   private GetLogFacetsResponse facets(Call call, GetLogFacetsRequest request) {
@@ -243,7 +225,7 @@ public final class LogApi implements BindableService {
         .addAllFacets(facets.facets().stream().map(LogMessages::facet).toList())
         .setTotal(facets.total())
         .setSampledRecords(facets.sampledRecords())
-        .setStatistics(LogMessages.statistics(facets.statistics()))
+        .setStatistics(SampledStatistics.of(call, facets.statistics(), facets.sampledRecords()))
         .build();
   }
 
@@ -264,13 +246,17 @@ public final class LogApi implements BindableService {
             ApiErrors.limit(
                 "buckets", request.getBuckets(), DEFAULT_PATTERN_BUCKETS, MAX_PATTERN_BUCKETS),
             sampling(request.getExact()));
-    return PatternMessages.response(logs.patterns(call, search));
+    return PatternMessages.response(call, logs.patterns(call, search));
   }
 
   private ListLogFieldsResponse fields(Call call, ListLogFieldsRequest request) {
-    LogKeys keys = logs.keys(call, ApiConversions.range(request.getRange(), "range"));
+    TimeRange range = ApiConversions.range(request.getRange(), "range");
+    LogKeys keys =
+        SampledStatistics.allowsEstimate(request.getAccuracy())
+            ? logs.sampledKeys(call, range)
+            : logs.keys(call, range);
     return ListLogFieldsResponse.newBuilder()
-        .setStatistics(LogMessages.statistics(keys.statistics()))
+        .setStatistics(SampledStatistics.of(call, keys.statistics()))
         .addAllFields(AttributeKeyMessages.messages(keys.keys()))
         .build();
   }

@@ -6,20 +6,23 @@ import io.heliograph.logindex.pattern.LogPatterns;
 import io.heliograph.logindex.pattern.MessagePattern;
 import io.heliograph.logindex.result.LogRecordId;
 import io.heliograph.logindex.search.RecordKey;
+import io.heliograph.query.call.Call;
+import io.heliograph.query.logql.SampledStatistics;
 
 /** Converts log patterns to API messages. */
 public final class PatternMessages {
 
   private PatternMessages() {}
 
-  static GetLogPatternsResponse response(LogPatterns patterns) {
+  static GetLogPatternsResponse response(Call call, LogPatterns patterns) {
     GetLogPatternsResponse.Builder response =
         GetLogPatternsResponse.newBuilder()
             .setKinds(patterns.kinds())
             .setTotal(patterns.total())
             .setSampledRecords(patterns.sampledRecords())
             .setExamples(LogMessages.batch(patterns.examples()))
-            .setStatistics(LogMessages.statistics(patterns.statistics()));
+            .setStatistics(
+                SampledStatistics.of(call, patterns.statistics(), patterns.sampledRecords()));
     patterns.patterns().forEach(pattern -> response.addPatterns(message(pattern)));
     patterns.buckets().forEach(bucket -> response.addBoundsUnixNano(bucket.startUnixNanos()));
     if (!patterns.buckets().isEmpty()) {

@@ -13,6 +13,8 @@ import io.heliograph.api.v1.QueryResponse;
 import io.heliograph.api.v1.TailLogLinesRequest;
 import io.heliograph.logindex.LogSearch;
 import io.heliograph.logindex.result.LogStreams;
+import io.heliograph.logindex.search.Sampling;
+import io.heliograph.logql.metric.MetricEstimate;
 import io.heliograph.logql.metric.MetricSearch;
 import io.heliograph.logql.pipeline.LineSearch;
 import io.heliograph.logql.pipeline.LogqlEntry;
@@ -101,6 +103,32 @@ public final class LogqlQueries {
     ShardLines source = logs.lines(call, clock.instant());
     QueryResponse response = metrics(request, metric, source, call.budget());
     return new LogqlResult(response, source.warnings(), source.truncation());
+  }
+
+  /**
+   * Estimates a metric query; empty if a shard cannot. Its series have confidence intervals. A
+   * query without sound bounds gets no series, so that its steps are pending until they are exact.
+   *
+   * @param rows the size of the sample in each shard
+   */
+  public Optional<LogqlEstimate> estimate(
+      Call call, QueryLogsRequest request, MetricExpr metric, TimeRange lines, long rows) {
+    if (!MetricEstimate.isPossible(metric)) {
+      return Optional.of(
+          LogqlEstimate.pending(
+              logs.sampledHistogram(call, lines, Filter.NONE, 1, rows).statistics()));
+    }
+    EvaluationSteps steps = steps(request);
+    ShardLines source = logs.lines(call, clock.instant());
+    List<String> warnings = new ArrayList<>();
+    return source
+        .estimate(
+            new MetricSearch(request.getQuery(), metric, steps, SERIES_MAX, rows), warnings::add)
+        .map(found ->
+            new LogqlEstimate(
+                LogqlEstimate.message(found, steps, call.budget()).addAllWarnings(warnings).build(),
+                source.warnings(),
+                source.sample()));
   }
 
   /**
@@ -277,13 +305,14 @@ public final class LogqlQueries {
             call,
             range,
             filters.of(new LogQuery(requireNonNull(byIsService.get(true)), List.of())),
-            filters.of(new LogQuery(requireNonNull(byIsService.get(false)), query.stages())));
+            filters.of(new LogQuery(requireNonNull(byIsService.get(false)), query.stages())),
+            SampledStatistics.allowsEstimate(request.getAccuracy())
+                ? Sampling.LARGE
+                : Sampling.NONE);
 
     ListLogStreamsResponse.Builder response =
         ListLogStreamsResponse.newBuilder()
-            .setStatistics(
-                ApiConversions.statistics(
-                    streams.statistics().warnings(), streams.statistics().cost()));
+            .setStatistics(SampledStatistics.of(call, streams.statistics()));
     streams
         .statistics()
         .truncation()

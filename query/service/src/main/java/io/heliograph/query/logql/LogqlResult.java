@@ -53,7 +53,7 @@ public record LogqlResult(
   }
 
   /** The time of the first step at or after a time; the greatest value if there is none. */
-  private static long firstStepFrom(long unixNanos, EvaluationSteps steps) {
+  public static long firstStepFrom(long unixNanos, EvaluationSteps steps) {
     long millis = Math.max(steps.start(), Math.ceilDiv(unixNanos, NANOS_PER_MILLI));
     long step = Math.ceilDiv(millis - steps.start(), steps.interval());
     return step < steps.count()

@@ -3,6 +3,7 @@ package io.heliograph.query.records;
 import io.heliograph.logindex.result.KnownLogKeys;
 import io.heliograph.logindex.result.LogKeys;
 import io.heliograph.logindex.result.LogStreams;
+import io.heliograph.logindex.search.Sampling;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.ShardMethod;
@@ -19,7 +20,8 @@ final class LogCatalogue {
 
   record Known(Optional<KnownLogKeys> keys) {}
 
-  record Streams(TimeRange range, Filter pages, Filter filter) {}
+  /** A released server neither sends nor reads the sampling, so its counts are exact. */
+  record Streams(TimeRange range, Filter pages, Filter filter, Optional<Sampling> sampling) {}
 
   record Pages(TimeRange range, Filter filter) {}
 
@@ -32,7 +34,16 @@ final class LogCatalogue {
           "logs.keys",
           TimeRange.class,
           LogKeys.class,
-          (shard, call, range) -> shard.logs().keys(call.scope(), range, call.budget()));
+          (shard, call, range) ->
+              shard.logs().keys(call.scope(), range, Sampling.NONE, call.budget()));
+
+  private static final ShardCall<TimeRange, LogKeys> SAMPLED_KEYS =
+      ShardCall.of(
+          "logs.keys.sampled",
+          TimeRange.class,
+          LogKeys.class,
+          (shard, call, range) ->
+              shard.logs().keys(call.scope(), range, Sampling.LARGE, call.budget()));
 
   private static final ShardCall<TimeRange, Known> KNOWN_KEYS =
       ShardCall.of(
@@ -51,7 +62,12 @@ final class LogCatalogue {
               shard
                   .logs()
                   .streams(
-                      call.scope(), request.range, request.pages, request.filter, call.budget()));
+                      call.scope(),
+                      request.range,
+                      request.pages,
+                      request.filter,
+                      request.sampling.orElse(Sampling.NONE),
+                      call.budget()));
 
   private static final ShardCall<Pages, PageCounts> PAGES =
       ShardCall.of(
@@ -78,7 +94,7 @@ final class LogCatalogue {
           .light();
 
   static final List<ShardMethod> SHARD_METHODS =
-      List.of(KEYS, KNOWN_KEYS, STREAMS, PAGES, HOLDINGS, GAPS);
+      List.of(KEYS, SAMPLED_KEYS, KNOWN_KEYS, STREAMS, PAGES, HOLDINGS, GAPS);
 
   private final Shards shards;
 
@@ -88,6 +104,13 @@ final class LogCatalogue {
 
   LogKeys keys(Call call, TimeRange range) {
     return shards.all(call, KEYS, range).merge(parts -> LogKeys.merge(parts, call.budget()));
+  }
+
+  LogKeys sampledKeys(Call call, TimeRange range) {
+    return shards
+        .allIfKnown(call, SAMPLED_KEYS, range)
+        .map(found -> found.merge(parts -> LogKeys.merge(parts, call.budget())))
+        .orElseGet(() -> keys(call, range));
   }
 
   /** A superset of {@link #keys}; empty if a shard could not list all of its keys. */
@@ -103,9 +126,9 @@ final class LogCatalogue {
             : Optional.of(KnownLogKeys.merge(known, call.budget())));
   }
 
-  LogStreams streams(Call call, TimeRange range, Filter pages, Filter filter) {
+  LogStreams streams(Call call, TimeRange range, Filter pages, Filter filter, Sampling sampling) {
     return shards
-        .all(call, STREAMS, new Streams(range, pages, filter))
+        .all(call, STREAMS, new Streams(range, pages, filter, Optional.of(sampling)))
         .merge(parts -> LogStreams.merge(parts, call.budget()));
   }
 

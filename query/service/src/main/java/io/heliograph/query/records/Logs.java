@@ -122,7 +122,13 @@ public final class Logs {
    * @param buckets maximum number of time buckets, at least 1
    */
   public LogHistogram histogram(Call call, TimeRange range, Filter filter, int buckets) {
-    return counts.histogram(call, range, filter, buckets);
+    return counts.histogram(call, range, filter, buckets, 0);
+  }
+
+  /** As {@link #histogram}, from a sample of at most about this many rows in each shard. */
+  public LogHistogram sampledHistogram(
+      Call call, TimeRange range, Filter filter, int buckets, long rows) {
+    return counts.histogram(call, range, filter, buckets, rows);
   }
 
   /**
@@ -167,6 +173,11 @@ public final class Logs {
     return catalogue.keys(call, range);
   }
 
+  /** As {@link #keys}, but from a sample if the range has many records. */
+  public LogKeys sampledKeys(Call call, TimeRange range) {
+    return catalogue.sampledKeys(call, range);
+  }
+
   /** As {@link #keys}, with the string attributes of labels that only thinned records had. */
   public LogKeys keysWithThinned(Call call, TimeRange range) {
     LogKeys stored = keys(call, range);
@@ -206,7 +217,13 @@ public final class Logs {
    * @param pages a filter that only selects pages; their records are counted even if they fail it
    */
   public LogStreams streams(Call call, TimeRange range, Filter pages, Filter filter) {
-    return catalogue.streams(call, range, pages, filter);
+    return streams(call, range, pages, filter, Sampling.NONE);
+  }
+
+  /** The same, with counts that may be estimates. */
+  public LogStreams streams(
+      Call call, TimeRange range, Filter pages, Filter filter, Sampling sampling) {
+    return catalogue.streams(call, range, pages, filter, sampling);
   }
 
   /** Counts the pages that a search must read according to the indexes. */

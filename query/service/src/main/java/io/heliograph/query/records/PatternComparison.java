@@ -4,7 +4,7 @@ import io.heliograph.logindex.pattern.MessagePattern;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
 import java.util.List;
-import java.util.function.UnaryOperator;
+import java.util.function.BiFunction;
 
 /**
  * A request to compare the message patterns of two time ranges.
@@ -12,10 +12,11 @@ import java.util.function.UnaryOperator;
  * @param range the range of order times. An open end is clamped as in {@link Logs#histogram}
  * @param baseline the range to compare with
  * @param filter selects the records
- * @param choice selects and orders the patterns to return, given all patterns of the range
+ * @param choice selects and orders the patterns to return, given all patterns of the range and the
+ *     most records that one read record of the baseline stands for
  */
 public record PatternComparison(
     TimeRange range,
     TimeRange baseline,
     Filter filter,
-    UnaryOperator<List<MessagePattern>> choice) {}
+    BiFunction<List<MessagePattern>, Integer, List<MessagePattern>> choice) {}

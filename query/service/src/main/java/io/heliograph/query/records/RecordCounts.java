@@ -69,7 +69,8 @@ final class RecordCounts {
     }
   }
 
-  record Histogram(TimeBuckets buckets, Filter filter) {}
+  /** A released shard ignores the sample rows, and its exact counts add to the estimates. */
+  record Histogram(TimeBuckets buckets, Filter filter, long sampleRows) {}
 
   record Facets(TimeRange range, Filter filter, List<Field> fields, Sampling sampling) {}
 
@@ -80,7 +81,7 @@ final class RecordCounts {
   /**
    * @param keys as the shard's index knows them
    */
-  record Examples(Set<RecordKey> keys, TimeRange range) {}
+  record Examples(Set<RecordKey> keys, TimeRange range, boolean isOfEstimate) {}
 
   private static final ShardCall<Selection, LogExtent> EXTENT =
       ShardCall.of(
@@ -100,7 +101,14 @@ final class RecordCounts {
           Histogram.class,
           LogHistogram.class,
           (shard, call, request) ->
-              shard.logs().histogram(call.scope(), request.buckets, request.filter, call.budget()));
+              shard
+                  .logs()
+                  .histogram(
+                      call.scope(),
+                      request.buckets,
+                      request.filter,
+                      request.sampleRows,
+                      call.budget()));
 
   private static final ShardCall<Facets, PartialFacets> FACETS =
       ShardCall.of(
@@ -132,7 +140,9 @@ final class RecordCounts {
           Examples.class,
           FoundRecords.class,
           (shard, call, request) ->
-              shard.logs().records(call.scope(), request.keys, request.range, call.budget()));
+              request.isOfEstimate
+                  ? shard.logs().examples(call.scope(), request.keys, request.range, call.budget())
+                  : shard.logs().records(call.scope(), request.keys, request.range, call.budget()));
 
   static final List<ShardMethod> SHARD_METHODS =
       List.of(EXTENT, HISTOGRAM, FACETS, TEMPLATES, COMPARED_TEMPLATES, EXAMPLES);
@@ -190,7 +200,8 @@ final class RecordCounts {
     return shards.all(call, EXTENT, records).merge(parts -> LogExtent.merge(parts, call.budget()));
   }
 
-  LogHistogram histogram(Call call, TimeRange range, Filter filter, int maxBuckets) {
+  LogHistogram histogram(
+      Call call, TimeRange range, Filter filter, int maxBuckets, long sampleRows) {
     LogExtent extent = extent(call, new Selection(range, filter, Optional.empty()));
     if (extent.times().isEmpty()) {
       return new LogHistogram(List.of(), 0, extent.statistics());
@@ -198,7 +209,7 @@ final class RecordCounts {
     TimeBuckets buckets = TimeBuckets.of(range, extent.times().get(), maxBuckets);
     LogHistogram sum =
         shards
-            .all(call, HISTOGRAM, new Histogram(buckets, filter))
+            .all(call, HISTOGRAM, new Histogram(buckets, filter, sampleRows))
             .merge(parts -> TimeCounts.sum(buckets, parts, call.budget()));
     return new LogHistogram(
         sum.buckets(), sum.total(), extent.statistics().followedBy(sum.statistics()));
@@ -263,7 +274,11 @@ final class RecordCounts {
           ComparedTemplates request =
               new ComparedTemplates(bucket, comparison.baseline(), comparison.filter());
           PartialPatterns templates = sum(call, shards.all(call, COMPARED_TEMPLATES, request));
-          return patterns(call, templates, bucket, comparison.choice());
+          return patterns(
+              call,
+              templates,
+              bucket,
+              all -> comparison.choice().apply(all, templates.samplingInterval()));
         });
   }
 
@@ -287,15 +302,22 @@ final class RecordCounts {
       PartialPatterns templates,
       TimeBuckets buckets,
       UnaryOperator<List<MessagePattern>> choice) {
-    return templates.patterns(buckets, choice, keys -> examples(call, keys, buckets.range()));
+    return templates.patterns(
+        buckets,
+        choice,
+        keys -> examples(call, keys, buckets.range(), templates.sampledRecords() > 0));
   }
 
-  private FoundRecords examples(Call call, Set<RecordKey> keys, TimeRange range) {
+  private FoundRecords examples(
+      Call call, Set<RecordKey> keys, TimeRange range, boolean isOfEstimate) {
     SetMultimap<Integer, RecordKey> byShard = HashMultimap.create();
     keys.forEach(key -> byShard.put(key.partition(), key.shifted(-key.partition())));
     Partials<FoundRecords> found =
         shards.on(
-            call, byShard.keySet(), EXAMPLES, shard -> new Examples(byShard.get(shard), range));
+            call,
+            byShard.keySet(),
+            EXAMPLES,
+            shard -> new Examples(byShard.get(shard), range, isOfEstimate));
     List<FoundRecord> records = new ArrayList<>();
     for (Partial<FoundRecords> part : found.list()) {
       part.value().records().forEach(record -> records.add(record.shifted(part.shard())));

@@ -1,6 +1,7 @@
 package io.heliograph.query.records;
 
 import com.google.common.collect.Iterators;
+import io.heliograph.logql.metric.MetricEstimate;
 import io.heliograph.logql.metric.MetricSearch;
 import io.heliograph.logql.metric.MetricSource;
 import io.heliograph.logql.metric.RangeScan;
@@ -15,6 +16,7 @@ import io.heliograph.promql.evaluation.PromqlResult;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.records.line.StoredLines;
 import io.heliograph.query.shard.LocalShard;
+import io.heliograph.query.shard.Partials;
 import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.query.shard.ShardStream;
@@ -22,6 +24,7 @@ import io.heliograph.query.shard.ShardStreams;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
 import io.heliograph.storage.budget.Truncation;
+import io.heliograph.storage.estimate.SampledRows;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -54,8 +57,11 @@ public final class ShardLines implements MetricSource {
 
   record Aggregate(RangeScan scan, Instant now) {}
 
-  record Totals(ScanResult result, List<String> warnings, Optional<Truncation> truncation) {
-
+  record Totals(
+      ScanResult result,
+      List<String> warnings,
+      Optional<Truncation> truncation,
+      Optional<SampledRows> sample) {
     Totals {
       // An older shard sends only the warnings.
       truncation = truncation.isPresent() ? truncation : Truncation.of(warnings);
@@ -76,6 +82,15 @@ public final class ShardLines implements MetricSource {
           LogCodecs.CODECS,
           ShardLines::totalsOf);
 
+  /** Its own method, because a released shard would respond with the states of exact functions. */
+  private static final ShardCall<Aggregate, Totals> ESTIMATE =
+      ShardCall.of(
+          "logs.lines.estimate",
+          Aggregate.class,
+          Totals.class,
+          LogCodecs.CODECS,
+          ShardLines::totalsOf);
+
   private static final ShardStream<Distinct, LineBatch> DISTINCT =
       ShardStream.of(
           "logs.lines.distinct",
@@ -84,13 +99,15 @@ public final class ShardLines implements MetricSource {
           LogCodecs.CODECS,
           ShardLines::sendDistinct);
 
-  static final List<ShardMethod> SHARD_METHODS = List.of(SEARCH, AGGREGATE, DISTINCT);
+  static final List<ShardMethod> SHARD_METHODS = List.of(SEARCH, AGGREGATE, ESTIMATE, DISTINCT);
 
   private final Shards shards;
   private final Call call;
   private final Instant now;
   private final Set<String> warnings = new LinkedHashSet<>();
   private final List<Optional<Truncation>> truncations = new ArrayList<>();
+  private SampledRows sample = SampledRows.NONE;
+  private boolean lacksSample;
 
   ShardLines(Shards shards, Call call, Instant now) {
     this.shards = shards;
@@ -109,9 +126,9 @@ public final class ShardLines implements MetricSource {
   }
 
   private static Totals totalsOf(LocalShard shard, Call call, Aggregate request) {
-    StoredLines source = new StoredLines(shard, call);
+    StoredLines source = new StoredLines(shard, call, request.scan.sampleRows());
     ScanResult result = request.scan.run(source, execution(call, request.now));
-    return new Totals(result, source.warnings(), source.truncation());
+    return new Totals(result, source.warnings(), source.truncation(), source.sample());
   }
 
   private static void sendDistinct(
@@ -160,6 +177,17 @@ public final class ShardLines implements MetricSource {
     return search.run(this, execution(call, now), annotations);
   }
 
+  /** Evaluates a metric query on a sample; empty if a shard cannot. */
+  public Optional<MetricEstimate> estimate(MetricSearch search, Consumer<String> annotations) {
+    MetricEstimate estimate = new MetricEstimate(search, this, execution(call, now), annotations);
+    return lacksSample ? Optional.empty() : Optional.of(estimate);
+  }
+
+  @Override
+  public SampledRows sample() {
+    return sample;
+  }
+
   /** Warnings about missing data, a sentence each. */
   public List<String> warnings() {
     return List.copyOf(warnings);
@@ -172,8 +200,15 @@ public final class ShardLines implements MetricSource {
 
   @Override
   public List<ScanResult> aggregate(RangeScan scan) {
-    List<Totals> parts = shards.all(call, AGGREGATE, new Aggregate(scan, now)).values();
+    Aggregate request = new Aggregate(scan, now);
+    Optional<Partials<Totals>> found =
+        scan.sampleRows() == 0
+            ? Optional.of(shards.all(call, AGGREGATE, request))
+            : shards.allIfKnown(call, ESTIMATE, request);
+    lacksSample |= found.isEmpty();
+    List<Totals> parts = found.map(Partials::values).orElse(List.of());
     for (Totals part : parts) {
+      sample = sample.plus(part.sample.orElse(SampledRows.NONE));
       warnings.addAll(part.warnings);
       truncations.add(part.truncation.map(scan::coveredSteps));
     }

@@ -31,7 +31,8 @@ public final class LinePredicate implements RecordPredicate {
     }
     // A selector does not compare positions, so the partition does not matter.
     rows.and(
-        worker.selector.select(new RecordLinePage(page, 0, TimeRange.ALL, worker.decoders), rows));
+        worker.selector.select(
+            new RecordLinePage(page, 0, TimeRange.ALL, _ -> 1, worker.decoders), rows));
     idle.add(worker);
   }
 }

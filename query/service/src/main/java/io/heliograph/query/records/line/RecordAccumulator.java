@@ -25,6 +25,7 @@ final class RecordAccumulator<A extends LineAccumulator<A>>
   private final BooleanSupplier areTalliesByLabel;
   private final SearchBudget budget;
   private final RecordLinePage.Decoders decoders = new RecordLinePage.Decoders();
+  private long matchedRows;
 
   /**
    * @param shard the partition in the positions of lines
@@ -43,6 +44,11 @@ final class RecordAccumulator<A extends LineAccumulator<A>>
     this.shard = shard;
     this.areTalliesByLabel = areTalliesByLabel;
     this.budget = budget;
+  }
+
+  /** The number of rows that passed the filters on stored labels and lines. */
+  long matchedRows() {
+    return matchedRows;
   }
 
   A lines() {
@@ -99,8 +105,13 @@ final class RecordAccumulator<A extends LineAccumulator<A>>
             ? 0
             : lines.add(
                 new RecordLinePage(
-                    page.page(), shard + page.partition(), TimeRange.of(page.summary()), decoders),
+                    page.page(),
+                    shard + page.partition(),
+                    TimeRange.of(page.summary()),
+                    page::weight,
+                    decoders),
                 rows);
+    matchedRows += matched;
     // The scan counted all rows in the time range as matches.
     budget.rowsMatched((long) matched - page.rows().count());
   }
@@ -108,5 +119,6 @@ final class RecordAccumulator<A extends LineAccumulator<A>>
   @Override
   public void merge(RecordAccumulator<A> other) {
     lines.merge(other.lines);
+    matchedRows += other.matchedRows;
   }
 }

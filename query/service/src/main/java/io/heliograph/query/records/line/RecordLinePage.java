@@ -16,6 +16,7 @@ import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.search.TimeRange;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.IntToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** A record page as a page of lines. Confined to one thread at a time. */
@@ -36,6 +37,7 @@ final class RecordLinePage implements LinePage {
 
   private final RecordPage page;
   private final int partition;
+  private final IntToLongFunction weights;
   private final TimeRange timeBounds;
   private final Decoders decoders;
   private final LabelColumns columns;
@@ -65,10 +67,16 @@ final class RecordLinePage implements LinePage {
    * @param partition the log partition that the records came from
    * @param timeBounds contains the times of all records
    */
-  RecordLinePage(RecordPage page, int partition, TimeRange timeBounds, Decoders decoders) {
+  RecordLinePage(
+      RecordPage page,
+      int partition,
+      TimeRange timeBounds,
+      IntToLongFunction weights,
+      Decoders decoders) {
     this.page = page;
     this.partition = partition;
     this.timeBounds = timeBounds;
+    this.weights = weights;
     this.decoders = decoders;
     this.columns = new LabelColumns(page, decoders.labels);
   }
@@ -91,6 +99,11 @@ final class RecordLinePage implements LinePage {
   public LinePosition position(int row) {
     return new LinePosition(
         page.orderTimes().at(row), partition, page.offset(row), page.index(row));
+  }
+
+  @Override
+  public long weight(int row) {
+    return weights.applyAsLong(row);
   }
 
   @Override

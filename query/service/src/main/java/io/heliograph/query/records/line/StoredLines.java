@@ -22,6 +22,7 @@ import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.LocalShard;
 import io.heliograph.storage.budget.Truncation;
 import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.storage.estimate.SampledRows;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
 import java.util.List;
@@ -37,12 +38,22 @@ public final class StoredLines implements LogSource {
   private final LogIndex index;
   private final int shard;
   private final Call call;
+  private final long sampleRows;
   private final RecordLabels labels = new RecordLabels();
   private final BodyText texts = new BodyText();
   private Supplier<List<String>> warnings = List::of;
   private Optional<Truncation> truncation = Optional.empty();
+  private Optional<SampledRows> sample = Optional.empty();
 
   public StoredLines(LocalShard shard, Call call) {
+    this(shard, call, 0);
+  }
+
+  /**
+   * @param sampleRows the size of the sample that {@link #aggregate} reads; 0 for all lines
+   */
+  public StoredLines(LocalShard shard, Call call, long sampleRows) {
+    this.sampleRows = sampleRows;
     this.index = shard.logs();
     this.shard = shard.number();
     this.call = call;
@@ -56,6 +67,11 @@ public final class StoredLines implements LogSource {
   /** The times of the lines that {@link #aggregate} read, if a limit stopped it. */
   public Optional<Truncation> truncation() {
     return truncation;
+  }
+
+  /** The sample that {@link #aggregate} read, if there was one. */
+  public Optional<SampledRows> sample() {
+    return sample;
   }
 
   @Override
@@ -127,15 +143,17 @@ public final class StoredLines implements LogSource {
     TimeRange range = new TimeRange(request.startUnixNanos(), request.endUnixNanos());
     LineFilters filters = LineFilters.of(index, call, range);
     Optional<PageMatcher> search = search(request);
+    Filter pages = filters.pages(request);
+    Supplier<RecordAccumulator<A>> records =
+        () ->
+            new RecordAccumulator<>(
+                accumulators.get(), shard, search, filters::areTalliesByLabel, call.budget());
     Aggregated<RecordAccumulator<A>> result =
-        index.aggregate(
-            call.scope(),
-            range,
-            filters.pages(request),
-            call.budget(),
-            () ->
-                new RecordAccumulator<>(
-                    accumulators.get(), shard, search, filters::areTalliesByLabel, call.budget()));
+        sampleRows == 0
+            ? index.aggregate(call.scope(), range, pages, call.budget(), records)
+            : index.aggregateSample(call.scope(), range, pages, sampleRows, call.budget(), records);
+    sample =
+        result.statistics().sample().map(size -> size.withMatches(result.merged().matchedRows()));
     warnings = result.statistics()::warnings;
     truncation = result.statistics().truncation();
     return result.merged().lines();

@@ -17,7 +17,8 @@ class OlderTruncationTest {
   private static final String LIMIT =
       "the search ended early: search row limit exceeded (1000); narrow the query";
   private static final ResultStatistics COVERED =
-      new ResultStatistics(false, List.of(LIMIT), COST, Optional.of(new Truncation(42)));
+      new ResultStatistics(
+          false, List.of(LIMIT), COST, Optional.of(new Truncation(42)), Optional.empty());
 
   /** The statistics as release 080d914 sends and reads them. */
   record Older(boolean complete, List<String> warnings, SearchStatistics cost) {}

@@ -1,0 +1,168 @@
+package io.heliograph.query.cache;
+
+import io.heliograph.api.v1.Accuracy;
+import io.heliograph.api.v1.GetLogHistogramResponse;
+import io.heliograph.api.v1.LogHistogramBucket;
+import io.heliograph.logindex.result.LogHistogram;
+import io.heliograph.logindex.result.LogHistogram.Bucket;
+import io.heliograph.query.call.ApiConversions;
+import io.heliograph.query.call.Call;
+import io.heliograph.query.logql.SampledStatistics;
+import io.heliograph.query.records.Logs;
+import io.heliograph.storage.estimate.EstimatedValue;
+import io.heliograph.storage.estimate.SampledRows;
+import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.search.TimeRange;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Responds to a request for a log histogram, exactly or with an estimate. Confined to the thread of
+ * the call.
+ */
+public final class EstimatedLogHistogram implements EstimableQuery<LogHistogram, LogHistogram> {
+
+  private static final int BUCKET_BYTES = 250;
+
+  /**
+   * The key has the filter and not the query text, whose meaning depends on the known attributes.
+   */
+  public record Request(TimeRange range, Filter filter, int buckets) {}
+
+  private final CachedLogHistogram cached;
+  private final Logs logs;
+  private final Call call;
+  private final Request request;
+
+  public EstimatedLogHistogram(CachedLogHistogram cached, Logs logs, Call call, Request request) {
+    this.cached = cached;
+    this.logs = logs;
+    this.call = call;
+    this.request = request;
+  }
+
+  @Override
+  public Object key() {
+    return request;
+  }
+
+  @Override
+  public ChangedStore store() {
+    return ChangedStore.LOGS;
+  }
+
+  @Override
+  public TimeRange range() {
+    return request.range;
+  }
+
+  @Override
+  public Exact<LogHistogram> exact() {
+    LogHistogram found = cached.histogram(call, request.range, request.filter, request.buckets);
+    return new Exact<>(found, found.statistics().warnings(), found.statistics().truncation());
+  }
+
+  @Override
+  public Optional<Sampled<LogHistogram>> estimate(long rows) {
+    LogHistogram found =
+        logs.sampledHistogram(call, request.range, request.filter, request.buckets, rows);
+    SampledRows size = found.statistics().sample().orElse(SampledRows.NONE);
+    return Optional.of(
+        new Sampled<>(
+            found,
+            found.statistics().warnings(),
+            size.sampledRows(),
+            size.representedRows(),
+            size.matchedRows(),
+            (long) BUCKET_BYTES * found.buckets().size()));
+  }
+
+  public GetLogHistogramResponse response(Estimator estimator, Accuracy accuracy) {
+    Outcome<LogHistogram, LogHistogram> outcome = estimator.run(call, accuracy, this);
+    return outcome.estimate().isEmpty()
+        ? exactResponse(outcome.exact().orElseThrow().result())
+        : estimatedResponse(outcome);
+  }
+
+  private GetLogHistogramResponse exactResponse(LogHistogram histogram) {
+    GetLogHistogramResponse.Builder response =
+        GetLogHistogramResponse.newBuilder()
+            .setTotal(histogram.total())
+            .setStatistics(SampledStatistics.of(call, histogram.statistics()));
+    List<Bucket> covered = histogram.coveredBuckets();
+    if (histogram.statistics().truncation().isPresent()) {
+      long from = covered.isEmpty() ? Long.MAX_VALUE : covered.getFirst().startUnixNanos();
+      response.getStatisticsBuilder().setCovered(ApiConversions.covered(from, end(histogram)));
+    }
+    covered.forEach(bucket -> response.addBuckets(message(bucket)));
+    return response.build();
+  }
+
+  private GetLogHistogramResponse estimatedResponse(Outcome<LogHistogram, LogHistogram> outcome) {
+    LogHistogram estimate = outcome.estimate().orElseThrow().result();
+    SampledRows size = estimate.statistics().sample().orElseThrow();
+    // The buckets of an open range move with the data, so those of an older estimate may not fit.
+    List<Bucket> exact =
+        outcome
+            .exact()
+            .map(found -> found.result().coveredBuckets())
+            .filter(covered -> areLast(covered, estimate.buckets()))
+            .orElse(List.of());
+    List<Bucket> estimated =
+        estimate.buckets().subList(0, estimate.buckets().size() - exact.size());
+    double missed = size.missedWeight(size.matchedRows(), (double) size.matchedWeightMax());
+    GetLogHistogramResponse.Builder response = GetLogHistogramResponse.newBuilder();
+    for (Bucket bucket : estimated) {
+      EstimatedValue count =
+          EstimatedValue.ofSum((double) bucket.total(), bucket.variance(), missed);
+      response
+          .addBuckets(message(bucket))
+          .getConfidenceBuilder()
+          .addLower(count.lower())
+          .addUpper(count.upper());
+    }
+    for (Bucket bucket : exact) {
+      response
+          .addBuckets(message(bucket))
+          .getConfidenceBuilder()
+          .addLower((double) bucket.total())
+          .addUpper((double) bucket.total());
+    }
+    long known = exact.stream().mapToLong(Bucket::total).sum();
+    long rest = estimated.stream().mapToLong(Bucket::total).sum();
+    EstimatedValue bounds =
+        EstimatedValue.ofSum(
+            (double) rest,
+            estimated.stream().mapToDouble(Bucket::variance).sum(),
+            size.weightMax() - 1.0);
+    response
+        .setTotal(known + rest)
+        .getTotalConfidenceBuilder()
+        .addLower(known + bounds.lower())
+        .addUpper(known + bounds.upper());
+    long from = exact.isEmpty() ? Long.MAX_VALUE : exact.getFirst().startUnixNanos();
+    return response.setStatistics(outcome.statistics(call, from, end(estimate))).build();
+  }
+
+  private static boolean areLast(List<Bucket> some, List<Bucket> all) {
+    return !some.isEmpty()
+        && some.size() <= all.size()
+        && some.getFirst().startUnixNanos() == all.get(all.size() - some.size()).startUnixNanos()
+        && some.getLast().endUnixNanos() == all.getLast().endUnixNanos();
+  }
+
+  /** The end of the request, or of the buckets if it has none; 0 if there is neither. */
+  private long end(LogHistogram histogram) {
+    if (request.range.endUnixNanos() != Long.MAX_VALUE) {
+      return request.range.endUnixNanos();
+    }
+    return histogram.buckets().isEmpty() ? 0 : histogram.buckets().getLast().endUnixNanos();
+  }
+
+  private static LogHistogramBucket.Builder message(Bucket bucket) {
+    return LogHistogramBucket.newBuilder()
+        .setStartUnixNano(bucket.startUnixNanos())
+        .setEndUnixNano(bucket.endUnixNanos())
+        .addAllCounts(bucket.counts());
+  }
+}
