@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /**
@@ -64,6 +65,44 @@ public final class ParallelParts implements AutoCloseable {
     return part;
   }
 
+  /**
+   * Runs two reads concurrently, and combines their results. Unlike a part, neither has a fallback:
+   * any failure is rethrown, once both have ended.
+   */
+  public static <A, B, R> R both(
+      SearchBudget budget, Supplier<A> first, Supplier<B> second, BiFunction<A, B, R> combine) {
+    FutureTask<B> other = new FutureTask<>(second::get);
+    budget.fork(other);
+    A own;
+    try {
+      own = first.get();
+    } finally {
+      other.run();
+      awaitEnd(other);
+    }
+    return combine.apply(own, resultOf(other));
+  }
+
+  private static void awaitEnd(FutureTask<?> task) {
+    try {
+      var _ = Uninterruptibles.getUninterruptibly(task);
+    } catch (ExecutionException e) {
+      // A caller that needs the result gets the failure from resultOf.
+    }
+  }
+
+  /** Runs a task unless it has started, and waits for its result. */
+  private static <T> T resultOf(FutureTask<T> task) {
+    task.run();
+    try {
+      return Uninterruptibles.getUninterruptibly(task);
+    } catch (ExecutionException e) {
+      Throwable cause = requireNonNull(e.getCause(), "cause");
+      Throwables.throwIfUnchecked(cause);
+      throw new IllegalStateException(cause);
+    }
+  }
+
   /** Adds the warnings of a part that has already been computed. */
   public void add(String name, boolean isComplete, List<String> warnings) {
     FutureTask<Found<String>> done =
@@ -90,13 +129,7 @@ public final class ParallelParts implements AutoCloseable {
   /** Waits for all parts and ignores their failures. */
   @Override
   public void close() {
-    for (Part<?> part : parts) {
-      try {
-        var _ = Uninterruptibles.getUninterruptibly(part.search);
-      } catch (ExecutionException e) {
-        // The failure was already thrown to any caller that needed the part.
-      }
-    }
+    parts.forEach(part -> awaitEnd(part.search));
   }
 
   /** A running or finished part. */
@@ -118,17 +151,10 @@ public final class ParallelParts implements AutoCloseable {
     }
 
     private Found<T> found() {
-      search.run();
       try {
-        return Uninterruptibles.getUninterruptibly(search);
-      } catch (ExecutionException e) {
-        Throwable cause = requireNonNull(e.getCause(), "cause");
-        if (cause instanceof SearchBudgetExceededException
-            || cause instanceof CapacityExceededException) {
-          return new Found<>(fallback, false, List.of(String.valueOf(cause.getMessage())));
-        }
-        Throwables.throwIfUnchecked(cause);
-        throw new IllegalStateException(cause);
+        return resultOf(search);
+      } catch (SearchBudgetExceededException | CapacityExceededException e) {
+        return new Found<>(fallback, false, List.of(String.valueOf(e.getMessage())));
       }
     }
   }

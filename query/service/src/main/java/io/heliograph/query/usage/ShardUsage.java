@@ -4,12 +4,14 @@ import io.heliograph.metricstore.MetricStoreStatistics;
 import io.heliograph.metricstore.SeriesUsage;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.CallShards;
+import io.heliograph.query.call.ParallelParts;
 import io.heliograph.query.shard.LocalShard;
 import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.query.shard.transport.Replica;
 import io.heliograph.storage.TenantScope;
+import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.storage.usage.PageUsage;
 import io.heliograph.storage.view.StorageTotals;
@@ -86,19 +88,17 @@ public final class ShardUsage {
   }
 
   private static InRange inRange(LocalShard shard, Call call, TimeRange range) {
-    String tenant = call.tenant();
-    return new InRange(
-        shard.traces().usage(TenantScope.all(tenant), range, call.budget()),
-        shard.logs().usage(TenantScope.all(tenant), range, call.budget()),
+    TenantScope all = TenantScope.all(call.tenant());
+    SearchBudget budget = call.budget();
+    SeriesUsage metrics =
         shard
             .metrics()
-            .usage(
-                TenantScope.all(tenant),
-                range.startUnixNanos(),
-                range.endUnixNanos(),
-                StoredUsage::service,
-                call.budget()),
-        totals(shard, tenant));
+            .usage(all, range.startUnixNanos(), range.endUnixNanos(), StoredUsage::service, budget);
+    return ParallelParts.both(
+        budget,
+        () -> shard.traces().usage(all, range, budget),
+        () -> shard.logs().usage(all, range, budget),
+        (traces, logs) -> new InRange(traces, logs, metrics, totals(shard, call.tenant())));
   }
 
   /** A query reads from one replica of each shard, so every replica is queried, one per round. */

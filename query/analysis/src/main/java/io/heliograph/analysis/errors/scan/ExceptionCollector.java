@@ -9,7 +9,7 @@ import java.util.TreeSet;
 /**
  * Builds {@link FoundExceptions} from sightings, recordings and partial results. All groups have
  * the same capacity, which is halved while their samples together are too large. The result does
- * not depend on the order or the partitioning of the input. Confined to one thread at a time.
+ * not depend on the order or the partitioning of the input. Thread-safe.
  */
 final class ExceptionCollector {
 
@@ -51,7 +51,7 @@ final class ExceptionCollector {
     return sum.finish();
   }
 
-  void add(Sighting sighting) {
+  synchronized void add(Sighting sighting) {
     sightings.merge(sighting.source(), sighting, Sighting::plus);
     reserve();
   }
@@ -59,7 +59,7 @@ final class ExceptionCollector {
   /**
    * @param level the level of the sample that the recordings are from
    */
-  void add(Recordings recordings, int level) {
+  synchronized void add(Recordings recordings, int level) {
     GroupSampler sampler =
         samplers.computeIfAbsent(recordings.source().groupId(), _ -> new GroupSampler());
     total -= sampler.limitTo(capacity);
@@ -81,17 +81,17 @@ final class ExceptionCollector {
   }
 
   /** The level of a group's sample so far. It never falls. */
-  int level(String groupId) {
+  synchronized int level(String groupId) {
     GroupSampler sampler = samplers.get(groupId);
     return sampler == null ? 0 : sampler.level();
   }
 
-  void warn(List<String> more) {
-    warnings.addAll(more);
+  synchronized void warn(Iterable<String> more) {
+    more.forEach(warnings::add);
   }
 
   /** Returns the result and releases the collector's memory. The caller reserves what it keeps. */
-  FoundExceptions finish() {
+  synchronized FoundExceptions finish() {
     budget.release(reservedBytes);
     Map<String, GroupSample> samples = new HashMap<>();
     samplers.forEach((id, sampler) -> samples.put(id, sampler.finish()));

@@ -3,9 +3,11 @@ package io.heliograph.analysis.errors.scan;
 import static io.heliograph.analysis.errors.fingerprint.GroupingRules.CURRENT_VERSION;
 import static io.heliograph.analysis.errors.fingerprint.GroupingRules.PREVIOUS_VERSION;
 
+import com.google.common.collect.Iterables;
 import com.google.common.math.LongMath;
 import io.heliograph.analysis.errors.fingerprint.GroupingRules;
 import io.heliograph.query.call.Call;
+import io.heliograph.query.call.ParallelParts;
 import io.heliograph.query.shard.LocalShard;
 import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.ShardMethod;
@@ -124,14 +126,17 @@ public final class ExceptionReads {
 
   private static FoundExceptions scan(LocalShard shard, Call call, ExceptionScan.Request request) {
     ExceptionCollector collector = new ExceptionCollector(call.budget());
+    BiConsumer<ExceptionStore, RollupReader> read =
+        (store, reader) ->
+            new ExceptionScan(
+                    store, new Grouping(request.rules()), reader, call.budget(), collector)
+                .run(request);
     collector.warn(
-        readStores(
-            shard,
-            call,
-            (store, reader) ->
-                new ExceptionScan(
-                        store, new Grouping(request.rules()), reader, call.budget(), collector)
-                    .run(request)));
+        ParallelParts.both(
+            call.budget(),
+            () -> readStore(SpanExceptions.INSTANCE, shard, call, read),
+            () -> readStore(LogExceptions.INSTANCE, shard, call, read),
+            Iterables::concat));
     return collector.finish();
   }
 
@@ -139,33 +144,33 @@ public final class ExceptionReads {
     SearchBudget budget = call.budget();
     ExceptionCollector collector = new ExceptionCollector(budget);
     StackTraceSearch search = new StackTraceSearch(request);
-    collector.warn(
-        readStores(
-            shard,
-            call,
-            (store, reader) -> {
-              GroupedVariants variants =
-                  new ExceptionScan(store, new Grouping(request.rules()), reader, budget, collector)
-                      .variants(request.range(), budget.timeLeft());
-              search.search(store, reader.snapshot(), variants, budget);
-            }));
+    BiConsumer<ExceptionStore, RollupReader> read =
+        (store, reader) -> {
+          GroupedVariants variants =
+              new ExceptionScan(store, new Grouping(request.rules()), reader, budget, collector)
+                  .variants(request.range(), budget.timeLeft());
+          search.search(store, reader.snapshot(), variants, budget);
+        };
+    collector.warn(readStore(SpanExceptions.INSTANCE, shard, call, read));
+    collector.warn(readStore(LogExceptions.INSTANCE, shard, call, read));
     collector.finish().warnings().forEach(call.shards()::warn);
     return search.longest();
   }
 
-  /** Runs a read on each store, and returns one sentence for each reason that data is missing. */
-  private static List<String> readStores(
-      LocalShard shard, Call call, BiConsumer<ExceptionStore, RollupReader> read) {
+  /** Runs a read on a store, and returns one sentence for each reason that data is missing. */
+  private static List<String> readStore(
+      ExceptionStore store,
+      LocalShard shard,
+      Call call,
+      BiConsumer<ExceptionStore, RollupReader> read) {
     List<String> warnings = new ArrayList<>();
-    for (ExceptionStore store : List.of(SpanExceptions.INSTANCE, LogExceptions.INSTANCE)) {
-      try (RollupReader reader = store.rollups(shard).reader(call.scope(), call.budget())) {
-        try {
-          read.accept(store, reader);
-        } catch (SearchBudgetExceededException e) {
-          warnings.add(String.valueOf(e.getMessage()));
-        }
-        warnings.addAll(reader.snapshot().missing());
+    try (RollupReader reader = store.rollups(shard).reader(call.scope(), call.budget())) {
+      try {
+        read.accept(store, reader);
+      } catch (SearchBudgetExceededException e) {
+        warnings.add(String.valueOf(e.getMessage()));
       }
+      warnings.addAll(reader.snapshot().missing());
     }
     return warnings;
   }
