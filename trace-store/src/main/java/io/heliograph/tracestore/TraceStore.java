@@ -516,7 +516,16 @@ public final class TraceStore implements AutoCloseable {
    */
   public Listing<AttributeValueCount> attributeValues(
       TenantScope scope, AttributeValueRequest request, SearchBudget budget) {
-    return read(scope, budget, reads -> AttributeValues.list(reads, request));
+    return attributeValues(scope, request, _ -> Optional.empty(), budget);
+  }
+
+  /** As above, with the {@linkplain SampledSpans#weights weights} of a sample. */
+  public Listing<AttributeValueCount> attributeValues(
+      TenantScope scope,
+      AttributeValueRequest request,
+      Function<SpanPage, Optional<long[]>> weights,
+      SearchBudget budget) {
+    return read(scope, budget, reads -> AttributeValues.list(reads, request, weights));
   }
 
   private <T> T read(TenantScope scope, SearchBudget budget, Function<TraceReads, T> action) {

@@ -1,5 +1,6 @@
 package io.heliograph.cli;
 
+import io.heliograph.api.v1.Accuracy;
 import io.heliograph.cli.option.DurationConverter;
 import io.heliograph.cli.option.Environment;
 import io.heliograph.cli.option.ExitStatus;
@@ -40,6 +41,11 @@ final class AnalyzeCommand extends ServerCommand {
   @Option(names = "--exact", description = "exact percentiles of spans, instead of estimates")
   private boolean isExact;
 
+  @Option(
+      names = "--estimate",
+      description = "estimate from a sample, unless the exact result is quick")
+  private boolean allowsEstimate;
+
   AnalyzeCommand(Environment environment) {
     super(environment);
     this.range = new RangeOptions(environment);
@@ -50,7 +56,12 @@ final class AnalyzeCommand extends ServerCommand {
     try (HeliographClient client = server.connect()) {
       Aggregation result =
           Aggregation.run(
-              client, query, range.boundedRange(Aggregation.DEFAULT_RANGE), step, isExact);
+              client,
+              query,
+              range.boundedRange(Aggregation.DEFAULT_RANGE),
+              step,
+              isExact,
+              allowsEstimate ? Accuracy.ACCURACY_ESTIMATE : Accuracy.ACCURACY_UNSPECIFIED);
       // Truncation omits unread steps, so a lack of groups then does not mean "nothing found".
       boolean isTruncated = result.statistics().hasCovered();
       output.print(

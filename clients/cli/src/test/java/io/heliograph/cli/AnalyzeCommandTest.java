@@ -2,6 +2,9 @@ package io.heliograph.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.api.v1.Accuracy;
+import io.heliograph.api.v1.ConfidenceIntervals;
+import io.heliograph.api.v1.Estimate;
 import io.heliograph.api.v1.GetLogPatternsResponse;
 import io.heliograph.api.v1.IntervalCounts;
 import io.heliograph.api.v1.LogPattern;
@@ -52,6 +55,31 @@ class AnalyzeCommandTest {
     assertThat(console.out().replaceAll(" +", " ").lines())
         .containsExactly(".http.route VALUE", "/orders 12345678", "(none) 3");
     assertThat(((QueryTraceMetricsRequest) console.api.takeRequest()).getStepNanos()).isZero();
+  }
+
+  @Test
+  void estimate_isMarked_andHasItsInterval() throws InterruptedException {
+    console.api.answer(
+        TraceServiceGrpc.getQueryTraceMetricsMethod(),
+        QueryTraceMetricsResponse.newBuilder()
+            .addSeries(
+                route(AnyValue.getDefaultInstance(), 640)
+                    .setConfidence(ConfidenceIntervals.newBuilder().addLower(310).addUpper(1200)))
+            .setStatistics(
+                truncated().toBuilder().clearWarnings().setEstimate(Estimate.getDefaultInstance()))
+            .build());
+    String query = "{} | count_over_time() by (.http.route)";
+
+    assertThat(console.run("analyze", query, "--estimate")).isZero();
+    assertThat(console.out().replaceAll(" +", " ").lines())
+        .containsExactly(".http.route VALUE 95% INTERVAL", "(none) ≈640 310 to 1200");
+    assertThat(console.err()).contains("estimated from a sample").doesNotContain("at least");
+    assertThat(callTool(Map.of("query", query, "accuracy", "estimate")))
+        .contains("(none)|≈640|310 to 1200");
+    for (int call = 0; call < 2; call++) {
+      assertThat(((QueryTraceMetricsRequest) console.api.takeRequest()).getAccuracy())
+          .isEqualTo(Accuracy.ACCURACY_ESTIMATE);
+    }
   }
 
   @Test

@@ -390,6 +390,38 @@ class ArchitectureTest {
                             "are not declared for features", type -> !isFeatureApi(type)))));
   }
 
+  /** Rules, SLOs, detection, retention, deletions and exports must not decide on an estimate. */
+  @Test
+  void only_the_apis_with_an_accuracy_can_estimate() {
+    check(
+        noClasses()
+            .that()
+            .resideOutsideOfPackages(
+                "io.heliograph.query.cache",
+                "io.heliograph.query.trace",
+                "io.heliograph.query.log",
+                "io.heliograph.query.feature",
+                "io.heliograph.query",
+                "io.heliograph.server.storage")
+            .should()
+            .dependOnClassesThat()
+            .haveNameMatching("io[.]heliograph[.]query[.]cache[.]Estimat.*"));
+    check(
+        noClasses()
+            .that()
+            .resideOutsideOfPackage("io.heliograph.query.cache")
+            .should()
+            .callMethodWhere(
+                DescribedPredicate.describe(
+                    "estimates spans",
+                    call ->
+                        call.getTargetOwner().getSimpleName().equals("TraceMetrics")
+                            && call.getName().equals("estimate"))));
+    forbid(
+        noClasses().that().resideInAnyPackage(RUNTIME, RETENTION, "io.heliograph.query.alert.."),
+        "io.heliograph.storage.estimate..");
+  }
+
   private static boolean isFeatureApi(JavaClass type) {
     String name =
         type.getBaseComponentType().getName().replaceAll("^io\\.heliograph\\.query\\.|\\$.*", "");

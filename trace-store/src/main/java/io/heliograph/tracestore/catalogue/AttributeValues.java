@@ -3,7 +3,9 @@ package io.heliograph.tracestore.catalogue;
 import com.google.common.collect.Comparators;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.attribute.LevelItems;
+import io.heliograph.storage.attribute.ValueRows;
 import io.heliograph.storage.attribute.ValueType;
+import io.heliograph.storage.attribute.Values;
 import io.heliograph.storage.count.TypedValue;
 import io.heliograph.storage.count.ValueCodes;
 import io.heliograph.storage.count.ValueCounter;
@@ -18,11 +20,14 @@ import io.heliograph.tracestore.page.SpanResolver;
 import io.heliograph.tracestore.read.TraceReads;
 import io.heliograph.tracestore.span.SpanFields;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Counts the values of a field. Confined to one thread. */
@@ -56,14 +61,17 @@ public final class AttributeValues {
    * attribute is counted at each of its levels. An array contributes its elements, because filters
    * match those.
    */
-  public static Listing<AttributeValueCount> list(TraceReads reads, AttributeValueRequest request) {
+  public static Listing<AttributeValueCount> list(
+      TraceReads reads,
+      AttributeValueRequest request,
+      Function<SpanPage, Optional<long[]>> weights) {
     AttributeValues values = new AttributeValues(reads, request);
     PagesInRange.forEach(
         reads,
         request.range(),
         request.filter(),
         CandidateDerivation.derive(Filter.exists(request.field()), SpanFields.INSTANCE),
-        (page, spans, isWhole) -> values.add(page, spans));
+        (page, spans, isWhole) -> values.add(page, weighted(spans, weights.apply(page))));
     return new Listing<>(entries(values.counts), reads.outcome());
   }
 
@@ -86,17 +94,38 @@ public final class AttributeValues {
         all.entries().stream().collect(Comparators.least(limit, ORDER)), all.outcome());
   }
 
-  private void add(SpanPage page, RowSet spans) {
+  private static long[] weighted(RowSet spans, Optional<long[]> ofSample) {
+    long[] weights = LevelItems.ones(spans);
+    ofSample.ifPresent(all -> Arrays.setAll(weights, row -> weights[row] == 0 ? 0 : all[row]));
+    return weights;
+  }
+
+  /**
+   * @param spans the weight of each span, as {@link LevelItems} takes them
+   */
+  private void add(SpanPage page, long[] spans) {
     switch (request.field()) {
       case Field.Attribute attribute -> add(page, spans, attribute);
       case Field.Intrinsic intrinsic ->
           new SpanResolver(page)
               .resolve(intrinsic)
-              .forEach(values -> counter.count(values, ValueCounter.firstOfEach(values, spans)));
+              .forEach(values -> counter.count(values, firstOfEach(values, spans)));
     }
   }
 
-  private void add(SpanPage page, RowSet spans, Field.Attribute attribute) {
+  /** Gives the weight of each span to its first value. */
+  private static long[] firstOfEach(Values values, long[] spans) {
+    int[] first = values.rows().firstValues(values.count());
+    long[] weights = new long[values.count()];
+    for (int row = 0; row < first.length; row++) {
+      if (first[row] != ValueRows.NOTHING) {
+        weights[first[row]] += spans[row];
+      }
+    }
+    return weights;
+  }
+
+  private void add(SpanPage page, long[] spans, Field.Attribute attribute) {
     Bytes key = Bytes.utf8(attribute.name());
     for (Level level : attribute.levels()) {
       List<Column> columns = new ArrayList<>();
@@ -109,7 +138,7 @@ public final class AttributeValues {
                 }
               });
       if (!columns.isEmpty()) {
-        add(columns, page.items(level, LevelItems.ones(spans)));
+        add(columns, page.items(level, spans));
       }
     }
   }

@@ -1,6 +1,9 @@
 package io.heliograph.cli.query;
 
 import com.google.protobuf.Message;
+import io.heliograph.api.text.TruncatedResult;
+import io.heliograph.api.v1.Accuracy;
+import io.heliograph.api.v1.ConfidenceIntervals;
 import io.heliograph.api.v1.IntervalCounts;
 import io.heliograph.api.v1.PercentileAccuracy;
 import io.heliograph.api.v1.QueriedSeries;
@@ -56,13 +59,15 @@ public record Aggregation(
    * @param timesUnixNano the end of the step of each value
    * @param valueCounts for a percentile of spans, their number for each value; otherwise empty
    * @param minValueCount the fewest spans that the percentile needs
+   * @param confidence empty unless the result is an estimate
    */
   public record Group(
       Map<String, String> fields,
       List<Long> timesUnixNano,
       List<Double> values,
       List<Long> valueCounts,
-      long minValueCount) {}
+      long minValueCount,
+      ConfidenceIntervals confidence) {}
 
   /**
    * Runs a query. A TraceQL query starts with a selector, and a LogQL query with a function.
@@ -71,7 +76,12 @@ public record Aggregation(
    * @param isExact requests exact percentiles of spans; those of log records always are
    */
   public static Aggregation run(
-      HeliographClient client, String query, TimeRange range, Duration step, boolean isExact) {
+      HeliographClient client,
+      String query,
+      TimeRange range,
+      Duration step,
+      boolean isExact,
+      Accuracy accuracy) {
     if (TraceQueryInput.isTraceql(query)) {
       QueryTraceMetricsResponse response =
           client.traceMetrics(
@@ -80,12 +90,14 @@ public record Aggregation(
                   .setRange(range)
                   .setStepNanos(step.toNanos())
                   .setExact(isExact)
+                  .setAccuracy(accuracy)
                   .build());
       List<Group> groups = response.getSeriesList().stream().map(Aggregation::group).toList();
       // A truncated query returns only exact steps. Without steps, it also returns the values that
       // more spans can only raise, such as a count, and omits the others, such as a mean.
       boolean isLowerBound =
           step.isZero()
+              && TruncatedResult.isTruncated(response.getStatistics())
               && response.getStatistics().getCovered().getStartUnixNano()
                   > range.getStartUnixNano();
       return new Aggregation(
@@ -105,6 +117,7 @@ public record Aggregation(
             QueryLogsRequest.newBuilder()
                 .setQuery(query)
                 .setRange(range)
+                .setAccuracy(accuracy)
                 .setStepNanos(step.toNanos())
                 .build())) {
       parts.forEachRemaining(response::mergeFrom);
@@ -126,6 +139,9 @@ public record Aggregation(
           : List.of();
     }
     PercentileAccuracy accuracy = response.getPercentileAccuracy();
+    if (response.getStatistics().hasEstimate()) {
+      return List.of();
+    }
     return List.of(
         accuracy.getExact()
             ? "percentiles are exact"
@@ -156,7 +172,8 @@ public record Aggregation(
         series.getTimesUnixNanoList(),
         series.getValuesList(),
         series.getValueCountsList(),
-        series.getMinValueCount());
+        series.getMinValueCount(),
+        series.getConfidence());
   }
 
   private static Group group(QueriedSeries series) {
@@ -164,6 +181,12 @@ public record Aggregation(
     series
         .getLabelsMap()
         .forEach((name, value) -> fields.put(Formats.printable(name), Formats.printable(value)));
-    return new Group(fields, series.getTimesUnixNanoList(), series.getValuesList(), List.of(), 0);
+    return new Group(
+        fields,
+        series.getTimesUnixNanoList(),
+        series.getValuesList(),
+        List.of(),
+        0,
+        series.getConfidence());
   }
 }

@@ -71,7 +71,8 @@ public final class Completeness {
   private synchronized void add(QueryStatistics statistics) {
     warnings.addAll(TruncatedResult.warnings(statistics));
     isPartial |= !statistics.getComplete() && statistics.getWarningsCount() > 0;
-    isTruncated |= statistics.hasCovered();
+    isPartial |= statistics.hasEstimate();
+    isTruncated |= TruncatedResult.isTruncated(statistics);
   }
 
   /** The lines to show after the result; empty if all responses were complete. */

@@ -30,15 +30,24 @@ record AnalysisTools(HeliographClient client) {
                 .text("step", "One row per group and step, such as 5m. Default: one row per group.")
                 .field(
                     "exact",
-                    "Exact percentiles of spans instead of estimates; takes twice as long."),
+                    "Exact percentiles of spans instead of estimates; takes twice as long.")
+                .field(
+                    "accuracy",
+                    "Use estimate for a long range: it reads a sample, and gives 95% intervals."),
             this::analyze));
   }
 
   private void analyze(ToolArguments arguments, BoundedPage page) {
     Duration step = arguments.duration("step", Duration.ZERO);
-    boolean isExact = arguments.fill(QueryTraceMetricsRequest.newBuilder()).getExact();
+    var options = arguments.fill(QueryTraceMetricsRequest.newBuilder());
     Aggregation result =
-        Aggregation.run(client, arguments.requiredText("query"), arguments.range(), step, isExact);
+        Aggregation.run(
+            client,
+            arguments.requiredText("query"),
+            arguments.range(),
+            step,
+            options.getExact(),
+            options.getAccuracy());
     if (result.groups().isEmpty()) {
       page.note(Completeness.nothing("nothing matches in the time range"));
     } else {

@@ -1,5 +1,6 @@
 package io.heliograph.cli.view;
 
+import io.heliograph.api.v1.ConfidenceIntervals;
 import io.heliograph.cli.query.Aggregation;
 import io.heliograph.cli.query.Aggregation.Group;
 import io.heliograph.cli.text.Formats;
@@ -28,6 +29,10 @@ public final class AggregationTable {
       heads.add("TIME, UTC");
     }
     heads.add(result.isLowerBound() ? "+VALUE" : ">VALUE");
+    boolean isEstimated = result.statistics().hasEstimate();
+    if (isEstimated) {
+      heads.add(">95% INTERVAL");
+    }
     if (hasCounts) {
       heads.add(">SPANS");
     }
@@ -39,7 +44,8 @@ public final class AggregationTable {
         if (isOverTime) {
           cells.add(Formats.timeMillis(group.timesUnixNano().get(i)));
         }
-        cells.add(number(group.values().get(i), result.isExact()));
+        String value = number(group.values().get(i), result.isExact());
+        cells.addAll(isEstimated ? estimate(value, group.confidence(), i) : List.of(value));
         if (hasCounts) {
           cells.add(count(group, i));
         }
@@ -60,6 +66,15 @@ public final class AggregationTable {
         .filter(value -> !value.isNaN())
         .max(Double::compare)
         .orElse(Double.NEGATIVE_INFINITY);
+  }
+
+  /** The value and its interval. An exact step has none. */
+  private static List<String> estimate(String value, ConfidenceIntervals confidence, int index) {
+    double lower = confidence.getLower(index);
+    double upper = confidence.getUpper(index);
+    return lower == upper
+        ? List.of(value, "")
+        : List.of("≈" + value, number(lower, false) + " to " + number(upper, false));
   }
 
   private static String count(Group group, int index) {

@@ -17,7 +17,10 @@ import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
 import io.grpc.ForwardingClientCallListener.SimpleForwardingClientCallListener;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
+import io.heliograph.api.v1.Accuracy;
+import io.heliograph.api.v1.Estimate;
 import io.heliograph.api.v1.QueryStatistics;
+import io.heliograph.api.v1.QueryTraceMetricsRequest;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.gateway.Gateway;
 import io.heliograph.gateway.GatewayFixture;
@@ -42,6 +45,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What each client gets if every response of the query API says that it covers only 20 s. */
 @Tag("slow")
@@ -66,6 +70,9 @@ class TruncatedResponsesTest {
                   .setStartUnixNano((START + 40) * NANOS)
                   .setEndUnixNano((START + 60) * NANOS))
           .build();
+
+  private static final QueryStatistics ESTIMATED =
+      TRUNCATED.toBuilder().clearWarnings().setEstimate(Estimate.getDefaultInstance()).build();
 
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -100,13 +107,23 @@ class TruncatedResponsesTest {
     public <Q, R> ClientCall<Q, R> interceptCall(
         MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
       return new SimpleForwardingClientCall<>(next.newCall(method, options)) {
+        private volatile boolean allowsEstimate;
+
+        @Override
+        public void sendMessage(Q request) {
+          allowsEstimate =
+              request instanceof QueryTraceMetricsRequest metrics
+                  && metrics.getAccuracy() == Accuracy.ACCURACY_ESTIMATE;
+          super.sendMessage(request);
+        }
+
         @Override
         public void start(Listener<R> listener, Metadata headers) {
           super.start(
               new SimpleForwardingClientCallListener<>(listener) {
                 @Override
                 public void onMessage(R response) {
-                  super.onMessage(truncated(response));
+                  super.onMessage(truncated(response, allowsEstimate ? ESTIMATED : TRUNCATED));
                 }
               },
               headers);
@@ -115,11 +132,11 @@ class TruncatedResponsesTest {
     }
 
     @SuppressWarnings("unchecked") // A message's builder builds its type.
-    private static <R> R truncated(R response) {
+    private static <R> R truncated(R response, QueryStatistics statistics) {
       Message message = (Message) response;
       FieldDescriptor field = message.getDescriptorForType().findFieldByName("statistics");
       return field != null && message.getField(field) instanceof QueryStatistics
-          ? (R) message.toBuilder().setField(field, TRUNCATED).build()
+          ? (R) message.toBuilder().setField(field, statistics).build()
           : response;
     }
   }
@@ -130,6 +147,17 @@ class TruncatedResponsesTest {
     return http.send(
         HttpRequest.newBuilder(URI.create(url)).headers(headers).build(),
         HttpResponse.BodyHandlers.ofString());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"query_range", "query"})
+  void sampleHint_getsAPartialEstimate_exceptInAlertRules(String endpoint) throws Exception {
+    String path = "/tempo/api/metrics/" + endpoint + "?" + RATE + "%20with(sample=true)";
+
+    assertThat(get(path, "user-agent", GRAFANA).body())
+        .contains("\"value\"", "PARTIAL", "estimated from a sample");
+    assertThat(get(path, "user-agent", GRAFANA, "fromalert", "true").body())
+        .contains("row limit exceeded");
   }
 
   @ParameterizedTest

@@ -7,6 +7,7 @@ import io.heliograph.query.shard.Shards;
 import io.heliograph.query.traceql.TraceMetrics;
 import io.heliograph.query.traceql.TraceMetrics.Found;
 import io.heliograph.storage.budget.Truncation;
+import io.heliograph.storage.search.TimeRange;
 import io.heliograph.traceql.metrics.IntervalTally;
 import io.heliograph.traceql.metrics.MetricSteps;
 import io.heliograph.traceql.metrics.SeriesSplice;
@@ -20,6 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Evaluates TraceQL metrics queries through the result cache. It caches the series of each function
@@ -48,6 +51,16 @@ public final class CachedTraceql {
     MetricSteps steps = TraceMetrics.steps(request);
     Query.Metrics query = TraceMetrics.query(request);
     int exemplars = TraceMetrics.exemplars(request);
+    return TraceMetrics.response(
+        call,
+        request,
+        query,
+        combine(call, query, steps, alone -> series(call, alone, steps, exemplars, false)));
+  }
+
+  /** Applies a query's operators to the results of its functions over spans. */
+  static Found combine(
+      Call call, Query.Metrics query, MetricSteps steps, Function<Query.Metrics, Found> functions) {
     Set<String> warnings = new LinkedHashSet<>();
     List<Optional<Truncation>> truncations = new ArrayList<>();
     Map<String, IntervalTally> intervals = new LinkedHashMap<>();
@@ -55,30 +68,37 @@ public final class CachedTraceql {
         SeriesSplice.refine(
             query.expression(),
             function -> {
-              Query.Metrics alone = new Query.Metrics(function, query.hints());
-              Found found = series(call, alone, steps, exemplars);
+              Found found = functions.apply(new Query.Metrics(function, query.hints()));
               warnings.addAll(found.warnings());
               truncations.add(found.truncation());
               found.intervals().forEach(tally -> intervals.putIfAbsent(tally.stage(), tally));
               return found.series();
             },
             call.budget());
-    return TraceMetrics.response(
-        call,
-        request,
-        query,
-        new Found(
-            steps,
-            series,
-            List.copyOf(intervals.values()),
-            List.copyOf(warnings),
-            Truncation.ofAll(truncations.stream())));
+    return new Found(
+        steps,
+        series,
+        List.copyOf(intervals.values()),
+        List.copyOf(warnings),
+        Truncation.ofAll(truncations.stream()));
   }
 
-  private Found series(Call call, Query.Metrics query, MetricSteps steps, int exemplars) {
+  /** Evaluates one function, in parts wherever that lets the next call continue. */
+  Found resumable(Call call, Query.Metrics function, MetricSteps steps, int exemplars) {
+    TimeRange range = TimeRange.closed(steps.startUnixNanos(), steps.endUnixNanos());
+    Supplier<Found> plain =
+        () -> new TraceMetrics(shards).evaluate(call, function, steps, range, exemplars);
+    return cache.isBypassed(call)
+        ? plain.get()
+        : ResultCache.withFallback(
+            call, () -> series(call, function, steps, exemplars, true), plain);
+  }
+
+  private Found series(
+      Call call, Query.Metrics query, MetricSteps steps, int exemplars, boolean splitsTraces) {
     Optional<TraceqlWindow> window =
         exemplars == 0
-            ? TraceqlWindow.of(new TraceMetrics(shards), call, query, steps)
+            ? TraceqlWindow.of(shards, call, query, steps, splitsTraces)
             : Optional.empty();
     if (window.isPresent()) {
       return cache.get(call, ChangedStore.TRACES, window.get()).found();

@@ -94,8 +94,9 @@ public final class Estimator {
       Duration trial = config.exactTime.dividedBy(TRIAL_DIVISOR);
       Duration rest = config.exactTime.minus(trial);
       tryExact(trial, true);
-      long length = range.endUnixNanos() - range.startUnixNanos();
-      boolean isOnPace = exactFrom() <= range.endUnixNanos() - length / TRIAL_DIVISOR;
+      long lengthOnPace =
+          range.endUnixNanos() / TRIAL_DIVISOR - range.startUnixNanos() / TRIAL_DIVISOR;
+      boolean isOnPace = exactFrom() <= range.endUnixNanos() - lengthOnPace;
       if (!isDone() && isOnPace) {
         tryExact(rest, true);
       }

@@ -216,6 +216,7 @@ final class TraceqlSteps implements SteppedQuery<Found> {
     for (SpanMetricSeries series : found.series()) {
       bytes += SERIES_BYTES + (long) Double.BYTES * series.values().length;
       bytes += (long) Long.BYTES * series.valueCounts().length;
+      bytes += 2L * Double.BYTES * series.bounds().lower().length;
       bytes += (long) EXEMPLAR_BYTES * series.exemplars().size();
       for (Label label : series.labels()) {
         bytes += LABEL_BYTES;

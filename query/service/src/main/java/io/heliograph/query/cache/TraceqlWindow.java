@@ -3,10 +3,12 @@ package io.heliograph.query.cache;
 import com.google.common.collect.Range;
 import com.google.common.collect.RangeSet;
 import io.heliograph.query.call.Call;
+import io.heliograph.query.shard.Shards;
 import io.heliograph.query.traceql.TraceMetrics;
 import io.heliograph.query.traceql.TraceMetrics.EncodedPartial;
 import io.heliograph.query.traceql.TraceMetrics.Found;
 import io.heliograph.storage.budget.Truncation;
+import io.heliograph.storage.change.DataChanges;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.traceql.metrics.MetricSteps;
 import io.heliograph.traceql.metrics.SpanSeriesQuery;
@@ -32,7 +34,7 @@ final class TraceqlWindow implements SteppedQuery<TraceqlWindow.Result> {
   /** The series of a window, and the partial results that they were merged from. */
   record Result(Found found, Map<Range<Long>, EncodedPartial> parts) {}
 
-  private final TraceMetrics metrics;
+  private final Shards shards;
   private final Call call;
   private final Query.Metrics query;
   private final String text;
@@ -43,12 +45,8 @@ final class TraceqlWindow implements SteppedQuery<TraceqlWindow.Result> {
   private boolean isRetry;
 
   private TraceqlWindow(
-      TraceMetrics metrics,
-      Call call,
-      Query.Metrics query,
-      MetricSteps window,
-      WindowBuckets buckets) {
-    this.metrics = metrics;
+      Shards shards, Call call, Query.Metrics query, MetricSteps window, WindowBuckets buckets) {
+    this.shards = shards;
     this.call = call;
     this.query = query;
     this.text = Printer.print(query);
@@ -59,16 +57,29 @@ final class TraceqlWindow implements SteppedQuery<TraceqlWindow.Result> {
   /**
    * Empty unless the query has one long step, and each span counts independently of its trace. An
    * exact quantile has no partial results that could be kept.
+   *
+   * @param splitsTraces also accepts queries of whole traces, which are slower in parts
    */
   static Optional<TraceqlWindow> of(
-      TraceMetrics metrics, Call call, Query.Metrics query, MetricSteps steps) {
+      Shards shards, Call call, Query.Metrics query, MetricSteps steps, boolean splitsTraces) {
     if (steps.count() > 1
-        || SpanSeriesQuery.needsWholeTraces(query)
+        || (SpanSeriesQuery.needsWholeTraces(query) && !(splitsTraces && addsUp(query, steps)))
         || SpanSeriesQuery.isExact(query)) {
       return Optional.empty();
     }
     return WindowBuckets.of(steps.startUnixNanos(), steps.endUnixNanos())
-        .map(buckets -> new TraceqlWindow(metrics, call, query, steps, buckets));
+        .map(buckets -> new TraceqlWindow(shards, call, query, steps, buckets));
+  }
+
+  /** Whether a part finds its traces by its own counted spans. */
+  private static boolean addsUp(Query.Metrics query, MetricSteps steps) {
+    SpanSeriesQuery compiled = SpanSeriesQuery.compile(query, steps, 0);
+    return compiled.candidates().equals(compiled.countedSpans());
+  }
+
+  @Override
+  public RangeSet<Long> affectedTimes(DataChanges changes, StepTimes cached) {
+    return new TraceqlSteps(shards, call, query, window, 0).affectedTimes(changes, cached);
   }
 
   @Override
@@ -147,7 +158,7 @@ final class TraceqlWindow implements SteppedQuery<TraceqlWindow.Result> {
   private EncodedPartial scan(Range<Long> part) {
     long reservedBytes = call.budget().reservedBytes();
     TimeRange starts = TimeRange.closed(part.lowerEndpoint(), part.upperEndpoint());
-    EncodedPartial partial = metrics.partial(call, query, window, starts);
+    EncodedPartial partial = new TraceMetrics(shards).partial(call, query, window, starts);
     call.budget().releaseAbove(reservedBytes);
     call.budget().reserve(partial.encoded().length());
     // The older parts are unread, wherever this scan stopped.

@@ -4,6 +4,7 @@ import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.codec.ShardCodecs;
 import io.heliograph.storage.count.AttributeKey;
 import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.sample.Sample;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.storage.view.StorageTotals;
 import io.heliograph.tracestore.catalogue.AttributeValueCount;
@@ -13,6 +14,7 @@ import io.heliograph.tracestore.catalogue.RedRequest;
 import io.heliograph.tracestore.catalogue.RedSums;
 import io.heliograph.tracestore.catalogue.ServiceCount;
 import io.heliograph.tracestore.red.StepSums;
+import java.util.Optional;
 
 /** The per-shard calls that list and sum spans. None of them needs whole traces. */
 final class CatalogueCalls {
@@ -24,6 +26,14 @@ final class CatalogueCalls {
   record Keys(Listing<AttributeKey> listing) {}
 
   record Values(Listing<AttributeValueCount> listing) {}
+
+  record KeySample(KeyRequest request, long rows) {}
+
+  record SampledKeys(Optional<FromSample<Listing<AttributeKey>>> found) {}
+
+  record ValueSample(AttributeValueRequest request, long rows) {}
+
+  record SampledValues(Optional<FromSample<Listing<AttributeValueCount>>> found) {}
 
   record Sum(RedRequest request) {}
 
@@ -59,6 +69,49 @@ final class CatalogueCalls {
           Values.class,
           (shard, call, request) ->
               new Values(shard.traces().attributeValues(call.scope(), request, call.budget())));
+
+  static final ShardCall<KeySample, SampledKeys> SAMPLED_KEYS =
+      ShardCall.of(
+          "traces.attributeKeysSample",
+          KeySample.class,
+          SampledKeys.class,
+          (shard, call, keys) ->
+              new SampledKeys(
+                  FromSample.read(
+                      shard,
+                      shard.traces(),
+                      call,
+                      keys.request.range,
+                      keys.rows,
+                      Sample.Unit.ROWS,
+                      spans ->
+                          spans
+                              .store()
+                              .attributeKeys(
+                                  call.scope(),
+                                  keys.request.range,
+                                  keys.request.filter,
+                                  call.budget()))));
+
+  static final ShardCall<ValueSample, SampledValues> SAMPLED_VALUES =
+      ShardCall.of(
+          "traces.attributeValuesSample",
+          ValueSample.class,
+          SampledValues.class,
+          (shard, call, values) ->
+              new SampledValues(
+                  FromSample.read(
+                      shard,
+                      shard.traces(),
+                      call,
+                      values.request.range(),
+                      values.rows,
+                      Sample.Unit.ROWS,
+                      spans ->
+                          spans
+                              .store()
+                              .attributeValues(
+                                  call.scope(), values.request, spans::weights, call.budget()))));
 
   static final ShardCall<Sum, RedSums> SUMS =
       ShardCall.of(

@@ -56,6 +56,8 @@ public final class Traces {
           CatalogueCalls.SERVICES,
           CatalogueCalls.KEYS,
           CatalogueCalls.VALUES,
+          CatalogueCalls.SAMPLED_KEYS,
+          CatalogueCalls.SAMPLED_VALUES,
           CatalogueCalls.SUMS,
           CatalogueCalls.HOLDINGS);
 
@@ -129,12 +131,36 @@ public final class Traces {
         request.limit());
   }
 
+  /** The keys in a sample of some rows in each shard; see {@link FromSample#merge}. */
+  public Optional<FromSample<Listing<AttributeKey>>> sampledKeys(
+      Call call, TimeRange range, Filter filter, long rows) {
+    var request = new CatalogueCalls.KeySample(new CatalogueCalls.KeyRequest(range, filter), rows);
+    return FromSample.merge(
+        shards.allIfKnown(call, CatalogueCalls.SAMPLED_KEYS, request),
+        CatalogueCalls.SampledKeys::found,
+        all -> merge(call, all, keys -> AttributeKeys.merge(keys, call.budget())));
+  }
+
+  /** As {@link #sampledKeys}, for values. Their counts are estimates. */
+  public Optional<FromSample<Listing<AttributeValueCount>>> sampledValues(
+      Call call, AttributeValueRequest request, long rows) {
+    return FromSample.merge(
+        shards.allIfKnown(
+            call, CatalogueCalls.SAMPLED_VALUES, new CatalogueCalls.ValueSample(request, rows)),
+        CatalogueCalls.SampledValues::found,
+        all -> AttributeValues.top(merge(call, all, AttributeValues::merge), request.limit()));
+  }
+
   private static <R, T> Listing<T> merge(
       Call call,
       Partials<R> partials,
       Function<R, Listing<T>> listing,
       Function<Stream<T>, List<T>> merge) {
-    List<Listing<T>> all = partials.values().stream().map(listing).toList();
+    return merge(call, partials.values().stream().map(listing).toList(), merge);
+  }
+
+  private static <T> Listing<T> merge(
+      Call call, List<Listing<T>> all, Function<Stream<T>, List<T>> merge) {
     return new Listing<>(
         all.size() == 1
             ? all.getFirst().entries()

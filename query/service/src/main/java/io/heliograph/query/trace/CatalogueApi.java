@@ -1,5 +1,6 @@
 package io.heliograph.query.trace;
 
+import com.google.common.collect.Lists;
 import io.heliograph.api.v1.ListAttributeKeysRequest;
 import io.heliograph.api.v1.ListAttributeKeysResponse;
 import io.heliograph.api.v1.ListAttributeValuesRequest;
@@ -8,6 +9,7 @@ import io.heliograph.api.v1.ListOperationsRequest;
 import io.heliograph.api.v1.ListOperationsResponse;
 import io.heliograph.api.v1.ListServicesRequest;
 import io.heliograph.api.v1.ListServicesResponse;
+import io.heliograph.query.cache.EstimatedSpans;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
@@ -17,10 +19,9 @@ import io.heliograph.query.filter.FilteredItem;
 import io.heliograph.query.spans.Traces;
 import io.heliograph.query.trace.red.RedApi;
 import io.heliograph.query.traceql.Queries;
-import io.heliograph.storage.count.AttributeKey;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
-import io.heliograph.tracestore.catalogue.AttributeValueCount;
+import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.catalogue.AttributeValueRequest;
 import io.heliograph.tracestore.catalogue.Listing;
 import io.heliograph.tracestore.catalogue.OperationCount;
@@ -34,8 +35,10 @@ final class CatalogueApi {
 
   private final Traces traces;
   private final RedApi red;
+  private final EstimatedSpans estimated;
 
-  CatalogueApi(Traces traces) {
+  CatalogueApi(Traces traces, EstimatedSpans estimated) {
+    this.estimated = estimated;
     this.traces = traces;
     this.red = new RedApi(traces);
   }
@@ -70,15 +73,19 @@ final class CatalogueApi {
   }
 
   ListAttributeKeysResponse attributeKeys(Call call, ListAttributeKeysRequest request) {
-    Listing<AttributeKey> found =
-        traces.attributeKeys(
-            call,
-            ApiConversions.range(request.getRange(), "range"),
-            Queries.conditions(request.getQuery()));
-    return ListAttributeKeysResponse.newBuilder()
-        .setStatistics(ApiConversions.statistics(found.outcome()))
-        .addAllKeys(AttributeKeyMessages.messages(found.entries()))
-        .build();
+    TimeRange range = ApiConversions.range(request.getRange(), "range");
+    Filter filter = Queries.conditions(request.getQuery());
+    return estimated.listing(
+        call,
+        request.getAccuracy(),
+        range,
+        () -> traces.attributeKeys(call, range, filter),
+        rows -> traces.sampledKeys(call, range, filter, rows),
+        (keys, statistics) ->
+            ListAttributeKeysResponse.newBuilder()
+                .setStatistics(statistics)
+                .addAllKeys(AttributeKeyMessages.messages(keys))
+                .build());
   }
 
   ListAttributeValuesResponse attributeValues(Call call, ListAttributeValuesRequest request) {
@@ -90,14 +97,18 @@ final class CatalogueApi {
             request.getContains(),
             ApiErrors.limit(
                 "limit", request.getLimit(), DEFAULT_VALUES, AttributeValueRequest.LIMIT_MAX));
-    Listing<AttributeValueCount> found = traces.attributeValues(call, values);
-    ListAttributeValuesResponse.Builder response =
-        ListAttributeValuesResponse.newBuilder()
-            .setStatistics(ApiConversions.statistics(found.outcome()));
-    found
-        .entries()
-        .forEach(entry -> response.addValues(TraceMessages.value(values.field(), entry)));
-    return response.build();
+    return estimated.listing(
+        call,
+        request.getAccuracy(),
+        values.range(),
+        () -> traces.attributeValues(call, values),
+        rows -> traces.sampledValues(call, values, rows),
+        (found, statistics) ->
+            ListAttributeValuesResponse.newBuilder()
+                .setStatistics(statistics)
+                .addAllValues(
+                    Lists.transform(found, entry -> TraceMessages.value(values.field(), entry)))
+                .build());
   }
 
   private static Filter filter(ListAttributeValuesRequest request) {

@@ -17,7 +17,7 @@ import io.heliograph.api.v1.RankSpansResponse;
 import io.heliograph.api.v1.SearchTracesRequest;
 import io.heliograph.api.v1.SearchTracesResponse;
 import io.heliograph.api.v1.TraceServiceGrpc;
-import io.heliograph.query.cache.CachedTraceql;
+import io.heliograph.query.cache.EstimatedSpans;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
@@ -64,12 +64,12 @@ public final class TraceApi implements BindableService {
   private final Traces traces;
   private final CallRunner calls;
   private final TraceAnalysis analysis;
-  private final CachedTraceql metrics;
+  private final EstimatedSpans estimated;
 
   private TraceApi(QueryContext context) {
     this.traces = context.traces();
     this.calls = context.calls();
-    this.metrics = context.traceql();
+    this.estimated = new EstimatedSpans(context.estimator(), context.traceql(), context.shards());
     this.analysis = new TraceAnalysis(traces);
   }
 
@@ -87,7 +87,7 @@ public final class TraceApi implements BindableService {
 
   @Override
   public ServerServiceDefinition bindService() {
-    CatalogueApi lists = new CatalogueApi(traces);
+    CatalogueApi lists = new CatalogueApi(traces, estimated);
     RedApi red = new RedApi(traces);
     return new Rpcs(calls, TraceServiceGrpc.getServiceDescriptor())
         .stream(Rpcs.encoded(TraceServiceGrpc.getGetTraceMethod()), this::trace).stream(
@@ -108,7 +108,7 @@ public final class TraceApi implements BindableService {
             .unary(TraceServiceGrpc.getListAttributeValuesMethod(), lists::attributeValues)
             .unary(TraceServiceGrpc.getGetOperationMetricsMethod(), red::operations)
             .unary(TraceServiceGrpc.getGetServiceGraphMethod(), red::graph)
-            .unary(TraceServiceGrpc.getQueryTraceMetricsMethod(), metrics::execute)
+            .unary(TraceServiceGrpc.getQueryTraceMetricsMethod(), estimated::metrics)
             .build();
   }
 

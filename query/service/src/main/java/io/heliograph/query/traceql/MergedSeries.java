@@ -1,6 +1,7 @@
 package io.heliograph.query.traceql;
 
 import io.heliograph.storage.budget.Truncation;
+import io.heliograph.traceql.metrics.MetricSteps;
 import io.heliograph.traceql.metrics.SeriesAccumulator;
 import java.util.List;
 import java.util.Optional;
@@ -11,10 +12,14 @@ import java.util.Optional;
  * @param warnings empty if every shard that responded read all its spans
  * @param truncation the start times that all shards read, if a limit stopped one
  */
-record MergedSeries(
+public record MergedSeries(
     SeriesAccumulator total, List<String> warnings, Optional<Truncation> truncation) {
 
   MergedSeries(SeriesAccumulator total, List<String> warnings) {
     this(total, warnings, Truncation.of(warnings));
+  }
+
+  public TraceMetrics.Found found(MetricSteps steps) {
+    return new TraceMetrics.Found(steps, total.series(), total.intervals(), warnings, truncation);
   }
 }

@@ -28,6 +28,10 @@ final class SpanSource implements SpanColumnTable {
     this.resolver = new SpanResolver(page);
   }
 
+  SpanPage page() {
+    return page;
+  }
+
   @Override
   public int rowCount() {
     return page.rowCount();

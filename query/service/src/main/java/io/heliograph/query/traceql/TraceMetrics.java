@@ -16,6 +16,7 @@ import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.query.spancopy.ShardCopySources;
 import io.heliograph.query.spancopy.SpanCopyCalls;
+import io.heliograph.query.spans.FromSample;
 import io.heliograph.storage.LogEnds;
 import io.heliograph.storage.aggregate.Aggregation;
 import io.heliograph.storage.aggregate.StepGrid;
@@ -23,6 +24,7 @@ import io.heliograph.storage.budget.Truncation;
 import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.storage.page.Bytes;
+import io.heliograph.storage.sample.Sample;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.traceql.metrics.CoveredSeries;
 import io.heliograph.traceql.metrics.Exemplar;
@@ -32,6 +34,8 @@ import io.heliograph.traceql.metrics.SeriesAccumulator;
 import io.heliograph.traceql.metrics.SpanMetricSeries;
 import io.heliograph.traceql.metrics.SpanSeriesQuery;
 import io.heliograph.traceql.syntax.Query;
+import io.heliograph.traceql.table.SpanColumnTable;
+import io.heliograph.tracestore.SampledSpans;
 import io.heliograph.tracestore.TraceStore;
 import io.heliograph.tracestore.page.SpanParts;
 import io.heliograph.tracestore.read.ReadOutcome;
@@ -42,6 +46,7 @@ import io.heliograph.tracestore.search.SpanScan.Extent;
 import io.heliograph.tracestore.search.StepScan;
 import io.heliograph.tracestore.span.SpanId;
 import io.heliograph.tracestore.span.TraceId;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -78,6 +83,10 @@ public final class TraceMetrics {
   /** A later pass of an exact query. */
   record Pass(Scan scan, Bytes plan) {}
 
+  record SampleScan(Scan scan, long rows) {}
+
+  record SampleScanned(Optional<FromSample<Scanned>> found) {}
+
   private static final ShardCall<Scan, Scanned> SCAN =
       ShardCall.of(
               "traces.metrics", Scan.class, Scanned.class, PartialSeries.CODECS, TraceMetrics::scan)
@@ -92,7 +101,16 @@ public final class TraceMetrics {
               TraceMetrics::pass)
           .after((shard, pass) -> SpanCopyCalls.reached(shard, pass.scan.pinned()));
 
-  public static final List<ShardMethod> SHARD_METHODS = List.of(SCAN, PASS);
+  private static final ShardCall<SampleScan, SampleScanned> SAMPLE =
+      ShardCall.of(
+              "traces.metricsSample",
+              SampleScan.class,
+              SampleScanned.class,
+              PartialSeries.CODECS,
+              TraceMetrics::sample)
+          .after((shard, sample) -> SpanCopyCalls.reached(shard, sample.scan.pinned()));
+
+  public static final List<ShardMethod> SHARD_METHODS = List.of(SCAN, PASS, SAMPLE);
 
   private final Shards shards;
 
@@ -150,13 +168,25 @@ public final class TraceMetrics {
               .toList();
       return new Found(steps, exact.series(), exact.intervals(), warnings, truncation);
     }
-    MergedSeries merged = scanShards(call, metrics, steps, range, exemplars);
-    return new Found(
-        steps,
-        merged.total().series(),
-        merged.total().intervals(),
-        merged.warnings(),
-        merged.truncation());
+    return scanShards(call, metrics, steps, range, exemplars).found(steps);
+  }
+
+  /** Estimates a query from a sample of some rows in each shard; see {@link FromSample#merge}. */
+  public Optional<FromSample<MergedSeries>> estimate(
+      Call call, Query.Metrics metrics, MetricSteps steps, int exemplars, long rows) {
+    TimeRange range = TimeRange.closed(steps.startUnixNanos(), steps.endUnixNanos());
+    Scan scan = new Scan(metrics, steps, range, exemplars, pin(call, metrics));
+    return FromSample.merge(
+        shards.allIfKnown(call, SAMPLE, new SampleScan(scan, rows)),
+        SampleScanned::found,
+        all ->
+            merge(all, () -> scan.compile().sampleAccumulator(_ -> new long[0], 1, call.budget())));
+  }
+
+  private Optional<LogEnds> pin(Call call, Query.Metrics metrics) {
+    return SpanSeriesQuery.needsWholeTraces(metrics)
+        ? ShardCopySources.pin(shards, call)
+        : Optional.empty();
   }
 
   private ExactPasses.Scans exactScans(Call call, Scan scan) {
@@ -206,16 +236,7 @@ public final class TraceMetrics {
 
   private MergedSeries scanShards(
       Call call, Query.Metrics metrics, MetricSteps steps, TimeRange range, int exemplars) {
-    Scan scan =
-        new Scan(
-            metrics,
-            steps,
-            range,
-            exemplars,
-            SpanSeriesQuery.needsWholeTraces(metrics)
-                ? ShardCopySources.pin(shards, call)
-                : Optional.empty());
-    return scanShards(call, scan);
+    return scanShards(call, new Scan(metrics, steps, range, exemplars, pin(call, metrics)));
   }
 
   private MergedSeries scanShards(Call call, Scan scan) {
@@ -232,21 +253,69 @@ public final class TraceMetrics {
 
   private static Scanned scan(LocalShard shard, Call call, Scan request) {
     SpanSeriesQuery query = request.compile();
-    return scan(shard, call, request, query, () -> query.accumulator(call.budget()));
+    return scan(
+        store(shard, call, request), call, request, query, () -> query.accumulator(call.budget()));
   }
 
   private static Scanned pass(LocalShard shard, Call call, Pass request) {
     SpanSeriesQuery query = request.scan.compile();
-    return scan(shard, call, request.scan, query, query.accumulators(request.plan, call.budget()));
+    return scan(
+        store(shard, call, request.scan),
+        call,
+        request.scan,
+        query,
+        query.accumulators(request.plan, call.budget()));
+  }
+
+  private static SampleScanned sample(LocalShard shard, Call call, SampleScan request) {
+    Scan scan = request.scan;
+    SpanSeriesQuery query = scan.compile();
+    Sample.Unit unit = query.needsWholeTraces() ? Sample.Unit.TRACES : Sample.Unit.ROWS;
+    return new SampleScanned(
+        FromSample.read(
+            shard,
+            store(shard, call, scan),
+            call,
+            scan.range,
+            request.rows,
+            unit,
+            spans ->
+                scan(
+                    spans.store(),
+                    call,
+                    scan,
+                    query,
+                    () ->
+                        query.sampleAccumulator(
+                            table -> weights(spans, table),
+                            spans.sample().weightMax(),
+                            call.budget()))));
+  }
+
+  private static long[] weights(SampledSpans spans, SpanColumnTable table) {
+    Optional<long[]> stored =
+        table instanceof SpanSource source ? spans.weights(source.page()) : Optional.empty();
+    return stored.orElseGet(() -> {
+      long[] weights = new long[table.rowCount()];
+      for (int trace = 0; trace < table.traceCount(); trace++) {
+        long weight =
+            table instanceof JoinedSource joined ? spans.weight(joined.spans().traceId(trace)) : 1;
+        Arrays.fill(weights, table.firstRow(trace), table.firstRow(trace + 1), weight);
+      }
+      return weights;
+    });
+  }
+
+  private static TraceStore store(LocalShard shard, Call call, Scan scan) {
+    return ShardCopySources.forScans(shard, call, scan.pinned());
   }
 
   private static Scanned scan(
-      LocalShard shard,
+      TraceStore store,
       Call call,
       Scan request,
       SpanSeriesQuery query,
       Supplier<SeriesAccumulator> partials) {
-    TraceStore store = ShardCopySources.forScans(shard, call, request.pinned());
     SeriesJoin join = SeriesJoin.of(query, partials).orElse(null);
     if (join != null) {
       var scan =
@@ -365,6 +434,12 @@ public final class TraceMetrics {
     for (int step = 0; step < values.length; step++) {
       if (!Double.isNaN(values[step])) {
         message.addTimesUnixNano(steps.unixNanos(step)).addValues(values[step]);
+        if (series.bounds().isPresent()) {
+          message
+              .getConfidenceBuilder()
+              .addLower(series.bounds().lower()[step])
+              .addUpper(series.bounds().upper()[step]);
+        }
         if (valueCounts.length > 0) {
           message.addValueCounts(valueCounts[step]);
         }

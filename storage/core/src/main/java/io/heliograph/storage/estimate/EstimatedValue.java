@@ -6,7 +6,7 @@ package io.heliograph.storage.estimate;
  * <p>The usual interval, the value plus or minus two standard deviations, fails for few units: one
  * unit of weight 100 gives -95 to 295, although the true count exceeds 295 in many cases. So the
  * bounds are quantiles of gamma distributions (Fay and Feuer), and the upper one assumes that the
- * sample has just missed one more of its largest units. The same unit gives 1 to 554, and 400 of
+ * sample has just missed one more of its largest units. The same unit gives 1 to 552, and 400 of
  * them give 36,200 to 44,100.
  */
 public record EstimatedValue(double value, double lower, double upper) {
