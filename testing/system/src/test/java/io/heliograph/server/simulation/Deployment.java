@@ -81,6 +81,9 @@ final class Deployment implements AutoCloseable {
     production.set(
         "auth.admin-token-file",
         Files.writeString(directory.resolve("admin.token"), ADMIN_TOKEN).toString());
+    // Each page gets a sample, and a request that allows an estimate reads it.
+    production.set("storage.sample-rows", "1");
+    production.set("query.estimate-after", "0s");
     // These only make a run cheaper.
     production.set("auth.audit-queries", "false");
     production.set("drain-timeout", "10ms");
@@ -226,6 +229,11 @@ final class Deployment implements AutoCloseable {
     stop();
     isKilled = false;
     FileLinks.deleteTree(disks());
+  }
+
+  /** The directories of the running servers. */
+  List<Path> runningDisks() {
+    return servers.keySet().stream().map(this::diskOf).toList();
   }
 
   private Path disks() {

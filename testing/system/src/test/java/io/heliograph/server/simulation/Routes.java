@@ -12,6 +12,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.heliograph.api.definition.ApiMethod;
 import io.heliograph.api.definition.ApiServices;
+import io.heliograph.api.v1.Accuracy;
 import io.heliograph.api.v1.RpcPermission;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.server.ReflectedGrpc;
@@ -244,8 +245,18 @@ final class Routes {
     if (range != null && !STEPWISE.contains(rpc.definition().getName())) {
       request.setField(range, allTime);
     }
+    String response = call(rpc, request.build());
+    FieldDescriptor accuracy = request.getDescriptorForType().findFieldByName("accuracy");
+    if (accuracy == null) {
+      return response;
+    }
+    request.setField(accuracy, Accuracy.ACCURACY_ESTIMATE.getValueDescriptor());
+    return response + call(rpc, request.build());
+  }
+
+  private String call(ApiMethod rpc, Message request) {
     return client
-        .call(rpc, request.build())
+        .call(rpc, request)
         .map(message -> message.toByteString().toString(ISO_8859_1))
         .collect(joining());
   }

@@ -1,6 +1,8 @@
 package io.heliograph.server.simulation;
 
+import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.Maps;
 import io.heliograph.ingestlog.Signal;
@@ -8,11 +10,14 @@ import io.heliograph.server.simulation.AlertOperations.AlertOnNewErrors;
 import io.heliograph.server.simulation.AlertOperations.OpenIncident;
 import io.heliograph.server.simulation.Batch.Category;
 import io.heliograph.server.simulation.DataOperations.Send;
+import io.heliograph.server.simulation.RemovalOperations.Delete;
 import io.heliograph.server.simulation.RetentionOperations.PassTime;
 import io.heliograph.server.simulation.ServerOperations.SetLanes;
 import io.heliograph.testkit.Rounds;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -40,6 +45,26 @@ class SimulationIT {
   void alert_is_notified_while_a_store_with_several_lanes_lags() {
     Simulation.SINGLE_SERVER.run(
         new SetLanes(3), new Send(1, Category.AUDIT, "0s"), new StoreLags(Signal.TRACES, false));
+  }
+
+  /** A sample has about half of these batches. */
+  @Test
+  void samples_have_text_until_it_is_deleted() throws Exception {
+    try (World world = new World(Optional.empty())) {
+      world.start();
+      for (int batch = 1; batch <= 6; batch++) {
+        new Send(batch, Category.AUDIT, "0s").apply(world);
+      }
+      new PassTime("10d").apply(world);
+      Set<Batch> all = world.model.items.stream().map(item -> item.batch).collect(toSet());
+      Path disk = world.servers.runningDisks().getFirst();
+      assertThatThrownBy(() -> SampleFiles.check(disk, all)).hasMessageContaining("-samples");
+
+      all.forEach(batch -> new Delete(batch.number()).apply(world));
+      world.settle();
+
+      SampleFiles.check(disk, all);
+    }
   }
 
   /** Otherwise the absence of deleted text would prove nothing. */

@@ -102,6 +102,7 @@ final class World implements AutoCloseable {
   void settle() {
     Instant before = now();
     runRounds(ROUNDS_TO_SETTLE);
+    servers.runningDisks().forEach(disk -> SampleFiles.check(disk, model.deletions.keySet()));
     if (bucket.isAvailable()) {
       model.backedUp = before;
     }
