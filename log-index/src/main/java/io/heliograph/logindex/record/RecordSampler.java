@@ -3,6 +3,7 @@ package io.heliograph.logindex.record;
 import io.heliograph.storage.origin.OriginEncoder;
 import io.heliograph.storage.page.ByteHash;
 import io.heliograph.storage.page.PageReader;
+import io.heliograph.storage.page.ValueGroups;
 import io.heliograph.storage.sample.Importance;
 import io.heliograph.storage.sample.Inclusion;
 import io.heliograph.storage.sample.Sampler;
@@ -29,6 +30,8 @@ public final class RecordSampler implements Sampler {
   /** By level, from none to FATAL: its part of the share for severities, if a page has it. */
   private static final double[] LEVEL_PARTS = {0.25, 0.25, 0.25, 0.25, 1, 3, 3};
 
+  private static final int LEVELS = LEVEL_PARTS.length;
+
   private RecordSampler() {}
 
   @Override
@@ -53,20 +56,25 @@ public final class RecordSampler implements Sampler {
   public byte[] boosts(PageReader columns) {
     RecordPage page = new RecordPage(columns);
     long[] severities = page.severities().toArray();
+    ValueGroups services = RecordServices.groups(page);
     int[] levels = new int[severities.length];
-    Arrays.setAll(
-        levels,
-        row ->
-            Math.clamp(
-                Math.ceilDiv(severities[row], NUMBERS_PER_LEVEL), 0, LEVEL_PARTS.length - 1));
-    double[] levelRarity = Importance.rarity(levels);
-    double[] serviceRarity = Importance.rarity(RecordServices.groups(page).groupOfValue());
-    int[] ones = new int[levels.length];
-    Arrays.fill(ones, 1);
-    Importance importance = new Importance(ones);
-    importance.favour(SEVERITY_SHARE, row -> LEVEL_PARTS[levels[row]] * levelRarity[row]);
-    importance.favour(SERVICE_SHARE, row -> serviceRarity[row]);
-    return importance.boosts(BOOST_MAX);
+    // The records of one service and level have the same boost.
+    int[] classes = new int[levels.length];
+    for (int row = 0; row < levels.length; row++) {
+      levels[row] = Math.clamp(Math.ceilDiv(severities[row], NUMBERS_PER_LEVEL), 0, LEVELS - 1);
+      classes[row] = services.groupOfValue()[row] * LEVELS + levels[row];
+    }
+    int[] levelRows = Importance.count(levels, LEVELS);
+    int[] serviceRows = Importance.count(services.groupOfValue(), services.count());
+    Importance importance = new Importance(Importance.count(classes, services.count() * LEVELS));
+    importance.favour(
+        SEVERITY_SHARE, each -> LEVEL_PARTS[each % LEVELS] / Math.max(1, levelRows[each % LEVELS]));
+    importance.favour(SERVICE_SHARE, each -> 1.0 / Math.max(1, serviceRows[each / LEVELS]));
+    byte[] boosts = new byte[classes.length];
+    for (int row = 0; row < boosts.length; row++) {
+      boosts[row] = importance.boost(classes[row], BOOST_MAX);
+    }
+    return boosts;
   }
 
   @Override

@@ -84,8 +84,9 @@ public final class SpanSampler implements Sampler {
     int[] serviceOfResource = page.services().entryCodes();
     int[] services = page.resources().toInts();
     Arrays.setAll(services, row -> serviceOfResource[services[row]]);
-    double[] serviceRarity = Importance.rarity(services);
-    double[] nameRarity = Importance.rarity(page.names().entryCodes());
+    int[] names = page.names().entryCodes();
+    int[] serviceSpans = Importance.count(services, page.services().entryCount());
+    int[] nameSpans = Importance.count(names, page.names().entryCount());
 
     double[] failures = new double[sizes.length];
     double[] longest = new double[sizes.length];
@@ -94,17 +95,21 @@ public final class SpanSampler implements Sampler {
       for (int end = row + sizes[trace]; row < end; row++) {
         failures[trace] += errors.contains(row) ? 1 : 0;
         longest[trace] = Math.max(longest[trace], (double) durations[row]);
-        rarity[trace] += serviceRarity[row] + nameRarity[row];
+        rarity[trace] += 1.0 / serviceSpans[services[row]] + 1.0 / nameSpans[names[row]];
       }
     }
     Importance importance = new Importance(sizes);
     importance.favour(FAILURE_SHARE, trace -> failures[trace] / Math.sqrt(sizes[trace]));
     importance.favour(DURATION_SHARE, trace -> longest[trace] / Math.sqrt(sizes[trace]));
     importance.favour(RARITY_SHARE, trace -> rarity[trace] / Math.sqrt(sizes[trace]));
+    byte[] boosts = new byte[page.rowCount()];
     for (int trace = 0; trace < sizes.length; trace++) {
       importance.atLeast(trace, Math.min(LARGE_FACTOR_MAX, Math.sqrt(sizes[trace] / LARGE_SPANS)));
+      RowRange rows = traces.rows(trace);
+      Arrays.fill(
+          boosts, rows.from(), rows.to(), importance.boost(trace, Inclusion.TRACE_BOOST_MAX));
     }
-    return importance.boosts(Inclusion.TRACE_BOOST_MAX);
+    return boosts;
   }
 
   @Override

@@ -4,7 +4,8 @@ import java.util.Arrays;
 import java.util.function.IntToDoubleFunction;
 
 /**
- * Divides a page's part of the sample among its units. Confined to one thread.
+ * Divides a page's part of the sample among its <i>units</i>: traces, or classes of similar log
+ * records. Confined to one thread.
  *
  * <p>A fixed factor for failures would let the sample grow by that factor during an outage. Each
  * property gets a fixed <i>share</i> of further rows instead, which the units divide in proportion
@@ -46,15 +47,13 @@ public final class Importance {
     }
   }
 
-  /** For each row, 1 divided by the number of rows in its group. Groups are numbered from 0. */
-  public static double[] rarity(int[] groups) {
-    int[] sizes = new int[Arrays.stream(groups).max().orElse(0) + 1];
-    for (int group : groups) {
-      sizes[group]++;
+  /** The number of rows in each group, given the group of each row. */
+  public static int[] count(int[] groupOfRow, int groups) {
+    int[] counts = new int[groups];
+    for (int group : groupOfRow) {
+      counts[group]++;
     }
-    double[] rarity = new double[groups.length];
-    Arrays.setAll(rarity, row -> 1.0 / sizes[groups[row]]);
-    return rarity;
+    return counts;
   }
 
   /** Raises the factor of a unit, outside the shares. */
@@ -62,16 +61,8 @@ public final class Importance {
     factors[unit] = Math.max(factors[unit], factor);
   }
 
-  /** For each row, the binary logarithm of its unit's factor, rounded down. */
-  public byte[] boosts(int max) {
-    byte[] boosts = new byte[Arrays.stream(rowCounts).sum()];
-    int row = 0;
-    for (int unit = 0; unit < factors.length; unit++) {
-      byte boost = (byte) Math.min(max, Math.getExponent(factors[unit]));
-      for (int end = row + rowCounts[unit]; row < end; row++) {
-        boosts[row] = boost;
-      }
-    }
-    return boosts;
+  /** The binary logarithm of a unit's factor, rounded down. */
+  public byte boost(int unit, int max) {
+    return (byte) Math.min(max, Math.getExponent(factors[unit]));
   }
 }

@@ -32,7 +32,7 @@ public interface Sampler {
   /** The {@linkplain Inclusion#unit unit} of each row. */
   long[] units(PageReader page);
 
-  /** The {@linkplain Importance#boosts boost} of each row. It must not depend on the units. */
+  /** The {@linkplain Importance#boost boost} of each row. It must not depend on the units. */
   byte[] boosts(PageReader page);
 
   /** Copies the rows with some ascending numbers. */
