@@ -76,7 +76,7 @@ class EstimateRandomizedTest {
           "{} | sum_over_time(duration) by (resource.service.name)",
           "{ name = \"root\" } | avg_over_time(duration)",
           "{} | histogram_over_time(duration)",
-          "{} | quantile_over_time(duration, .1, .5, .9)",
+          "{ name = \"root\" } | quantile_over_time(duration, .5, .9)",
           "{ status = error } << { name = \"root\" } | count_over_time()",
           "{} | count_over_time() by (name) | topk(2)",
           "100 * ({ status = error } | rate()) / ({ duration > 0 } | rate())",
@@ -85,7 +85,7 @@ class EstimateRandomizedTest {
 
   private static final List<String> UNBOUNDED =
       List.of(
-          "{} | quantile_over_time(duration, .99) by (name)",
+          "{} | quantile_over_time(duration, .1, .5, .99) by (name)",
           "{} | max_over_time(duration) by (resource.service.name)",
           "{} | min_over_time(span.size)",
           "{} | sum_over_time(span.size)",
@@ -184,7 +184,7 @@ class EstimateRandomizedTest {
       softly.assertThat(steps.intervals()).as(query).isGreaterThan(40);
       softly.assertThat(steps.share()).as("%s: %s", query, steps).isGreaterThan(0.9);
       if (BOUNDED.contains(query)) {
-        softly.assertThat(steps.medianWidth()).as("%s: %s", query, steps).isLessThan(20);
+        softly.assertThat(steps.medianWidth()).as("%s: %s", query, steps).isLessThan(8);
       }
     }
     System.out.println("COV totals " + totals);

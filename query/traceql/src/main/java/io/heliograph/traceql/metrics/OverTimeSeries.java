@@ -187,7 +187,7 @@ final class OverTimeSeries {
     Map<Integer, SampledCell> byStep = new HashMap<>();
     cellsOfSeries.forEach(series, cell -> byStep.put(cells.second(cell), sampled.cell(cell)));
     byStep.values().removeIf(cell -> cell.count().units() == 0);
-    byStep.values().forEach(all::merge);
+    byStep.values().forEach(all::addStep);
     switch (function.function()) {
       case COUNT, RATE -> {
         double seconds =

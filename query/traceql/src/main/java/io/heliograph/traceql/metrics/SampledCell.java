@@ -35,8 +35,10 @@ final class SampledCell {
   final Counts counts;
   private final Counts variances;
 
-  /** The most unread spans that the spans of one trace in one bucket stand for. */
-  private long largestInBucket;
+  /* For a series: its steps, and the sums of their largest traces. */
+  private int steps;
+  private double largestCounts;
+  private double largestSums;
 
   /* The bucket of the last span, and the weights of its trace's spans there. */
   private int lastBucket;
@@ -63,7 +65,6 @@ final class SampledCell {
       counts.add(bucket, weight);
       variances.add(
           bucket, (weight - 1) * (2 * (isQuantile ? traceWeight : bucketWeight) - weight));
-      largestInBucket = Math.max(largestInBucket, bucketWeight - bucketWeight / weight);
     }
   }
 
@@ -71,7 +72,19 @@ final class SampledCell {
     values.merge(other.values);
     counts.add(other.counts);
     variances.add(other.variances);
-    include(other.min, other.max, other.weightMax, other.largestInBucket);
+    include(other.min, other.max, other.weightMax);
+  }
+
+  /**
+   * Adds a step to the cell that stands for its whole series. A step may have missed its largest
+   * trace, so its margin is at least the mean largest trace of all steps. Their maximum would let
+   * one huge trace widen every step.
+   */
+  void addStep(SampledCell step) {
+    merge(step);
+    steps++;
+    largestCounts += step.count().largest();
+    largestSums += step.values.sum().largest();
   }
 
   void encode(ByteOutput out) {
@@ -81,21 +94,19 @@ final class SampledCell {
     PartialCodec.write(min, out);
     PartialCodec.write(max, out);
     out.varint(weightMax);
-    out.varint(largestInBucket);
   }
 
   void merge(ByteInput in) {
     values.merge(in);
     PartialCodec.addCounts(in, () -> counts);
     PartialCodec.addCounts(in, () -> variances);
-    include(PartialCodec.readDouble(in), PartialCodec.readDouble(in), in.varint(), in.varint());
+    include(PartialCodec.readDouble(in), PartialCodec.readDouble(in), in.varint());
   }
 
-  private void include(double least, double greatest, long weight, long inBucket) {
+  private void include(double least, double greatest, long weight) {
     min = Math.min(min, least);
     max = Math.max(max, greatest);
     weightMax = Math.max(weightMax, weight);
-    largestInBucket = Math.max(largestInBucket, inBucket);
   }
 
   SampledSum count() {
@@ -110,11 +121,11 @@ final class SampledCell {
   /**
    * The value of a function without buckets.
    *
-   * @param series all cells of the series, merged
+   * @param series has received all steps of the series
    */
   EstimatedValue estimate(SampledCell series) {
-    double spans = series.margin(series.count().largest(), 1);
-    double sum = series.margin(series.values.sum().largest(), series.max);
+    double spans = series.margin(series.largestCounts / series.steps, 1);
+    double sum = series.margin(series.largestSums / series.steps, series.max);
     return switch (function) {
       case MIN -> new EstimatedValue(min, NEGATIVE_INFINITY, min);
       case MAX -> new EstimatedValue(max, max, POSITIVE_INFINITY);
@@ -129,12 +140,22 @@ final class SampledCell {
     long count = counts.at(doubling);
     return count == 0
         ? EstimatedValue.exact(Double.NaN)
-        : series.spans(count, variances.at(doubling));
+        : spans(count, variances.at(doubling), doubling, series);
   }
 
-  private EstimatedValue spans(long count, long variance) {
+  /**
+   * A number of spans, with a margin for an unseen trace like those that the series has in a
+   * bucket.
+   */
+  private EstimatedValue spans(long count, long variance, int bucket, SampledCell series) {
+    double typical = Math.min(series.unitIn(bucket), series.largestCounts / series.steps);
     return EstimatedValue.ofSum(
-        (double) count, (double) variance, margin((double) largestInBucket, 1));
+        (double) count, (double) variance, series.margin(Math.max(unitIn(bucket), typical), 1));
+  }
+
+  /** The unread spans that the trace of a random span in a bucket stands for. */
+  private double unitIn(int bucket) {
+    return (double) variances.at(bucket) / counts.at(bucket);
   }
 
   /**
@@ -155,19 +176,20 @@ final class SampledCell {
     double upper = POSITIVE_INFINITY;
     long count = 0;
     long varianceAbove = 0;
-    EstimatedValue above = series.spans(0, 0);
-    EstimatedValue below = series.spans(total, variance);
+
     for (int bucket = counts.to() - 1;
         bucket >= counts.from() && lower == NEGATIVE_INFINITY;
         bucket--) {
       if (counts.at(bucket) > 0) {
+        EstimatedValue above = spans(count, varianceAbove, bucket, series);
+        EstimatedValue below = spans(total - count, variance - varianceAbove, bucket, series);
         if (share * above.upper() < (1 - share) * below.lower()) {
           upper = Buckets.within(bucket, bucket < 0 ? 0 : 1);
         }
         count += counts.at(bucket);
         varianceAbove += variances.at(bucket);
-        above = series.spans(count, varianceAbove);
-        below = series.spans(total - count, variance - varianceAbove);
+        above = spans(count, varianceAbove, bucket, series);
+        below = spans(total - count, variance - varianceAbove, bucket, series);
         if (share * above.lower() > (1 - share) * below.upper()) {
           lower = Buckets.within(bucket, bucket < 0 ? 1 : 0);
         }

@@ -101,7 +101,7 @@ public final class SampledSum {
   /**
    * A sum with a negative or an infinite amount has no bounds.
    *
-   * @param largestNearby the greatest {@link #largest} of comparable sums, such as the other steps
+   * @param largestNearby the typical {@link #largest} of comparable sums, such as the other steps
    *     of a series. A sum of few units may have missed all heavy ones
    */
   public EstimatedValue estimate(double largestNearby) {
