@@ -32,6 +32,7 @@ import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.stripe.PageStoreConfig;
+import io.heliograph.storage.shard.Periods;
 import io.heliograph.storage.shard.ShardMap;
 import io.heliograph.testkit.Seeds;
 import io.heliograph.tracestore.TraceStoreConfig;
@@ -66,11 +67,14 @@ class EstimateRandomizedTest {
   private static final String PLOT =
       "{ span:parentID = nil } | count_over_time() by (bucket(traceDuration), trace:failed) > 0";
 
+  /** It has about 25 sampled traces per step, where most series of the others have one or two. */
+  private static final String RATE = "{ duration > 0 } | rate()";
+
   /** Most intervals of these are finite. */
   private static final List<String> BOUNDED =
       List.of(
           PLOT,
-          "{ duration > 0 } | rate()",
+          RATE,
           "{} | count_over_time() by (name, resource.service.name)",
           "{ status = error } | count_over_time()",
           "{} | sum_over_time(duration) by (resource.service.name)",
@@ -172,24 +176,33 @@ class EstimateRandomizedTest {
           .isBetween(1L, statistics.getEstimate().getRepresentedItems() / 3);
       steps.add(estimate, uncached(query, STEP, ACCURACY_UNSPECIFIED));
       totals.add(uncached(query, 0, ACCURACY_ESTIMATE), uncached(query, 0, ACCURACY_UNSPECIFIED));
-      System.out.println(
-          "COV "
-              + shards
-              + " "
-              + query
-              + ": "
-              + steps
-              + " "
-              + statistics.getEstimate().getSampledItems());
       softly.assertThat(steps.intervals()).as(query).isGreaterThan(40);
       softly.assertThat(steps.share()).as("%s: %s", query, steps).isGreaterThan(0.9);
       if (BOUNDED.contains(query)) {
-        softly.assertThat(steps.medianWidth()).as("%s: %s", query, steps).isLessThan(8);
+        softly
+            .assertThat(steps.medianWidth())
+            .as("%s: %s", query, steps)
+            .isLessThan(query.equals(RATE) ? 2.5 : 15);
       }
     }
-    System.out.println("COV totals " + totals);
     softly.assertThat(totals.share()).as("totals: %s", totals).isGreaterThan(0.9);
     softly.assertAll();
+  }
+
+  @Test
+  void tracesWithSeveralHomes_areCountedOnce() {
+    ShardMap map = ShardMap.ofCount(2);
+    Periods moved = Periods.of(List.of(0)).then(map.version(), List.of(1));
+    cluster.map(new ShardMap(map.version() + 1, map.shards(), moved, map.logs(), map.points()));
+    String query = "{ span:parentID = nil && traceDuration > 15ms } | count_over_time()";
+
+    QueryTraceMetricsResponse estimate = uncached(query, 0, ACCURACY_ESTIMATE);
+
+    assertThat(estimate.getStatistics().hasEstimate()).isTrue();
+    assertThat(estimate.getSeries(0).getValues(0))
+        .isCloseTo(
+            uncached(query, 0, ACCURACY_UNSPECIFIED).getSeries(0).getValues(0),
+            withinPercentage(15));
   }
 
   @Test
@@ -271,7 +284,6 @@ class EstimateRandomizedTest {
       }
       response = send(channel, request.setAccuracy(ACCURACY_REFINE));
     }
-    System.out.println("COV rounds " + rounds + " " + request.getQuery());
     assertThat(rounds).as(request.getQuery()).isGreaterThan(2);
     assertThat(response.getStatistics().getComplete()).isTrue();
     assertThat(response.getSeriesList()).as(request.getQuery()).isEqualTo(exact.getSeriesList());

@@ -218,7 +218,6 @@ public final class Estimator {
     }
 
     private void remember() {
-
       Optional<Sampled<E>> kept =
           estimate.filter(
               sample -> ResultCache.isCacheable(call) && cache.results().fits(sample.sizeBytes()));

@@ -25,11 +25,6 @@ public final class SampledSum {
   private long unit = -1;
   private double unitSum;
 
-  /** Adds a unit with a single row. */
-  public void add(double weight, double amount) {
-    add(unit + 1, weight, amount);
-  }
-
   /**
    * Adds a row. The rows of a unit must follow each other.
    *

@@ -22,7 +22,7 @@ class SampledSumTest {
     SampledSum apart = new SampledSum();
     for (int span = 0; span < 30; span++) {
       together.add(7, 100, 1);
-      apart.add(100, 1);
+      apart.add(span, 100, 1);
     }
 
     assertThat(together.value()).isEqualTo(3_000).isEqualTo(apart.value());
@@ -44,10 +44,10 @@ class SampledSumTest {
   @Test
   void unsampledRows_areExact_andNegativeAmounts_haveNoBounds() {
     SampledSum sum = new SampledSum();
-    sum.add(1, 5);
+    sum.add(0, 1, 5);
     assertThat(sum.estimate(0)).isEqualTo(EstimatedValue.exact(5));
 
-    sum.add(2, -1);
+    sum.add(1, 2, -1);
     assertThat(sum.estimate(0))
         .isEqualTo(new EstimatedValue(3, Double.NEGATIVE_INFINITY, Double.POSITIVE_INFINITY));
   }
