@@ -10,7 +10,7 @@ import io.heliograph.query.cache.EstimableQuery.Sampled;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.Shards;
-import io.heliograph.query.spans.FromSample;
+import io.heliograph.query.traceql.FromSample;
 import io.heliograph.query.traceql.TraceMetrics;
 import io.heliograph.query.traceql.TraceMetrics.Found;
 import io.heliograph.storage.budget.Truncation;

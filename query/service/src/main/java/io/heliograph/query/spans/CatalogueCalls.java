@@ -2,6 +2,7 @@ package io.heliograph.query.spans;
 
 import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.codec.ShardCodecs;
+import io.heliograph.query.traceql.FromSample;
 import io.heliograph.storage.count.AttributeKey;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.sample.Sample;

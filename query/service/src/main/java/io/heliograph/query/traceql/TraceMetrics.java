@@ -16,7 +16,6 @@ import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.query.spancopy.ShardCopySources;
 import io.heliograph.query.spancopy.SpanCopyCalls;
-import io.heliograph.query.spans.FromSample;
 import io.heliograph.storage.LogEnds;
 import io.heliograph.storage.aggregate.Aggregation;
 import io.heliograph.storage.aggregate.StepGrid;

@@ -1,4 +1,4 @@
-package io.heliograph.query.spans;
+package io.heliograph.query.traceql;
 
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.LocalShard;
