@@ -34,6 +34,10 @@ import java.util.stream.Stream;
 /**
  * Finds the pages of many traces, at any time and in all their homes. Confined to the searching
  * thread.
+ *
+ * <p>A few traces are looked up in the index. For many, {@link TracePeriods} first narrows down the
+ * times. In each of those, and in the pages that the rollup does not cover, it is again cheaper
+ * either to look them up or to read the trace IDs of all pages.
  */
 final class PagesOfTraces {
 
@@ -45,6 +49,9 @@ final class PagesOfTraces {
 
   /** Probing the stored hashes of some rows is about this many times cheaper than their pages. */
   private static final int ROLLUP_SPEEDUP = 32;
+
+  /** Opening a partition's rollup costs about as much as probing this many rows. */
+  private static final int ROWS_PER_ROLLUP = 16 * ROWS_PER_LOOKUP;
 
   private final TraceReads reads;
   private final List<TraceId> traceIds;
@@ -106,7 +113,8 @@ final class PagesOfTraces {
       return;
     }
     long rows = snapshot.storageTotals().rows();
-    if (reads.rollups().isEmpty() || !areFewer(rows / ROLLUP_SPEEDUP, traceIds, all)) {
+    long rollupCost = rows / ROLLUP_SPEEDUP + (long) ROWS_PER_ROLLUP * all.size();
+    if (reads.rollups().isEmpty() || !areFewer(rollupCost, traceIds, all)) {
       list(other -> scan(candidates, other, TimeRange.ALL), traceIds, all, rows, visitor);
       return;
     }

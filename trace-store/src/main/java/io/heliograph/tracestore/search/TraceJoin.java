@@ -40,8 +40,8 @@ import java.util.function.IntPredicate;
  *   <li>The needed spans of the range's pages are extracted, newest first, until the memory of one
  *       part is full. Their traces make the hash table.
  *   <li>The other pages that have those traces are probed: older ones, newer ones, those outside
- *       the range, and those of other shards. An earlier part or a lower shard in which a trace
- *       also matches has claimed it, so each trace is emitted once.
+ *       the range, and those of other shards; see {@link PagesOfTraces}. An earlier part or a lower
+ *       shard in which a trace also matches has claimed it, so each trace is emitted once.
  *   <li>Traces that turn out to need all their spans are fetched again with them.
  * </ol>
  *
