@@ -209,6 +209,17 @@ class RollupsTest {
   }
 
   @Test
+  void fewLateSpans_ofALargePartition_needNoScan() {
+    send("shop", 2, seconds(-600, -590), _ -> "main");
+    send("shop", 2, seconds(-60, -50), _ -> "main");
+    send("shop", 12_000, seconds(0, 10), _ -> "main");
+    closePartition();
+    store.rollUp();
+
+    assertThat(check(Optional.empty(), new Steps(seconds(-900, 300), 300 * SECOND))).isZero();
+  }
+
+  @Test
   void summariesOfNewPages_excludeDeletedSpans_andAreFreedByAnUpdate() {
     send("shop", 100, seconds(0, 10), i -> i % 2 == 0 ? "deleted" : "main");
     store.checkpoint();

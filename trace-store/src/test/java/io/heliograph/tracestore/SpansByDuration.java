@@ -9,15 +9,23 @@ import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.rollup.PageSlices;
 import io.heliograph.storage.rollup.RollupKind;
 import io.heliograph.storage.rollup.SliceDeletion;
+import io.heliograph.storage.rollup.Summaries;
 import io.heliograph.tracestore.page.SpanPage;
 
 /** A kind of rollup for tests: the number of spans of each duration. */
 enum SpansByDuration implements RollupKind<Multiset<Long>> {
-  INSTANCE;
+  INSTANCE,
+  /** Keeps its narrow slices even for a few spans. */
+  WITH_PARTS;
 
   @Override
   public String id() {
-    return "durations";
+    return this == INSTANCE ? "durations" : "durations-with-parts";
+  }
+
+  @Override
+  public double partBytesPerRow() {
+    return this == INSTANCE ? Summaries.PART_BYTES_PER_ROW : 1e6;
   }
 
   @Override

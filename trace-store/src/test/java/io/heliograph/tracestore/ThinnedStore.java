@@ -50,6 +50,7 @@ final class ThinnedStore implements AutoCloseable {
 
   final TestStore store;
   final MemoryObjects objects;
+  List<RollupKind<?>> kinds = KINDS;
   FaultFileSystem files = FaultFileSystem.create();
 
   ThinnedStore(int pageSpans, Retention retention, MemoryObjects objects) {
@@ -118,7 +119,7 @@ final class ThinnedStore implements AutoCloseable {
   /** Thins one partition, and returns whether one was waiting. */
   boolean step() {
     store.tick();
-    boolean hasRun = spans().thin(KINDS, () -> false);
+    boolean hasRun = spans().thin(kinds, () -> false);
     store.tick();
     return hasRun;
   }
@@ -131,7 +132,7 @@ final class ThinnedStore implements AutoCloseable {
   }
 
   void rollUp() throws IOException {
-    spans().rollups().updateAll(KINDS);
+    spans().rollups().updateAll(kinds);
   }
 
   void evict(SealedUnit unit) throws IOException {
@@ -147,7 +148,7 @@ final class ThinnedStore implements AutoCloseable {
   void restart(FaultFileSystem next) {
     files = next;
     store.restart(next);
-    spans().rollups().declare(KINDS);
+    spans().rollups().declare(kinds);
   }
 
   /** Continues on a new disk from a snapshot, which has no derived files. */
