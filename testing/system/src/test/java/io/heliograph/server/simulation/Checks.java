@@ -1,9 +1,12 @@
 package io.heliograph.server.simulation;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Maps;
+import com.google.common.collect.Streams;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.heliograph.ingestlog.Signal;
+import io.heliograph.storage.UnixNanos;
 import io.heliograph.testkit.Rounds;
 import io.opentelemetry.proto.collector.logs.v1.ExportLogsServiceRequest;
 import java.time.Duration;
@@ -66,12 +69,34 @@ final class Checks {
               "tenant %s has batches that it has not sent: %s",
               tenant,
               contents.values());
+          if (signal == Signal.TRACES && contents.isComplete() && contents.warnings().isEmpty()) {
+            checkRollups(front.in(tenant), contents.values().size());
+          }
           items.stream().filter(item -> isDroppedForSize(item, contents)).forEach(dropped::add);
           items.stream()
               .filter(item -> item.state == Item.State.STORED && contents.hasOnce(item))
               .forEach(returned::add);
         });
     sizeLimits.check(front, dropped, returned);
+  }
+
+  /** Without thinning, of which a scan warns, rollups count the spans that the scan has found. */
+  private void checkRollups(Client client, int scanned) {
+    JsonNode response =
+        client.call(
+            "TraceService/ListServices",
+            "range {start_unix_nano: %d end_unix_nano: %d} with_metrics: true",
+            UnixNanos.of(Contents.EARLIEST),
+            UnixNanos.of(world.now()));
+    long counted =
+        Streams.stream(response.path("services"))
+            .mapToLong(each -> each.path("spanCount").asLong())
+            .sum();
+    Invariant.STORED_ONCE.require(
+        counted == scanned || !response.at("/statistics/complete").asBoolean(),
+        "rollups count %d spans (expected: %d)",
+        counted,
+        scanned);
   }
 
   /** Checks an item, and returns whether only a size limit explains its absence. */

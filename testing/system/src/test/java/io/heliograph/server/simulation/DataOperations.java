@@ -49,6 +49,27 @@ final class DataOperations {
     }
   }
 
+  /**
+   * Sends batches of one timestamp, each to its own partitions, so that their rollups are merged.
+   */
+  record SendToManyPartitions(int firstBatch, Category category) implements Operation {
+
+    static final int BATCHES = 8;
+
+    @Override
+    public void apply(World world) {
+      Instant time = world.now();
+      for (int batch = firstBatch; batch < firstBatch + BATCHES; batch++) {
+        new Send(batch, category, Duration.between(time, world.now()).toMillis() + "ms")
+            .apply(world);
+        world.runRounds(1);
+        world.clock.skip(SimulatedClock.duration("6h"));
+        world.runRounds(1);
+      }
+      world.settle();
+    }
+  }
+
   /** Repeats the requests of a batch, like an exporter that has missed the acknowledgements. */
   record Retry(int batch) implements Operation {
     @Override

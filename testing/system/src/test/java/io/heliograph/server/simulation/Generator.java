@@ -9,6 +9,7 @@ import io.heliograph.server.simulation.DataOperations.Export;
 import io.heliograph.server.simulation.DataOperations.Import;
 import io.heliograph.server.simulation.DataOperations.Retry;
 import io.heliograph.server.simulation.DataOperations.Send;
+import io.heliograph.server.simulation.DataOperations.SendToManyPartitions;
 import io.heliograph.server.simulation.DataOperations.UseTenant;
 import io.heliograph.server.simulation.RemovalOperations.CreateToken;
 import io.heliograph.server.simulation.RemovalOperations.Delete;
@@ -144,6 +145,15 @@ final class Generator {
     if (percent(50)) {
       add(2, () -> new StoreLags(oneOf(Signal.TRACES, Signal.LOGS), percent(50)));
     }
+    if (percent(40)) {
+      add(2, this::sendToManyPartitions);
+    }
+  }
+
+  private Operation sendToManyPartitions() {
+    int first = batches + 1;
+    batches += SendToManyPartitions.BATCHES;
+    return new SendToManyPartitions(first, category());
   }
 
   private void add(int weight, Supplier<Operation> choice) {

@@ -10,11 +10,16 @@ import io.heliograph.server.simulation.AlertOperations.AlertOnNewErrors;
 import io.heliograph.server.simulation.AlertOperations.OpenIncident;
 import io.heliograph.server.simulation.Batch.Category;
 import io.heliograph.server.simulation.DataOperations.Send;
+import io.heliograph.server.simulation.DataOperations.SendToManyPartitions;
 import io.heliograph.server.simulation.RemovalOperations.Delete;
 import io.heliograph.server.simulation.RetentionOperations.PassTime;
+import io.heliograph.server.simulation.ServerOperations.Disaster;
 import io.heliograph.server.simulation.ServerOperations.SetLanes;
 import io.heliograph.testkit.Rounds;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -64,6 +69,36 @@ class SimulationIT {
       world.settle();
 
       SampleFiles.check(disk, all);
+    }
+  }
+
+  @Tag("smoke")
+  @Test
+  void merged_rollups_follow_a_deletion_and_a_disaster() {
+    Simulation.SINGLE_SERVER.run(
+        new SendToManyPartitions(1, Category.AUDIT),
+        new SendToManyPartitions(9, Category.AUDIT),
+        new ExpectMergedRollups(),
+        new Delete(3),
+        new Disaster(),
+        new PassTime("1m"),
+        new ExpectMergedRollups());
+  }
+
+  private record ExpectMergedRollups() implements Operation {
+    @Override
+    public void apply(World world) throws IOException {
+      try (Stream<Path> files = Files.walk(world.directory)) {
+        List<String> merged =
+            files.map(Path::toString).filter(file -> file.contains("merged-hour")).toList();
+        for (String kind :
+            List.of(
+                "traces-rollups",
+                "traces-summaries/exception-variants",
+                "logs-summaries/patterns")) {
+          assertThat(merged).anyMatch(file -> file.contains(kind));
+        }
+      }
     }
   }
 
