@@ -5,8 +5,10 @@
  *
  * <p>A feature defines a {@link io.heliograph.storage.rollup.RollupKind} and reads it through
  * {@link io.heliograph.storage.rollup.Rollups}, which one background thread updates. Rollups that
- * depend on the rows of other partitions implement {@link
- * io.heliograph.storage.rollup.RollupUpdater} instead.
+ * depend on the rows of other partitions extend {@link
+ * io.heliograph.storage.rollup.PartitionUpdater}. {@link
+ * io.heliograph.storage.rollup.RollupSelection} chooses a query's slices among the merged rollups
+ * and those of partitions.
  */
 @NullMarked
 package io.heliograph.storage.rollup;
