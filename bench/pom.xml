@@ -17,6 +17,7 @@
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-log-index</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-metric-store</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-promql</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-query-analysis</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-query-client</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-testkit</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>

@@ -4,6 +4,7 @@ import io.heliograph.bench.data.DataSet;
 import io.heliograph.bench.data.DataSetSize;
 import io.heliograph.bench.history.DayBench;
 import io.heliograph.bench.history.ManyPartitionsBench;
+import io.heliograph.bench.history.WeekBench;
 import io.heliograph.bench.result.RunEnvironment;
 import io.heliograph.bench.result.Section;
 import java.util.ArrayList;
@@ -17,7 +18,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "history",
     description =
-        "Evicted partitions behind a simulated network: a trace by ID, a search of a day.",
+        "Evicted partitions behind a simulated network: a trace by ID, a search of a day, the pages over a week.",
     mixinStandardHelpOptions = true)
 final class HistoryCommand implements Callable<Integer> {
 
@@ -35,15 +36,33 @@ final class HistoryCommand implements Callable<Integer> {
   @Option(names = "--millions", paramLabel = "N", description = "millions of spans in the day (8)")
   private int millions = 8;
 
+  @Option(
+      names = "--hours",
+      paramLabel = "N",
+      description = "hours with a partition per minute (168)")
+  private int hours = 168;
+
+  @Option(names = "--week-only", description = "measure only the pages over these hours")
+  private boolean isWeekOnly;
+
   @Override
   public Integer call() throws Exception {
-    DataSet data = options.dataSet(PASS);
-    RunEnvironment runEnvironment = options.runEnvironment(data.origin());
-    DayBench day = new DayBench(options.workDirectory("history-day"));
-    List<Section> sections = new ArrayList<>(day.run(data, millions));
-    ManyPartitionsBench many =
-        new ManyPartitionsBench(options.workDirectory("history-many"), options.seed());
-    sections.add(many.run(options.isQuick() ? 200 : partitions));
+    List<Section> sections = new ArrayList<>();
+    RunEnvironment runEnvironment;
+    if (isWeekOnly) {
+      options.markPartial();
+      runEnvironment = options.runEnvironment("built-in generator, seed " + options.seed());
+    } else {
+      DataSet data = options.dataSet(PASS);
+      runEnvironment = options.runEnvironment(data.origin());
+      sections.addAll(new DayBench(options.workDirectory("history-day")).run(data, millions));
+      ManyPartitionsBench many =
+          new ManyPartitionsBench(options.workDirectory("history-many"), options.seed());
+      sections.add(many.run(options.isQuick() ? 200 : partitions));
+    }
+    int minutes = 60 * (options.isQuick() ? 4 : hours);
+    sections.addAll(
+        new WeekBench(options.workDirectory("history-week"), options.seed(), minutes).run());
     options.write("history", "History in an object store", runEnvironment, sections);
     return 0;
   }

@@ -53,6 +53,17 @@ public record DataSet(Path directory, String origin) {
     return RequestFile.open(Signal.TRACES, file);
   }
 
+  /** Generates the requests of one signal in {@code directory}, for the second after a time. */
+  public static RequestFile makeSecond(
+      Path directory, Signal signal, DataSetSize size, long seed, Instant start)
+      throws IOException {
+    Path file = file(Files.createDirectories(directory), signal);
+    TelemetryGenerator generator =
+        new TelemetryGenerator(seed, UnixNanos.of(start), Duration.ofSeconds(1).toNanos());
+    write(file, sink -> generator.generate(signal, size, sink));
+    return RequestFile.open(signal, file);
+  }
+
   private static TelemetryGenerator generator(long seed) {
     Instant start = Instant.now().minus(SPAN);
     return new TelemetryGenerator(seed, UnixNanos.of(start), SPAN.toNanos());

@@ -2,9 +2,11 @@ package io.heliograph.bench.history;
 
 import static com.google.common.base.Preconditions.checkState;
 
+import io.heliograph.bench.data.DataSet;
 import io.heliograph.bench.data.Requests;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
+import io.heliograph.ingestlog.Signal;
 import io.heliograph.ingestlog.store.PageStoreConsumer;
 import io.heliograph.objectstore.Content;
 import io.heliograph.objectstore.DirectoryObjectStore;
@@ -40,8 +42,7 @@ import java.time.InstantSource;
 import java.util.function.Function;
 
 /**
- * An object store, and a trace store directory that contains only stubs, as after a restore.
- * Thread-safe.
+ * An object store, and store directories that contain only stubs, as after a restore. Thread-safe.
  */
 final class Archived implements AutoCloseable {
 
@@ -51,9 +52,10 @@ final class Archived implements AutoCloseable {
   private static final long MEMORY_BYTES = 192L << 20;
 
   /** Limits that are never reached, so that retention is checked but deletes nothing. */
-  private static final Retention RETENTION = new Retention(Duration.ofDays(36_500), 1L << 50);
+  static final Retention RETENTION = new Retention(Duration.ofDays(36_500), 1L << 50);
 
   private final Path work;
+  private final ObjectStore direct;
   private final ObjectStore objects;
 
   /**
@@ -80,7 +82,8 @@ final class Archived implements AutoCloseable {
 
   Archived(Path work) throws IOException {
     this.work = work;
-    this.objects = new SimulatedNetwork(DirectoryObjectStore.open(work.resolve("objects")));
+    this.direct = DirectoryObjectStore.open(work.resolve("objects"));
+    this.objects = new SimulatedNetwork(direct);
   }
 
   static TraceStore openSpans(Path directory, RemoteObjects remote) {
@@ -134,18 +137,33 @@ final class Archived implements AutoCloseable {
     }
   }
 
-  /** Uploads a partition of spans, and writes its stub. */
-  void add(Packed partition) throws IOException {
-    objects.put(partition.name(), Content.of(partition.data()));
+  /** Uploads a partition, and writes its stub. */
+  void add(Signal signal, Packed partition) throws IOException {
+    String name = DataSet.nameOf(signal) + "/" + partition.name();
+    objects.put(name, Content.of(partition.data()));
     PartitionFormat.INSTANCE.writeStub(
-        work.resolve("stubs").resolve(partition.path()),
-        new RemoteObject(partition.name(), partition.data().length),
+        stubs(signal).resolve(partition.path()),
+        new RemoteObject(name, partition.data().length),
         new ByteArrayInputStream(partition.summary()));
   }
 
+  Path stubs(Signal signal) {
+    return work.resolve("stubs").resolve(DataSet.nameOf(signal));
+  }
+
+  /** Opens an empty cache, which reads through the simulated network or directly. */
+  BlockCache cache(boolean hasNetwork) throws IOException {
+    return BlockCache.open(hasNetwork ? objects : direct, work.resolve("cache"), CACHE_BYTES);
+  }
+
+  /** The number of reads so far. */
+  long reads() {
+    return objects.requests().reads();
+  }
+
   Opened open() throws IOException {
-    BlockCache cache = BlockCache.open(objects, work.resolve("cache"), CACHE_BYTES);
-    return new Opened(openSpans(work.resolve("stubs"), cache), cache);
+    BlockCache cache = cache(true);
+    return new Opened(openSpans(stubs(Signal.TRACES), cache), cache);
   }
 
   /** Measures a read, whose result must be complete. */

@@ -91,7 +91,12 @@ public final class DayBench {
       long sizeBytes;
       try (TraceStore store = Archived.openSpans(local, RemoteObjects.NONE)) {
         fill(store.consumer(), spans, DAY);
-        sizeBytes = pack("spans", store.consumer(), local, archived::add);
+        sizeBytes =
+            pack(
+                "spans",
+                store.consumer(),
+                local,
+                partition -> archived.add(Signal.TRACES, partition));
       }
       return List.of(
           new Section(

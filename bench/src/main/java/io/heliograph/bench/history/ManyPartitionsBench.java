@@ -1,6 +1,5 @@
 package io.heliograph.bench.history;
 
-import static com.google.common.base.Preconditions.checkState;
 import static io.heliograph.bench.history.Archived.TENANT;
 
 import com.google.common.math.Quantiles;
@@ -17,10 +16,7 @@ import io.heliograph.storage.UnixNanos;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.remote.RemoteObjects;
-import io.heliograph.storage.remote.SealedStore;
-import io.heliograph.storage.remote.SealedUnit;
 import io.heliograph.storage.search.TimeRange;
-import io.heliograph.testkit.fs.FaultFileSystem;
 import io.heliograph.tracestore.TraceStore;
 import io.heliograph.tracestore.TraceStoreConfig;
 import io.heliograph.tracestore.read.ReadOutcome;
@@ -37,11 +33,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -54,12 +45,6 @@ public final class ManyPartitionsBench {
   private static final String SUBJECT = "spans";
   private static final DataSetSize PARTITION = new DataSetSize(3, 1, 20, 1);
   private static final Duration PARTITION_AGE = TraceStoreConfig.DEFAULT.pages().partitionAge();
-
-  /** The partitions built per in-memory store. On disk, each would need twenty fsyncs. */
-  private static final int BATCH = 50;
-
-  /** The writer threads mostly wait for the disk. */
-  private static final int WRITERS = 16;
 
   private static final int TRACES = 60;
   private static final int BATCHES = 2_000;
@@ -87,7 +72,13 @@ public final class ManyPartitionsBench {
         DataSet.make(work.resolve("data"), PARTITION, seed, Optional.empty()).open(Signal.TRACES);
     History spans = new History(pass, partitions, PARTITION_AGE);
     try (Archived archived = new Archived(work)) {
-      make(archived, spans, pass.size());
+      new SmallPartitions(
+              spans,
+              pass.size(),
+              nowUnixNanos,
+              PARTITION_AGE,
+              directory -> Archived.openSpans(directory, RemoteObjects.NONE).consumer())
+          .addTo(archived);
       System.err.println("history: reading them");
       long openBytes = open(archived);
       add("heap per stub", (double) (openBytes - heapBytes()) / partitions, "B", "");
@@ -105,44 +96,6 @@ public final class ManyPartitionsBench {
             SimulatedNetwork.NOTE,
             "A partition has three traces of the built-in generator, and its stub is in the page cache.",
             "Cold is a trace of a partition that was never read; the first one after the start is the slowest."));
-  }
-
-  private void make(Archived archived, History spans, int passRequests)
-      throws IOException, InterruptedException {
-    List<Callable<Integer>> batches = new ArrayList<>();
-    for (int from = 0; from < spans.size(); from += BATCH * passRequests) {
-      int first = from;
-      int end = Math.min(spans.size(), from + BATCH * passRequests);
-      batches.add(() -> make(archived, spans, passRequests, first, end));
-    }
-    try (ExecutorService writers = Executors.newFixedThreadPool(WRITERS)) {
-      int created = 0;
-      for (Future<Integer> batch : writers.invokeAll(batches)) {
-        created += batch.get();
-      }
-      checkState(
-          created == spans.size() / passRequests, "partitions: %s (expected: one a pass)", created);
-    } catch (ExecutionException e) {
-      throw new IOException("cannot make the partitions", e);
-    }
-  }
-
-  private int make(Archived archived, History spans, int passRequests, int first, int end)
-      throws IOException {
-    Path directory = FaultFileSystem.create().path("/traces");
-    try (TraceStore store = Archived.openSpans(directory, RemoteObjects.NONE)) {
-      for (int index = first; index < end; index++) {
-        long passesLeft = (spans.size() - 1L - index) / passRequests;
-        Archived.apply(
-            store.consumer(), spans, index, nowUnixNanos - passesLeft * PARTITION_AGE.toNanos());
-      }
-      Archived.seal(store.consumer(), end, nowUnixNanos + PARTITION_AGE.toNanos());
-      SealedStore units = store.consumer().store().sealedStore();
-      for (SealedUnit unit : units.sealed()) {
-        archived.add(Archived.pack(units, unit, directory));
-      }
-      return units.sealed().size();
-    }
   }
 
   /** Opens and closes the store, and returns the heap usage while it was open. */
