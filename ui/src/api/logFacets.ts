@@ -1,4 +1,4 @@
-import type { ResolvedRange } from "../time/range";
+import { inWholeSlices, type ResolvedRange } from "../time/range";
 import { typeOf, valueText, type AttributeType } from "./attribute";
 import { accuracyOf } from "./completeness";
 import type { AttributeLevelJson } from "./generated/heliograph/v1/common_pb";
@@ -112,7 +112,8 @@ export async function getLogPatterns(
   signal?: AbortSignal,
 ): Promise<LogPatterns> {
   const query = selection.isLogql ? { logql: selection.query } : { query: selection.query };
-  const request = { range: timeRangeJson(selection.range), ...query, limit, buckets };
+  const range = inWholeSlices(selection.range, buckets, Date.now());
+  const request = { range: timeRangeJson(range), ...query, limit, buckets };
   const json = await http.call(
     "LogService/GetLogPatterns",
     { ...request, ...exactness(signal) },

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { rangeLabel, resolveRange, resolveTime, shifted } from "./range";
+import { inWholeSlices, rangeLabel, resolveRange, resolveTime, shifted } from "./range";
 
 const NOW = Date.parse("2026-11-24T09:31:02.118Z");
 
@@ -20,6 +20,21 @@ test.each(["", "yesterday", "now+5m", "2026-13-01T00:00:00Z"])("%j is no time", 
 test("a range that makes no sense becomes the default", () => {
   const range = resolveRange({ from: "now", to: "now-1h" }, NOW);
   expect(range.end - range.start).toBe(900_000_000_000n);
+});
+
+test("only a long, relative range starts on the hour", () => {
+  const startOf = (from: string) => resolveRange({ from, to: "now" }, NOW).start;
+  expect(startOf("now-7d")).toBe(resolveTime("2026-11-17 09:00", NOW));
+  expect(startOf("now-1d")).toBe(resolveTime("now-1d", NOW));
+  expect(startOf("2026-11-17 09:31")).toBe(resolveTime("2026-11-17 09:31", NOW));
+});
+
+test("only a long range that ends now is extended to whole slices", () => {
+  const week = resolveRange({ from: "now-7d", to: "now" }, NOW);
+  expect(inWholeSlices(week, 40, NOW).end).toBe(resolveTime("2026-11-24 09:33:20", NOW));
+  expect(inWholeSlices(week, 40, NOW + 3_600_000)).toEqual(week);
+  const day = resolveRange({ from: "now-1d", to: "now" }, NOW);
+  expect(inWholeSlices(day, 40, NOW)).toEqual(day);
 });
 
 test("the range before ends where this one begins", () => {

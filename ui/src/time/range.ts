@@ -47,14 +47,31 @@ function resolveIso(text: string): UnixNanos | undefined {
   return unixNanos(BigInt(millis) * 1_000_000n + BigInt((match[3] ?? "").padEnd(9, "0")));
 }
 
-/** Resolves a range; returns the default range if it is invalid. */
+/** The start of such a range may be in the object store, where a bound inside a rollup's slice costs a download. */
+const LONG_NANOS = BigInt(2 * DAY);
+
+/** Resolves a range; returns the default range if it is invalid. A long, relative range starts on the hour. */
 export function resolveRange(range: RangeText, nowMillis: number): ResolvedRange {
   const start = resolveTime(range.from, nowMillis);
   const end = resolveTime(range.to, nowMillis);
   if (start === undefined || end === undefined || start >= end) {
     return resolveRange(DEFAULT_RANGE, nowMillis);
   }
-  return { start, end };
+  const isRounded = range.from.includes("now") && end - start >= LONG_NANOS;
+  return { start: isRounded ? unixNanos(start - (start % BigInt(HOUR))) : start, end };
+}
+
+/** Extends a long range that ends now into the future, so that each of its buckets has whole slices of 10 s. */
+export function inWholeSlices(
+  range: ResolvedRange,
+  buckets: number,
+  nowMillis: number,
+): ResolvedRange {
+  const length = range.end - range.start;
+  const unit = BigInt(buckets * 10 * SECOND);
+  return length < LONG_NANOS || range.end < unixNanosOfMillis(nowMillis) - BigInt(MINUTE)
+    ? range
+    : { start: range.start, end: unixNanos(range.start + ((length + unit - 1n) / unit) * unit) };
 }
 
 export function isRelative({ from, to }: RangeText): boolean {
