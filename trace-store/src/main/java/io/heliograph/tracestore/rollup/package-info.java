@@ -1,7 +1,7 @@
 /**
  * Service rollups: the rate, errors and duration of each partition's operations and calls. They use
- * the files, updater and reader of {@link io.heliograph.storage.rollup}, and add a join of calls across
- * partitions. See docs/format/rollup.md.
+ * the files, updater and reader of {@link io.heliograph.storage.rollup}, and add a join of calls
+ * across partitions. See docs/format/rollup.md.
  *
  * <p>Entry points: {@link io.heliograph.tracestore.rollup.RedReads} for queries, and {@link
  * io.heliograph.tracestore.rollup.ServiceRollups}, which one background thread updates.
