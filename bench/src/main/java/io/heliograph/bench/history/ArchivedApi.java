@@ -41,7 +41,7 @@ import java.util.Map;
 /** The query API over the stubs of an {@link Archived}, without background tasks. Thread-safe. */
 final class ArchivedApi implements AutoCloseable {
 
-  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final long MEMORY_BYTES = 256L << 20;
 
   /** The partitions are small, and the default would leave the tenant without a sample. */

@@ -232,8 +232,11 @@ public final class WeekBench {
   private static double millis(Query query, ArchivedApi api) {
     long startNanos = System.nanoTime();
     QueryStatistics statistics = query.call.apply(api.channel());
+    // A query that reaches the time limit is a result, which misses the target.
     checkState(
-        statistics.getComplete() || statistics.hasEstimate(),
+        statistics.getComplete()
+            || statistics.hasEstimate()
+            || statistics.getElapsedNanos() >= ArchivedApi.TIMEOUT.toNanos(),
         "incomplete response for %s: %s",
         query.name,
         statistics.getWarningsList());
