@@ -116,7 +116,7 @@ public final class PatternReadScan {
           sum.merge(rest.aggregate(records, counts));
           return Optional.of(new Aggregated<>(sum, source.statistics()));
         };
-    return (isThinned ? summarized.apply(reads.source()) : reads.ifQuick(summarized))
+    return (isThinned ? summarized.apply(reads.source()) : reads.ifSummarized(summarized))
         .orElseGet(() -> reads.estimate(records, sampling, counts));
   }
 

@@ -300,11 +300,6 @@ public final class RecordSource {
     };
   }
 
-  /** Reads every page with a match, as far as the budget allows. Corrupt pages are skipped. */
-  public void readAll(RecordQuery query, Consumer<MatchedPage> reader) {
-    run(() -> scan(query).readAll(reader));
-  }
-
   /** Reads the pages with a match that overlap some slices, as far as the budget allows. */
   public void readSlices(SliceScan slices, Filter filter, Consumer<MatchedPage> reader) {
     RecordQuery query = RecordQuery.of(filter, slices.range(), ScanOrder.OLDEST_FIRST);

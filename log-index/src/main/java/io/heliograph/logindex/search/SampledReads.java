@@ -38,6 +38,9 @@ public final class SampledReads {
   /** For a read that only improves an estimate. */
   private static final Attempt BRIEF = new Attempt(Duration.ofMillis(500), true);
 
+  /** The cost of summaries does not grow with the records, and a sample would be little faster. */
+  private static final Attempt SUMMARIES = new Attempt(Duration.ofSeconds(10), true);
+
   private static final int SELECTIVE_FACTOR = 16;
 
   /** With fewer matches in the sample, an exact scan is tried briefly. */
@@ -103,6 +106,12 @@ public final class SampledReads {
   /** Runs an exact read; empty if it declines, takes long or needs the object store. */
   public <A> Optional<Aggregated<A>> ifQuick(Function<RecordSource, Optional<Aggregated<A>>> read) {
     return attempt(EXACT, read);
+  }
+
+  /** As {@link #ifQuick}, with more time. */
+  public <A> Optional<Aggregated<A>> ifSummarized(
+      Function<RecordSource, Optional<Aggregated<A>>> read) {
+    return attempt(SUMMARIES, read);
   }
 
   /** As {@link #ifQuick}, with less time. */
