@@ -46,6 +46,7 @@ import io.heliograph.tracestore.copy.CopiedExtents;
 import io.heliograph.tracestore.copy.CopySources;
 import io.heliograph.tracestore.copy.SpanCopy;
 import io.heliograph.tracestore.dependency.DependencyRead;
+import io.heliograph.tracestore.dependency.StoredCalls;
 import io.heliograph.tracestore.extract.JoinedSpans;
 import io.heliograph.tracestore.extract.NeededSpans;
 import io.heliograph.tracestore.extract.Projection;
@@ -461,7 +462,8 @@ public final class TraceStore implements AutoCloseable {
 
   /** Opens a snapshot to sample from. The caller must close it. */
   public SpanSamples samples(TenantScope scope, SearchBudget budget) {
-    return new SpanSamples(new TraceReads(store.snapshot(scope), budget, sources));
+    return new SpanSamples(
+        new TraceReads(sampled.orElseGet(() -> store.snapshot(scope)), budget, sources));
   }
 
   /** Lists the services that have spans starting in {@code range}, sorted by name. */
@@ -494,7 +496,8 @@ public final class TraceStore implements AutoCloseable {
   /** Runs this store's part of the analysis of a database, queue or external host. */
   public <R> R analyze(TenantScope scope, DependencyRead<R> part, SearchBudget budget) {
     try (RollupReader reader = rollups.reader(scope, budget)) {
-      return part.read(new TraceReads(reader.snapshot(), budget, sources), reader);
+      TraceReads reads = new TraceReads(reader.snapshot(), budget, sources);
+      return part.read(reads, reader, new StoredCalls(storedSamples, scope.tenant(), reads));
     }
   }
 

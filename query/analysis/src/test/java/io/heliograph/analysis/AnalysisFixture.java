@@ -1,7 +1,9 @@
 package io.heliograph.analysis;
 
+import io.heliograph.logindex.LogIndexConfig;
 import io.heliograph.query.QueryFixture;
 import io.heliograph.query.ShardedFixture;
+import io.heliograph.tracestore.TraceStoreConfig;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -11,6 +13,16 @@ public final class AnalysisFixture {
 
   public static final QueryFixture.Setup SETUP =
       QueryFixture.Setup.DEFAULT.with(_ -> Analyses.features());
+
+  /** Has small pages, and a stored sample with half of the ordinary items and all failed ones. */
+  public static final QueryFixture.Setup SAMPLING =
+      new QueryFixture.Setup(
+          new TraceStoreConfig(
+              SETUP.traces().quietTime(), 200, SETUP.traces().pages().sampling(1_000)),
+          new LogIndexConfig(200, SETUP.logs().pages().sampling(1_000)),
+          SETUP.timeout(),
+          SETUP.metrics(),
+          SETUP.features());
 
   private AnalysisFixture() {}
 

@@ -28,7 +28,8 @@ import java.util.function.Consumer;
 import java.util.function.ObjDoubleConsumer;
 
 /**
- * Selects calls of the service graph in a fraction of the pages. Immutable.
+ * Selects calls of the service graph in a fraction of the pages, unless {@link StoredCalls} has a
+ * better sample. Immutable.
  *
  * @param keys the keys under which the service graph counts the calls
  * @param share the fraction of pages to read, above 0 and at most 1
@@ -39,7 +40,7 @@ public record CallSample(Set<RedKey.Calls> keys, TimeRange range, double share) 
   private static final double SPANS_MAX = 500_000;
 
   /** The sample grows until it can be expected to have this many calls. */
-  private static final double CALLS_MIN = 200;
+  static final double CALLS_MIN = 200;
 
   /** The pages that rollups do not cover are few, and a share of them could be a single one. */
   private static final int REST_PAGES_MIN = 8;
@@ -128,7 +129,7 @@ public record CallSample(Set<RedKey.Calls> keys, TimeRange range, double share) 
         result -> sink.accept(result, share * pages.size() / count));
   }
 
-  private List<PageCall> calls(SpanPage page, SharedPageFilter namesPeer, TraceReads reads) {
+  List<PageCall> calls(SpanPage page, SharedPageFilter namesPeer, TraceReads reads) {
     return namesPeer.evaluate(new SpanResolver(page), reads.budget()).isEmpty()
         ? List.of()
         : new PageSums(page).calls(keys, range);

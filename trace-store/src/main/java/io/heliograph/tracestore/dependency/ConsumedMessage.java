@@ -69,6 +69,11 @@ public record ConsumedMessage(
     return Stream.concat(spans.links(row).stream(), spans.parent(row).stream()).toList();
   }
 
+  /** Whether the origin is in another trace. */
+  boolean isLinked() {
+    return !origin.traceId().equals(span.traceId());
+  }
+
   private long hash() {
     return ByteHash.hash(span.spanId(), ByteHash.hash(origin.spanId(), span.traceId().low()));
   }

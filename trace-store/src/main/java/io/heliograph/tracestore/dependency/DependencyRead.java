@@ -13,5 +13,5 @@ public sealed interface DependencyRead<R> permits StatementScan, MessageScan, Sp
   /**
    * @param rollups has the snapshot of {@code reads}
    */
-  R read(TraceReads reads, RollupReader rollups);
+  R read(TraceReads reads, RollupReader rollups, StoredCalls stored);
 }

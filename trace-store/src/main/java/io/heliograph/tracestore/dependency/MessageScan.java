@@ -2,9 +2,15 @@ package io.heliograph.tracestore.dependency;
 
 import io.heliograph.storage.rollup.RollupReader;
 import io.heliograph.tracestore.catalogue.Dependency;
+import io.heliograph.tracestore.page.PageCall;
+import io.heliograph.tracestore.page.SpanPage;
 import io.heliograph.tracestore.read.ReadOutcome;
 import io.heliograph.tracestore.read.TraceReads;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.IntToDoubleFunction;
 
 /**
  * Samples the messages that consumers took from a queue, in one shard. Immutable.
@@ -19,6 +25,9 @@ public record MessageScan(CallSample sample, int perConsumer)
 
   private static final int PER_CONSUMER_MIN = 100;
 
+  /** The stored sample is used only if at most this many of its messages come from other traces. */
+  private static final int LINKED_MAX = 400;
+
   /**
    * The messages of a shard.
    *
@@ -32,12 +41,40 @@ public record MessageScan(CallSample sample, int perConsumer)
     return new MessageScan(sample, Math.max(PER_CONSUMER_MIN, MESSAGES / consumers));
   }
 
+  /**
+   * A send span in another trace is not in the stored sample. Such spans would be spread over 4,000
+   * pages, and over a few hundred for a sample of pages.
+   */
   @Override
-  public Result read(TraceReads reads, RollupReader rollups) {
-    MessageSample kept = new MessageSample(perConsumer);
-    sample
-        .within(reads.snapshot().scope())
-        .read(reads.unmasked(), ConsumedMessage::of, kept::addAll);
+  public Result read(TraceReads all, RollupReader rollups, StoredCalls stored) {
+    CallSample calls = sample.within(all.snapshot().scope());
+    TraceReads reads = all.unmasked();
+    AtomicReference<MessageSample> chosen = new AtomicReference<>(new MessageSample(perConsumer));
+    reads.run(() ->
+        stored
+            .read(calls, this::ofShare, () -> new MessageSample(perConsumer), MessageSample::addAll)
+            .filter(found ->
+                found.messages().stream().filter(ConsumedMessage::isLinked).count() <= LINKED_MAX)
+            .ifPresentOrElse(
+                chosen::set, () -> calls.read(reads, ConsumedMessage::of, chosen.get()::addAll)));
+    MessageSample kept = chosen.get();
     return new Result(kept.messages(), kept.isPartial(), reads.outcome());
+  }
+
+  /**
+   * The messages that the requested share has. The stored sample favours slow traces, which would
+   * otherwise take most places. At a share of 1/100, a call of weight 10 is kept with the
+   * probability 0.1, and one of weight 200 counts twice.
+   */
+  private List<ConsumedMessage> ofShare(
+      SpanPage page, List<PageCall> calls, IntToDoubleFunction weight) {
+    List<PageCall> kept = new ArrayList<>();
+    for (PageCall call : calls) {
+      double expected = weight.applyAsDouble(call.row()) * sample.share();
+      if (new SplittableRandom(page.spanId(call.row())).nextDouble() < expected) {
+        kept.add(call.times(Math.max(1, expected)));
+      }
+    }
+    return ConsumedMessage.of(page, kept);
   }
 }

@@ -33,8 +33,10 @@ import java.util.stream.Collectors;
  * @param spans the spans to find, in time order if possible, because each batch opens the pages
  *     that it needs
  * @param range pages outside it are skipped
+ * @param sample the calls in whose traces most of the spans are. If those come from the stored
+ *     sample, it is searched first
  */
-public record SpanLookup(List<SpanRef> spans, TimeRange range)
+public record SpanLookup(List<SpanRef> spans, TimeRange range, Optional<CallSample> sample)
     implements DependencyRead<SpanLookup.Result> {
 
   /** The longest time between a call and a related span that is still found. */
@@ -53,20 +55,27 @@ public record SpanLookup(List<SpanRef> spans, TimeRange range)
   public record Result(List<Found> spans, ReadOutcome outcome) {}
 
   /** A lookup of spans that are related to calls in a range. */
-  public static SpanLookup around(List<SpanRef> spans, TimeRange calls) {
+  public static SpanLookup around(
+      List<SpanRef> spans, TimeRange calls, Optional<CallSample> sample) {
     return new SpanLookup(
         spans,
         new TimeRange(
             LongMath.saturatedSubtract(calls.startUnixNanos(), MARGIN_NANOS),
-            LongMath.saturatedAdd(calls.endUnixNanos(), MARGIN_NANOS)));
+            LongMath.saturatedAdd(calls.endUnixNanos(), MARGIN_NANOS)),
+        sample);
   }
 
   @Override
-  public Result read(TraceReads reads, RollupReader rollups) {
+  public Result read(TraceReads reads, RollupReader rollups, StoredCalls stored) {
     // The scan of the calls reports the gaps in the range of the query.
     reads.snapshot().ignoreGaps();
     List<Found> found = new ArrayList<>();
-    reads.run(() -> Lists.partition(spans, BATCH).forEach(batch -> read(reads, batch, found)));
+    reads.run(() -> {
+      sample.ifPresent(calls -> stored.lookUp(calls, view -> read(view, spans, found)));
+      Set<SpanRef> known = found.stream().map(Found::span).collect(Collectors.toSet());
+      Lists.partition(spans.stream().filter(span -> !known.contains(span)).toList(), BATCH)
+          .forEach(batch -> read(reads, batch, found));
+    });
     return new Result(found, reads.outcome());
   }
 

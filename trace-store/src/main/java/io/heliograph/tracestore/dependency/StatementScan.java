@@ -13,6 +13,9 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.IntToDoubleFunction;
 
 /** Groups a shard's calls by normalized statement. Immutable. */
 public record StatementScan(CallSample sample) implements DependencyRead<StatementScan.Result> {
@@ -32,40 +35,50 @@ public record StatementScan(CallSample sample) implements DependencyRead<Stateme
   private record PageResult(List<StatementCalls> statements, List<RepeatedCalls> repeats) {}
 
   /**
-   * For a partial sample or thinned spans, it uses the stored slices and samples only the rest. All
-   * calls are weighted as if they were in a sample of the requested share, so that the results of
-   * shards can be added.
+   * For a partial sample or thinned spans, it uses the stored slices and samples only the rest. If
+   * there are no slices yet, it reads the stored sample instead. All calls are weighted as if they
+   * were in a sample of the requested share, so that the results of shards can be added.
    */
   @Override
-  public Result read(TraceReads reads, RollupReader rollups) {
-    return read(sample.within(reads.snapshot().scope()), reads.unmasked(), rollups);
+  public Result read(TraceReads all, RollupReader rollups, StoredCalls stored) {
+    CallSample calls = sample.within(all.snapshot().scope());
+    TraceReads reads = all.unmasked();
+    Totals totals = new Totals(reads);
+    boolean isThinned = reads.snapshot().isThinned(calls.range());
+    if (!calls.isPartial() && !isThinned) {
+      calls.read(reads, StatementScan::evaluate, page -> totals.add(page, 1));
+      return totals.result();
+    }
+    AtomicReference<Totals> chosen = new AtomicReference<>(totals);
+    reads.run(() -> {
+      RestOfPages rest =
+          rollups.select(
+              StatementRollup.KIND,
+              calls.range(),
+              calls.candidates(),
+              slice -> StatementRollup.read(slice, calls),
+              slice -> StatementRollup.readWhole(slice, calls),
+              edges ->
+                  edges.forEach(
+                      sums -> totals.add(sums.statements(), sums.repeats(), calls.share())));
+      Optional<Totals> sampled =
+          totals.statements.isEmpty()
+              ? stored.read(
+                  calls,
+                  StatementScan::evaluateWeighted,
+                  () -> new Totals(reads),
+                  (sum, page) -> sum.add(page, calls.share()))
+              : Optional.empty();
+      sampled.ifPresentOrElse(
+          chosen::set, () -> calls.readRest(reads, rest, StatementScan::evaluate, totals::add));
+    });
+    return chosen.get().result();
   }
 
-  private static Result read(CallSample sample, TraceReads reads, RollupReader rollups) {
-    Totals totals = new Totals(reads);
-    if (sample.isPartial() || reads.snapshot().isThinned(sample.range())) {
-      reads.run(() -> {
-        RestOfPages rest =
-            rollups.select(
-                StatementRollup.KIND,
-                sample.range(),
-                sample.candidates(),
-                slice -> StatementRollup.read(slice, sample),
-                slice -> StatementRollup.readWhole(slice, sample),
-                edges ->
-                    edges.forEach(
-                        sums -> totals.add(sums.statements(), sums.repeats(), sample.share())));
-        sample.readRest(
-            reads,
-            rest,
-            StatementScan::evaluate,
-            (page, weight) -> totals.add(page.statements, page.repeats, weight));
-      });
-    } else {
-      sample.read(
-          reads, StatementScan::evaluate, page -> totals.add(page.statements, page.repeats, 1));
-    }
-    return new Result(List.copyOf(totals.statements.values()), totals.repeats, reads.outcome());
+  private static PageResult evaluateWeighted(
+      SpanPage page, List<PageCall> calls, IntToDoubleFunction weight) {
+    return evaluate(
+        page, calls.stream().map(call -> call.times(weight.applyAsDouble(call.row()))).toList());
   }
 
   private static PageResult evaluate(SpanPage page, List<PageCall> calls) {
@@ -88,6 +101,14 @@ public record StatementScan(CallSample sample) implements DependencyRead<Stateme
 
     Totals(TraceReads reads) {
       this.reads = reads;
+    }
+
+    Result result() {
+      return new Result(List.copyOf(statements.values()), repeats, reads.outcome());
+    }
+
+    void add(PageResult page, double weight) {
+      add(page.statements, page.repeats, weight);
     }
 
     void add(Collection<StatementCalls> more, Collection<RepeatedCalls> repeated, double weight) {

@@ -10,6 +10,11 @@ import io.heliograph.tracestore.red.RedSink;
  */
 public record PageCall(int row, double weight, boolean isError, long startUnixNanos, long nanos) {
 
+  /** Returns the call with its weight multiplied. */
+  public PageCall times(double factor) {
+    return new PageCall(row, weight * factor, isError, startUnixNanos, nanos);
+  }
+
   /** Adds the call to sums, or retracts it. */
   public void applyTo(RedSink.Series sums, boolean isRetracted) {
     sums.count(startUnixNanos, isRetracted ? -weight : weight, isError, nanos);

@@ -246,6 +246,11 @@ public final class TraceReads {
     budget.reserve(bytes);
   }
 
+  /** Records a reason why the result is incomplete. Thread-safe. */
+  public void warn(String warning) {
+    warnings.add(warning);
+  }
+
   /** Records a warning that a trace was omitted for lack of memory. Thread-safe. */
   public void omitted(TraceId traceId) {
     warnings.add("trace %s omitted: its spans %s".formatted(traceId, Truncation.TOO_LARGE));

@@ -130,7 +130,8 @@ final class DependencyAnalysis {
     List<StatementScan.Result> results =
         shards.all(call, STATEMENTS, new StatementScan(sample)).values();
     results.forEach(result -> outcomes.add(result.outcome()));
-    return StatementRanking.of(dependency, sample, results, this::findSpans);
+    return StatementRanking.of(
+        dependency, sample, results, spans -> findSpans(spans, Optional.empty()));
   }
 
   QueueDelay delay(Dependency queue, Steps steps) {
@@ -140,7 +141,8 @@ final class DependencyAnalysis {
     MessageScan scan = MessageScan.of(queue, bounded(queue.consumers()));
     List<MessageScan.Result> results = shards.all(call, MESSAGES, scan).values();
     results.forEach(result -> outcomes.add(result.outcome()));
-    return QueueDelay.of(scan, results, steps, this::findSpans);
+    return QueueDelay.of(
+        scan, results, steps, spans -> findSpans(spans, Optional.of(scan.sample())));
   }
 
   private CallSample bounded(List<ServiceCall> edges) {
@@ -149,10 +151,11 @@ final class DependencyAnalysis {
     return CallSample.bounded(edges, range, spans);
   }
 
-  private Map<SpanRef, SpanLookup.Found> findSpans(List<SpanRef> spans) {
+  private Map<SpanRef, SpanLookup.Found> findSpans(
+      List<SpanRef> spans, Optional<CallSample> sample) {
     Map<SpanRef, SpanLookup.Found> found = new HashMap<>();
     if (!spans.isEmpty()) {
-      for (var result : shards.all(call, SPANS, SpanLookup.around(spans, range)).values()) {
+      for (var result : shards.all(call, SPANS, SpanLookup.around(spans, range, sample)).values()) {
         outcomes.add(result.outcome());
         // With Zipkin's shared IDs, a consumer can have the ID of its producer.
         result.spans().forEach(one -> found.merge(one.span(), one, (a, b) -> b.isSend() ? b : a));

@@ -12,6 +12,7 @@ import io.heliograph.api.v1.GetQueueDelayResponse;
 import io.heliograph.api.v1.GraphNode;
 import io.heliograph.api.v1.ListDependenciesRequest;
 import io.heliograph.api.v1.ListDependenciesResponse;
+import io.heliograph.api.v1.QueryStatistics;
 import io.heliograph.api.v1.RankStatementsRequest;
 import io.heliograph.api.v1.RankStatementsResponse;
 import io.heliograph.api.v1.TimeRange;
@@ -25,6 +26,8 @@ import io.heliograph.query.feature.QueryFeature;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.query.trace.red.RedMessages;
 import io.heliograph.tracestore.catalogue.Dependency;
+import io.heliograph.tracestore.dependency.QueueDelay;
+import io.heliograph.tracestore.dependency.StatementRanking;
 import io.heliograph.tracestore.red.Steps;
 import java.util.List;
 
@@ -94,8 +97,9 @@ public final class DependencyApi implements BindableService {
     int limit = ApiErrors.limit("limit", request.getLimit(), DEFAULT_STATEMENTS, MAX_STATEMENTS);
     DependencyAnalysis analysis = analysis(call, request.getRange(), request.getEnvironment());
     Dependency dependency = find(analysis, request.getName(), request.getType());
-    return DependencyMessages.ranking(analysis.statements(dependency, request.getExact()), limit)
-        .setStatistics(ApiConversions.statistics(analysis.outcome()))
+    StatementRanking ranking = analysis.statements(dependency, request.getExact());
+    return DependencyMessages.ranking(ranking, limit)
+        .setStatistics(statistics(analysis, ranking.isSampled()))
         .build();
   }
 
@@ -103,9 +107,14 @@ public final class DependencyApi implements BindableService {
     DependencyAnalysis analysis = analysis(call, request.getRange(), request.getEnvironment());
     Steps steps = steps(analysis, request.getStepNanos());
     Dependency queue = find(analysis, request.getName(), GraphNode.Type.TYPE_MESSAGING);
-    return DependencyMessages.delay(analysis.delay(queue, steps), steps.stepNanos() > 0)
-        .setStatistics(ApiConversions.statistics(analysis.outcome()))
+    QueueDelay delay = analysis.delay(queue, steps);
+    return DependencyMessages.delay(delay, steps.stepNanos() > 0)
+        .setStatistics(statistics(analysis, delay.isSampled()))
         .build();
+  }
+
+  private static QueryStatistics statistics(DependencyAnalysis analysis, boolean isSampled) {
+    return ApiConversions.sampledIf(isSampled, ApiConversions.statistics(analysis.outcome()));
   }
 
   private DependencyAnalysis analysis(Call call, TimeRange range, String environment) {

@@ -1,5 +1,6 @@
 package io.heliograph.query.call;
 
+import io.heliograph.api.v1.Estimate;
 import io.heliograph.api.v1.QueryStatistics;
 import io.heliograph.storage.budget.SearchStatistics;
 import io.heliograph.storage.budget.Truncation;
@@ -83,5 +84,12 @@ public final class ApiConversions {
       throw ApiErrors.invalid(path, "unbounded or empty (expected: a start and a later end)");
     }
     return range(range, path);
+  }
+
+  /** Marks the result of an analysis that has read a sample. It cannot be refined. */
+  public static QueryStatistics sampledIf(boolean isSampled, QueryStatistics statistics) {
+    return isSampled
+        ? statistics.toBuilder().setEstimate(Estimate.getDefaultInstance()).build()
+        : statistics;
   }
 }

@@ -107,6 +107,16 @@ public final class Sample implements AutoCloseable {
   }
 
   /**
+   * Whether it bounds the work of a query. It does not for a small tenant, or while the sample of
+   * older data is being built. The newest pages of each lane have no run yet, hence the margin.
+   *
+   * @param rows the number with which it was opened
+   */
+  public boolean isBounded(long rows) {
+    return !isExact() && sampledRows() <= 8 * rows;
+  }
+
+  /**
    * The number of rows that each row of a page represents, or 0 for a hidden one. Empty if all
    * represent only themselves. The array must not be changed.
    *
