@@ -53,6 +53,7 @@ import io.heliograph.storage.rollup.FrozenRollups;
 import io.heliograph.storage.rollup.RollupKind;
 import io.heliograph.storage.rollup.RollupReader;
 import io.heliograph.storage.rollup.Rollups;
+import io.heliograph.storage.sample.Sample;
 import io.heliograph.storage.sample.StoredSamples;
 import io.heliograph.storage.search.PageCounts;
 import io.heliograph.storage.search.ScanOrder;
@@ -263,7 +264,20 @@ public final class LogIndex implements AutoCloseable {
 
   /** Opens a snapshot to sample from. The caller must close it. */
   public LogSamples samples(TenantScope scope, SearchBudget budget) {
-    return new LogSamples(store.snapshot(scope), budget);
+    return new LogSamples(store.snapshot(scope), Optional.empty(), budget);
+  }
+
+  /** The same for a stored sample; see {@link StoredSamples#open}. */
+  public LogSamples samples(TenantScope scope, TimeRange range, long rows, SearchBudget budget) {
+    SearchSnapshot all = store.snapshot(scope);
+    try {
+      Sample sample =
+          storedSamples.open(scope.tenant(), all, range, rows, Sample.Unit.ROWS, budget);
+      return new LogSamples(all, Optional.of(sample), budget);
+    } catch (RuntimeException e) {
+      all.close();
+      throw e;
+    }
   }
 
   /**

@@ -6,6 +6,7 @@ import io.heliograph.logindex.search.RecordQuery;
 import io.heliograph.logindex.search.RecordSource;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.sample.Sample;
 import io.heliograph.storage.search.ParallelPageEvaluator;
 import io.heliograph.storage.search.SearchSnapshot;
 import io.heliograph.storage.search.SliceScan;
@@ -21,11 +22,21 @@ import java.util.function.Function;
 public final class LogSamples implements AutoCloseable {
 
   private final SearchSnapshot snapshot;
+  private final Optional<Sample> sample;
   private final RecordSource source;
 
-  LogSamples(SearchSnapshot snapshot, SearchBudget budget) {
+  LogSamples(SearchSnapshot snapshot, Optional<Sample> sample, SearchBudget budget) {
     this.snapshot = snapshot;
-    this.source = new RecordSource(snapshot, budget);
+    this.sample = sample;
+    this.source =
+        sample.isPresent()
+            ? new RecordSource(sample.get(), budget)
+            : new RecordSource(snapshot, budget);
+  }
+
+  /** Present if the reads have a stored sample in place of all records. */
+  public Optional<Sample> sample() {
+    return sample;
   }
 
   /**
@@ -62,6 +73,7 @@ public final class LogSamples implements AutoCloseable {
 
   @Override
   public void close() {
+    sample.ifPresent(Sample::close);
     snapshot.close();
   }
 }

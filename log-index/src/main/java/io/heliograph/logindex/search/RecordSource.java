@@ -82,7 +82,7 @@ public final class RecordSource {
   }
 
   /** Reads a sample, whose pages have weights. */
-  RecordSource(Sample sample, SearchBudget budget) {
+  public RecordSource(Sample sample, SearchBudget budget) {
     this(sample.snapshot(), budget);
     this.sample = sample.isExact() ? null : sample;
   }

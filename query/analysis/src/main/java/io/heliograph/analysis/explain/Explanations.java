@@ -121,7 +121,10 @@ public final class Explanations {
         .setBaselineCount(PackedCounts.baseline(compared.size.items()))
         .setSampledShare(compared.size.share())
         .addAllOperations(compared.operations)
-        .setStatistics(ApiConversions.statistics(compared.warnings, call.budget().statistics()))
+        .setStatistics(
+            ApiConversions.sampledIf(
+                compared.size.share() < 1,
+                ApiConversions.statistics(compared.warnings, call.budget().statistics())))
         .build();
   }
 

@@ -1,28 +1,46 @@
 package io.heliograph.analysis.explain;
 
 import io.heliograph.analysis.explain.compare.ItemPage;
+import io.heliograph.query.call.Call;
+import io.heliograph.storage.sample.Sample;
 import io.heliograph.storage.search.ParallelPageEvaluator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * A snapshot of a store's items. Every pass returns the same pages in the same order. Confined to
- * one thread at a time.
+ * A snapshot of a store's items, or of its stored sample. Every pass returns the same pages in the
+ * same order. Confined to one thread at a time.
  */
 interface ItemSource<P extends ItemPage> extends AutoCloseable {
 
+  /** Opens the sources of one signal on one shard. */
+  interface Opener<P extends ItemPage> {
+
+    /**
+     * @param sampleRows the size of the stored sample to read; 0 for all items
+     */
+    ItemSource<P> open(Call call, RequestedSets sets, long sampleRows);
+  }
+
+  /** The sets, compiled for this snapshot. */
+  ItemSets<P> sets();
+
+  /** Empty for all items. */
+  Optional<Sample> sample();
+
+  /** The number of items that each row of a page represents; empty if all are 1. */
+  Optional<long[]> weights(P page);
+
   /**
-   * Reads pages of the ranges alternately, until the consumer has enough of each.
+   * Reads pages of the {@link ItemSets#scans} alternately, until the consumer has enough of each.
    *
    * @param evaluation called concurrently; returns empty if the page has no relevant items
    * @param consumer called on this thread
    * @return whether all wanted pages were read; if not, {@link #warnings} gives the reason
    */
   <T> boolean read(
-      List<ItemSets.Scan> scans,
-      Function<P, Optional<T>> evaluation,
-      ParallelPageEvaluator.ResultConsumer<T> consumer);
+      Function<P, Optional<T>> evaluation, ParallelPageEvaluator.ResultConsumer<T> consumer);
 
   /** The reasons why items are missing so far. */
   List<String> warnings();

@@ -5,6 +5,8 @@ import io.heliograph.logindex.LogSamples;
 import io.heliograph.logindex.record.RecordPage;
 import io.heliograph.logindex.search.MatchedPage;
 import io.heliograph.logindex.search.RecordQuery;
+import io.heliograph.query.call.Call;
+import io.heliograph.query.shard.LocalShard;
 import io.heliograph.storage.attribute.AttributeColumns;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.attribute.LevelItems;
@@ -12,6 +14,7 @@ import io.heliograph.storage.attribute.Values;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.page.RowSet;
+import io.heliograph.storage.sample.Sample;
 import io.heliograph.storage.search.ParallelPageEvaluator;
 import java.util.List;
 import java.util.Optional;
@@ -71,15 +74,35 @@ record RecordItems(MatchedPage records) implements ItemPage {
   }
 
   /** The pages of a sample. Confined to the thread of the call. */
-  record Source(LogSamples records) implements ItemSource<RecordItems> {
+  record Source(ItemSets<RecordItems> sets, LogSamples records) implements ItemSource<RecordItems> {
+
+    /** See {@link ItemSource.Opener}. */
+    static Source open(LocalShard shard, Call call, RequestedSets request, long sampleRows) {
+      return new Source(
+          request.ofRecords(call.budget()),
+          sampleRows == 0
+              ? shard.logs().samples(call.scope(), call.budget())
+              : shard.logs().samples(call.scope(), request.range(), sampleRows, call.budget()));
+    }
+
+    @Override
+    public Optional<Sample> sample() {
+      return records.sample();
+    }
+
+    @Override
+    public Optional<long[]> weights(RecordItems page) {
+      return page.records().weights();
+    }
 
     @Override
     public <T> boolean read(
-        List<ItemSets.Scan> scans,
         Function<RecordItems, Optional<T>> evaluation,
         ParallelPageEvaluator.ResultConsumer<T> consumer) {
       return records.read(
-          scans.stream().map(scan -> RecordQuery.sample(scan.candidates(), scan.range())).toList(),
+          sets.scans().stream()
+              .map(scan -> RecordQuery.sample(scan.candidates(), scan.range()))
+              .toList(),
           page -> evaluation.apply(new RecordItems(page)),
           consumer);
     }

@@ -1,5 +1,6 @@
 package io.heliograph.analysis.explain;
 
+import io.heliograph.analysis.explain.compare.PackedCounts;
 import io.heliograph.api.v1.LogRecordSet;
 import io.heliograph.api.v1.LogRecordSets;
 import io.heliograph.api.v1.SpanSet;
@@ -10,18 +11,19 @@ import io.heliograph.query.call.Call;
 import io.heliograph.query.filter.FilterTranslator;
 import io.heliograph.query.filter.FilteredItem;
 import io.heliograph.query.filter.LogFilters;
-import io.heliograph.query.shard.LocalShard;
 import io.heliograph.query.traceql.SelectedSpans;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.SharedPageFilter;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.search.TimeRange;
+import io.heliograph.tracestore.TraceStore;
 import io.heliograph.tracestore.page.SpanResolver;
 import io.heliograph.tracestore.span.SpanFilter;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The sets of a request, validated and with the same meaning on every shard. Errors name the field
@@ -57,25 +59,60 @@ record RequestedSets(Definition selection, Optional<Definition> baseline) {
     return new Definition(range, filter, set.getQuery());
   }
 
+  /** Empty sets, which only name a range. */
+  static RequestedSets none(TimeRange range) {
+    Definition empty = new Definition(range, Filter.NONE, "");
+    return new RequestedSets(empty, Optional.of(empty));
+  }
+
+  /** The masks of the sets that are read together, because their ranges overlap. */
+  List<Long> parts() {
+    TimeRange other = baseline.orElse(selection).range;
+    return selection.range.meets(other.startUnixNanos(), other.lastUnixNanos())
+        ? List.of(PackedCounts.BOTH)
+        : List.of(PackedCounts.SELECTION, PackedCounts.BASELINE);
+  }
+
+  /** Empties a set that a mask lacks, unless the other set is defined by it. */
+  RequestedSets only(long sets) {
+    if (sets == PackedCounts.SELECTION) {
+      return new RequestedSets(selection, none(selection.range).baseline);
+    }
+    return baseline
+        .filter(_ -> sets == PackedCounts.BASELINE)
+        .map(set -> new RequestedSets(none(set.range).selection, baseline))
+        .orElse(this);
+  }
+
+  /** The range that contains both sets. */
+  TimeRange range() {
+    return selection.range.span(baseline.orElse(selection).range);
+  }
+
+  boolean needsWholeTraces() {
+    return Stream.concat(Stream.of(selection), baseline.stream())
+        .anyMatch(set -> !set.traceql.isEmpty() && SelectedSpans.needsWholeTraces(set.traceql));
+  }
+
   /**
    * Compiles the sets for the spans of a shard.
    *
    * @param warnings receives the reasons why spans may be missing from the sets
    */
-  ItemSets<SpanItems> ofSpans(LocalShard shard, Call call, List<String> warnings) {
+  ItemSets<SpanItems> ofSpans(TraceStore store, Call call, List<String> warnings) {
     return new ItemSets<>(
-        ofSpans(selection, shard, call, warnings),
-        baseline.map(set -> ofSpans(set, shard, call, warnings)));
+        ofSpans(selection, store, call, warnings),
+        baseline.map(set -> ofSpans(set, store, call, warnings)));
   }
 
   private static ItemSet<SpanItems> ofSpans(
-      Definition set, LocalShard shard, Call call, List<String> warnings) {
+      Definition set, TraceStore store, Call call, List<String> warnings) {
     Filter filter = SpanFilter.bind(set.filter);
     SharedPageFilter shared = SharedPageFilter.compile(filter);
     if (set.traceql.isEmpty()) {
       return new ItemSet<>(set.range, filter, page -> matching(shared, page, call.budget()));
     }
-    SelectedSpans selected = SelectedSpans.of(shard, call, set.traceql, set.range);
+    SelectedSpans selected = SelectedSpans.of(store, call, set.traceql, set.range);
     warnings.addAll(selected.warnings());
     return new ItemSet<>(
         set.range,

@@ -28,6 +28,14 @@ record SampleSize(long items, double selectionShare, double baselineShare) {
     return new SampleSize(items, smallest.selectionShare, smallest.baselineShare);
   }
 
+  /** Adds a sample of the other set. */
+  SampleSize plus(SampleSize other) {
+    return new SampleSize(
+        items + other.items,
+        selectionShare * other.selectionShare,
+        baselineShare * other.baselineShare);
+  }
+
   /** Converts the counts of this sample to those of a sample with lesser or equal shares. */
   Downscale scaleTo(SampleSize smallest) {
     return new Downscale(

@@ -1,6 +1,9 @@
 package io.heliograph.analysis.explain;
 
 import io.heliograph.analysis.explain.compare.ItemPage;
+import io.heliograph.query.call.Call;
+import io.heliograph.query.shard.LocalShard;
+import io.heliograph.query.spancopy.ShardCopySources;
 import io.heliograph.storage.attribute.AttributeColumns;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.attribute.LevelItems;
@@ -8,13 +11,17 @@ import io.heliograph.storage.attribute.Values;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.page.RowSet;
+import io.heliograph.storage.sample.Sample;
 import io.heliograph.storage.search.ParallelPageEvaluator;
+import io.heliograph.tracestore.SampledSpans;
+import io.heliograph.tracestore.TraceStore;
 import io.heliograph.tracestore.page.SpanPage;
 import io.heliograph.tracestore.page.SpanPageCopy;
 import io.heliograph.tracestore.page.SpanResolver;
 import io.heliograph.tracestore.search.SpanRows;
 import io.heliograph.tracestore.search.SpanSamples;
 import io.heliograph.tracestore.search.SpanScan;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -98,15 +105,49 @@ record SpanItems(SpanRows spans) implements ItemPage {
    *
    * @param setWarnings the warnings from evaluating the queries that define the sets
    */
-  record Source(SpanSamples spans, List<String> setWarnings) implements ItemSource<SpanItems> {
+  record Source(
+      ItemSets<SpanItems> sets,
+      SpanSamples spans,
+      Optional<SampledSpans> stored,
+      List<String> setWarnings)
+      implements ItemSource<SpanItems> {
+
+    /** See {@link ItemSource.Opener}. */
+    static Source open(LocalShard shard, Call call, RequestedSets request, long sampleRows) {
+      TraceStore all = ShardCopySources.forScans(shard, call);
+      Sample.Unit unit = request.needsWholeTraces() ? Sample.Unit.TRACES : Sample.Unit.ROWS;
+      Optional<SampledSpans> stored =
+          sampleRows == 0
+              ? Optional.empty()
+              : Optional.of(
+                  all.sample(call.scope(), request.range(), sampleRows, unit, call.budget()));
+      try {
+        TraceStore store = stored.map(SampledSpans::store).orElse(all);
+        List<String> warnings = new ArrayList<>();
+        ItemSets<SpanItems> sets = request.ofSpans(store, call, warnings);
+        return new Source(sets, store.samples(call.scope(), call.budget()), stored, warnings);
+      } catch (RuntimeException | Error e) {
+        stored.ifPresent(SampledSpans::close);
+        throw e;
+      }
+    }
+
+    @Override
+    public Optional<Sample> sample() {
+      return stored.map(SampledSpans::sample);
+    }
+
+    @Override
+    public Optional<long[]> weights(SpanItems page) {
+      return stored.flatMap(sample -> sample.weights(page.page()));
+    }
 
     @Override
     public <T> boolean read(
-        List<ItemSets.Scan> scans,
         Function<SpanItems, Optional<T>> evaluation,
         ParallelPageEvaluator.ResultConsumer<T> consumer) {
       return spans.read(
-          scans.stream()
+          sets.scans().stream()
               .map(scan -> new SpanScan(scan.range(), scan.candidates(), SpanScan.Extent.SPANS))
               .toList(),
           rows -> evaluation.apply(new SpanItems(rows)),
@@ -122,7 +163,7 @@ record SpanItems(SpanRows spans) implements ItemPage {
 
     @Override
     public void close() {
-      spans.close();
+      stored.ifPresentOrElse(SampledSpans::close, spans::close);
     }
   }
 }

@@ -13,6 +13,7 @@ import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.page.RowSet;
+import io.heliograph.storage.sample.Sample;
 import io.heliograph.storage.search.ParallelPageEvaluator;
 import io.heliograph.storage.search.TimeRange;
 import java.util.ArrayDeque;
@@ -76,13 +77,21 @@ class ItemSamplerTest {
    *
    * @param ahead how many are evaluated before the first of them is taken
    */
-  private record Source(int pages, int ahead) implements ItemSource<Page> {
+  private record Source(ItemSets<Page> sets, int pages, int ahead) implements ItemSource<Page> {
+
+    @Override
+    public Optional<Sample> sample() {
+      return Optional.empty();
+    }
+
+    @Override
+    public Optional<long[]> weights(Page page) {
+      return Optional.empty();
+    }
 
     @Override
     public <T> boolean read(
-        List<ItemSets.Scan> scans,
-        Function<Page, Optional<T>> evaluation,
-        ParallelPageEvaluator.ResultConsumer<T> taker) {
+        Function<Page, Optional<T>> evaluation, ParallelPageEvaluator.ResultConsumer<T> taker) {
       Queue<Optional<T>> evaluated = new ArrayDeque<>();
       int next = 0;
       for (int page = 1; page <= pages && taker.wantsMore(0); page++) {
@@ -124,18 +133,22 @@ class ItemSamplerTest {
     return new ItemSets<>(new ItemSet<>(TimeRange.ALL, Filter.ALL, first), Optional.empty());
   }
 
+  private static ItemSampler<Page, String> sampler(Source source, Pages pages) {
+    return new ItemSampler<>(ItemSampler.Pass.ofPages(source, PackedCounts.BOTH, 1_000_000), pages);
+  }
+
   @Test
   void millionItems_areAllRead() {
-    ItemSampler<Page, String> reading = new ItemSampler<>(selected(1), new Pages());
-    assertThat(reading.read(new Source(100, 0))).isTrue();
+    ItemSampler<Page, String> reading = sampler(new Source(selected(1), 100, 0), new Pages());
+    assertThat(reading.read()).isTrue();
     assertThat(reading.size().items()).isEqualTo(PackedCounts.of(100, 999_900));
     assertThat(reading.size().share()).isEqualTo(1);
   }
 
   @Test
   void moreItems_areSampled() {
-    ItemSampler<Page, String> reading = new ItemSampler<>(selected(50), new Pages());
-    assertThat(reading.read(new Source(1_010, 0))).isTrue();
+    ItemSampler<Page, String> reading = sampler(new Source(selected(50), 1_010, 0), new Pages());
+    assertThat(reading.read()).isTrue();
     assertThat(reading.size().items()).isEqualTo(PackedCounts.of(101 * 50, 101 * 9_950));
     assertThat(reading.size().share()).isEqualTo(0.1);
   }
@@ -143,8 +156,8 @@ class ItemSamplerTest {
   /** Otherwise a few failures among very many items would be missed. */
   @Test
   void rareSet_isReadUntilItHasEnough() {
-    ItemSampler<Page, String> reading = new ItemSampler<>(selected(2), new Pages());
-    assertThat(reading.read(new Source(5_050, 0))).isTrue();
+    ItemSampler<Page, String> reading = sampler(new Source(selected(2), 5_050, 0), new Pages());
+    assertThat(reading.read()).isTrue();
     assertThat(reading.size().items()).isEqualTo(PackedCounts.of(1_000, 101 * 9_998));
     assertThat(reading.size().share()).isBetween(0.02, 0.021);
   }
@@ -153,8 +166,8 @@ class ItemSamplerTest {
   void sampledItems_dontDependOnLookahead() {
     Pages one = new Pages();
     Pages other = new Pages();
-    assertThat(new ItemSampler<>(selected(2), one).read(new Source(2_000, 0))).isTrue();
-    assertThat(new ItemSampler<>(selected(2), other).read(new Source(2_000, 7))).isTrue();
+    assertThat(sampler(new Source(selected(2), 2_000, 0), one).read()).isTrue();
+    assertThat(sampler(new Source(selected(2), 2_000, 7), other).read()).isTrue();
     assertThat(other.counted).hasSize(500).isEqualTo(one.counted);
   }
 }

@@ -1,8 +1,6 @@
 package io.heliograph.query.traceql;
 
 import io.heliograph.query.call.Call;
-import io.heliograph.query.shard.LocalShard;
-import io.heliograph.query.spancopy.ShardCopySources;
 import io.heliograph.storage.aggregate.Accumulator;
 import io.heliograph.storage.aggregate.Aggregation;
 import io.heliograph.storage.budget.SearchBudget;
@@ -12,6 +10,7 @@ import io.heliograph.storage.search.TimeRange;
 import io.heliograph.storage.table.LongMap;
 import io.heliograph.traceql.evaluation.SpansetCandidates;
 import io.heliograph.traceql.evaluation.SpansetQuery;
+import io.heliograph.tracestore.TraceStore;
 import io.heliograph.tracestore.page.SpanPage;
 import io.heliograph.tracestore.search.SpanRows;
 import io.heliograph.tracestore.search.SpanScan;
@@ -40,10 +39,16 @@ public record SelectedSpans(
     var _ = SpansetQuery.compile(Queries.spans(text, path));
   }
 
+  /** Whether a valid query must see all spans of a trace together. */
+  public static boolean needsWholeTraces(String text) {
+    return SpansetQuery.compile(Queries.spans(text)).needsWholeTraces();
+  }
+
   /**
+   * @param store a shard's store with its copy sources, or a sample of it
    * @param range contains the start times of the wanted spans
    */
-  public static SelectedSpans of(LocalShard shard, Call call, String text, TimeRange range) {
+  public static SelectedSpans of(TraceStore store, Call call, String text, TimeRange range) {
     var parsed = Queries.spans(text);
     SpansetQuery query = SpansetQuery.compile(parsed);
     SearchBudget budget = call.budget();
@@ -54,10 +59,7 @@ public record SelectedSpans(
     }
     Aggregation<SpanRows, Hashes> found = new Aggregation<>(() -> new Hashes(evaluation, budget));
     SpanScan scan = new SpanScan(range, query.candidates(), SpanScan.Extent.TRACES);
-    List<String> warnings =
-        ShardCopySources.forScans(shard, call)
-            .aggregate(call.scope(), scan, budget, found)
-            .warnings();
+    List<String> warnings = store.aggregate(call.scope(), scan, budget, found).warnings();
     long[] sorted = found.merged().hashes.build().sorted().toArray();
     return new SelectedSpans(
         SpansetCandidates.ofSpans(parsed.expression()), spans -> among(spans, sorted), warnings);

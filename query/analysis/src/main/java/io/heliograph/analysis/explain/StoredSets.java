@@ -1,0 +1,105 @@
+package io.heliograph.analysis.explain;
+
+import io.heliograph.analysis.explain.compare.ItemPage;
+import io.heliograph.analysis.explain.compare.PackedCounts;
+import io.heliograph.storage.budget.Attempt;
+import io.heliograph.storage.search.ParallelPageEvaluator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The sizes of one or both sets, as a stored sample estimates them. Confined to the thread of the
+ * call.
+ */
+final class StoredSets<P extends ItemPage>
+    implements ParallelPageEvaluator.ResultConsumer<List<StoredSets.Size>> {
+
+  /**
+   * @param items the sum of the weights of a set's rows
+   * @param weight the greatest of those weights
+   */
+  record Size(long items, long weight) {
+
+    static final Size NONE = new Size(0, 1);
+
+    Size plus(Size other) {
+      return new Size(items + other.items, Math.max(weight, other.weight));
+    }
+  }
+
+  private final ItemSource<P> source;
+  private final long sets;
+  private final boolean isWhole;
+  private Size selection = Size.NONE;
+  private Size baseline = Size.NONE;
+
+  /**
+   * Reads the sample. This evaluates only the filters of the sets.
+   *
+   * @param sets the mask of the sets
+   */
+  StoredSets(ItemSource<P> source, long sets) {
+    this.source = source;
+    this.sets = sets;
+    this.isWhole =
+        source.read(page -> Optional.of(sizes(page)), this)
+            && source.warnings().stream().noneMatch(Attempt::isReason);
+  }
+
+  private List<Size> sizes(P page) {
+    long[] members = source.sets().weights(page, sets);
+    Optional<long[]> weights = source.weights(page);
+    return List.of(
+        size(members, PackedCounts.SELECTION, weights),
+        size(members, PackedCounts.BASELINE, weights));
+  }
+
+  private static Size size(long[] members, long set, Optional<long[]> weights) {
+    long items = 0;
+    long greatest = 1;
+    for (int row = 0; row < members.length; row++) {
+      if ((members[row] & set) != 0) {
+        long weight = weights.isPresent() ? weights.get()[row] : 1;
+        items += weight;
+        greatest = Math.max(greatest, weight);
+      }
+    }
+    return new Size(items, greatest);
+  }
+
+  @Override
+  public boolean wantsMore(int scan) {
+    return true;
+  }
+
+  @Override
+  public void take(int scan, List<Size> page, double share) {
+    selection = selection.plus(page.getFirst());
+    baseline = baseline.plus(page.getLast());
+  }
+
+  /** Whether no limit stopped the read. */
+  boolean isWhole() {
+    return isWhole;
+  }
+
+  long items() {
+    return selection.items + baseline.items;
+  }
+
+  /** The mask of the sets of which a sample with equal weights has at least this many items. */
+  long setsWith(long items) {
+    return (selection.items / selection.weight >= items ? PackedCounts.SELECTION : 0)
+        | (baseline.items / baseline.weight >= items ? PackedCounts.BASELINE : 0);
+  }
+
+  /** Reads those of some sets that this sample has; empty if there are none. */
+  Optional<ItemSampler.Pass<P>> pass(long wanted) {
+    long own = sets & wanted;
+    long weights =
+        (PackedCounts.of(selection.weight, baseline.weight) & own) | (PackedCounts.of(1, 1) & ~own);
+    return own == 0
+        ? Optional.empty()
+        : Optional.of(new ItemSampler.Pass<>(source, own, Long.MAX_VALUE, weights));
+  }
+}
