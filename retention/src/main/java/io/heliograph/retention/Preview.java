@@ -48,6 +48,7 @@ final class Preview {
    * @param removed the items that are older than their new period, but not than their old one
    * @param byteDaysBefore the sum of the items' sizes times their old periods
    * @param examined the share of the items that was examined
+   * @param hasWindows whether those items are from time windows
    */
   record Effect(
       Amount removed,
@@ -55,9 +56,10 @@ final class Preview {
       Amount extended,
       double byteDaysBefore,
       double byteDaysAfter,
-      double examined) {
+      double examined,
+      boolean hasWindows) {
 
-    static final Effect NONE = new Effect(Amount.NONE, Amount.NONE, Amount.NONE, 0, 0, 1);
+    static final Effect NONE = new Effect(Amount.NONE, Amount.NONE, Amount.NONE, 0, 0, 1, false);
   }
 
   private final Shards shards;
@@ -89,7 +91,9 @@ final class Preview {
     return response
         .addAllNotes(notes)
         .setStatistics(
-            ApiConversions.statistics(call.shards().warnings(), call.budget().statistics()))
+            ApiConversions.sampledIf(
+                response.getEffectsList().stream().anyMatch(it -> it.getExaminedRatio() < 1),
+                ApiConversions.statistics(call.shards().warnings(), call.budget().statistics())))
         .build();
   }
 
@@ -144,7 +148,7 @@ final class Preview {
                   Rule.text(Duration.ofMinutes(Math.round(days * 24 * 60)))));
     }
     double examined = Math.min(daily.examined, stored.examined);
-    if (examined < 1) {
+    if (daily.hasWindows || stored.hasWindows) {
       notes.add(
           "figures for %s are estimated from up to %d time windows, and can miss a burst"
               .formatted(after.signal().text(), PagePreview.WINDOWS));
@@ -167,6 +171,7 @@ final class Preview {
     }
     return after.signal() == RuleSignal.METRICS
         ? new SeriesPreview(shards, call, rules.nowUnixNanos()).estimate(before, after, volume)
-        : new PagePreview(shards, call, rules.nowUnixNanos()).estimate(before, after, volume);
+        : new PagePreview(shards, call, rules.nowUnixNanos(), PagePreview.ITEMS)
+            .estimate(before, after, volume);
   }
 }

@@ -15,6 +15,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -32,14 +33,10 @@ final class Selections {
   /** Bounds the search for earlier spans that are still running. */
   private static final Duration LONGEST_SPAN = Duration.ofDays(7);
 
-  private final Shards shards;
-  private final Call call;
   private final TimeRange range;
   private final Map<Rule, TraceSet> matches = new HashMap<>();
 
-  private Selections(Shards shards, Call call, TimeRange range) {
-    this.shards = shards;
-    this.call = call;
+  private Selections(TimeRange range) {
     this.range = range;
   }
 
@@ -57,10 +54,32 @@ final class Selections {
       TimeRange range,
       List<Stage> stages,
       boolean isSample) {
-    Selections selections = new Selections(shards, call, range);
+    return of(
+        scan -> {
+          List<TraceMatches.Found> found =
+              shards.on(call, sources, TraceMatches.FIND, _ -> scan).values();
+          CompleteReads.require(call.shards().warnings(), List.of());
+          return found;
+        },
+        signal,
+        range,
+        stages,
+        isSample);
+  }
+
+  /** The same, with a function that runs the scans for traces. */
+  static List<Choice> of(
+      Function<TraceMatches.Request, List<TraceMatches.Found>> finder,
+      RuleSignal signal,
+      TimeRange range,
+      List<Stage> stages,
+      boolean isSample) {
+    Selections selections = new Selections(range);
     List<Rule> rules = traceFilters(stages);
     if (!rules.isEmpty()) {
-      selections.scans(signal, rules, isSample).forEach(scan -> selections.match(sources, scan));
+      selections
+          .scans(signal, rules, isSample)
+          .forEach(scan -> selections.match(scan, finder.apply(scan)));
     }
     return stages.stream().map(selections::choice).toList();
   }
@@ -91,9 +110,8 @@ final class Selections {
     return isSample ? List.of(near) : List.of(near, earlier);
   }
 
-  private void match(Collection<Integer> sources, TraceMatches.Request scan) {
-    for (TraceMatches.Found found :
-        shards.on(call, sources, TraceMatches.FIND, _ -> scan).values()) {
+  private void match(TraceMatches.Request scan, List<TraceMatches.Found> parts) {
+    for (TraceMatches.Found found : parts) {
       for (int i = 0; i < scan.rules().size(); i++) {
         matches.merge(
             scan.rules().get(i),
@@ -101,7 +119,6 @@ final class Selections {
             (some, others) -> TraceMatches.union(Stream.of(some, others)));
       }
     }
-    CompleteReads.require(call.shards().warnings(), List.of());
   }
 
   private Choice choice(Stage stage) {

@@ -74,7 +74,8 @@ final class SeriesPreview {
         byteDaysAfter += (volume.sizeBytes() - changed.bytes()) * days;
       }
     }
-    return new Preview.Effect(removed, shortened, extended, byteDaysBefore, byteDaysAfter, 1);
+    return new Preview.Effect(
+        removed, shortened, extended, byteDaysBefore, byteDaysAfter, 1, false);
   }
 
   private long at(Duration age, TimeRange range) {

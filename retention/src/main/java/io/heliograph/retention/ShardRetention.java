@@ -163,6 +163,7 @@ final class ShardRetention {
         EXTENDED_TENANTS,
         TraceMatches.FIND,
         PageSamples.MEASURE,
+        PageSamples.SAMPLE,
         Volume.READ,
         SeriesPreview.REMOVAL);
   }

@@ -12,6 +12,7 @@ import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.storage.thinning.TraceSet;
+import io.heliograph.tracestore.TraceStore;
 import io.heliograph.tracestore.page.SpanParts;
 import io.heliograph.tracestore.read.ReadOutcome;
 import io.heliograph.tracestore.search.SpanScan;
@@ -74,23 +75,29 @@ final class TraceMatches {
   }
 
   private static Found find(LocalShard shard, Call call, Request request) {
+    return findIn(ShardCopySources.forScans(shard, call), call, request);
+  }
+
+  /**
+   * @param store a shard's store with its copy sources, or a sample of it
+   */
+  static Found findIn(TraceStore store, Call call, Request request) {
     List<MatchingTraces> filters =
         request.rules.stream().map(rule -> new MatchingTraces(rule.filter())).toList();
     List<Hashes> found = request.rules.stream().map(Hashes::new).toList();
     SearchBudget budget = call.budget();
     ReadOutcome outcome =
-        ShardCopySources.forScans(shard, call)
-            .scan(
-                call.scope(),
-                scan(request, filters),
-                budget,
-                traces -> {
-                  for (int i = 0; i < filters.size(); i++) {
-                    Hashes hashes = found.get(i);
-                    filters.get(i).forEach(traces, budget, id -> hashes.add(id, budget));
-                  }
-                });
-    CompleteReads.require(outcome.warnings(), shard.traces().gapWarnings(request.range));
+        store.scan(
+            call.scope(),
+            scan(request, filters),
+            budget,
+            traces -> {
+              for (int i = 0; i < filters.size(); i++) {
+                Hashes hashes = found.get(i);
+                filters.get(i).forEach(traces, budget, id -> hashes.add(id, budget));
+              }
+            });
+    CompleteReads.require(outcome.warnings(), store.gapWarnings(request.range));
     return new Found(found.stream().map(Hashes::build).toList());
   }
 

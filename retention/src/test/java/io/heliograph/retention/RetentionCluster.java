@@ -91,11 +91,17 @@ final class RetentionCluster implements AutoCloseable {
 
   private final Path directory;
   private final int shardCount;
+  private final long sampleRows;
   private ShardedFixture servers;
   private RetentionPlanner planner;
   private int restarts;
 
   RetentionCluster(Path directory, int shardCount) {
+    this(directory, shardCount, TraceStoreConfig.DEFAULT.pages().sampleRows());
+  }
+
+  RetentionCluster(Path directory, int shardCount, long sampleRows) {
+    this.sampleRows = sampleRows;
     this.directory = directory;
     this.shardCount = shardCount;
     this.servers = open();
@@ -114,8 +120,9 @@ final class RetentionCluster implements AutoCloseable {
             new TraceStoreConfig(
                 traces.quietTime(),
                 traces.pageSpans(),
-                traces.pages().keeping(new Retention(TRACES, 0), 10)),
-            new LogIndexConfig(logs.pageRows(), logs.pages().keeping(logRetention, 10)),
+                traces.pages().keeping(new Retention(TRACES, 0), 10).sampling(sampleRows)),
+            new LogIndexConfig(
+                logs.pageRows(), logs.pages().keeping(logRetention, 10).sampling(sampleRows)),
             QueryFixture.TIMEOUT,
             Optional.of(metrics()),
             shards -> List.of(RetentionApi.feature(new Host(shards.local().number())))));
