@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.Message;
+import com.google.protobuf.util.JsonFormat;
 import io.grpc.StatusRuntimeException;
 import io.heliograph.api.v1.FlushRequest;
 import io.heliograph.api.v1.GetStatusResponse;
@@ -179,14 +180,14 @@ final class TenantTraffic implements AutoCloseable {
   }
 
   GetStatusResponse status(int tenant) throws IOException, InterruptedException {
-    HttpResponse<byte[]> response =
+    HttpResponse<String> response =
         http.send(
-            request(server.queryPort(), "/api/heliograph/v1/status", tenant)
-                .header("accept", "application/x-protobuf")
-                .build(),
-            HttpResponse.BodyHandlers.ofByteArray());
+            request(server.queryPort(), "/api/heliograph/v1/status", tenant).build(),
+            HttpResponse.BodyHandlers.ofString());
     assertThat(response.statusCode()).isEqualTo(200);
-    return GetStatusResponse.parseFrom(response.body());
+    GetStatusResponse.Builder status = GetStatusResponse.newBuilder();
+    JsonFormat.parser().ignoringUnknownFields().merge(response.body(), status);
+    return status.build();
   }
 
   private static HttpRequest.Builder request(int port, String path, int tenant) {
