@@ -2,7 +2,6 @@ package io.heliograph.query.usage;
 
 import com.google.common.collect.Maps;
 import io.grpc.Status;
-import io.heliograph.ingestlog.Signal;
 import io.heliograph.logindex.LogIndex;
 import io.heliograph.metricstore.MetricStore;
 import io.heliograph.query.call.Budgets;
@@ -30,6 +29,9 @@ import java.util.stream.Collectors;
 
 /** Reads the {@link QuotaUse} of all shards. Thread-safe. */
 public final class QuotaReads {
+
+  /** The tenants that have data of each signal. */
+  public record Tenants(Set<String> traces, Set<String> logs, Set<String> metrics) {}
 
   private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(5);
 
@@ -72,18 +74,18 @@ public final class QuotaReads {
   }
 
   /**
-   * The tenants that have data on any shard, by signal.
+   * The tenants that have data on any shard.
    *
    * @throws io.grpc.StatusRuntimeException if a shard is unavailable
    */
-  public Map<Signal, Set<String>> tenants() {
+  public Tenants tenants() {
     try (SearchBudget budget = budgets.begin(() -> false)) {
       Map<String, ShardUsage.Totals> all =
           ShardUsage.tenants(shards, new Call(TenantScope.all(ShardMap.TENANT), budget));
-      return Map.of(
-          Signal.TRACES, Maps.filterValues(all, totals -> totals.traces().rows() > 0).keySet(),
-          Signal.LOGS, Maps.filterValues(all, totals -> totals.logs().rows() > 0).keySet(),
-          Signal.METRICS, Maps.filterValues(all, totals -> totals.metrics().points() > 0).keySet());
+      return new Tenants(
+          Maps.filterValues(all, totals -> totals.traces().rows() > 0).keySet(),
+          Maps.filterValues(all, totals -> totals.logs().rows() > 0).keySet(),
+          Maps.filterValues(all, totals -> totals.metrics().points() > 0).keySet());
     }
   }
 

@@ -11,11 +11,10 @@ import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.documentstore.DocumentVersion;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.query.document.DocumentChanges;
+import io.heliograph.query.usage.QuotaReads;
 import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.storage.shard.ShardMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 
@@ -45,11 +44,11 @@ final class ClusterTenants {
   }
 
   /** Writes the document if it differs. After a conflict, the next call tries again. */
-  void update(Map<Signal, Set<String>> tenants, DocumentChanges changes)
-      throws InterruptedException {
+  void update(QuotaReads.Tenants tenants, DocumentChanges changes) throws InterruptedException {
     ObjectNode next = JSON.createObjectNode();
-    tenants.forEach(
-        (signal, names) -> new TreeSet<>(names).forEach(next.putArray(signal.label())::add));
+    new TreeSet<>(tenants.traces()).forEach(next.putArray(Signal.TRACES.label())::add);
+    new TreeSet<>(tenants.logs()).forEach(next.putArray(Signal.LOGS.label())::add);
+    new TreeSet<>(tenants.metrics()).forEach(next.putArray(Signal.METRICS.label())::add);
     long version = version();
     if (!next.equals(read(version))) {
       DocumentChange change = new DocumentChange(KEY, version, "", next.toString());
