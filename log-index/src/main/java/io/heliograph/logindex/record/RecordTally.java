@@ -2,8 +2,8 @@ package io.heliograph.logindex.record;
 
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.attribute.LevelItems;
-import io.heliograph.storage.attribute.ValueRows;
 import io.heliograph.storage.attribute.Values;
+import io.heliograph.storage.count.ValueCounter;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.page.Bytes;
 import java.util.List;
@@ -106,19 +106,7 @@ public final class RecordTally {
       // Filters also see the strings nested in a body, but these are not values of the body.
       List<Values> columns =
           name.equals(RecordFields.BODY) ? page.bodies().byType() : page.resolve(field);
-      columns.forEach(values -> emit.accept(values, ofFirstValues(values)));
+      columns.forEach(values -> emit.accept(values, ValueCounter.firstOfEach(values, weights)));
     }
-  }
-
-  /** Gives the weight of each row to its first value. */
-  private long[] ofFirstValues(Values values) {
-    int[] first = values.rows().firstValues(values.count());
-    long[] ofValues = new long[values.count()];
-    for (int row = 0; row < page.rowCount(); row++) {
-      if (weights[row] != 0 && first[row] != ValueRows.NOTHING) {
-        ofValues[first[row]] += weights[row];
-      }
-    }
-    return ofValues;
   }
 }

@@ -42,7 +42,6 @@ import io.heliograph.storage.ServerClock;
 import io.heliograph.storage.budget.ProcessBudget;
 import io.heliograph.storage.budget.TenantBuckets;
 import io.heliograph.storage.remote.RemoteObjects;
-import io.heliograph.storage.shard.ShardMap;
 import io.opentelemetry.api.metrics.Meter;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -216,11 +215,6 @@ record Backend(
                     .orElse(true),
             Duration.ofSeconds(1));
     return new DigestingLog(routed, doReplicasAgree::get);
-  }
-
-  /** The current shard map. A shard server does not read it, and has {@link ShardMap#SINGLE}. */
-  Supplier<ShardMap> shardMap() {
-    return () -> sharding.map(Sharding::map).orElse(ShardMap.SINGLE);
   }
 
   /** The tenants that are known to have data of a signal, here or on another shard. */

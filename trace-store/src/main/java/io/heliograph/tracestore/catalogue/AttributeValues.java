@@ -3,9 +3,7 @@ package io.heliograph.tracestore.catalogue;
 import com.google.common.collect.Comparators;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.attribute.LevelItems;
-import io.heliograph.storage.attribute.ValueRows;
 import io.heliograph.storage.attribute.ValueType;
-import io.heliograph.storage.attribute.Values;
 import io.heliograph.storage.count.TypedValue;
 import io.heliograph.storage.count.ValueCodes;
 import io.heliograph.storage.count.ValueCounter;
@@ -109,20 +107,8 @@ public final class AttributeValues {
       case Field.Intrinsic intrinsic ->
           new SpanResolver(page)
               .resolve(intrinsic)
-              .forEach(values -> counter.count(values, firstOfEach(values, spans)));
+              .forEach(values -> counter.count(values, ValueCounter.firstOfEach(values, spans)));
     }
-  }
-
-  /** Gives the weight of each span to its first value. */
-  private static long[] firstOfEach(Values values, long[] spans) {
-    int[] first = values.rows().firstValues(values.count());
-    long[] weights = new long[values.count()];
-    for (int row = 0; row < first.length; row++) {
-      if (first[row] != ValueRows.NOTHING) {
-        weights[first[row]] += spans[row];
-      }
-    }
-    return weights;
   }
 
   private void add(SpanPage page, long[] spans, Field.Attribute attribute) {

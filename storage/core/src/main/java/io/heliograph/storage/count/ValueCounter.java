@@ -5,7 +5,6 @@ import io.heliograph.storage.attribute.ValueRows;
 import io.heliograph.storage.attribute.Values;
 import io.heliograph.storage.page.BytesColumn;
 import io.heliograph.storage.page.BytesDictionary;
-import io.heliograph.storage.page.RowSet;
 import java.util.Arrays;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -39,13 +38,13 @@ public final class ValueCounter {
     this.sink = sink;
   }
 
-  /** Returns value weights that count each given row once, for its first value. */
-  public static long[] firstOfEach(Values values, RowSet rows) {
+  /** Returns value weights that give the weight of each row to its first value. */
+  public static long[] firstOfEach(Values values, long[] ofRows) {
     int[] first = values.rows().firstValues(values.count());
     long[] weights = new long[values.count()];
-    for (int row = rows.next(0); row >= 0; row = rows.next(row + 1)) {
-      if (first[row] != ValueRows.NOTHING) {
-        weights[first[row]]++;
+    for (int row = 0; row < ofRows.length; row++) {
+      if (ofRows[row] != 0 && first[row] != ValueRows.NOTHING) {
+        weights[first[row]] += ofRows[row];
       }
     }
     return weights;
