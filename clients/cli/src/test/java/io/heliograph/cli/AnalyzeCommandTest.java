@@ -244,6 +244,19 @@ class AnalyzeCommandTest {
   }
 
   @Test
+  void sampledTotals_areNotLowerBounds() {
+    QueryStatistics sampled =
+        QueryStatistics.newBuilder()
+            .setComplete(true)
+            .setEstimate(Estimate.getDefaultInstance())
+            .build();
+
+    assertThat(patterns(LogPattern.newBuilder().setTemplate("done").setCount(210), sampled))
+        .contains("210")
+        .doesNotContain("at least", "≥", "incomplete");
+  }
+
+  @Test
   void truncatedCount_isALowerBound_butCoveredStepsAreExact() {
     console.api.answer(
         TraceServiceGrpc.getQueryTraceMetricsMethod(),

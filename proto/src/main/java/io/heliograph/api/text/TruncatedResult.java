@@ -24,9 +24,12 @@ public final class TruncatedResult {
     return statistics.hasCovered() && !statistics.hasEstimate();
   }
 
-  /** Says which part of the range was read; empty unless the query was truncated or estimated. */
+  /**
+   * Says which part of the range was read; empty unless the query was truncated or estimated. A
+   * method that samples by default stays complete, and describes its sample itself.
+   */
   public static Optional<String> coverage(QueryStatistics statistics) {
-    if (statistics.hasEstimate()) {
+    if (statistics.hasEstimate() && !statistics.getComplete()) {
       return Optional.of("values are estimated from a sample, and rare ones may be missing");
     }
     if (!statistics.hasCovered()) {

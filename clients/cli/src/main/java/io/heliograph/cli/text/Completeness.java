@@ -70,8 +70,9 @@ public final class Completeness {
 
   private synchronized void add(QueryStatistics statistics) {
     warnings.addAll(TruncatedResult.warnings(statistics));
-    isPartial |= !statistics.getComplete() && statistics.getWarningsCount() > 0;
-    isPartial |= statistics.hasEstimate();
+    isPartial |=
+        !statistics.getComplete()
+            && (statistics.getWarningsCount() > 0 || statistics.hasEstimate());
     isTruncated |= TruncatedResult.isTruncated(statistics);
   }
 

@@ -59,8 +59,10 @@ final class TruncatedResponses {
     if (!isStopped || covered.getStartUnixNano() < covered.getEndUnixNano()) {
       return response;
     }
+    // Clients assume that an estimate lacks no steps, which is not true of a half-read sample.
     QueryStatistics nothing =
         statistics.toBuilder()
+            .clearEstimate()
             .setCovered(
                 ApiConversions.covered(
                     Long.MAX_VALUE, Math.max(end(request), covered.getEndUnixNano())))
