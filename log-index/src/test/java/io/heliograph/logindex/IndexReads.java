@@ -71,6 +71,12 @@ record IndexReads(LogIndex index, SearchBudget budget) {
         Integer.MAX_VALUE);
   }
 
+  PartialPatterns comparedTemplates(TimeRange range, TimeRange baseline, Sampling sampling) {
+    TimeBuckets buckets = buckets(range, Filter.ALL, 1).orElseThrow();
+    return index.comparePatterns(
+        TenantScope.all(TENANT), buckets, baseline, Filter.ALL, sampling, budget);
+  }
+
   private LogPatterns top(PartialPatterns partial, TimeBuckets buckets, int limit) {
     return partial.patterns(
         buckets,

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.heliograph.logindex.pattern.LogPatterns;
 import io.heliograph.logindex.pattern.MessagePattern;
+import io.heliograph.logindex.pattern.PartialPatterns;
 import io.heliograph.logindex.search.Sampling;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,6 +78,36 @@ class PatternComparisonTest {
           .singleElement()
           .asString()
           .contains("estimated from a sample");
+    }
+  }
+
+  /** A caller must not take an error for new only because the sample of the baseline lacks it. */
+  @Test
+  @Tag("slow")
+  void manyErrors_areEstimatedToo_andTheResultSaysSo() throws IOException {
+    try (LogIndexFixture fixture =
+        new LogIndexFixture(
+            new LogIndexConfig(8_192, LogIndexConfig.DEFAULT.pages().sampling(4_096)), directory)) {
+      for (int from = 0; from < RECORDS; from += 10_000) {
+        fixture.send(
+            Requests.of(
+                "gateway",
+                IntStream.range(from, from + 10_000)
+                    .mapToObj(i -> at(i, "broken").toBuilder().setSeverityNumberValue(17).build())
+                    .toList()));
+      }
+      fixture.pass(Duration.ofSeconds(11));
+      fixture.index().rollups().updateAll(List.of());
+      long last = LogIndexFixture.START_UNIX_NANOS + RECORDS - 1;
+
+      PartialPatterns found =
+          new IndexReads(fixture.index(), fixture.budget())
+              .comparedTemplates(
+                  new TimeRange(last, last + 1),
+                  new TimeRange(LogIndexFixture.START_UNIX_NANOS, last),
+                  new Sampling(12_500));
+
+      assertThat(found.errorInterval()).isGreaterThan(1);
     }
   }
 }

@@ -25,12 +25,15 @@ import java.util.stream.IntStream;
  * @param sampledRecords the records that were read if counts are estimates; else 0
  * @param samplingInterval at least one in this many records of a baseline was examined
  * @param statistics completeness and cost of the scan
+ * @param errorInterval as {@code samplingInterval}, for errors. A released shard reads all, and
+ *     sends 0
  */
 public record PartialPatterns(
     TemplateTable templates,
     long sampledRecords,
     int samplingInterval,
-    ResultStatistics statistics) {
+    ResultStatistics statistics,
+    int errorInterval) {
 
   /** Adds the templates of several indexes, which must not be used afterwards. */
   public static PartialPatterns sum(List<PartialPatterns> parts, SearchBudget budget) {
@@ -43,7 +46,8 @@ public record PartialPatterns(
             parts, PartialPatterns::sampledRecords, part -> part.templates.records),
         parts.stream().mapToInt(PartialPatterns::samplingInterval).max().orElse(1),
         ResultStatistics.merge(
-            parts.stream().map(PartialPatterns::statistics), budget.statistics()));
+            parts.stream().map(PartialPatterns::statistics), budget.statistics()),
+        parts.stream().mapToInt(PartialPatterns::errorInterval).reduce(1, Math::max));
   }
 
   /** {@linkplain RecordKey#shifted Shifts} the keys of the examples in place, and returns this. */

@@ -28,11 +28,11 @@ final class PatternCounts implements Accumulator<MatchedPage, PatternCounts> {
 
   private final TimeBuckets buckets;
   private final MessageScope scope;
-
   private final Role role;
   private final SearchBudget budget;
   private final Reservation memory;
   private TemplateTable all = new TemplateTable();
+  private long errorWeightMax = 1;
 
   /**
    * @param scope the part of each message to compare
@@ -40,7 +40,6 @@ final class PatternCounts implements Accumulator<MatchedPage, PatternCounts> {
   PatternCounts(TimeBuckets buckets, MessageScope scope, Role role, SearchBudget budget) {
     this.buckets = buckets;
     this.scope = scope;
-
     this.role = role;
     this.budget = budget;
     this.memory = new Reservation(budget);
@@ -63,6 +62,9 @@ final class PatternCounts implements Accumulator<MatchedPage, PatternCounts> {
       long weight = matched.weight(row);
       if (role == Role.BASELINE) {
         tallies[i].addBaseline(weight);
+        if (severities[row] >= SeverityRange.ERROR.least()) {
+          errorWeightMax = Math.max(errorWeightMax, weight);
+        }
       } else {
         int severity = SeverityRange.numberOf(severities[row]);
         tallies[i].add(row, times.at(row), severity, bucketByRow[row], weight);
@@ -101,7 +103,7 @@ final class PatternCounts implements Accumulator<MatchedPage, PatternCounts> {
   @Override
   public void merge(PatternCounts other) {
     all.addAll(other.all);
-
+    errorWeightMax = Math.max(errorWeightMax, other.errorWeightMax);
     other.memory.release();
     enforceLimits(() -> {});
   }
@@ -114,6 +116,11 @@ final class PatternCounts implements Accumulator<MatchedPage, PatternCounts> {
     if (all.texts.size() > TEMPLATES_MAX) {
       all = all.reduced(TEMPLATES_MAX / 2, timeoutCheck);
     }
+  }
+
+  /** The most records that one error of a baseline stands for. */
+  long errorWeightMax() {
+    return errorWeightMax;
   }
 
   /** The templates so far, which are not merged unless there were too many. */

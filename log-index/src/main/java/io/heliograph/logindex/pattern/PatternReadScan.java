@@ -66,7 +66,7 @@ public final class PatternReadScan {
         count(query.where(test), usesSummaries, MessageScope.WHOLE, Role.SUBJECT);
     ResultStatistics statistics = counted.statistics();
     return new PartialPatterns(
-        counted.merged().templates(), statistics.sampledRecords(), 1, statistics);
+        counted.merged().templates(), statistics.sampledRecords(), 1, statistics, 1);
   }
 
   /** Counts the templates of first lines, also in a baseline range. */
@@ -82,7 +82,11 @@ public final class PatternReadScan {
     int interval =
         Ints.saturatedCast(before.statistics().sample().map(SampledRows::weightMax).orElse(1L));
     return new PartialPatterns(
-        now.merged().templates(), statistics.sampledRecords(), interval, statistics);
+        now.merged().templates(),
+        statistics.sampledRecords(),
+        interval,
+        statistics,
+        Ints.saturatedCast(before.merged().errorWeightMax()));
   }
 
   private boolean needsSummaries(RecordQuery records) {

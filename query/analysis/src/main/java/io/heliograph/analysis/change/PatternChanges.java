@@ -6,6 +6,7 @@ import io.heliograph.api.v1.PatternChange;
 import io.heliograph.logindex.LogSearch;
 import io.heliograph.logindex.pattern.LogPatterns;
 import io.heliograph.logindex.pattern.MessagePattern;
+import io.heliograph.logindex.pattern.PartialPatterns;
 import io.heliograph.logindex.result.LogSearchResult;
 import io.heliograph.logindex.result.SeverityRange;
 import io.heliograph.query.call.ParallelParts.Found;
@@ -48,9 +49,9 @@ record PatternChanges(List<PatternChange> patterns, LogBatch examples, boolean h
             ranges.range(),
             ranges.baseline(),
             query.scope().ofResources(),
-            (patterns, interval) -> {
+            (patterns, counts) -> {
               weight.set(sampling.baselineWeight(patterns));
-              return increased(patterns, query, weight.get(), interval);
+              return increased(patterns, query, weight.get(), counts);
             });
     LogPatterns found = logs.patterns(query.call(), comparison);
     return new Found<>(
@@ -64,10 +65,9 @@ record PatternChanges(List<PatternChange> patterns, LogBatch examples, boolean h
 
   /**
    * @param weight the number of records that one record of the baseline stands for
-   * @param interval the most stored records of the baseline that one read record stands for
    */
   private static List<MessagePattern> increased(
-      List<MessagePattern> patterns, ChangeQuery query, double weight, int interval) {
+      List<MessagePattern> patterns, ChangeQuery query, double weight, PartialPatterns counts) {
     double exposure = query.ranges().baselineLengths() / weight;
     Comparator<MessagePattern> order =
         Comparator.comparing((MessagePattern pattern) -> !isMostlyErrors(pattern))
@@ -77,7 +77,7 @@ record PatternChanges(List<PatternChange> patterns, LogBatch examples, boolean h
     return patterns.stream()
         .filter(pattern ->
             pattern.compared().count() == 0
-                ? isNew(pattern, exposure, weight, interval)
+                ? isNew(pattern, exposure, weight, counts)
                 : factor(pattern, exposure) >= MIN_FACTOR)
         .sorted(order)
         .limit(query.limit())
@@ -85,11 +85,13 @@ record PatternChanges(List<PatternChange> patterns, LogBatch examples, boolean h
   }
 
   /**
-   * For a pattern that the baseline lacks. The stored sample favours errors, so it has rare ones.
+   * For a pattern that the baseline lacks. Errors are often read in full while other records are
+   * sampled.
    */
   private static boolean isNew(
-      MessagePattern pattern, double exposure, double weight, int interval) {
-    int missed = isMostlyErrors(pattern) ? 1 : interval;
+      MessagePattern pattern, double exposure, double weight, PartialPatterns counts) {
+    int missed =
+        isMostlyErrors(pattern) ? Math.max(1, counts.errorInterval()) : counts.samplingInterval();
     return (weight <= 1 && missed == 1)
         || pattern.count() * exposure / missed >= MIN_EXPECTED_RECORDS;
   }

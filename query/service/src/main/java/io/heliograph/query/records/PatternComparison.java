@@ -1,6 +1,7 @@
 package io.heliograph.query.records;
 
 import io.heliograph.logindex.pattern.MessagePattern;
+import io.heliograph.logindex.pattern.PartialPatterns;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
 import java.util.List;
@@ -13,10 +14,10 @@ import java.util.function.BiFunction;
  * @param baseline the range to compare with
  * @param filter selects the records
  * @param choice selects and orders the patterns to return, given all patterns of the range and the
- *     most records that one read record of the baseline stands for
+ *     counts that they come from
  */
 public record PatternComparison(
     TimeRange range,
     TimeRange baseline,
     Filter filter,
-    BiFunction<List<MessagePattern>, Integer, List<MessagePattern>> choice) {}
+    BiFunction<List<MessagePattern>, PartialPatterns, List<MessagePattern>> choice) {}

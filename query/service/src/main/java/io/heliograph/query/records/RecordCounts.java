@@ -275,10 +275,7 @@ final class RecordCounts {
               new ComparedTemplates(bucket, comparison.baseline(), comparison.filter());
           PartialPatterns templates = sum(call, shards.all(call, COMPARED_TEMPLATES, request));
           return patterns(
-              call,
-              templates,
-              bucket,
-              all -> comparison.choice().apply(all, templates.samplingInterval()));
+              call, templates, bucket, all -> comparison.choice().apply(all, templates));
         });
   }
 
