@@ -126,6 +126,19 @@ class EstimatorTest {
   }
 
   @Test
+  void deletion_discardsTheEstimate_evenInAnExactStep() {
+    var _ = run(ACCURACY_ESTIMATE);
+    long lastStep = START + 99 * STEP;
+    ChangedStore.TRACES
+        .tracker(fixture.shards().local())
+        .removed(QueryFixture.TENANT, lastStep, lastStep);
+
+    var _ = run(ACCURACY_REFINE);
+
+    assertThat(samples).hasSize(2);
+  }
+
+  @Test
   void rounds_growUntilTheyFinishAStep_orAreNotRefinable() {
     millisPerStep = 5_000;
     var _ = run(ACCURACY_ESTIMATE);
