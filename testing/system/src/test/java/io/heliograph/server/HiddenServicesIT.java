@@ -96,6 +96,10 @@ class HiddenServicesIT {
         Map.of(
             "ingest-log.kafka.replicas",
             "1",
+            "storage.sample-rows",
+            "1",
+            "query.estimate-after",
+            "0s",
             "auth.enabled",
             "true",
             "auth.admin-token-file",
@@ -343,6 +347,35 @@ class HiddenServicesIT {
         new Links("http://127.0.0.1", Optional.empty()),
         InstantSource.system(),
         _ -> Optional.empty());
+  }
+
+  /** Each page has a sample, which has about half of its rows. */
+  @Test
+  @Order(4)
+  void no_estimate_reveals_a_hidden_service() throws Exception {
+    Instant time = Instant.now().minusSeconds(90);
+    for (int i = 0; i < 4; i++) {
+      send(time.plusSeconds(i), 6);
+    }
+    var _ = call("AdminService/Flush", "{}");
+    Map<String, String> queries =
+        Map.of(
+            "TraceService/QueryTraceMetrics",
+            "{} | rate() by (resource.service.name)",
+            "LogService/QueryLogs",
+            "sum by (service_name) (count_over_time({service_name=~\".+\"}[10m]))");
+    for (Map.Entry<String, String> query : queries.entrySet()) {
+      String request =
+          "{query: '%s', range: %s, accuracy: 'ACCURACY_ESTIMATE'}"
+              .formatted(query.getValue(), variables.get("range"));
+      awaitResponse(
+          query.getKey(), request, text -> text.contains("sampledItems") && reveals(text));
+      assertThat(
+              member.response(new Question(Kind.DATA, "heliograph.v1." + query.getKey(), request)))
+          .contains("\"estimate\"", "zebra")
+          .doesNotContain("sampledItems", "representedItems")
+          .matches(text -> !reveals(text), "reveals nothing");
+    }
   }
 
   @Test
