@@ -18,6 +18,14 @@ export function intervalAt(
   return all && index < all.lower.length ? [all.lower[index], all.upper[index]] : undefined;
 }
 
+/** For a summary of values, such as their mean: it is unbounded if any of them is, and otherwise has no known interval. */
+export function summaryInterval(
+  ...bounds: (ArrayLike<number> | undefined)[]
+): Interval | undefined {
+  const isUnbounded = bounds.some((all = []) => Array.from(all, Math.abs).includes(Infinity));
+  return isUnbounded ? [-Infinity, Infinity] : undefined;
+}
+
 export function marginOf([lower, upper]: Interval = [0, 0]): number {
   return (upper - lower) / 2;
 }

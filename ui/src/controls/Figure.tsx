@@ -56,19 +56,21 @@ export function Figure({
   );
 }
 
-/** An estimate, and its interval if that is known and finite. */
+/** The texts of an estimate and of its interval, if it has one. */
 function estimateTexts(
   value: number,
   interval: Interval | undefined,
   format: (value: number) => string,
 ): string[] {
   const text = (one: number) => formatRounded(one, marginOf(interval), format);
-  const [hasLower, hasUpper] = interval?.map(Number.isFinite) ?? [];
-  if (interval && hasLower !== hasUpper) {
-    return [hasLower ? `at least ${text(interval[0])}` : `at most ${text(interval[1])}`];
-  }
   const estimate = `≈\u202f${text(value)}`;
-  return interval && hasLower
-    ? [estimate, interval.map(text).join(" to ")]
-    : [interval ? `${estimate} (rough)` : estimate];
+  if (!interval || interval.every(Number.isFinite)) {
+    return [estimate, interval?.map(text).join(" to ") ?? ""];
+  }
+  const bound = interval.find(Number.isFinite);
+  const words = bound === interval[0] ? "at least" : "at most";
+  // The extreme of a sample is a stored value, and bounds that of all items.
+  return bound === value
+    ? [`${words} ${format(value)}`]
+    : [`${estimate} (rough)`, bound === undefined ? "" : `${words} ${text(bound)}`];
 }

@@ -13,7 +13,7 @@ import type { Line, Shape } from "../series/chartData";
 import { heatOf } from "../series/heat";
 import { Heatmap } from "../series/Heatmap";
 import { formatQuantity, unitOfQuery } from "../series/quantity";
-import { lastInterval, orderedBy, type SeriesSet } from "../series/seriesSet";
+import { intervalOf, orderedBy, type SeriesSet } from "../series/seriesSet";
 import { TimeChart } from "../series/TimeChart";
 import { useSeriesChoice } from "../series/useSeriesChoice";
 import { baselineGround, useBaselines } from "../series/useBaselines";
@@ -272,7 +272,7 @@ function Value({
     <b className={`${className} ${level ? LEVEL_TEXTS[level] : ""}`}>
       <Figure
         value={value}
-        interval={lastInterval(set, series)}
+        interval={intervalOf(set, series, "last")}
         format={(one) => plainText(mapped?.text || formatQuantity(one, unit))}
         isCount={false}
       />

@@ -8,7 +8,7 @@ import { plainText } from "../controls/plainText";
 import { VirtualRows } from "../rows/VirtualRows";
 import { formatCount } from "../time/format";
 import { formatQuantity } from "./quantity";
-import { lastInterval, orderedBy, type Column, type SeriesSet } from "./seriesSet";
+import { intervalOf, orderedBy, type Column, type SeriesSet } from "./seriesSet";
 import type { SeriesChoice } from "./useSeriesChoice";
 import css from "./series.module.css";
 
@@ -108,7 +108,7 @@ export function SeriesList({ set, names, units, choice }: SeriesListProps) {
                 <span key={column} className="number">
                   <Figure
                     value={set[column][index]}
-                    interval={column === "last" ? lastInterval(set, index) : undefined}
+                    interval={intervalOf(set, index, column)}
                     format={(value) => formatQuantity(value, units[index])}
                     isCount={false}
                   />

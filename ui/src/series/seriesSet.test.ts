@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { gridOf, readFrame } from "../api/queried";
 import { unixNanos } from "../time/units";
-import { lastInterval, legendOf, orderedBy, seriesSetOf } from "./seriesSet";
+import { intervalOf, legendOf, orderedBy, seriesSetOf } from "./seriesSet";
 import { sampleExemplars } from "./sampleExemplars";
 
 const grid = gridOf({ start: unixNanos(0n), end: unixNanos(3n) }, 1);
@@ -71,5 +71,6 @@ test("an estimate with empty steps has no minimum or mean", () => {
     [100, NaN],
     [150, NaN],
   ]);
-  expect(lastInterval(estimate, 1)).toEqual([120, Infinity]);
+  expect(intervalOf(estimate, 1, "last")).toEqual([120, Infinity]);
+  expect(intervalOf(estimate, 1, "max")).toEqual([-Infinity, Infinity]);
 });

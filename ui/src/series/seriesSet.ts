@@ -1,4 +1,4 @@
-import type { Interval } from "../api/intervals";
+import { summaryInterval, type Interval } from "../api/intervals";
 import { bandOf, intervalIn, valuesOf, type Labels, type SeriesFrame } from "../api/queried";
 
 /**
@@ -43,9 +43,15 @@ function hasGaps(values: Float64Array): boolean {
     .some(Number.isNaN);
 }
 
-/** The interval of a series' latest value. The other summaries have none. */
-export function lastInterval({ frame }: SeriesSet, series: number): Interval | undefined {
-  return intervalIn(bandOf(frame, series), valuesOf(frame, series).findLastIndex(Number.isFinite));
+export function intervalOf(
+  { frame }: SeriesSet,
+  series: number,
+  column: Column,
+): Interval | undefined {
+  const band = bandOf(frame, series);
+  return column === "last"
+    ? intervalIn(band, valuesOf(frame, series).findLastIndex(Number.isFinite))
+    : summaryInterval(band?.low, band?.high);
 }
 
 function summaryOf(values: Float64Array) {

@@ -1,5 +1,5 @@
 import { useLayoutEffect, useMemo, useRef, useState } from "react";
-import { intervalAt } from "../api/intervals";
+import { intervalAt, summaryInterval } from "../api/intervals";
 import { irregularIntervals, type SpanSeries } from "../api/spanSeries";
 import { useCoverage } from "../app/pageStatus";
 import { useSession } from "../app/session";
@@ -150,6 +150,7 @@ function Legend({ series, format, total }: LegendProps) {
           .join("  ") || "all spans",
       last: one.values.at(-1) ?? 0,
       interval: intervalAt(one.confidence, one.values.length - 1),
+      ofSummary: summaryInterval(one.confidence?.lower, one.confidence?.upper),
       mean: isSparse(one)
         ? NaN
         : one.values.reduce((sum, value) => sum + value, 0) / Math.max(1, one.values.length),
@@ -185,7 +186,7 @@ function Legend({ series, format, total }: LegendProps) {
                 <td key={name}>
                   <Figure
                     value={row[name]}
-                    interval={name === "last" ? row.interval : undefined}
+                    interval={name === "last" ? row.interval : row.ofSummary}
                     format={format}
                     isCount={false}
                   />
