@@ -10,29 +10,34 @@ import { addShop } from "./support/shopDocuments";
 /** Even the shop's 600 traces and 1,200 log records get a sample, and no exact attempt precedes it. */
 const SETTINGS = { "query.estimate-after": "0s", "storage.sample-rows": "256" };
 
-/** Holds back a page's refinements and exact runs. @returns a function that releases them */
-async function holdRefinements(page: Page): Promise<() => void> {
-  let release = () => {};
-  const held = new Promise<void>((resolve) => (release = resolve));
-  await page.route("**/api/heliograph/v1/*Service/*", async (route) => {
-    if (/ACCURACY_(REFINE|UNSPECIFIED)/.test(route.request().postData() ?? "")) {
-      await held;
-    }
-    await route.fallback();
+/**
+ * Holds back a page's refinements and exact runs, and returns a function that releases them. A route
+ * would turn off the browser's cache, and with it the server's, without which nothing is refinable.
+ */
+async function holdRefinements(page: Page): Promise<() => Promise<unknown>> {
+  await page.addInitScript(() => {
+    const held = new Promise((resolve) => addEventListener("release", resolve));
+    const send = fetch;
+    window.fetch = async (url, init) => {
+      if (/ACCURACY_(REFINE|UNSPECIFIED)/.test(String(init?.body))) {
+        await held;
+      }
+      return send(url, init);
+    };
   });
-  return release;
+  return () => page.evaluate(() => dispatchEvent(new Event("release")));
 }
 
 const statusOf = (page: Page) => page.locator("main footer");
 
 /** Refines to the end. The button stops a running refinement, and then continues without a limit. */
-async function makeExact(page: Page, release: () => void): Promise<void> {
+async function makeExact(page: Page, release: () => Promise<unknown>): Promise<void> {
   const button = statusOf(page).getByRole("button", { name: /^Stop$|exact/ });
   if ((await button.innerText()) === "Stop") {
     await button.press("Enter");
   }
   await statusOf(page).getByRole("button", { name: /exact/ }).press("Enter");
-  release();
+  await release();
   await statusOf(page).getByText("Complete", { exact: true }).waitFor();
 }
 
@@ -42,10 +47,12 @@ describe.skipIf(!hasChromium || !hasServer)("a server that estimates", () => {
   let range: string;
 
   async function open(path: string) {
-    const page = await browser.blankTab();
+    const page = await browser.context.newPage();
     const release = await holdRefinements(page);
     await page.goto(`${server.url}${path}${range}`);
-    await statusOf(page).getByText("Estimated", { exact: true }).waitFor();
+    await statusOf(page)
+      .getByText(/^Estimated/)
+      .waitFor();
     await settle(page);
     return { page, release };
   }
@@ -87,7 +94,9 @@ describe.skipIf(!hasChromium || !hasServer)("a server that estimates", () => {
     const plot = page.getByRole("region", { name: "Plot" });
     await plot.getByRole("group", { name: /^Spans by time/ }).press("Enter");
     await page.getByRole("button", { name: "Close the explanation" }).click();
-    await statusOf(page).getByText("Estimated", { exact: true }).waitFor();
+    await statusOf(page)
+      .getByText(/^Estimated/)
+      .waitFor();
     await settle(page);
     const total = plot.locator("p > b").first();
     expect(await total.innerText()).toMatch(/^≈\s\d+0 traces$/);
@@ -124,7 +133,7 @@ describe.skipIf(!hasChromium || !hasServer)("a server that estimates", () => {
     const total = page.getByRole("region", { name: "Results" }).locator("b").first();
     expect(await total.innerText()).toMatch(/^≈\s[\d,]+ records$/);
     expect(await violations(page, {})).toEqual([]);
-    release();
+    await release();
     await expect.poll(() => total.innerText()).toMatch(/^[\d,]+ records$/);
     expect(await page.locator("[data-estimated]").count()).toBe(0);
   });

@@ -128,6 +128,9 @@ export function readCompleteness(path: string, json: ResponseJson): Statistics[]
   return statistics ? [readStatistics({ ...statistics, warnings })] : [];
 }
 
+/** Whether a warning only says that a sample is smaller. A strip for it would move the page during the refinement. */
+export const isReduction = (warning: string) => warning.startsWith("the sample was reduced");
+
 /** The coverage of a result that needs all of these responses. */
 export function coverageOf(all: readonly Statistics[]): Coverage {
   const partial = all.filter((one) => !one.complete);
@@ -142,7 +145,13 @@ export function coverageOf(all: readonly Statistics[]): Coverage {
     ),
     origin: [...new Set(all.flatMap((one) => one.origin ?? []))].join(),
     covered: isKnown ? ranges.reduce(intersection) : undefined,
-    warnings: [...new Set([...partial, ...all].flatMap((one) => one.warnings))],
+    warnings: [
+      ...new Set(
+        [...partial, ...all].flatMap((one) =>
+          one.warnings.filter((text) => !(one.estimate && isReduction(text))),
+        ),
+      ),
+    ],
   };
 }
 

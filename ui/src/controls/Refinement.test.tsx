@@ -225,3 +225,14 @@ test.each([
   await respond("a REFINE", EXACT);
   expect(status()).toBe("Complete");
 });
+
+test("a reduced sample is named in the status bar, and opens no strip", async () => {
+  await open(<Total query="a" />);
+  const { statistics, ...rest } = estimate(0, false);
+  await respond("a ESTIMATE", {
+    ...rest,
+    statistics: { ...statistics, warnings: ["the sample was reduced, because of load"] },
+  });
+  expect(status()).toBe("Estimated from a reduced sampleRun the exact query");
+  expect(screen.queryByText(/because of load/)).toBeNull();
+});

@@ -1,5 +1,5 @@
 import { lazy, Suspense, useState } from "react";
-import { coverageOf } from "../api/completeness";
+import { coverageOf, isReduction } from "../api/completeness";
 import type { Statistics } from "../api/statistics";
 import { usePageStatus } from "../app/pageStatus";
 import { formatBytes, formatCount, formatRough } from "../time/format";
@@ -54,6 +54,8 @@ export function StatusBar({ children, keys = NO_KEYS, cost }: StatusBarProps) {
 function Completeness() {
   const { statistics, isLoading, isCancelled, failures } = usePageStatus();
   const { isTruncated, isEstimate } = coverageOf(statistics);
+  const isReduced = statistics.some((one) => one.warnings.some(isReduction));
+  const estimated = isReduced ? "Estimated from a reduced sample" : "Estimated";
   const problems = [
     isTruncated && "Partial",
     failures.length > 0 && "A request failed",
@@ -70,7 +72,7 @@ function Completeness() {
         <span>Loading…</span>
       ) : (
         problems.length === 0 &&
-        statistics.length > 0 && <span>{isEstimate ? "Estimated" : "Complete"}</span>
+        statistics.length > 0 && <span>{isEstimate ? estimated : "Complete"}</span>
       )}
     </>
   );

@@ -16,6 +16,7 @@ export interface Band {
 const ALPHA = 0.2;
 /** Several bands lie over each other. */
 const COLOUR_ALPHA = 0.12;
+const INTERVALS_ALPHA = 0.3;
 const MARK_PIXELS = 3;
 
 /** The band behind the lines, broken where nothing is known. */
@@ -23,13 +24,14 @@ export function drawBand(
   { ctx, bbox, data: [times], valToPos }: uPlot,
   { low, high, colour }: Band,
   palette: Palette,
+  alpha = colour === undefined ? ALPHA : COLOUR_ALPHA,
 ): void {
   ctx.save();
   ctx.beginPath();
   ctx.rect(bbox.left, bbox.top, bbox.width, bbox.height);
   ctx.clip();
   ctx.fillStyle = colour ?? palette.text3;
-  ctx.globalAlpha = colour === undefined ? ALPHA : COLOUR_ALPHA;
+  ctx.globalAlpha = alpha;
   for (let from = 0; from < times.length; from++) {
     let to = from;
     while (to < times.length && Number.isFinite(high[to] - low[to])) {
@@ -53,11 +55,18 @@ export function drawBand(
 
 /** The confidence intervals of the lines, each raised to where its line is drawn in a stack. */
 export function drawIntervals(plot: uPlot, lines: readonly Line[], palette: Palette): void {
+  // The bands of 20 lines together must not hide the lines.
+  const alpha = Math.min(COLOUR_ALPHA, INTERVALS_ALPHA / lines.length);
   lines.forEach(({ band, values, colour }, index) => {
     const raised = (bound: number, k: number) =>
       bound - values[k] + (plot.data[index + 1][k] ?? NaN);
     if (band) {
-      drawBand(plot, { low: band.low.map(raised), high: band.high.map(raised), colour }, palette);
+      drawBand(
+        plot,
+        { low: band.low.map(raised), high: band.high.map(raised), colour },
+        palette,
+        alpha,
+      );
     }
   });
 }

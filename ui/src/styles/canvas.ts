@@ -32,7 +32,7 @@ export function drawInterval(
   bottom: number,
 ): void {
   context.fillStyle = colour;
-  context.globalAlpha = 0.25;
+  context.globalAlpha = 0.16;
   context.fillRect(left, top, width, bottom - top);
   context.globalAlpha = 1;
 }

@@ -175,7 +175,7 @@ export function drawRate(
   }
 }
 
-/** The confidence interval of one column. An infinite bound ends at the edge of the plot. */
+/** The confidence interval of one column. An unbounded one would cover the plot, and is omitted. */
 function band(
   context: CanvasRenderingContext2D,
   scale: PlotScale,
@@ -184,7 +184,7 @@ function band(
   interval: Interval | undefined,
   factor = 1,
 ): void {
-  if (interval) {
+  if (interval?.every(Number.isFinite)) {
     const [bottom, top] = interval.map((value) => scale.y(value * factor));
     drawInterval(context, colour, left, right - left, top, bottom);
   }
@@ -351,14 +351,7 @@ export function drawSeries(
     times.forEach((time, k) => {
       const interval = intervalAt(confidence, k);
       const edges = [scale.x(time) - halfStep, scale.x(time) + halfStep];
-      band(
-        context,
-        scale,
-        colour,
-        edges,
-        interval?.every(Number.isFinite) ? interval : undefined,
-        factor,
-      );
+      band(context, scale, colour, edges, interval, factor);
     });
     context.strokeStyle = colour;
     context.beginPath();
