@@ -12,14 +12,17 @@ import io.heliograph.query.shard.Shards;
 import io.heliograph.query.spancopy.ShardCopySources;
 import io.heliograph.query.spancopy.SpanCopyCalls;
 import io.heliograph.storage.LogEnds;
+import io.heliograph.storage.aggregate.Accumulator;
+import io.heliograph.storage.aggregate.Aggregation;
 import io.heliograph.storage.change.WrittenTimes;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.page.LongColumn;
-import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.TraceStore;
-import io.heliograph.tracestore.search.SpanRows;
-import io.heliograph.tracestore.search.SpanScan;
+import io.heliograph.tracestore.extract.JoinedSpans;
+import io.heliograph.tracestore.extract.NeededSpans;
+import io.heliograph.tracestore.extract.Projection;
+import io.heliograph.tracestore.search.JoinScan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -67,8 +70,9 @@ public final class TraceExtents {
     TraceStore store = ShardCopySources.forScans(shard, call, request.pinned());
     RangeSet<Long> extents = TreeRangeSet.create();
     for (TimeRange starts : request.ranges()) {
-      SpanScan scan = new SpanScan(starts, request.filter(), SpanScan.Extent.TRACES);
-      if (!store.scan(call.scope(), scan, call.budget(), rows -> add(rows, extents)).isComplete()) {
+      JoinScan scan = new JoinScan(starts, request.filter(), NeededSpans.ALL, Projection.NONE);
+      var sink = new Aggregation<JoinedSpans, Starts>(() -> new Starts(extents));
+      if (!store.join(call.scope(), scan, call.budget(), sink).isComplete()) {
         return new Scanned(List.of(), false);
       }
     }
@@ -88,15 +92,22 @@ public final class TraceExtents {
     return ranges;
   }
 
-  private static void add(SpanRows rows, RangeSet<Long> extents) {
-    RowSet spans = rows.visible();
-    LongColumn starts = rows.page().starts();
-    WrittenTimes seen = new WrittenTimes();
-    for (int row = spans.next(0); row >= 0; row = spans.next(row + 1)) {
-      seen.add(starts.at(row));
+  /** Adds the starts of spans to a set that all workers share. */
+  private record Starts(RangeSet<Long> extents) implements Accumulator<JoinedSpans, Starts> {
+
+    @Override
+    public void add(JoinedSpans spans) {
+      LongColumn starts = spans.starts();
+      WrittenTimes seen = new WrittenTimes();
+      for (int row : spans.visible().toArray()) {
+        seen.add(starts.at(row));
+      }
+      synchronized (extents) {
+        seen.drain((first, last) -> extents.add(Range.closed(first, last)));
+      }
     }
-    synchronized (extents) {
-      seen.drain((first, last) -> extents.add(Range.closed(first, last)));
-    }
+
+    @Override
+    public void merge(Starts other) {}
   }
 }
