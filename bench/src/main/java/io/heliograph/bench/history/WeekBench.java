@@ -60,6 +60,8 @@ public final class WeekBench {
   private static final double SLOW_MILLIS = 10_000;
   private static final int UPDATES = 20;
   private static final String TARGET = "< 3 s";
+  private static final String PLOT =
+      "{ span:parentID = nil } | count_over_time() by (bucket(traceDuration), trace:failed) > 0";
 
   private record Query(String name, Function<Channel, QueryStatistics> call) {}
 
@@ -283,19 +285,8 @@ public final class WeekBench {
                             .build())
                     .getStatistics()));
     if (withEstimates) {
-      all.add(
-          new Query(
-              "TraceQL estimate, a week",
-              channel ->
-                  TraceServiceGrpc.newBlockingStub(channel)
-                      .queryTraceMetrics(
-                          QueryTraceMetricsRequest.newBuilder()
-                              .setQuery("{ duration > 1ms } | rate() by (name)")
-                              .setRange(week)
-                              .setStepNanos(HOUR.toNanos())
-                              .setAccuracy(Accuracy.ACCURACY_ESTIMATE)
-                              .build())
-                      .getStatistics()));
+      all.add(estimate("TraceQL estimate, a week", "{ duration > 1ms } | rate() by (name)", week));
+      all.add(estimate("Traces plot estimate, a week", PLOT, week));
       all.add(
           new Query(
               "log histogram estimate, a week",
@@ -322,6 +313,20 @@ public final class WeekBench {
     return new Query(
         name,
         channel -> TraceServiceGrpc.newBlockingStub(channel).listServices(request).getStatistics());
+  }
+
+  private static Query estimate(String name, String traceql, TimeRange range) {
+    QueryTraceMetricsRequest request =
+        QueryTraceMetricsRequest.newBuilder()
+            .setQuery(traceql)
+            .setRange(range)
+            .setStepNanos(HOUR.toNanos())
+            .setAccuracy(Accuracy.ACCURACY_ESTIMATE)
+            .build();
+    return new Query(
+        name,
+        channel ->
+            TraceServiceGrpc.newBlockingStub(channel).queryTraceMetrics(request).getStatistics());
   }
 
   private static Query graph(String name, TimeRange range) {
