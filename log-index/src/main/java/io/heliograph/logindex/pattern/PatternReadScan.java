@@ -10,6 +10,7 @@ import io.heliograph.logindex.search.RecordSource;
 import io.heliograph.logindex.search.SampledReads;
 import io.heliograph.logindex.search.Sampling;
 import io.heliograph.logindex.search.TimeBuckets;
+import io.heliograph.storage.budget.Attempt;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.estimate.SampledRows;
 import io.heliograph.storage.filter.Filter;
@@ -75,6 +76,10 @@ public final class PatternReadScan {
     boolean usesSummaries = needsSummaries(query) || needsSummaries(earlier);
     Aggregated<PatternCounts> before =
         count(earlier, usesSummaries, MessageScope.FIRST_LINES, Role.BASELINE);
+    if (before.statistics().warnings().stream().anyMatch(Attempt::isReason)) {
+      // The patterns of the unread part of the baseline would look new.
+      throw budget.stopAttempt();
+    }
     Aggregated<PatternCounts> now =
         count(query, usesSummaries, MessageScope.FIRST_LINES, Role.SUBJECT);
     now.merged().merge(before.merged());

@@ -186,9 +186,13 @@ public final class SampledReads {
           attempt(EXACT, _ -> Optional.of(sample(query, SELECTIVE_FACTOR * rows, factory)))
               .or(Suppliers.ofInstance(found));
     }
+    Supplier<Aggregated<A>> exact = () -> source().aggregateCovered(query, factory);
+    if (found.isEmpty()) {
+      return SampleTries.FALLBACK.run(budget, exact).orElseGet(exact);
+    }
     // Under overload, a poor estimate is better than a timeout.
-    if (found.isEmpty() || matches(found) < (warnings.isEmpty() ? RARE_MATCHES : 1)) {
-      return source().aggregateCovered(query, factory);
+    if (matches(found) < (warnings.isEmpty() ? RARE_MATCHES : 1)) {
+      return exact.get();
     }
     ResultStatistics statistics = found.get().statistics();
     Aggregated<A> estimate =

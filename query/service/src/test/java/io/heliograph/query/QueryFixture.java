@@ -133,7 +133,8 @@ public class QueryFixture implements AutoCloseable {
       Duration timeout,
       Optional<MetricStoreConfig> metrics,
       Function<Shards, List<QueryFeature>> features,
-      Estimator.Config estimation) {
+      Estimator.Config estimation,
+      RemoteObjects objects) {
 
     public Setup(
         TraceStoreConfig traces,
@@ -147,11 +148,16 @@ public class QueryFixture implements AutoCloseable {
           timeout,
           metrics,
           features,
-          new Estimator.Config(Duration.ofSeconds(1), Estimator.Config.SAMPLE_ROWS));
+          new Estimator.Config(Duration.ofSeconds(1), Estimator.Config.SAMPLE_ROWS),
+          RemoteObjects.NONE);
     }
 
     public Setup estimating(Estimator.Config config) {
-      return new Setup(traces, logs, timeout, metrics, features, config);
+      return new Setup(traces, logs, timeout, metrics, features, config, objects);
+    }
+
+    Setup reading(RemoteObjects evicted) {
+      return new Setup(traces, logs, timeout, metrics, features, estimation, evicted);
     }
 
     public static final Setup DEFAULT =
@@ -170,7 +176,7 @@ public class QueryFixture implements AutoCloseable {
     }
 
     public Setup with(Function<Shards, List<QueryFeature>> others) {
-      return new Setup(traces, logs, timeout, metrics, others, estimation);
+      return new Setup(traces, logs, timeout, metrics, others, estimation, objects);
     }
   }
 
@@ -189,7 +195,7 @@ public class QueryFixture implements AutoCloseable {
             memory,
             LaneThreads.ofConsumer(Runnable::run),
             PAGES_AT_ONCE,
-            RemoteObjects.NONE,
+            setup.objects(),
             guard,
             ColumnCache.NONE);
     traces = TraceStore.open(setup.traces(), made(directory, "traces"), pages);
@@ -262,6 +268,11 @@ public class QueryFixture implements AutoCloseable {
       whileRunning.run();
     }
     return queryNanos.addAndGet(nanosPerLook.get());
+  }
+
+  /** Advances the query clock. Thread-safe. */
+  void passQueryTime(Duration time) {
+    queryNanos.addAndGet(time.toNanos());
   }
 
   public DocumentStore documents() {

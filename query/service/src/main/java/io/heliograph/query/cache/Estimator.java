@@ -81,6 +81,7 @@ public final class Estimator {
     private final EstimableQuery<R, E> query;
     private Optional<Exact<R>> exact = Optional.empty();
     private Optional<Sampled<E>> estimate = Optional.empty();
+    private boolean isSampleUnavailable;
     private DataVersions versions = DataVersions.NONE;
     private Duration round = config.exactTime.multipliedBy(2).plus(ROUND_MIN);
 
@@ -160,14 +161,16 @@ public final class Estimator {
     /** Empty if there is no sample, or if even the smallest one cannot be read in time. */
     private Optional<Sampled<E>> sample() {
       List<String> warnings = new ArrayList<>();
-      return SampleTries.read(
+      Optional<Optional<Sampled<E>>> read =
+          SampleTries.read(
               call.budget(),
               config.sampleRows,
               query::estimate,
               found ->
                   found.stream().allMatch(sample -> Truncation.of(sample.warnings()).isEmpty()),
-              warnings::add)
-          .flatMap(found -> found)
+              warnings::add);
+      isSampleUnavailable = read.isEmpty();
+      return read.flatMap(found -> found)
           .filter(sample -> sample.sampledItems() < sample.representedItems())
           .map(sample -> sample.with(warnings));
     }
@@ -184,8 +187,13 @@ public final class Estimator {
       if (isDone()) {
         return new Outcome<>(exact, Optional.empty(), false);
       }
+      if (isSampleUnavailable) {
+        exact = SampleTries.FALLBACK.run(call.budget(), query::exact);
+      }
       if (estimate.isEmpty()) {
-        return withoutEstimate();
+        return isSampleUnavailable && exact.isPresent()
+            ? new Outcome<>(exact, estimate, false)
+            : withoutEstimate();
       }
       if (!cache.isBypassed(call)) {
         remember();

@@ -13,8 +13,9 @@ import java.util.function.Supplier;
  */
 public record Attempt(Duration time, boolean isLocal) {
 
-  /** It has the form that {@link Truncation} recognizes. */
-  static final String STOPPED = "search attempt limit exceeded (time or object store)";
+  /** It has the form that {@link Truncation} recognizes. Users see it only if no sample follows. */
+  static final String STOPPED =
+      "search attempt limit exceeded (no sample is available yet); ask for the exact result";
 
   /**
    * Runs work as this attempt, and releases the memory that it has reserved.

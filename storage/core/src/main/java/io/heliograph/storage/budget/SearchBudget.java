@@ -202,7 +202,8 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
     }
   }
 
-  private SearchBudgetExceededException stopAttempt() {
+  /** Returns the exception that ends the current attempt. */
+  public SearchBudgetExceededException stopAttempt() {
     exceeded = Attempt.STOPPED;
     return new SearchBudgetExceededException(Attempt.STOPPED);
   }

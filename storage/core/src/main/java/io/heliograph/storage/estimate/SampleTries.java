@@ -18,6 +18,9 @@ public final class SampleTries {
   private static final List<Duration> TIMES =
       List.of(Duration.ofSeconds(1), Duration.ofSeconds(1), Duration.ofSeconds(10));
 
+  /** For the exact read that replaces an unavailable sample. Its result can be truncated. */
+  public static final Attempt FALLBACK = new Attempt(Duration.ofSeconds(2), false);
+
   private SampleTries() {}
 
   /**

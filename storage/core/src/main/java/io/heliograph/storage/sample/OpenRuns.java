@@ -22,6 +22,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The runs that one query has chosen, with their files. Thread-safe after {@link #choose}. */
 final class OpenRuns implements AutoCloseable {
@@ -178,10 +179,17 @@ final class OpenRuns implements AutoCloseable {
 
   /** About the rows of the range in written pages that no run covers. Downloads nothing. */
   long uncoveredRows() {
+    return uncovered(range).mapToLong(this::uncoveredRows).sum();
+  }
+
+  /** The partitions that a scan of the sample would download. */
+  List<PartitionPages> uncoveredEvicted() {
+    return uncovered(wider()).filter(each -> each.partition().isEvicted()).toList();
+  }
+
+  private Stream<PartitionPages> uncovered(TimeRange times) {
     return partitions.stream()
-        .filter(each -> each.meets(range) && tree.endOffset(each.directory()) != RunTree.WHOLE)
-        .mapToLong(this::uncoveredRows)
-        .sum();
+        .filter(each -> each.meets(times) && tree.endOffset(each.directory()) != RunTree.WHOLE);
   }
 
   private long uncoveredRows(PartitionPages partition) {

@@ -4,6 +4,7 @@ import io.heliograph.storage.TenantDirectory;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.stripe.NewPage;
 import io.heliograph.storage.file.FileLinks;
+import io.heliograph.storage.file.StorageUnavailableException;
 import io.heliograph.storage.rollup.PendingSummaries;
 import io.heliograph.storage.rollup.RollupDirectory;
 import io.heliograph.storage.rollup.RollupUpdater;
@@ -14,7 +15,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -44,7 +44,8 @@ public final class StoredSamples implements RollupUpdater {
    *
    * @param rows the number of sampled rows that the query can afford. The result is the densest
    *     sample that has at most so many, or else the sparsest
-   * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the budget runs out
+   * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the budget runs out, or
+   *     if an attempt would have to download many partitions that have no sample yet
    */
   public Sample open(
       String tenant,
@@ -55,7 +56,13 @@ public final class StoredSamples implements RollupUpdater {
       SearchBudget budget) {
     OpenRuns runs = new OpenRuns(snapshot, range, unit, budget);
     try {
-      Optional.ofNullable(tenants.get(tenant)).ifPresent(stored -> runs.choose(stored, rows));
+      if (!snapshot.partitions().isEmpty() || !snapshot.uncommitted().isEmpty()) {
+        runs.choose(load(tenant), rows);
+      }
+      if (budget.attemptLeft().isPresent()
+          && TenantSample.needsSample(runs.uncoveredEvicted(), leaves)) {
+        throw budget.stopAttempt();
+      }
       return new Sample(snapshot, leaves.sampler(), runs, rows, budget);
     } catch (RuntimeException e) {
       runs.close();
@@ -83,13 +90,21 @@ public final class StoredSamples implements RollupUpdater {
 
   @Override
   public boolean update(TenantPages pages) throws IOException {
-    TenantSample runs = tenants.get(pages.tenant());
-    if (runs == null) {
-      Path directory = TenantDirectory.of(root, pages.tenant());
-      runs = new TenantSample(new RunDirectory(directory, store, leaves.sampler()), leaves);
-      tenants.put(pages.tenant(), runs);
-    }
-    return runs.update(pages.partitions());
+    return load(pages.tenant()).update(pages.partitions());
+  }
+
+  /** After a restart, a query can arrive before the tenant's first update. */
+  private TenantSample load(String tenant) {
+    return tenants.computeIfAbsent(
+        tenant,
+        _ -> {
+          try {
+            Path directory = TenantDirectory.of(root, tenant);
+            return new TenantSample(new RunDirectory(directory, store, leaves.sampler()), leaves);
+          } catch (IOException e) {
+            throw new StorageUnavailableException("cannot list the files of the sample", e);
+          }
+        });
   }
 
   /** Nothing is kept only in memory, except selections that the pages can supply again. */

@@ -112,6 +112,12 @@ final class TenantSample {
         + partition.uncommitted().stream().mapToLong(page -> page.summary().rowCount()).sum();
   }
 
+  /** Whether some partitions are too many or too large for an estimate to scan. */
+  static boolean needsSample(List<PartitionPages> partitions, Leaves leaves) {
+    return partitions.size() >= PARTITIONS_MIN
+        || partitions.stream().mapToLong(TenantSample::rows).sum() >= leaves.rows();
+  }
+
   private void deleteStale(List<PartitionPages> partitions) throws IOException {
     boolean hadUnreadable = hasUnreadable;
     hasUnreadable = false;
@@ -141,8 +147,7 @@ final class TenantSample {
 
   /** Samples local partitions before evicted ones, newest first. Returns whether more are left. */
   private boolean addLeaves(List<PartitionPages> partitions) throws IOException {
-    if (partitions.size() < PARTITIONS_MIN
-        && partitions.stream().mapToLong(TenantSample::rows).sum() < leaves.rows()) {
+    if (!needsSample(partitions, leaves)) {
       partitions.stream()
           .filter(each -> each.partition().state().isClosed())
           .forEach(each -> leaves.pending().removeThrough(each.directory(), Long.MAX_VALUE));
