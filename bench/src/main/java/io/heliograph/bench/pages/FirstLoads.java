@@ -29,6 +29,9 @@ public final class FirstLoads {
       double drawn = hasProblem ? Double.NaN : (double) page.millis();
       figures.add(Figure.of("until drawn", PageLoads.rowOf(page.name()), drawn, "ms"));
     }
+    verdict.add("Traces page", loads.medianMillis("/traces") / 1e3, "s");
+    verdict.add("Logs page", loads.medianMillis("/logs") / 1e3, "s");
+    verdict.add("slowest page", loads.slowestMedianMillis(loads.pages()) / 1e3, "s");
     figures.addAll(loads.medians("requests"));
     List<String> notes = new ArrayList<>(loads.notes(PHASE));
     notes.add(conditions);

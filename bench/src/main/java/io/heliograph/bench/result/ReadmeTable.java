@@ -28,6 +28,7 @@ public final class ReadmeTable {
 
   private static final String SPEEDUP = "speedup";
   private static final String MEAN = "geometric mean";
+  private static final String DAY = "pages";
   private static final String LOAD = "full-load";
   private static final String SPIKE = "spike";
 
@@ -77,7 +78,7 @@ public final class ReadmeTable {
     for (Queries queries : QUERIES) {
       rows.append(queryRow(queries));
     }
-    rows.append(loadRow()).append(spikeRow());
+    rows.append(dayRow()).append(loadRow()).append(spikeRow());
     return readme.substring(0, begin)
         + BEGIN
         + """
@@ -114,6 +115,16 @@ public final class ReadmeTable {
             link("first execution", queries.first()),
             figure(read(queries.repeated()), MEAN, "**%.2fx**"),
             link("repeated", queries.repeated()));
+  }
+
+  private String dayRow() throws IOException {
+    List<Figure> day = read(DAY);
+    return "| %s with 86 million spans and 36 million log records | on their first load, Traces has its data after %s s, Logs after %s s, and the slowest page after %s s |\n"
+        .formatted(
+            link("A day", DAY),
+            figure(day, "Traces page", "**%.1f**"),
+            figure(day, "Logs page", "%.1f"),
+            figure(day, "slowest page", "%.1f"));
   }
 
   private String loadRow() throws IOException {
