@@ -35,14 +35,7 @@ final class SpanRanking {
    * @param node the span's node in the trace's tree
    * @param red the operation's RED metrics; empty if it has no span in the range
    */
-  record Ranked(int node, Operation operation, double shareBelow, long nanos, Optional<Red> red) {
-
-    private static final Comparator<Ranked> ORDER =
-        Comparator.comparingDouble(Ranked::shareBelow)
-            .thenComparingLong(Ranked::nanos)
-            .reversed()
-            .thenComparingInt(Ranked::node);
-  }
+  record Ranked(int node, Operation operation, double shareBelow, long nanos, Optional<Red> red) {}
 
   private final StoredTree trace;
   private final TraceTree tree;
@@ -71,13 +64,25 @@ final class SpanRanking {
     Listing<OperationTotals> found =
         traces.red(call).operationTotals(Set.copyOf(operations.keySet()), range);
     found.entries().forEach(each -> operations.put(each.operation(), Optional.of(each.red())));
-    TopRows<Ranked> best = new TopRows<>(limit, Ranked.ORDER);
+    TopRows<Ranked> best = new TopRows<>(limit, order());
     for (int node = 0; node < tree.spanCount(); node++) {
       if (isWanted.test(tree.spanId(node))) {
         boolean ignored = best.offer(ranked(node, operations));
       }
     }
     return new Result(best.inOrder(), found.outcome());
+  }
+
+  /** Ties go by the spans' content, because the order of the nodes depends on pages and shards. */
+  private Comparator<Ranked> order() {
+    return Comparator.comparingDouble(Ranked::shareBelow)
+        .thenComparingLong(Ranked::nanos)
+        .reversed()
+        .thenComparingLong(span -> tree.start(span.node()))
+        .thenComparingLong(span -> tree.spanId(span.node()))
+        .thenComparing(span -> span.operation().service())
+        .thenComparing(span -> span.operation().name())
+        .thenComparingInt(span -> span.operation().kind());
   }
 
   private Operation operation(int node) {
