@@ -36,6 +36,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -124,22 +125,34 @@ class EvictedEstimatesTest {
   }
 
   private void checkTruncated() {
-    // Each download takes 50 ms on the clock of the queries, so all of them would take over 13 s.
-    objects.unavailableWhen(() -> {
-      fixture.passQueryTime(Duration.ofMillis(50));
-      return false;
-    });
     for (String query : List.of(PLOT, COUNT)) {
+      slowDownloads();
       QueryTraceMetricsResponse spans = spans(query);
       assertThat(total(spans)).isEqualTo(coveredItems(spans.getStatistics()));
     }
+    slowDownloads();
     GetLogHistogramResponse histogram = histogram();
     assertThat((long) ITEMS * histogram.getBucketsCount())
         .isPositive()
         .isEqualTo(coveredItems(histogram.getStatistics()));
     assertThat(histogram.getBucketsList())
         .allMatch(bucket -> bucket.getCountsList().contains((long) ITEMS));
+    slowDownloads();
     assertThat(coveredItems(facets().getStatistics())).isLessThan(ALL_ITEMS);
+  }
+
+  /**
+   * Lets 2.5 s pass during the next query, before it has all partitions. The clock jumps only once,
+   * because the number of downloads that run ahead of the query varies.
+   */
+  private void slowDownloads() {
+    AtomicInteger downloads = new AtomicInteger();
+    objects.unavailableWhen(() -> {
+      if (downloads.incrementAndGet() == PARTITIONS * 3 / 4) {
+        fixture.passQueryTime(Duration.ofMillis(2_500));
+      }
+      return false;
+    });
   }
 
   private static long coveredItems(QueryStatistics statistics) {
