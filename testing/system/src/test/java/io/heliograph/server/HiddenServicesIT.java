@@ -34,6 +34,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +42,8 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterAll;
@@ -180,16 +183,40 @@ class HiddenServicesIT {
     for (var request :
         Iterables.concat(
             visible.requests().entrySet(), Map.of("/v1/traces", visible.message()).entrySet())) {
-      HttpRequest export =
-          GatedServer.request(
-              front.otlpHttpPort(),
-              "POST",
-              request.getKey(),
-              request.getValue(),
-              GatedServer.bearer(ADMIN_TOKEN));
-      assertThat(HTTP.send(export, HttpResponse.BodyHandlers.discarding()).statusCode())
-          .isEqualTo(200);
+      export(request.getKey(), request.getValue());
     }
+  }
+
+  private static void export(String path, String json) throws Exception {
+    HttpRequest export =
+        GatedServer.request(
+            front.otlpHttpPort(), "POST", path, json, GatedServer.bearer(ADMIN_TOKEN));
+    assertThat(HTTP.send(export, HttpResponse.BodyHandlers.discarding()).statusCode())
+        .isEqualTo(200);
+  }
+
+  /** A small sample has every failure, so it omits something only if there are ordinary items. */
+  private static void sendOrdinaryItems(Instant time) throws Exception {
+    String span =
+        "{'traceId': '%2$032x', 'spanId': '%2$016x', 'name': 'poll', 'startTimeUnixNano': %1$d, 'endTimeUnixNano': %1$d}";
+    String record = "{'timeUnixNano': %1$d, 'severityNumber': 9, 'body': {'intValue': %2$d}}";
+    export("/v1/traces", ordinaryItems("Spans", "spans", span, time));
+    export("/v1/logs", ordinaryItems("Logs", "logRecords", record, time));
+  }
+
+  private static String ordinaryItems(String signal, String field, String item, Instant time) {
+    List<String> resources = new ArrayList<>();
+    for (String service : List.of("zebra-shop", "okapi-shop")) {
+      int first = 1_000 * (resources.size() + 1);
+      String items =
+          IntStream.range(first, first + (resources.isEmpty() ? 200 : 20))
+              .mapToObj(number -> item.formatted(UnixNanos.of(time), number))
+              .collect(Collectors.joining(","));
+      resources.add(
+          "{'resource': {'attributes': [{'key': 'service.name', 'value': {'stringValue': '%s'}}]}, 'scope%s': [{'%s': [%s]}]}"
+              .formatted(service, signal, field, items));
+    }
+    return "{'resource%s': %s}".formatted(signal, resources).replace('\'', '"');
   }
 
   private static String call(String rpc, String json) throws Exception {
@@ -349,21 +376,19 @@ class HiddenServicesIT {
         _ -> Optional.empty());
   }
 
-  /** Each page has a sample, which has about half of its rows. */
   @Test
   @Order(4)
   void no_estimate_reveals_a_hidden_service() throws Exception {
     Instant time = Instant.now().minusSeconds(90);
-    for (int i = 0; i < 4; i++) {
-      send(time.plusSeconds(i), 6);
-    }
+    sendOrdinaryItems(time);
+    send(time, 6);
     var _ = call("AdminService/Flush", "{}");
     Map<String, String> queries =
         Map.of(
             "TraceService/QueryTraceMetrics",
             "{} | rate() by (resource.service.name)",
             "LogService/QueryLogs",
-            "sum by (service_name) (count_over_time({service_name=~\".+\"}[10m]))");
+            "sum by (service_name) (count_over_time({service_name=~\".+\"}[2h]))");
     for (Map.Entry<String, String> query : queries.entrySet()) {
       String request =
           "{query: '%s', range: %s, accuracy: 'ACCURACY_ESTIMATE'}"
