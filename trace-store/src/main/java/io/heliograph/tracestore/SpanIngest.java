@@ -14,6 +14,7 @@ import io.heliograph.tracestore.live.ChunkPool;
 import io.heliograph.tracestore.live.LiveSpans;
 import io.heliograph.tracestore.live.PageFlusher;
 import io.heliograph.tracestore.live.SpanRouter;
+import io.heliograph.tracestore.rollup.KnownServices;
 import io.heliograph.tracestore.search.SpanDeletion;
 import io.heliograph.wire.validation.ItemValidator;
 import java.time.Duration;
@@ -37,6 +38,7 @@ final class SpanIngest implements PageStoreConsumer.Intake<LiveSpans> {
   private final SpanRouter router = new SpanRouter();
 
   private final ChunkPool chunks;
+  private final KnownServices services;
 
   /** Keyed by worker. */
   private final Map<Integer, PageFlusher> flushers = new HashMap<>();
@@ -47,7 +49,8 @@ final class SpanIngest implements PageStoreConsumer.Intake<LiveSpans> {
   /**
    * @param nanoTime monotonic clock, used to detect idle traces
    */
-  SpanIngest(TraceStoreConfig config, LongSupplier nanoTime) {
+  SpanIngest(TraceStoreConfig config, KnownServices services, LongSupplier nanoTime) {
+    this.services = services;
     this.config = config;
     this.nanoTime = nanoTime;
     this.chunks = new ChunkPool(config.liveBytes());
@@ -69,6 +72,7 @@ final class SpanIngest implements PageStoreConsumer.Intake<LiveSpans> {
             frame.payload(),
             position.offset(),
             lanes,
+            service -> services.add(frame.tenant(), service),
             () -> reader.read(frame, position, ItemValidator::traces, router));
     long count = 0;
     for (SpanRouter.Spans spans : routed) {

@@ -4,6 +4,8 @@ import io.heliograph.ingestlog.Signal;
 import io.heliograph.ingestlog.store.PageStoreConsumer;
 import io.heliograph.ingestlog.store.PublishedFrames;
 import io.heliograph.storage.LogEnds;
+import io.heliograph.storage.ServiceId;
+import io.heliograph.storage.ServiceNames;
 import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.UnitSize;
 import io.heliograph.storage.aggregate.Accumulator;
@@ -64,6 +66,7 @@ import io.heliograph.tracestore.read.TraceRead;
 import io.heliograph.tracestore.read.TraceReader;
 import io.heliograph.tracestore.read.TraceReads;
 import io.heliograph.tracestore.read.TreeReader;
+import io.heliograph.tracestore.rollup.KnownServices;
 import io.heliograph.tracestore.rollup.RedReads;
 import io.heliograph.tracestore.rollup.ServiceRollups;
 import io.heliograph.tracestore.rollup.ServiceView;
@@ -149,11 +152,12 @@ public final class TraceStore implements AutoCloseable {
   /** Opens the store at its last checkpoint, creating {@code directory} if it is missing. */
   public static TraceStore open(
       TraceStoreConfig config, Path directory, PageStoreEnvironment environment) {
-    SpanIngest intake = new SpanIngest(config, environment.nanoTime());
+    KnownServices known = new KnownServices(environment.clock());
+    SpanIngest intake = new SpanIngest(config, known, environment.nanoTime());
     PageStoreConsumer<LiveSpans> consumer =
         PageStoreConsumer.open(Signal.TRACES, directory, config.pages(), environment, intake);
     FrozenRollups frozen = new FrozenRollups(directory);
-    ServiceRollups services = new ServiceRollups(directory, frozen, environment.clock());
+    ServiceRollups services = new ServiceRollups(directory, frozen, known, environment.clock());
     StoredSamples samples =
         new StoredSamples(directory, config.pages().sampleRows(), SpanSampler.INSTANCE);
     Rollups rollups =
@@ -474,23 +478,48 @@ public final class TraceStore implements AutoCloseable {
         budget,
         reads ->
             reads.snapshot().isThinned(range)
-                ? Services.listThinned(new RedReads(view, reads), range)
+                ? Services.listThinned(new RedReads(view, reads, false), range)
                 : Services.list(reads, range));
   }
 
   /** Queries the rate, errors and duration of this store's spans. */
   public RedCatalogue red(TenantScope scope, SearchBudget budget) {
-    return new RedCatalogue(request -> List.of(sums(scope, request, budget)), false, budget);
+    ServiceNames names = serviceNames(scope.tenant());
+    return new RedCatalogue(
+        request -> List.of(sums(scope, request, names.hasNamesakes(), budget)),
+        names,
+        false,
+        budget);
+  }
+
+  /**
+   * The names of the tenant's services that this store has, and of those {@linkplain #addService
+   * added}.
+   */
+  public ServiceNames serviceNames(String tenant) {
+    return serviceRollups
+        .known()
+        .names(
+            tenant,
+            () -> serviceRollups.view(tenant),
+            () -> store.snapshot(TenantScope.all(tenant)));
+  }
+
+  /** Makes a service known whose data is in another store. */
+  public void addService(String tenant, ServiceId service) {
+    serviceRollups.known().add(tenant, service);
   }
 
   /**
    * Runs this store's part of a query of a {@link RedCatalogue}.
    *
+   * @param withNamespaces see {@link RedReads}
    * @throws IllegalArgumentException if the request's filter is malformed
    */
-  public RedSums sums(TenantScope scope, RedRequest request, SearchBudget budget) {
+  public RedSums sums(
+      TenantScope scope, RedRequest request, boolean withNamespaces, SearchBudget budget) {
     ServiceView view = serviceRollups.view(scope.tenant());
-    return read(scope, budget, reads -> request.read(new RedReads(view, reads)));
+    return read(scope, budget, reads -> request.read(new RedReads(view, reads, withNamespaces)));
   }
 
   /** Runs this store's part of the analysis of a database, queue or external host. */

@@ -3,6 +3,7 @@ package io.heliograph.tracestore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.heliograph.storage.ServiceNames;
 import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Field;
@@ -145,8 +146,9 @@ class JobRunsTest {
     return new RedCatalogue(
             request ->
                 List.of(
-                    store.store().sums(TenantScope.all(TestStore.TENANT), request, budget),
-                    store.store().sums(TenantScope.all(TestStore.TENANT), released, budget)),
+                    store.store().sums(TenantScope.all(TestStore.TENANT), request, false, budget),
+                    store.store().sums(TenantScope.all(TestStore.TENANT), released, false, budget)),
+            ServiceNames.NONE,
             true,
             budget)
         .serviceOverview(Optional.empty(), Optional.of("job"), filter, ALL_TIME)

@@ -264,12 +264,12 @@ class ServiceGraphRandomizedTest {
     assertThat(check(TimeRange.ALL)).isZero();
   }
 
-  /** Version 2 has no generation. */
+  /** Earlier versions have no flag for namespaces, and version 2 has no generation. */
   private static byte[] inVersion(int version, byte[] file) {
     ByteInput in = new ByteInput(file);
     ByteOutput directory = new ByteOutput(file.length);
     var _ =
-        new CheckedFile("HGRU", 6)
+        new CheckedFile("HGRU", 7)
             .decode(
                 Path.of("rollup"),
                 in.bytes(in.u32()),
@@ -277,6 +277,7 @@ class ServiceGraphRandomizedTest {
                   directory.varint(fields.varint());
                   directory.bytes(fields.bytes(2 * Long.BYTES));
                   long generation = fields.varint();
+                  var _ = fields.u8();
                   if (version > 2) {
                     directory.varint(generation);
                   }

@@ -1,5 +1,6 @@
 package io.heliograph.logindex.searchbox;
 
+import io.heliograph.logindex.LogFields;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Filter.Comparison;
@@ -26,7 +27,8 @@ record ValueFilters(Field field) implements FieldFilters {
   public Filter single(Criterion criterion) throws SearchBoxException {
     return switch (criterion) {
       case Criterion.Word(String text, TextRange ignored) -> equalTo(text);
-      case Criterion.Quoted(String text, TextRange ignored) -> Filter.equal(field, Value.of(text));
+      case Criterion.Quoted(String text, TextRange ignored) ->
+          isQualified(text) ? equalTo(text) : Filter.equal(field, Value.of(text));
       case Criterion.Glob(String text, TextRange span) ->
           RegexFilters.whole(field, globToRegex(text), span);
       case Criterion.Regex(String pattern, TextRange span) ->
@@ -39,7 +41,14 @@ record ValueFilters(Field field) implements FieldFilters {
     };
   }
 
+  private boolean isQualified(String text) {
+    return field.equals(LogFields.SERVICE) && text.contains("/");
+  }
+
   private Filter equalTo(String word) {
+    if (isQualified(word)) {
+      return Filter.ofServices(List.of(word));
+    }
     List<Value> values = new ArrayList<>(2);
     values.add(Value.of(word));
     number(word).ifPresent(values::add);

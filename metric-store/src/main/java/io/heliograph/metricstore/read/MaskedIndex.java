@@ -7,9 +7,11 @@ import io.heliograph.metricstore.index.SeriesIndex;
 import io.heliograph.metricstore.index.TermExtractor;
 import io.heliograph.metricstore.index.TermLookup;
 import io.heliograph.metricstore.span.SpanShares;
+import io.heliograph.storage.ServiceId;
 import io.heliograph.storage.ServiceScope;
 import io.heliograph.wire.AnyValueType;
 import io.heliograph.wire.AttributesView;
+import io.heliograph.wire.metric.SpanMetricsScope;
 import java.util.BitSet;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -70,7 +72,10 @@ final class MaskedIndex implements SeriesIndex {
   }
 
   private boolean isInScope(AttributesView labels, byte[] key) {
-    return text(labels, key).filter(scope::contains).isPresent();
+    byte[] namespace = SpanMetricsScope.namespaceKey(new String(key, UTF_8)).getBytes(UTF_8);
+    return text(labels, key)
+        .filter(name -> scope.contains(new ServiceId(text(labels, namespace).orElse(""), name)))
+        .isPresent();
   }
 
   private static Optional<String> text(AttributesView attributes, byte[] key) {

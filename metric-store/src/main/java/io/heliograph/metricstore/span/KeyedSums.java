@@ -68,9 +68,9 @@ final class KeyedSums<T> {
           || !matches.test(
               Map.of(
                   firstLabel,
-                  StepKey.kept(first(i, text)),
+                  StepKey.plain(first(i, text)),
                   secondLabel,
-                  StepKey.kept(second(i, text)),
+                  StepKey.plain(second(i, text)),
                   EnvironmentKeys.NAME,
                   StepKey.kept(environment(i, text))))) {
         kept.put(keys.entry(i), at(i));

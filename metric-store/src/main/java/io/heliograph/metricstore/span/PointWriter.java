@@ -3,6 +3,7 @@ package io.heliograph.metricstore.span;
 import io.heliograph.wire.OtlpTag;
 import io.heliograph.wire.Slice;
 import io.heliograph.wire.WireWriter;
+import io.heliograph.wire.metric.SpanMetricsScope;
 import io.heliograph.wire.trace.EnvironmentKeys;
 
 /**
@@ -29,6 +30,7 @@ final class PointWriter {
   private final WireWriter out;
   private final OpenStep step;
   private final Slice text = new Slice();
+  private final Slice part = new Slice();
 
   PointWriter(WireWriter out, OpenStep step) {
     this.out = out;
@@ -73,7 +75,7 @@ final class PointWriter {
     KeyedSums<OperationSums> operations = step.operations();
     environmentAndOverflow(tag, operations, operation);
     if (operations.hasLabels(operation)) {
-      attribute(tag, "service", operations.first(operation, text));
+      service(tag, "service", operations.first(operation, text));
       attribute(tag, "span_kind", KINDS[operations.number(operation)]);
       attribute(tag, "span_name", operations.second(operation, text));
     }
@@ -90,13 +92,13 @@ final class PointWriter {
       overflow(tag);
       return;
     }
-    attribute(tag, "client", calls.first(call, text));
+    service(tag, "client", calls.first(call, text));
     String connection = Connection.of(calls.number(call)).label();
     if (!connection.isEmpty()) {
       attribute(tag, "connection_type", connection);
     }
     environmentAndOverflow(tag, calls, call);
-    attribute(tag, "server", calls.second(call, text));
+    service(tag, "server", calls.second(call, text));
   }
 
   /**
@@ -107,7 +109,7 @@ final class PointWriter {
   void serviceAttributes(int tag, KeyedSums<?> sums, int entry, String key) {
     environmentAndOverflow(tag, sums, entry);
     if (sums.hasLabels(entry)) {
-      attribute(tag, "service", sums.first(entry, text));
+      service(tag, "service", sums.first(entry, text));
       attribute(tag, key, sums.second(entry, text));
     }
   }
@@ -118,6 +120,19 @@ final class PointWriter {
     }
     if (sums.isOverflow(entry)) {
       overflow(tag);
+    }
+  }
+
+  /** Writes a service's name, and its namespace if it has one. */
+  private void service(int tag, String key, Slice joined) {
+    int namespace = joined.offset() + StepKey.plain(joined).length() + 1;
+    attribute(
+        tag, key, part.wrap(joined.array(), joined.offset(), namespace - 1 - joined.offset()));
+    if (namespace < joined.end()) {
+      attribute(
+          tag,
+          SpanMetricsScope.namespaceKey(key),
+          part.wrap(joined.array(), namespace, joined.end() - namespace));
     }
   }
 

@@ -2,6 +2,7 @@ package io.heliograph.metricstore.span;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.heliograph.storage.ServiceId;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.wire.AnyValueType;
 import io.heliograph.wire.AttributesView;
@@ -13,6 +14,7 @@ import java.util.List;
 final class ResourceLabels {
 
   private static final byte[] SERVICE_NAME = "service.name".getBytes(UTF_8);
+  private static final byte[] NAMESPACE = ServiceId.NAMESPACE.getBytes(UTF_8);
   private static final byte[] SERVICE_VERSION = "service.version".getBytes(UTF_8);
   private static final List<byte[]> ENVIRONMENT = utf8(EnvironmentKeys.ALL);
 
@@ -28,9 +30,11 @@ final class ResourceLabels {
     return keys.stream().map(key -> key.getBytes(UTF_8)).toList();
   }
 
+  /** See {@link StepKey#service(Bytes, Slice)}. */
   static Bytes service(AttributesView attributes) {
     Slice name = text(attributes, SERVICE_NAME);
-    return name.isEmpty() ? UNKNOWN_SERVICE : StepKey.kept(name);
+    return StepKey.service(
+        name.isEmpty() ? UNKNOWN_SERVICE : StepKey.kept(name), text(attributes, NAMESPACE));
   }
 
   static Bytes environment(AttributesView attributes) {

@@ -137,7 +137,7 @@ final class SpanIntake implements TraceVisitor {
   private void countLate(long endUnixNanos) {
     if (lateEndsOfResource == null) {
       lateEndsOfResource =
-          lateEnds.computeIfAbsent(service.utf8(), _ -> new LongSummaryStatistics());
+          lateEnds.computeIfAbsent(StepKey.plain(service).utf8(), _ -> new LongSummaryStatistics());
     }
     lateEndsOfResource.accept(endUnixNanos);
   }

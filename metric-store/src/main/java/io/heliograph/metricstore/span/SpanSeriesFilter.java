@@ -138,7 +138,8 @@ public final class SpanSeriesFilter {
   }
 
   /** Whether the filter matches all calls from and to a node. */
-  boolean isNode(Bytes name) {
+  boolean isNode(Bytes node) {
+    Bytes name = StepKey.plain(node);
     return matches.test(Map.of("client", name)) && matches.test(Map.of("server", name));
   }
 }

@@ -28,6 +28,9 @@ final class StepKey {
   /** Each string becomes a label of several series in every step. Real names are far shorter. */
   static final int TEXT_BYTES_MAX = 1024;
 
+  /** Joins a service's name and namespace. UTF-8 never has this byte. */
+  private static final byte SEPARATOR = (byte) 0xFF;
+
   private static final int HEADER_BYTES = 5;
   private static final VarHandle SHORT =
       MethodHandles.byteArrayViewVarHandle(short[].class, ByteOrder.LITTLE_ENDIAN);
@@ -37,7 +40,31 @@ final class StepKey {
   private int originEnd = HEADER_BYTES;
   private int length = HEADER_BYTES;
 
-  /** Sets the origin. Both strings must be results of {@link #kept}. */
+  /** The string that stands for a service in a key: its kept name, and its namespace if any. */
+  static Bytes service(Bytes name, Slice namespace) {
+    byte[] joined = Arrays.copyOf(name.unsafeArray(), name.length() + 1 + namespace.length());
+    joined[name.length()] = SEPARATOR;
+    System.arraycopy(
+        namespace.array(), namespace.offset(), joined, name.length() + 1, namespace.length());
+    return namespace.isEmpty()
+        ? name
+        : Bytes.copyOf(joined, 0, keptLength(joined, 0, joined.length));
+  }
+
+  /** A string of a key without its namespace. */
+  static Bytes plain(Slice text) {
+    int end = text.offset();
+    while (end < text.end() && text.array()[end] != SEPARATOR) {
+      end++;
+    }
+    return Bytes.copyOf(text.array(), text.offset(), end - text.offset());
+  }
+
+  static Bytes plain(Bytes text) {
+    return plain(new Slice().wrap(text.unsafeArray(), 0, text.length()));
+  }
+
+  /** Sets the origin. Both strings must be results of {@link #kept} or of {@code service}. */
   void origin(Bytes service, Bytes environment) {
     originEnd = HEADER_BYTES + service.length() + environment.length();
     ensure(originEnd);

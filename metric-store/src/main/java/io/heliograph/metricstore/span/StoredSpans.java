@@ -1,5 +1,7 @@
 package io.heliograph.metricstore.span;
 
+import io.heliograph.storage.ServiceId;
+import io.heliograph.storage.page.Bytes;
 import io.heliograph.wire.Slice;
 
 /**
@@ -48,8 +50,11 @@ public final class StoredSpans {
    * @param environment empty if the spans have none
    * @param kind OTLP's number of the span kind
    */
-  public Operation operation(String environment, String service, String name, int kind) {
-    key.origin(StepKey.kept(text.wrapUtf8(service)), StepKey.kept(text.wrapUtf8(environment)));
+  public Operation operation(String environment, ServiceId service, String name, int kind) {
+    Bytes plain = StepKey.kept(text.wrapUtf8(service.name()));
+    key.origin(
+        StepKey.service(plain, text.wrapUtf8(service.namespace())),
+        StepKey.kept(text.wrapUtf8(environment)));
     text.wrapUtf8(name);
     return new Operation(
         step.operations().of(key.with(SpanIntake.knownKind(kind), text), knownKeys));

@@ -2,6 +2,7 @@ package io.heliograph.receiver.ingest;
 
 import com.google.common.base.Ascii;
 import io.heliograph.ingestlog.Signal;
+import io.heliograph.storage.ServiceId;
 import io.heliograph.storage.ServiceScope;
 import io.heliograph.wire.AnyValueType;
 import io.heliograph.wire.AttributesView;
@@ -10,6 +11,7 @@ import io.heliograph.wire.OtlpTag;
 import io.heliograph.wire.ResourceView;
 import io.heliograph.wire.Slice;
 import io.heliograph.wire.WireCursor;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -93,25 +95,43 @@ public final class SenderScopes {
    * The name that puts a resource outside the scope. Of a repeated key, every value must be inside.
    */
   private static Optional<String> foreignName(AttributesView attributes, ServiceScope scope) {
-    boolean hasService = false;
-    for (int i = 0; i < attributes.size(); i++) {
-      KeyValueView attribute = attributes.at(i);
-      String key = attribute.key().utf8();
-      boolean isService = key.equals("service.name");
-      if (isService || key.equals(ServiceScope.TEAM_ATTRIBUTE)) {
-        String name =
-            attribute.value().type() == AnyValueType.STRING
-                ? attribute.value().content().utf8()
-                : "";
-        if (!(isService ? scope.contains(name) : scope.teams().contains(name))) {
-          return Optional.of(key + "=" + name);
-        }
-        hasService |= isService;
+    List<String> names = values(attributes, ServiceScope.SERVICE_NAME);
+    List<String> namespaces = values(attributes, ServiceId.NAMESPACE);
+    for (String name : names.isEmpty() ? List.of("") : names) {
+      boolean isInAnyNamespace = scope.contains(new ServiceId("", name));
+      // Testing every pair of repeated keys would take quadratic time.
+      if (!isInAnyNamespace
+          && (namespaces.size() != 1
+              || !scope.contains(new ServiceId(namespaces.getFirst(), name)))) {
+        return Optional.of(
+            names.isEmpty()
+                ? "a resource without service.name"
+                : "service.name="
+                    + name
+                    + (namespaces.isEmpty() || !scope.selectsNamespaces()
+                        ? ""
+                        : " in " + namespaces.getFirst()));
       }
     }
-    return hasService || scope.contains("")
-        ? Optional.empty()
-        : Optional.of("a resource without service.name");
+    return values(attributes, ServiceScope.TEAM_ATTRIBUTE).stream()
+        .filter(team -> !scope.teams().contains(team))
+        .findFirst()
+        .map(team -> ServiceScope.TEAM_ATTRIBUTE + "=" + team);
+  }
+
+  /** The values of a key, with an empty text for one that is no string. */
+  private static List<String> values(AttributesView attributes, String key) {
+    List<String> values = new ArrayList<>();
+    for (int i = 0; i < attributes.size(); i++) {
+      KeyValueView attribute = attributes.at(i);
+      if (attribute.key().utf8().equals(key)) {
+        values.add(
+            attribute.value().type() == AnyValueType.STRING
+                ? attribute.value().content().utf8()
+                : "");
+      }
+    }
+    return values;
   }
 
   private static DroppedItems report(long items, String first, ServiceScope scope) {

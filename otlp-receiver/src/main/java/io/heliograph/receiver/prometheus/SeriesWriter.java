@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNull;
 import io.heliograph.receiver.translation.DefectException;
 import io.heliograph.receiver.translation.LabelSet;
 import io.heliograph.receiver.translation.PushLabel;
+import io.heliograph.storage.ServiceId;
 import io.heliograph.storage.ServiceScope;
 import io.heliograph.wire.Longs;
 import io.heliograph.wire.OtlpTag;
@@ -256,9 +257,10 @@ final class SeriesWriter {
   }
 
   /** The service of the current series. */
-  String service() {
+  ServiceId service() {
     String text = job.utf8();
-    return text.substring(namespaceEnd(text) + 1);
+    int slash = namespaceEnd(text);
+    return new ServiceId(text.substring(0, Math.max(0, slash)), text.substring(slash + 1));
   }
 
   /** Prometheus joins a service's namespace and name by a slash. Returns -1 without a namespace. */

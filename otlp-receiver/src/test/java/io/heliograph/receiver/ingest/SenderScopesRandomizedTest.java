@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Compares the filter on bytes with one on messages, also for missing, repeated and numeric names.
@@ -30,6 +32,34 @@ class SenderScopesRandomizedTest {
     assertThat(rejectedPoints("app", "traces_service_graph_request_total", true)).isOne();
     assertThat(rejectedPoints("tempo", "traces_spanmetrics_calls_total", false)).isZero();
     assertThat(rejectedPoints("app", "traces_exported", true)).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"shop, 0", "billing, 1", "'', 1", "shop billing, 1", "billing shop, 1"})
+  void namespaced_pattern_admits_only_its_namespace(String namespaces, int rejected) {
+    ResourceLogs.Builder logs = ResourceLogs.newBuilder();
+    logs.addScopeLogsBuilder().addLogRecordsBuilder();
+    var resource = logs.getResourceBuilder();
+    resource.addAttributesBuilder().setKey("service.name").getValueBuilder().setStringValue("api");
+    for (String namespace : namespaces.split(" ", -1)) {
+      resource
+          .addAttributesBuilder()
+          .setKey("service.namespace")
+          .getValueBuilder()
+          .setStringValue(namespace);
+    }
+    byte[] bytes = request(Stream.of(logs.build()));
+    ServiceScope scope =
+        ServiceScope.of(List.of(), ServiceScope.patterns(List.of("shop/*"), List.of("shop/*")));
+    try (RequestBuffer buffer = new RequestBuffer(new InFlightBytes(Long.MAX_VALUE), 1 << 20)) {
+      var _ = buffer.append(bytes, 0, bytes.length);
+
+      assertThat(
+              SenderScopes.enforce(
+                      new IngestRequest(Signal.LOGS, "default", scope, buffer, "", "grpc"))
+                  .items())
+          .isEqualTo(rejected);
+    }
   }
 
   private static long rejectedPoints(String scope, String name, boolean isDelta) {

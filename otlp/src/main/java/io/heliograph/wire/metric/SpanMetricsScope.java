@@ -7,4 +7,12 @@ public final class SpanMetricsScope {
   public static final String NAME = "heliograph.spanmetrics";
 
   private SpanMetricsScope() {}
+
+  /**
+   * The attribute with the namespace of the label {@code service}, {@code client} or {@code
+   * server}.
+   */
+  public static String namespaceKey(String label) {
+    return label.equals("service") ? "service.namespace" : label + ".service.namespace";
+  }
 }

@@ -200,7 +200,11 @@ public final class QueryService implements AutoCloseable {
                 server.access().services().stream())
             .map(BindableService::bindService)
             .map(CheckedRequests::of)
-            .map(api -> ServerInterceptors.intercept(api, shard.backups, new ReadInterceptor()))
+            .map(api ->
+                ServerInterceptors.intercept(
+                    api,
+                    shard.backups,
+                    new ReadInterceptor(stores.shards().local().traces()::serviceNames)))
             .map(api -> ServerInterceptors.intercept(api, server.access().gates()))
             .toList();
     String name = "query-" + UUID.randomUUID();

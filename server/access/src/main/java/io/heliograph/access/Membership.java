@@ -1,6 +1,7 @@
 package io.heliograph.access;
 
 import io.heliograph.api.v1.Team;
+import io.heliograph.storage.ServiceScope;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -25,7 +26,14 @@ public record Membership(
         .find(tenant, team)
         .flatMap(found ->
             rightsIn(found)
-                .map(now -> new Membership(tenant, team, group, now, found.getServicesList())));
+                .map(now ->
+                    new Membership(
+                        tenant,
+                        team,
+                        group,
+                        now,
+                        ServiceScope.patterns(
+                            found.getServicesList(), found.getNamespacedList()))));
   }
 
   private Optional<Set<Permission>> rightsIn(Team definition) {

@@ -5,24 +5,30 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
 import com.google.common.base.Splitter;
-import io.heliograph.wire.AnyValueType;
 import io.heliograph.wire.AttributesView;
-import io.heliograph.wire.KeyValueView;
 import io.heliograph.wire.Slice;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The services of a tenant whose data a caller may read. Immutable.
  *
  * @param isAll whether the caller is unrestricted
  * @param teams the teams that the scope comes from, sorted
- * @param patterns service names in which {@code *} matches any text, sorted
+ * @param patterns service names in which {@code *} matches any text, sorted; see {@link #patterns(
+ *     List, List)}
+ * @param names those of the tenant's services, for {@link #contains(String)}; neither encoded nor
+ *     compared
  */
-public record ServiceScope(boolean isAll, List<String> teams, List<String> patterns) {
-  public static final ServiceScope ALL = new ServiceScope(true, List.of(), List.of());
+public record ServiceScope(
+    boolean isAll, List<String> teams, List<String> patterns, Supplier<ServiceNames> names) {
+  public static final ServiceScope ALL =
+      new ServiceScope(true, List.of(), List.of(), () -> ServiceNames.NONE);
 
   /** The metadata key under which the gate passes on an {@linkplain #encode encoded} scope. */
   public static final String HEADER = "x-heliograph-scope";
@@ -36,7 +42,8 @@ public record ServiceScope(boolean isAll, List<String> teams, List<String> patte
   /** The resource attribute that decides whether data is in a scope. */
   public static final String SERVICE_NAME = "service.name";
 
-  private static final byte[] SERVICE_NAME_UTF8 = SERVICE_NAME.getBytes(UTF_8);
+  /** Marks a pattern that is also compared with {@code namespace/name}. */
+  private static final String NAMESPACED = "\0";
 
   public ServiceScope {
     teams = teams.stream().distinct().sorted().toList();
@@ -45,17 +52,61 @@ public record ServiceScope(boolean isAll, List<String> teams, List<String> patte
 
   /** A restricted scope. Without patterns, it contains no service. */
   public static ServiceScope of(Collection<String> teams, Collection<String> patterns) {
-    return new ServiceScope(false, List.copyOf(teams), List.copyOf(patterns));
+    return new ServiceScope(false, List.copyOf(teams), List.copyOf(patterns), ALL.names);
   }
 
-  /** Whether a service is in the scope. An empty name stands for {@link #UNKNOWN_SERVICE}. */
-  public boolean contains(String service) {
+  /** The patterns of a team's services, of which some select by namespace. */
+  public static List<String> patterns(List<String> services, List<String> namespaced) {
+    return services.stream().map(one -> namespaced.contains(one) ? NAMESPACED + one : one).toList();
+  }
+
+  /** One of {@link #patterns} as it is written in its team. */
+  public static String written(String pattern) {
+    return pattern.startsWith(NAMESPACED) ? pattern.substring(1) : pattern;
+  }
+
+  /** The same scope with the names of its tenant's services. */
+  public ServiceScope knowing(Supplier<ServiceNames> known) {
+    return new ServiceScope(isAll, teams, patterns, known);
+  }
+
+  /** The names of the tenant's services, among which only those in the scope can be found. */
+  public ServiceNames visibleNames() {
+    return isAll ? names.get() : names.get().among(this::contains);
+  }
+
+  /** Whether counts by plain name are not enough, because only some namesakes may be visible. */
+  public boolean selectsNamespaces() {
+    return patterns.stream().anyMatch(pattern -> pattern.startsWith(NAMESPACED));
+  }
+
+  public boolean contains(ServiceId service) {
     for (String pattern : patterns) {
-      if (matches(pattern, service.isEmpty() ? UNKNOWN_SERVICE : service)) {
+      if (matches(written(pattern), service.name())
+          || (pattern.startsWith(NAMESPACED)
+              && !service.namespace().isEmpty()
+              && matches(written(pattern), service.qualified()))) {
         return true;
       }
     }
     return isAll;
+  }
+
+  /**
+   * Whether the scope has all services that a name in a document or a result selects. An empty name
+   * stands for {@link #UNKNOWN_SERVICE}.
+   *
+   * <p>An old incident can name {@code shop/api} after that service is forgotten. The pattern
+   * {@code shop*} must not match it, so an unknown name has to match in each way of reading it.
+   */
+  public boolean contains(String name) {
+    Set<ServiceId> known = isAll ? Set.of() : names.get().find(name);
+    if (!known.isEmpty()) {
+      return known.stream().allMatch(this::contains);
+    }
+    return patterns.stream().anyMatch(one -> one.contains("/") && matches(written(one), name))
+        || (contains(new ServiceId("", name))
+            && ServiceId.ofQualified(name).stream().allMatch(this::contains));
   }
 
   /** Whether the service of an encoded OTLP Resource is in the scope. */
@@ -65,19 +116,9 @@ public record ServiceScope(boolean isAll, List<String> teams, List<String> patte
             new AttributesView().wrapValues(new Slice().wrap(resource, 0, resource.length)));
   }
 
-  /**
-   * Whether the service of a resource is in the scope. Its first {@code service.name} string
-   * counts.
-   */
+  /** Whether the service of a resource is in the scope. */
   public boolean containsResource(AttributesView attributes) {
-    for (int i = 0; i < attributes.size(); i++) {
-      KeyValueView attribute = attributes.at(i);
-      if (attribute.key().contentEquals(SERVICE_NAME_UTF8)
-          && attribute.value().type() == AnyValueType.STRING) {
-        return contains(attribute.value().content().utf8());
-      }
-    }
-    return contains(UNKNOWN_SERVICE);
+    return contains(ServiceId.of(attributes));
   }
 
   private static boolean matches(String pattern, String name) {
@@ -98,6 +139,16 @@ public record ServiceScope(boolean isAll, List<String> teams, List<String> patte
     }
     String suffix = pattern.substring(last + 1);
     return name.length() - matched >= suffix.length() && name.endsWith(suffix);
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof ServiceScope scope && scope.encode().equals(encode());
+  }
+
+  @Override
+  public int hashCode() {
+    return patterns.hashCode();
   }
 
   /** The scope as ASCII text without spaces; empty for {@link #ALL}. */

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.heliograph.testkit.Seeds;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ServiceScopeTest {
@@ -27,6 +29,27 @@ class ServiceScopeTest {
           .as("%s on %s", pattern, name)
           .isEqualTo(name.matches(pattern.replace("*", ".*")));
     }
+  }
+
+  @Test
+  void stored_name_is_in_a_scope_only_with_all_services_that_it_can_stand_for() {
+    ServiceNames names =
+        ServiceNames.of(
+            List.of(
+                new ServiceId("shop", "api"),
+                new ServiceId("billing", "api"),
+                new ServiceId("shop", "cart")));
+    List<String> stored = List.of("api", "shop/api", "billing/api", "cart", "shop/forgotten");
+    Function<List<String>, Stream<String>> visible =
+        patterns ->
+            stored.stream()
+                .filter(ServiceScope.of(List.of(), patterns).knowing(() -> names)::contains);
+
+    assertThat(visible.apply(ServiceScope.patterns(List.of("shop/*"), List.of("shop/*"))))
+        .containsExactly("shop/api", "cart", "shop/forgotten");
+    assertThat(visible.apply(List.of("api"))).containsExactly("api", "shop/api", "billing/api");
+    assertThat(visible.apply(List.of("shop*", "shop/api"))).isEmpty();
+    assertThat(visible.apply(List.of("*"))).containsExactlyElementsOf(stored);
   }
 
   @Test

@@ -1,8 +1,11 @@
 package io.heliograph.tracestore.catalogue;
 
+import io.heliograph.storage.ServiceId;
+import io.heliograph.storage.ServiceNames;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.Truncation;
 import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.catalogue.RedRequest.ByOperation;
 import io.heliograph.tracestore.read.ReadOutcome;
@@ -28,6 +31,10 @@ import java.util.stream.Stream;
 /**
  * Queries for the rate, errors and duration of one tenant's spans, in one store or in several
  * shards. Confined to the thread of one read.
+ *
+ * <p>Shards select by plain names, and return keys with namespaces. A request for {@code shop/api}
+ * therefore reads all services called {@code api}, and {@link #sum} drops the others and names the
+ * rest.
  */
 public final class RedCatalogue {
 
@@ -39,6 +46,7 @@ public final class RedCatalogue {
           .thenComparingInt(OperationSeries::kind);
 
   private final Function<RedRequest, List<RedSums>> shards;
+  private final ServiceNames names;
   private final boolean isDistributed;
   private final SearchBudget budget;
   private final Set<RedSums.Origin> origins = new HashSet<>();
@@ -51,8 +59,12 @@ public final class RedCatalogue {
    *     sending steps that are not needed
    */
   public RedCatalogue(
-      Function<RedRequest, List<RedSums>> shards, boolean isDistributed, SearchBudget budget) {
+      Function<RedRequest, List<RedSums>> shards,
+      ServiceNames names,
+      boolean isDistributed,
+      SearchBudget budget) {
     this.shards = shards;
+    this.names = names;
     this.isDistributed = isDistributed;
     this.budget = budget;
   }
@@ -78,10 +90,9 @@ public final class RedCatalogue {
       Optional<Filter> filter,
       Steps steps) {
     Map<RedKey.Spans, SortedMap<Integer, Red>> sums = new HashMap<>();
-    sum(new RedRequest.ByService(environment, steps, true, service, filter))
+    sum(new RedRequest.ByService(environment, steps, true, plain(service), filter), service)
         .forEach((key, byStep) -> sums.put((RedKey.Spans) key, byStep));
     // A shard of 77075f8 returns all spans. A scan by any other returns roles.
-    service.ifPresent(name -> sums.keySet().removeIf(key -> !key.service().utf8().equals(name)));
     if (filter.isPresent() && sums.keySet().removeIf(key -> key.role() == SpanRole.UNKNOWN)) {
       warnings.add(
           "the cluster is being upgraded, so the services lack the spans of some shards; repeat"
@@ -101,7 +112,7 @@ public final class RedCatalogue {
   public Listing<OperationCount> operations(Optional<String> service, TimeRange range) {
     SpanChoice choice = SpanChoice.of(Optional.empty(), service);
     return listing(
-        series(new ByOperation(choice, new Steps(range, 0), true, Optional.empty()))
+        series(choice, new Steps(range, 0), true, Optional.empty())
             .map(RedCatalogue::count)
             .sorted(
                 Comparator.comparing(OperationCount::service)
@@ -127,7 +138,7 @@ public final class RedCatalogue {
             ? Optional.of(longest(request))
             : Optional.empty();
     return listing(
-        series(new ByOperation(request.spans(), request.steps(), false, only))
+        series(request.spans(), request.steps(), false, only)
             .sorted(LONGEST_FIRST)
             .limit(request.limit())
             .toList());
@@ -136,9 +147,7 @@ public final class RedCatalogue {
   /** Ranks the operations by their totals. */
   private Set<Operation> longest(OperationSeriesRequest request) {
     Steps singleStep = new Steps(request.steps().range(), 0);
-    return sum(new ByOperation(request.spans(), singleStep, false, Optional.empty()))
-        .entrySet()
-        .stream()
+    return sum(request.spans(), singleStep, false, Optional.empty()).entrySet().stream()
         .map(
             sums -> Map.entry(Operation.of((RedKey.Spans) sums.getKey()), series(sums, singleStep)))
         .sorted(Map.Entry.comparingByValue(LONGEST_FIRST))
@@ -154,7 +163,7 @@ public final class RedCatalogue {
   public Listing<OperationTotals> operationTotals(Set<Operation> operations, TimeRange range) {
     SpanChoice all = SpanChoice.of(Optional.empty(), Optional.empty());
     List<OperationTotals> totals = new ArrayList<>();
-    sum(new ByOperation(all, new Steps(range, 0), true, Optional.of(operations)))
+    sum(all, new Steps(range, 0), true, Optional.of(operations))
         .forEach((key, steps) ->
             steps
                 .values()
@@ -170,8 +179,7 @@ public final class RedCatalogue {
    * @throws IllegalArgumentException if the choice's filter is malformed
    */
   public Listing<OperationSeries> operationTotals(SpanChoice choice, TimeRange range) {
-    return listing(
-        series(new ByOperation(choice, new Steps(range, 0), false, Optional.empty())).toList());
+    return listing(series(choice, new Steps(range, 0), false, Optional.empty()).toList());
   }
 
   /**
@@ -183,7 +191,7 @@ public final class RedCatalogue {
     Map<RedKey.Calls, Red> calls = new HashMap<>();
     sum(new RedRequest.ByCall(environment, range, true))
         .forEach((key, steps) -> calls.put((RedKey.Calls) key, steps.firstEntry().getValue()));
-    return listing(ServiceGraph.of(calls, budget::reserve));
+    return listing(ServiceGraph.of(calls, names, budget::reserve));
   }
 
   /** Returns the sum of some edges of the service graph, in the steps that have calls. */
@@ -213,8 +221,10 @@ public final class RedCatalogue {
             .toList());
   }
 
-  private Stream<OperationSeries> series(ByOperation request) {
-    return sum(request).entrySet().stream().map(sums -> series(sums, request.steps()));
+  private Stream<OperationSeries> series(
+      SpanChoice choice, Steps steps, boolean needsAllNames, Optional<Set<Operation>> only) {
+    return sum(choice, steps, needsAllNames, only).entrySet().stream()
+        .map(sums -> series(sums, steps));
   }
 
   private static OperationSeries series(
@@ -227,17 +237,70 @@ public final class RedCatalogue {
         OperationSeries.Step.list(steps, sums.getValue()));
   }
 
+  /** The name by which shards select a service; empty if they must return all. */
+  private Optional<String> plain(Optional<String> service) {
+    return service.flatMap(text -> {
+      List<String> plain = names.find(text).stream().map(ServiceId::name).distinct().toList();
+      return plain.size() > 1
+          ? Optional.empty()
+          : Optional.of(plain.isEmpty() ? text : plain.getFirst());
+    });
+  }
+
+  /** See {@link ByOperation}. */
+  private Map<RedKey, SortedMap<Integer, Red>> sum(
+      SpanChoice choice, Steps steps, boolean needsAllNames, Optional<Set<Operation>> only) {
+    SpanChoice plain =
+        new SpanChoice(
+            choice.environment(), plain(choice.service()), choice.name(), choice.filter());
+    Optional<Set<Operation>> plainOnly =
+        only.map(all ->
+            all.stream()
+                .map(one ->
+                    new Operation(
+                        Bytes.utf8(names.idOf(one.service().utf8()).name()),
+                        one.name(),
+                        one.kind()))
+                .collect(Collectors.toSet()));
+    return sum(new ByOperation(plain, steps, needsAllNames, plainOnly), choice.service());
+  }
+
   private Map<RedKey, SortedMap<Integer, Red>> sum(RedRequest request) {
+    return sum(request, Optional.empty());
+  }
+
+  private Map<RedKey, SortedMap<Integer, Red>> sum(RedRequest request, Optional<String> service) {
     Map<RedKey, SortedMap<Integer, Red>> total = new HashMap<>();
     for (RedSums shard : shards.apply(request)) {
       shard
           .groups()
-          .forEach((key, sums) -> total.put(key, sums.addTo(total.get(key), budget::reserve)));
-      origins.addAll(shard.origins());
+          .forEach((key, sums) -> {
+            Optional<RedKey> named =
+                key instanceof RedKey.Spans spans
+                    ? name(spans.service(), spans.namespace(), service)
+                        .map(name -> spans.of(name, ""))
+                    : Optional.of(key);
+            named.ifPresent(one -> total.put(one, sums.addTo(total.get(one), budget::reserve)));
+          });
+      for (RedSums.Origin origin : shard.origins()) {
+        name(origin.service(), origin.namespace(), service)
+            .ifPresent(name -> origins.add(new RedSums.Origin(name, origin.environment(), "")));
+      }
       warnings.addAll(shard.outcome().warnings());
       truncation = Truncation.ofAll(Stream.of(truncation, shard.outcome().truncation()));
     }
     return total;
+  }
+
+  /** The name that users see; empty if another service is wanted. */
+  private Optional<Bytes> name(Bytes service, String namespace, Optional<String> wanted) {
+    String plain = service.utf8();
+    String name = plain.isEmpty() ? plain : names.nameOf(new ServiceId(namespace, plain));
+    boolean isWanted =
+        wanted.isEmpty()
+            || wanted.get().equals(plain)
+            || names.resolve(wanted.get()).contains(name);
+    return isWanted ? Optional.of(Bytes.utf8(name)) : Optional.empty();
   }
 
   private <T> Listing<T> listing(List<T> entries) {

@@ -71,7 +71,12 @@ public sealed interface RedRequest {
                       .filter(spans -> only.isEmpty() || only.get().contains(Operation.of(spans)))
                       .map(spans ->
                           new RedKey.Spans(
-                              "", spans.service(), spans.name(), spans.kind(), SpanRole.UNKNOWN)),
+                              "",
+                              spans.service(),
+                              spans.name(),
+                              spans.kind(),
+                              SpanRole.UNKNOWN,
+                              spans.namespace())),
               choice.filter(),
               Candidates.allOf(pages),
               key ->
@@ -130,11 +135,18 @@ public sealed interface RedRequest {
                 if (!allows(wanted, spans.service())) {
                   return Optional.empty();
                 }
-                origins.add(new RedSums.Origin(spans.service(), spans.environment()));
+                origins.add(
+                    new RedSums.Origin(spans.service(), spans.environment(), spans.namespace()));
                 SpanRole role = withRoles ? spans.role() : SpanRole.UNKNOWN;
                 return allows(environment, spans.environment())
                     ? Optional.of(
-                        new RedKey.Spans("", spans.service(), Bytes.EMPTY, spans.kind(), role))
+                        new RedKey.Spans(
+                            "",
+                            spans.service(),
+                            Bytes.EMPTY,
+                            spans.kind(),
+                            role,
+                            spans.namespace()))
                     : Optional.empty();
               },
               filter.orElse(Filter.ALL),
@@ -191,6 +203,10 @@ public sealed interface RedRequest {
               key ->
                   Optional.of((RedKey.Calls) key)
                       .filter(calls -> calls.isIn(keys))
+                      .map(calls ->
+                          keys.contains(calls) || keys.contains(calls.withoutSystem())
+                              ? calls
+                              : calls.withoutNamespaces())
                       .map(calls -> keys.contains(calls) ? calls : calls.withoutSystem())
                       .map(calls -> firsts.getOrDefault(calls, UNGROUPED)));
       return RedSums.read(reads, query, Set.of());

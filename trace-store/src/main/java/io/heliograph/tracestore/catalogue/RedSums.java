@@ -18,7 +18,7 @@ import java.util.Set;
 public record RedSums(Map<RedKey, StepSums> groups, Set<Origin> origins, ReadOutcome outcome) {
 
   /** A service that has spans in a deployment environment. */
-  public record Origin(Bytes service, String environment) {}
+  public record Origin(Bytes service, String environment, String namespace) {}
 
   /**
    * @param origins filled while the query runs

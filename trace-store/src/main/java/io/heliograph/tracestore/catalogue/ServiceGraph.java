@@ -1,5 +1,8 @@
 package io.heliograph.tracestore.catalogue;
 
+import com.google.common.collect.HashMultimap;
+import com.google.common.collect.SetMultimap;
+import io.heliograph.storage.ServiceNames;
 import io.heliograph.tracestore.red.GraphNode;
 import io.heliograph.tracestore.red.Red;
 import io.heliograph.tracestore.red.RedKey;
@@ -19,9 +22,9 @@ import java.util.function.LongConsumer;
  *
  * <p>If the callee's span has not arrived or was not sampled, a call has only the peer name that
  * the caller reported, such as an address. Such a call is attributed to the service that handled
- * most of this caller's calls to that name, otherwise to the service with that name, otherwise to
- * the name itself. A host with several database systems is a node for each. {@link QueueNames}
- * joins the two sides of a queue.
+ * most of this caller's calls to that name, otherwise to the service with that name (of namesakes,
+ * the one in the caller's namespace), otherwise to the name itself. A host with several database
+ * systems is a node for each. {@link QueueNames} joins the two sides of a queue.
  */
 final class ServiceGraph {
 
@@ -39,7 +42,7 @@ final class ServiceGraph {
   }
 
   private final Map<CallerAndPeer, Callee> aliases = new HashMap<>();
-  private final Set<String> services = new HashSet<>();
+  private final SetMultimap<String, GraphNode> services = HashMultimap.create();
 
   /** For each database system, its nodes that have no address. */
   private final Map<String, Set<GraphNode>> databases = new HashMap<>();
@@ -50,7 +53,8 @@ final class ServiceGraph {
   private ServiceGraph() {}
 
   /** Attributes calls to pairs of nodes, and returns the most frequent pairs first. */
-  static List<ServiceCall> of(Map<RedKey.Calls, Red> sums, LongConsumer memory) {
+  static List<ServiceCall> of(
+      Map<RedKey.Calls, Red> sums, ServiceNames names, LongConsumer memory) {
     ServiceGraph graph = new ServiceGraph();
     sums.forEach(graph::learn);
     QueueNames queues = new QueueNames(sums.keySet());
@@ -58,8 +62,8 @@ final class ServiceGraph {
         sums.entrySet().stream()
             .map(calls ->
                 new ServiceCall(
-                    queues.of(calls.getKey().from()),
-                    queues.of(graph.callee(calls.getKey())),
+                    queues.of(calls.getKey().from()).named(names),
+                    queues.of(graph.callee(calls.getKey())).named(names),
                     calls.getValue(),
                     List.of(calls.getKey()))),
         memory);
@@ -68,7 +72,7 @@ final class ServiceGraph {
   private void learn(RedKey.Calls calls, Red red) {
     for (GraphNode node : List.of(calls.from(), calls.to())) {
       if (node.isService()) {
-        services.add(node.name());
+        services.put(node.name(), node);
       }
     }
     if (calls.to().isService()) {
@@ -109,8 +113,10 @@ final class ServiceGraph {
       boolean isOnlyDatabase = databases.getOrDefault(system(calls), Set.of()).size() == 1;
       return isOnlyDatabase ? new GraphNode(peer.type(), system(calls)) : peer;
     }
-    return services.contains(peer.name())
-        ? new GraphNode(GraphNode.Type.SERVICE, peer.name())
-        : peer;
+    Set<GraphNode> namesakes = services.get(peer.name());
+    return namesakes.stream()
+        .filter(one -> namesakes.size() == 1 || one.namespace().equals(calls.from().namespace()))
+        .findFirst()
+        .orElse(peer);
   }
 }

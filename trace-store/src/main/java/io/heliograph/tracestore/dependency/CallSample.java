@@ -1,6 +1,5 @@
 package io.heliograph.tracestore.dependency;
 
-import com.google.common.collect.Sets;
 import io.heliograph.storage.ServiceScope;
 import io.heliograph.storage.filter.CandidateDerivation;
 import io.heliograph.storage.filter.SharedPageFilter;
@@ -18,6 +17,7 @@ import io.heliograph.tracestore.page.PageSums;
 import io.heliograph.tracestore.page.SpanPage;
 import io.heliograph.tracestore.page.SpanResolver;
 import io.heliograph.tracestore.read.TraceReads;
+import io.heliograph.tracestore.red.GraphNode;
 import io.heliograph.tracestore.red.RedKey;
 import io.heliograph.tracestore.span.SpanFields;
 import java.util.List;
@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.ObjDoubleConsumer;
+import java.util.stream.Collectors;
 
 /**
  * Selects calls of the service graph in a fraction of the pages, unless {@link StoredCalls} has a
@@ -67,11 +68,17 @@ public record CallSample(Set<RedKey.Calls> keys, TimeRange range, double share) 
    */
   CallSample within(ServiceScope scope) {
     return new CallSample(
-        Set.copyOf(Sets.filter(keys, key -> scope.contains(measuringService(key)))), range, share);
+        keys.stream()
+            .filter(key -> measuring(key).isIn(scope))
+            // The rollup of statements has no namespaces.
+            .map(key -> scope.selectsNamespaces() ? key : key.withoutNamespaces())
+            .collect(Collectors.toUnmodifiableSet()),
+        range,
+        share);
   }
 
-  private static String measuringService(RedKey.Calls key) {
-    return (key.from().isService() ? key.from() : key.to()).name();
+  private static GraphNode measuring(RedKey.Calls key) {
+    return key.from().isService() ? key.from() : key.to();
   }
 
   public boolean isPartial() {
@@ -168,7 +175,7 @@ public record CallSample(Set<RedKey.Calls> keys, TimeRange range, double share) 
   private Candidates ofServices() {
     return Candidates.anyOf(
         keys.stream()
-            .map(CallSample::measuringService)
+            .map(key -> measuring(key).name())
             .distinct()
             .<Candidates>map(
                 name -> new Candidates.Term(SpanFields.SERVICE_TERMS, Bytes.utf8(name)))

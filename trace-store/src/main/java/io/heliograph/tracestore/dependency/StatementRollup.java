@@ -101,7 +101,11 @@ public final class StatementRollup implements RollupKind<Map<RedKey, StatementSu
             .group(calls)
             .forEach((text, same) ->
                 groups.add(
-                    new PageGroup(edge, text, same, RepeatedCalls.of(text, same, spans, texts)))));
+                    new PageGroup(
+                        edge.withoutNamespaces(),
+                        text,
+                        same,
+                        RepeatedCalls.of(text, same, spans, texts)))));
     slices.forEach((rows, edges) -> groups.forEach(group -> group.addTo(edges, rows, spans)));
   }
 
@@ -164,6 +168,9 @@ public final class StatementRollup implements RollupKind<Map<RedKey, StatementSu
 
   /** As {@link #read}, regardless of the sample's range. */
   static Optional<List<StatementSums>> readWhole(TimeSlice slice, CallSample sample) {
+    if (!sample.keys().stream().allMatch(key -> key.equals(key.withoutNamespaces()))) {
+      return Optional.empty();
+    }
     List<StatementSums> found = new ArrayList<>();
     forEachEdge(
         slice.tables().getFirst().input(),

@@ -1,5 +1,6 @@
 package io.heliograph.tracestore.live;
 
+import io.heliograph.storage.ServiceId;
 import io.heliograph.storage.engine.lane.Lane;
 import io.heliograph.storage.origin.OriginEntry;
 import io.heliograph.tracestore.span.TraceId;
@@ -13,6 +14,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Routes the spans of a frame to lanes by trace ID. Spans are not copied, so the payload must not
@@ -48,15 +50,19 @@ public final class SpanRouter implements TraceVisitor {
   private byte[] resource = new byte[0];
   private byte[] scope = new byte[0];
   private long logOffset;
+  private Consumer<ServiceId> senders = _ -> {};
 
   /**
    * Routes the spans of the frame at {@code logOffset}.
    *
    * @param array the frame's payload
+   * @param senders receives the service of each resource
    * @param reading parses the frame, with this object as the visitor
    * @return the spans for each lane, by lane index
    */
-  public List<Spans> route(byte[] array, long logOffset, int laneCount, Runnable reading) {
+  public List<Spans> route(
+      byte[] array, long logOffset, int laneCount, Consumer<ServiceId> senders, Runnable reading) {
+    this.senders = senders;
     List<Spans> routed = new ArrayList<>(laneCount);
     for (int lane = 0; lane < laneCount; lane++) {
       routed.add(new Spans());
@@ -73,6 +79,7 @@ public final class SpanRouter implements TraceVisitor {
 
   @Override
   public void resource(ResourceView view) {
+    senders.accept(ServiceId.of(view.attributes()));
     OriginEntry.write(view, origin.reset());
     resource = Arrays.copyOf(origin.array(), origin.size());
   }

@@ -54,7 +54,13 @@ public final class CallFinder {
           new Numbered(
               environments.number(site.environment()),
               nodes.number(
-                  new Node(new GraphNode(GraphNode.Type.SERVICE, site.service()), false, "")),
+                  new Node(
+                      new GraphNode(
+                          GraphNode.Type.SERVICE,
+                          site.service().name(),
+                          site.service().namespace()),
+                      false,
+                      "")),
               site.kind(),
               peer.role(),
               peer.type(),

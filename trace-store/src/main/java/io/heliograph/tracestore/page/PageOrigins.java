@@ -1,5 +1,6 @@
 package io.heliograph.tracestore.page;
 
+import io.heliograph.storage.ServiceId;
 import io.heliograph.storage.attribute.AttributeColumns;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.attribute.ValueType;
@@ -9,6 +10,7 @@ import io.heliograph.storage.page.BytesColumn;
 import io.heliograph.storage.page.BytesDictionary;
 import io.heliograph.wire.trace.EnvironmentKeys;
 import java.util.Arrays;
+import java.util.Map;
 
 /** The service and the environment of each span of a page. Immutable once constructed. */
 final class PageOrigins {
@@ -19,6 +21,7 @@ final class PageOrigins {
   private final int[] resourceOfRow;
   private final int[] serviceByResource;
   private final Bytes[] services;
+  private final String[] namespaces;
 
   PageOrigins(SpanPage page) {
     AttributeColumns resources = page.attributes(Level.RESOURCE);
@@ -36,9 +39,13 @@ final class PageOrigins {
     texts = new String[names.size()];
     Arrays.setAll(texts, number -> names.entry(number).utf8());
     resourceOfRow = page.resources().toInts();
-    serviceByResource = page.services().entryCodes();
-    services = new Bytes[page.services().entryCount()];
-    Arrays.setAll(services, page.services()::entry);
+    services = new Bytes[environmentByResource.length];
+    Arrays.setAll(services, page.services()::at);
+    namespaces = resources.firstStrings(ServiceId.NAMESPACE);
+    Numbering<Map.Entry<String, Bytes>> numbers = new Numbering<>();
+    serviceByResource = new int[services.length];
+    Arrays.setAll(
+        serviceByResource, row -> numbers.number(Map.entry(namespaces[row], services[row])));
   }
 
   private void fill(int[] resources, BytesColumn values) {
@@ -67,6 +74,11 @@ final class PageOrigins {
   }
 
   Bytes serviceName(int row) {
-    return services[service(row)];
+    return services[resourceOfRow[row]];
+  }
+
+  /** Empty if the span's service has none. */
+  String namespace(int row) {
+    return namespaces[resourceOfRow[row]];
   }
 }

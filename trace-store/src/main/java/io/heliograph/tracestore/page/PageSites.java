@@ -1,5 +1,6 @@
 package io.heliograph.tracestore.page;
 
+import io.heliograph.storage.ServiceId;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.tracestore.red.CallSite;
 import java.util.ArrayList;
@@ -38,7 +39,7 @@ final class PageSites {
         sites.add(
             new CallSite(
                 origins.environmentName(row),
-                origins.serviceName(row).utf8(),
+                new ServiceId(origins.namespace(row), origins.serviceName(row).utf8()),
                 kinds[row],
                 peers.peer(peer)));
       }

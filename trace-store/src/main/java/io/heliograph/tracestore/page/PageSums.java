@@ -97,7 +97,8 @@ public final class PageSums implements ServicePage {
                 origin.serviceName(row),
                 names.entry(name),
                 kinds[row],
-                isRun ? SpanRole.RUN : SpanRole.OTHER));
+                isRun ? SpanRole.RUN : SpanRole.OTHER,
+                origin.namespace(row)));
       }
       operations.add(row, key, spans.isError(row));
     }

@@ -1,5 +1,6 @@
 package io.heliograph.tracestore.red;
 
+import io.heliograph.storage.ServiceId;
 import io.heliograph.wire.trace.SpanPeer;
 
 /**
@@ -7,7 +8,7 @@ import io.heliograph.wire.trace.SpanPeer;
  *
  * @param kind OTLP's number of the span kind
  */
-public record CallSite(String environment, String service, int kind, Peer peer) {
+public record CallSite(String environment, ServiceId service, int kind, Peer peer) {
 
   /** The peer that a span names; see {@link SpanPeer}. */
   public record Peer(

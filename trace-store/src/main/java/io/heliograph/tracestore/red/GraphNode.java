@@ -1,5 +1,7 @@
 package io.heliograph.tracestore.red;
 
+import io.heliograph.storage.ServiceId;
+import io.heliograph.storage.ServiceNames;
 import io.heliograph.storage.ServiceScope;
 import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
@@ -7,14 +9,28 @@ import io.heliograph.storage.encoding.CorruptBytesException;
 import io.heliograph.wire.trace.SpanPeer;
 import java.util.Comparator;
 
-/** A node of the service graph: a caller or a callee. Immutable. */
-public record GraphNode(Type type, String name) implements Comparable<GraphNode> {
+/**
+ * A node of the service graph: a caller or a callee. Immutable.
+ *
+ * @param namespace that of a service in a {@link RedKey}. The nodes of a query's result have none,
+ *     because their names are unique
+ */
+public record GraphNode(Type type, String name, String namespace) implements Comparable<GraphNode> {
 
   /** An unknown callee or peer. No real peer has an empty name. */
   public static final GraphNode NONE = new GraphNode(Type.EXTERNAL, "");
 
   private static final Comparator<GraphNode> ORDER =
-      Comparator.comparing(GraphNode::type).thenComparing(GraphNode::name);
+      Comparator.comparing(GraphNode::type)
+          .thenComparing(GraphNode::name)
+          .thenComparing(GraphNode::namespace);
+
+  /** The code of a service whose namespace follows its name. */
+  private static final char NAMESPACED = 'n';
+
+  public GraphNode(Type type, String name) {
+    this(type, name, "");
+  }
 
   /** The type of a node. */
   public enum Type {
@@ -61,16 +77,29 @@ public record GraphNode(Type type, String name) implements Comparable<GraphNode>
 
   /** Whether the node is a service of a scope. */
   public boolean isIn(ServiceScope scope) {
-    return isService() && scope.contains(name);
+    return isService() && scope.contains(new ServiceId(namespace, name));
+  }
+
+  /** The node as a query's result has it. */
+  public GraphNode named(ServiceNames names) {
+    return isService() && !name.isEmpty()
+        ? new GraphNode(type, names.nameOf(new ServiceId(namespace, name)))
+        : this;
   }
 
   public void encode(ByteOutput out) {
-    out.u8(type.code);
+    out.u8(namespace.isEmpty() ? type.code : NAMESPACED);
     out.string(name);
+    if (!namespace.isEmpty()) {
+      out.string(namespace);
+    }
   }
 
   public static GraphNode decode(ByteInput in) {
-    return new GraphNode(Type.ofCode(in.u8()), in.string());
+    int code = in.u8();
+    return code == NAMESPACED
+        ? new GraphNode(Type.SERVICE, in.string(), in.string())
+        : new GraphNode(Type.ofCode(code), in.string());
   }
 
   @Override

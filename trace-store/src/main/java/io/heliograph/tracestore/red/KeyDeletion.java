@@ -35,7 +35,8 @@ public final class KeyDeletion {
     return deletion.removes(entry)
         ? Optional.empty()
         : Optional.of(
-            new RedKey.Spans(key.environment(), key.service(), name, key.kind(), key.role()));
+            new RedKey.Spans(
+                key.environment(), key.service(), name, key.kind(), key.role(), key.namespace()));
   }
 
   /** Adds a span name to an entry, and returns whether the name must be masked. */

@@ -1,11 +1,14 @@
 package io.heliograph.tracestore.red;
 
+import io.heliograph.storage.ServiceId;
 import io.heliograph.storage.ServiceScope;
 import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.storage.encoding.CorruptBytesException;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.wire.trace.OtherNames;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The dimensions by which spans and calls are aggregated. Immutable. */
 public sealed interface RedKey {
@@ -13,10 +16,14 @@ public sealed interface RedKey {
   /** The deployment environment of the spans; empty if they have none. */
   String environment();
 
-  /** Whether some keys select this one. A key without a system selects all systems. */
+  /** The key of all namesakes together. */
+  RedKey withoutNamespaces();
+
+  /** Whether some keys select this one. A key without a system or namespaces selects all. */
   default boolean isIn(Set<Calls> keys) {
     return this instanceof Calls calls
-        && (keys.contains(calls) || keys.contains(calls.withoutSystem()));
+        && Stream.of(calls, calls.withoutNamespaces())
+            .anyMatch(one -> keys.contains(one) || keys.contains(one.withoutSystem()));
   }
 
   /**
@@ -25,7 +32,7 @@ public sealed interface RedKey {
   default boolean isVisibleIn(ServiceScope scope) {
     return scope.isAll()
         || switch (this) {
-          case Spans spans -> scope.contains(spans.service.utf8());
+          case Spans spans -> scope.contains(spans.serviceId());
           case Calls calls -> calls.from.isIn(scope) || calls.to.isIn(scope);
         };
   }
@@ -35,6 +42,10 @@ public sealed interface RedKey {
     out.string(environment());
     switch (this) {
       case Spans spans -> {
+        if (!spans.namespace.isEmpty()) {
+          out.u8(Spans.NAMESPACED);
+          out.string(spans.namespace);
+        }
         out.u8(
             switch (spans.role) {
               case UNKNOWN -> 0;
@@ -62,8 +73,18 @@ public sealed interface RedKey {
   }
 
   static RedKey decode(ByteInput in) {
-    String environment = in.string();
-    return switch (in.size("type of a key", 3)) {
+    return decode(in.string(), in);
+  }
+
+  private static RedKey decode(String environment, ByteInput in) {
+    return switch (in.size("type of a key", Spans.NAMESPACED)) {
+      case Spans.NAMESPACED -> {
+        String namespace = in.string();
+        if (!(decode(environment, in) instanceof Spans spans)) {
+          throw new CorruptBytesException("a key of calls has the namespace of an operation");
+        }
+        yield spans.of(spans.service, namespace);
+      }
       case 0 -> Spans.decode(environment, in, SpanRole.UNKNOWN);
       case 1 -> Calls.decode(environment, in);
       case 2 -> Spans.decode(environment, in, SpanRole.RUN);
@@ -75,11 +96,35 @@ public sealed interface RedKey {
    * The spans of an operation.
    *
    * @param kind OTLP's number of the span kind, as sent
+   * @param namespace that of the service. The keys of a query's result have none, because their
+   *     names are unique
    */
-  record Spans(String environment, Bytes service, Bytes name, int kind, SpanRole role)
+  record Spans(
+      String environment, Bytes service, Bytes name, int kind, SpanRole role, String namespace)
       implements RedKey {
 
+    /** The type that precedes a namespace and the rest of an encoded key. */
+    private static final int NAMESPACED = 5;
+
     private static final Bytes OVERFLOW = Bytes.utf8(OtherNames.NAME);
+
+    public Spans(String environment, Bytes service, Bytes name, int kind, SpanRole role) {
+      this(environment, service, name, kind, role, "");
+    }
+
+    public ServiceId serviceId() {
+      return new ServiceId(namespace, service.utf8());
+    }
+
+    /** The same operation of another service. */
+    public Spans of(Bytes otherService, String otherNamespace) {
+      return new Spans(environment, otherService, name, kind, role, otherNamespace);
+    }
+
+    @Override
+    public Spans withoutNamespaces() {
+      return of(service, "");
+    }
 
     private static Spans decode(String environment, ByteInput in, SpanRole role) {
       Bytes service = Bytes.copyOf(in.byteString());
@@ -89,7 +134,7 @@ public sealed interface RedKey {
 
     /** The key that replaces this one if its service exceeds the cardinality limit. */
     public Spans overflow() {
-      return new Spans(environment, service, OVERFLOW, kind, role);
+      return new Spans(environment, service, OVERFLOW, kind, role, namespace);
     }
 
     /** Whether this key stands for a service's operations above the cardinality limit. */
@@ -128,6 +173,17 @@ public sealed interface RedKey {
       int form = in.size("form of a peer", WITH_SYSTEM);
       return new Calls(
           environment, from, to, peer, form == QUALIFIED, form == WITH_SYSTEM ? in.string() : "");
+    }
+
+    @Override
+    public Calls withoutNamespaces() {
+      return new Calls(
+          environment,
+          new GraphNode(from.type(), from.name()),
+          new GraphNode(to.type(), to.name()),
+          peer,
+          isPeerQualified,
+          system);
     }
 
     /** The key as servers have it that do not distinguish systems. */

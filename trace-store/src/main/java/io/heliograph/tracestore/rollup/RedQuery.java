@@ -39,11 +39,14 @@ public record RedQuery<G>(
    * The same query without the keys that a mask hides. A call can be counted in a page of its other
    * end.
    */
-  RedQuery<G> within(RowMask mask) {
+  RedQuery<G> within(RowMask mask, boolean withNamespaces) {
     return new RedQuery<>(
         table,
         steps,
-        key -> key.isVisibleIn(mask.scope()) ? group.apply(key) : Optional.empty(),
+        key ->
+            key.isVisibleIn(mask.scope())
+                ? group.apply(withNamespaces ? key : key.withoutNamespaces())
+                : Optional.empty(),
         filter,
         table == RedTable.SPANS ? Candidates.allOf(List.of(pages, mask.pages())) : pages,
         mustScan.and(key -> key.isVisibleIn(mask.scope())));

@@ -45,6 +45,7 @@ public final class RedReads {
 
   private final ServiceView rollups;
   private final TraceReads reads;
+  private final boolean withNamespaces;
 
   /** Applies to keys instead of rows, because rollups have no rows and a call has two ends. */
   private final RowMask mask;
@@ -54,8 +55,11 @@ public final class RedReads {
 
   /**
    * @param rollups taken before the snapshot of {@code reads}
+   * @param withNamespaces whether keys keep their namespaces. They always do in a scope that
+   *     selects by namespace
    */
-  public RedReads(ServiceView rollups, TraceReads reads) {
+  public RedReads(ServiceView rollups, TraceReads reads, boolean withNamespaces) {
+    this.withNamespaces = withNamespaces || reads.snapshot().mask().scope().selectsNamespaces();
     this.rollups = rollups;
     this.reads = reads.unmasked();
     this.mask = reads.snapshot().mask();
@@ -67,7 +71,7 @@ public final class RedReads {
    * @throws IllegalArgumentException if the filter is malformed
    */
   public <G> Map<G, SortedMap<Integer, Red>> read(RedQuery<G> requested) {
-    RedQuery<G> query = requested.within(mask);
+    RedQuery<G> query = requested.within(mask, withNamespaces);
     Filter filter = SpanFilter.bind(query.filter());
     Candidates candidates =
         Candidates.allOf(
@@ -132,9 +136,10 @@ public final class RedReads {
     join.run(calls.scanned(), calls.rest().hasRollups() ? join.newPages(calls.range()) : List.of());
   }
 
-  private static boolean lacksDetails(ServiceHeader header, RedQuery<?> query) {
-    return header.keys().stream()
-        .anyMatch(key -> key instanceof RedKey.Spans spans && query.mustScan().test(spans));
+  private boolean lacksDetails(ServiceHeader header, RedQuery<?> query) {
+    return (withNamespaces && !header.hasNamespaces())
+        || header.keys().stream()
+            .anyMatch(key -> key instanceof RedKey.Spans spans && query.mustScan().test(spans));
   }
 
   /**

@@ -63,7 +63,7 @@ final class RollupBuilder {
         .slots()
         .forEach(slot -> slot.addRows(slot.summary().cells(RedTable.SPANS).countedSpans()));
     List<TimeSlice> hours = batch.addTo(base.hours(), coverage);
-    ServiceHeader header = new ServiceHeader(base.header().generation(), keys.list());
+    ServiceHeader header = base.header().with(base.header().generation(), keys.list());
     return hours.size() > Rollup.HOURS_MAX
         ? Optional.empty()
         : Optional.of(new Rollup<>(coverage, header, hours));

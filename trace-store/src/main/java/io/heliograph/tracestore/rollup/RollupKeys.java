@@ -21,7 +21,7 @@ final class RollupKeys {
   /** A key counts once more for this many bytes of its names. */
   private static final int BYTES_PER_KEY = 256;
 
-  private record Owner(RedTable table, String service) {}
+  private record Owner(RedTable table, String namespace, String service) {}
 
   private final List<RedKey> keys = new ArrayList<>();
   private final Map<RedKey, Integer> numbers = new HashMap<>();
@@ -53,7 +53,10 @@ final class RollupKeys {
   }
 
   private int add(RedKey key) {
-    int weight = 1 + (key.environment().length() + nameLength(key)) / BYTES_PER_KEY;
+    int weight =
+        1
+            + (key.environment().length() + owner(key).namespace.length() + nameLength(key))
+                / BYTES_PER_KEY;
     weightByOwner.merge(owner(key), weight, Integer::sum);
     totalWeight += weight;
     numbers.put(key, keys.size());
@@ -71,9 +74,12 @@ final class RollupKeys {
 
   private static Owner owner(RedKey key) {
     return switch (key) {
-      case RedKey.Spans spans -> new Owner(RedTable.SPANS, spans.service().utf8());
-      case RedKey.Calls calls ->
-          new Owner(RedTable.CALLS, (calls.from().isService() ? calls.from() : calls.to()).name());
+      case RedKey.Spans spans ->
+          new Owner(RedTable.SPANS, spans.namespace(), spans.service().utf8());
+      case RedKey.Calls calls -> {
+        GraphNode node = calls.from().isService() ? calls.from() : calls.to();
+        yield new Owner(RedTable.CALLS, node.namespace(), node.name());
+      }
     };
   }
 

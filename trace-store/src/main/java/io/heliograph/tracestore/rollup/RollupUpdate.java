@@ -214,7 +214,7 @@ final class RollupUpdate implements CountedCalls {
     return rollup(partition)
         .map(rollup ->
             changed.contains(partition)
-                ? rollup.withHeader(new ServiceHeader(generation, rollup.header().keys()))
+                ? rollup.withHeader(rollup.header().with(generation, rollup.header().keys()))
                 : rollup);
   }
 

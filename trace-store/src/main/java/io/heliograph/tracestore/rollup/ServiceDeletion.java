@@ -28,10 +28,12 @@ final class ServiceDeletion implements DeletableSummaries<ServiceSums> {
       new RedKey.Calls("", GraphNode.NONE, GraphNode.NONE, GraphNode.NONE, false, "");
 
   private final RollupKeys keys;
+  private final boolean hasNamespaces;
   private final BitSet used = new BitSet();
 
   private ServiceDeletion(ServiceHeader header) {
     this.keys = new RollupKeys(header.keys());
+    this.hasNamespaces = header.hasNamespaces();
   }
 
   static Rollup<ServiceHeader> apply(Rollup<ServiceHeader> rollup, FrozenDeletion deletion) {
@@ -41,7 +43,7 @@ final class ServiceDeletion implements DeletableSummaries<ServiceSums> {
         IntStream.range(0, editor.used.length())
             .mapToObj(number -> editor.used.get(number) ? editor.keys.list().get(number) : UNUSED)
             .toList();
-    return edited.withHeader(new ServiceHeader(rollup.header().generation(), keys));
+    return edited.withHeader(rollup.header().with(rollup.header().generation(), keys));
   }
 
   @Override
@@ -49,7 +51,13 @@ final class ServiceDeletion implements DeletableSummaries<ServiceSums> {
     PageSums sums = new PageSums(new SpanPage(page));
     slices.forEach((rows, slice) -> {
       for (RedTable table : RedTable.values()) {
-        table.add(sums, rows, key -> series(slice.cells(table), keys.number(key)));
+        table.add(
+            sums,
+            rows,
+            key ->
+                series(
+                    slice.cells(table),
+                    keys.number(hasNamespaces ? key : key.withoutNamespaces())));
       }
     });
   }

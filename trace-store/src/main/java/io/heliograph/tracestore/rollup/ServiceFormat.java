@@ -19,15 +19,15 @@ import java.util.Optional;
 enum ServiceFormat implements RollupFormat<ServiceHeader> {
   INSTANCE;
 
-  static final Rollup<ServiceHeader> EMPTY = Rollup.empty(new ServiceHeader(0, List.of()));
+  static final Rollup<ServiceHeader> EMPTY = Rollup.empty(new ServiceHeader(0, List.of(), true));
 
-  private static final CheckedFile DIRECTORY = new CheckedFile("HGRU", 6);
+  private static final CheckedFile DIRECTORY = new CheckedFile("HGRU", 7);
 
   /** Has no generation, because its calls were not joined across pages. */
   private static final int UNJOINED_VERSION = 2;
 
-  /** Has the current encoding, but counts every span of a Go SQL driver as a call. */
-  private static final int PREVIOUS_VERSION = 5;
+  /** The versions from this one up to the current one count namesakes together. */
+  private static final int JOINED_VERSION = 5;
 
   @Override
   public CheckedFile current() {
@@ -36,7 +36,8 @@ enum ServiceFormat implements RollupFormat<ServiceHeader> {
 
   @Override
   public boolean isReadable(int olderVersion) {
-    return olderVersion == UNJOINED_VERSION || olderVersion == PREVIOUS_VERSION;
+    return olderVersion == UNJOINED_VERSION
+        || (olderVersion >= JOINED_VERSION && olderVersion < DIRECTORY.version());
   }
 
   @Override
@@ -74,7 +75,12 @@ enum ServiceFormat implements RollupFormat<ServiceHeader> {
                 slice.leaf(
                     Lists.transform(slice.tables(), table -> Cells.renumber(table, numbers))))
             .toList();
-    return Optional.of(new Rollup<>(rollup.coverage(), new ServiceHeader(0, keys), slices))
+    return Optional.of(
+            new Rollup<>(
+                rollup.coverage(),
+                new ServiceHeader(
+                    0, keys, other.hasNamespaces() && rollup.header().hasNamespaces()),
+                slices))
         .filter(_ -> new RollupKeys(keys).weight() <= RollupBuilder.KEYS_MAX);
   }
 
@@ -91,6 +97,7 @@ enum ServiceFormat implements RollupFormat<ServiceHeader> {
   @Override
   public void encode(ServiceHeader header, ByteOutput out) {
     out.varint(header.generation());
+    out.u8(header.hasNamespaces() ? 1 : 0);
     out.varint(header.keys().size());
     header.keys().forEach(key -> key.encode(out));
   }
@@ -98,10 +105,12 @@ enum ServiceFormat implements RollupFormat<ServiceHeader> {
   @Override
   public ServiceHeader decode(ByteInput in, int version) {
     long generation = version == UNJOINED_VERSION ? 0 : in.varint();
+    boolean isCurrent = version == DIRECTORY.version();
+    boolean hasNamespaces = isCurrent && in.u8() != 0;
     List<RedKey> keys = new ArrayList<>();
     for (int left = in.count(); left > 0; left--) {
       keys.add(RedKey.decode(in));
     }
-    return new ServiceHeader(version == DIRECTORY.version() ? generation : 0, keys);
+    return new ServiceHeader(isCurrent ? generation : 0, keys, hasNamespaces);
   }
 }

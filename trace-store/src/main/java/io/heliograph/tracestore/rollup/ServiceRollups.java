@@ -43,6 +43,7 @@ public final class ServiceRollups extends PartitionUpdater {
 
   private final RollupDirectory<ServiceHeader> files;
   private final Manifests manifests;
+  private final KnownServices known;
   private final TraceHashes hashes = new TraceHashes();
   private final NewPages newPages = new NewPages();
   private final Map<String, Validation> validations = new HashMap<>();
@@ -53,12 +54,15 @@ public final class ServiceRollups extends PartitionUpdater {
   /**
    * @param store the store's directory
    */
-  public ServiceRollups(Path store, FrozenRollups frozen, InstantSource clock) {
-    this(store, files(store, frozen), clock);
+  public ServiceRollups(
+      Path store, FrozenRollups frozen, KnownServices known, InstantSource clock) {
+    this(store, files(store, frozen), known, clock);
   }
 
-  private ServiceRollups(Path store, RollupDirectory<ServiceHeader> files, InstantSource clock) {
+  private ServiceRollups(
+      Path store, RollupDirectory<ServiceHeader> files, KnownServices known, InstantSource clock) {
     super(List.of(files), clock);
+    this.known = known;
     this.files = files;
     this.manifests = new Manifests(store, files.root().resolve(RollupDirectory.MANIFESTS));
   }
@@ -66,6 +70,10 @@ public final class ServiceRollups extends PartitionUpdater {
   static RollupDirectory<ServiceHeader> files(Path store, FrozenRollups frozen) {
     Path root = RollupDirectory.beside(store, "-rollups");
     return new RollupDirectory<>(store, root, ServiceFormat.INSTANCE, frozen);
+  }
+
+  public KnownServices known() {
+    return known;
   }
 
   public ServiceView view(String tenant) {
@@ -148,6 +156,7 @@ public final class ServiceRollups extends PartitionUpdater {
       Progress reached = progress.get(partition);
       if (reached != Progress.PAUSED || update.changed().contains(partition)) {
         store(partition, update, reached, growing);
+        update.result(partition).ifPresent(rollup -> known.add(tenant, rollup.header()));
       }
     }
     // A rollup is used only with its generation's manifest, so both are published in quick

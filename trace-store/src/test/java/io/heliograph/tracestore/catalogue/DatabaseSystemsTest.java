@@ -2,6 +2,7 @@ package io.heliograph.tracestore.catalogue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.storage.ServiceNames;
 import io.heliograph.tracestore.red.GraphNode;
 import io.heliograph.tracestore.red.Red;
 import io.heliograph.tracestore.red.RedKey;
@@ -35,7 +36,9 @@ class DatabaseSystemsTest {
     var sums =
         Stream.of(systems)
             .collect(Collectors.toMap(DatabaseSystemsTest::key, _ -> new Red(_ -> {})));
-    return ServiceGraph.of(sums, _ -> {}).stream().map(edge -> edge.to().name()).toList();
+    return ServiceGraph.of(sums, ServiceNames.NONE, _ -> {}).stream()
+        .map(edge -> edge.to().name())
+        .toList();
   }
 
   private static RedKey.Calls key(String system) {

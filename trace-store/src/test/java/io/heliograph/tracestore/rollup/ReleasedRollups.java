@@ -28,8 +28,10 @@ public final class ReleasedRollups {
           Rollup<ServiceHeader> rollup =
               rollups.read(Map.of(), partition, one -> Optional.of(one.load())).orElseThrow();
           List<RedKey> keys =
-              rollup.header().keys().stream().map(ReleasedRollups::withoutRole).toList();
-          rollups.write(partition, rollup.withHeader(new ServiceHeader(0, keys)));
+              rollup.header().keys().stream()
+                  .map(key -> withoutRole(key.withoutNamespaces()))
+                  .toList();
+          rollups.write(partition, rollup.withHeader(new ServiceHeader(0, keys, false)));
         }
       }
     }

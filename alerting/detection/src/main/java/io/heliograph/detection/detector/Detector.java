@@ -21,6 +21,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongFunction;
+import java.util.function.Predicate;
 
 /**
  * The models of one tenant's operations, and their incidents. The same steps, decisions and
@@ -350,6 +351,16 @@ public final class Detector {
     if (learned != null) {
       services.retrain(learned.copy(), settings.active().maxOperations());
     }
+  }
+
+  /** The names of the services that have baselines. */
+  public List<String> services() {
+    return services.all().stream().map(ServiceDetector::name).toList();
+  }
+
+  /** Removes the baselines of some services, and closes their alerts. */
+  public void forget(Predicate<String> names) {
+    services.remove(names).forEach(service -> close(service, unixSeconds));
   }
 
   /** The detection health of each service, the busiest first. */

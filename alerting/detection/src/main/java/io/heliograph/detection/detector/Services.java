@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -174,6 +175,16 @@ final class Services {
         .forEach(this::remove);
     all().forEach(service -> service.models().monitors().forget(unixSeconds));
     return removeEmpty();
+  }
+
+  /** Removes some services, and returns them. */
+  List<ServiceDetector> remove(Predicate<String> names) {
+    List<ServiceDetector> removed = all().stream().filter(one -> names.test(one.name())).toList();
+    for (ServiceDetector service : removed) {
+      service.operations().forEach(one -> operations.remove(one.operation()));
+      services.remove(service.name());
+    }
+    return removed;
   }
 
   private void remove(Operation operation) {

@@ -27,7 +27,35 @@ public record IncidentNotice(
     String description,
     String symptoms,
     long openedAt,
-    long closedAt) {
+    long closedAt,
+    String namespace) {
+
+  /** A notice of a service without a namesake. */
+  public IncidentNotice(
+      String id,
+      String service,
+      String severity,
+      String title,
+      String description,
+      String symptoms,
+      long openedAt,
+      long closedAt) {
+    this(id, service, severity, title, description, symptoms, openedAt, closedAt, "");
+  }
+
+  /** The notice with the labels {@code service} and {@code service_namespace} of a map. */
+  public IncidentNotice labelled(Map<String, String> labels) {
+    return new IncidentNotice(
+        id,
+        labels.getOrDefault("service", service),
+        severity,
+        title,
+        description,
+        symptoms,
+        openedAt,
+        closedAt,
+        labels.getOrDefault("service_namespace", ""));
+  }
 
   /** The alert name of all incidents in silences, routes and Alertmanagers. */
   public static final String ALERT_NAME = NotifiedAlert.INCIDENT_NAME;
@@ -57,11 +85,20 @@ public record IncidentNotice(
 
   IncidentNotice closed(long unixMillis) {
     return new IncidentNotice(
-        id, service, severity, title, description, symptoms, openedAt, unixMillis);
+        id, service, severity, title, description, symptoms, openedAt, unixMillis, namespace);
   }
 
   Labels labels() {
-    return Labels.of(Map.of(Alert.NAME_LABEL, ALERT_NAME, "service", service, SEVERITY, severity));
+    return Labels.of(
+        Map.of(
+            Alert.NAME_LABEL,
+            ALERT_NAME,
+            "service",
+            service,
+            "service_namespace",
+            namespace,
+            SEVERITY,
+            severity));
   }
 
   NotifiedAlert notified(UiLinks pages) {

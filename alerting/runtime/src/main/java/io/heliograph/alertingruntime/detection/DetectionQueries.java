@@ -120,7 +120,12 @@ public final class DetectionQueries implements Detection {
               .setIncident(incident.toBuilder().setEndUnixNano(impliedEnd(incident)))
               .build();
     }
-    String silence = notifier.silence(scope, labels(incident));
+    String silence =
+        notifier.silence(
+            scope,
+            incident.hasRule()
+                ? labels(incident)
+                : scope.services().names().get().split(labels(incident)));
     return silence.isEmpty()
         ? stored
         : stored.toBuilder().setIncident(incident.toBuilder().setSilence(silence)).build();

@@ -20,6 +20,7 @@ import io.heliograph.detection.model.ExpectedStep;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.detection.ExpectationQuery;
 import io.heliograph.query.series.Metrics;
+import io.heliograph.storage.ServiceNames;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
 import io.heliograph.storage.filter.Field;
@@ -28,6 +29,7 @@ import io.heliograph.storage.filter.Value;
 import io.opentelemetry.proto.trace.v1.Span.SpanKind;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -76,7 +78,7 @@ final class Expectations {
 
   /** Selects the query's series. */
   private static Filter filter(ExpectationQuery query) {
-    Filter result = labelEquals("service", query.service());
+    Filter result = StoredSteps.mayBe(Field.attribute(Level.ITEM, "service"), query.service());
     if (!query.operation().isEmpty()) {
       result = Filter.and(result, labelEquals("span_name", query.operation()));
     }
@@ -111,6 +113,7 @@ final class Expectations {
 
     void read(Call call) {
       StoredSteps steps = new StoredSteps(metrics, call.tenant());
+      steps.name(ServiceNames.NONE, Set.of(query.service()));
       Filter filter = filter(query);
       long end = query.endUnixSeconds();
       long start = Math.max(0, query.startUnixSeconds() - HISTORY_SECONDS);

@@ -8,11 +8,12 @@ import io.heliograph.api.v1.IncidentFinding;
 import io.heliograph.api.v1.RootCause;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.detection.AnalysisRanges;
+import io.heliograph.query.detection.AlertServices;
+import io.heliograph.storage.ServiceNames;
 import io.heliograph.storage.UnixNanos;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -53,7 +54,10 @@ final class CauseRequests {
    * @param all the incidents of its tenant
    */
   static Optional<FindRootCauseRequest> due(
-      Incident incident, Supplier<Stream<Incident>> all, Instant now) {
+      Incident incident,
+      Supplier<Stream<Incident>> all,
+      Supplier<ServiceNames> names,
+      Instant now) {
     if (incident.hasRootCauseLabel()) {
       return Optional.empty();
     }
@@ -63,12 +67,13 @@ final class CauseRequests {
       return ofStage(
           incident.toBuilder().clearRootCause().build(),
           all,
+          names,
           closed == 0 ? arrived : Math.min(arrived, closed));
     }
     if (closed != 0 && (incident.hasRootCause() || closed < UnixNanos.of(now) - RECENT_NANOS)) {
       return Optional.empty();
     }
-    return ofStage(incident, all, arrived);
+    return ofStage(incident, all, names, arrived);
   }
 
   /**
@@ -85,10 +90,13 @@ final class CauseRequests {
   }
 
   private static Optional<FindRootCauseRequest> ofStage(
-      Incident incident, Supplier<Stream<Incident>> all, long arrived) {
+      Incident incident,
+      Supplier<Stream<Incident>> all,
+      Supplier<ServiceNames> names,
+      long arrived) {
     return worst(incident)
         .map(worst -> ofSymptom(incident, worst, all, arrived))
-        .orElseGet(() -> ofRule(incident, arrived));
+        .orElseGet(() -> ofRule(incident, names, arrived));
   }
 
   /**
@@ -178,7 +186,8 @@ final class CauseRequests {
   }
 
   /** An alert can fire long after its problem, so only its first minutes are analysed. */
-  private static Optional<FindRootCauseRequest> ofRule(Incident incident, long arrived) {
+  private static Optional<FindRootCauseRequest> ofRule(
+      Incident incident, Supplier<ServiceNames> names, long arrived) {
     long opened = incident.getOpenedUnixNano();
     long closed = incident.getClosedUnixNano();
     long end =
@@ -190,7 +199,8 @@ final class CauseRequests {
     }
     return Optional.of(
         FindRootCauseRequest.newBuilder()
-            .setService(service(incident))
+            .setService(AlertServices.service(incident.getRule(), names.get()).orElse(""))
+            .setEnvironment(AlertServices.environment(incident.getRule()).orElse(""))
             .setRange(range(incident.getStartUnixNano() - RULE_LEAD_NANOS, end))
             .build());
   }
@@ -209,17 +219,6 @@ final class CauseRequests {
   private static boolean overlap(TimeRange one, TimeRange other) {
     return one.getStartUnixNano() < other.getEndUnixNano()
         && other.getStartUnixNano() < one.getEndUnixNano();
-  }
-
-  /** The service that the alert names; empty if there is none. */
-  static String service(Incident incident) {
-
-    Map<String, String> labels = incident.getRule().getLabelsMap();
-    return Stream.of("service", "service_name", "service.name", "resource.service.name")
-        .map(label -> labels.getOrDefault(label, ""))
-        .filter(service -> !service.isEmpty())
-        .findFirst()
-        .orElse("");
   }
 
   private static TimeRange range(long startUnixNanos, long endUnixNanos) {

@@ -9,6 +9,7 @@ import io.heliograph.api.v1.FindRootCauseRequest;
 import io.heliograph.api.v1.FiredRule;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.RootCause;
+import io.heliograph.storage.ServiceNames;
 import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.UnixNanos;
 import io.heliograph.storage.budget.CpuPriority;
@@ -66,6 +67,10 @@ public final class IncidentCauses implements AutoCloseable {
   public interface Analysis {
     /** Marks a result that rests on partial data. */
     RootCause run(String tenant, FindRootCauseRequest request);
+
+    default ServiceNames names(String tenant) {
+      return ServiceNames.NONE;
+    }
 
     /** Whether this server has indexed the data of a request. Does not wait. */
     default boolean isIndexed(FindRootCauseRequest request) {
@@ -230,7 +235,8 @@ public final class IncidentCauses implements AutoCloseable {
         .flatMap(tenant ->
             incidents.stream(tenant)
                 .flatMap(incident ->
-                    CauseRequests.due(incident, () -> incidents.stream(tenant), now)
+                    CauseRequests.due(
+                        incident, () -> incidents.stream(tenant), () -> analysis.names(tenant), now)
                         .map(request -> new Due(new Job(tenant, request), incident))
                         .stream()))
         .filter(due ->

@@ -4,6 +4,8 @@ import io.heliograph.alerting.rulefile.TeamLabel;
 import io.heliograph.api.v1.GetIncidentResponse;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.IncidentLabel;
+import io.heliograph.query.detection.AlertServices;
+import io.heliograph.storage.ServiceNames;
 import io.heliograph.storage.UnixNanos;
 import java.time.Instant;
 import java.util.List;
@@ -15,9 +17,6 @@ import java.util.stream.Collectors;
  * Users can override the label. Thread-safe.
  */
 final class RuleLabels {
-
-  /** The label that names the service of a rule's alert. */
-  private static final String SERVICE_LABEL = "service";
 
   /** The author shown in the incident's history. */
   private static final String RULE_PRINCIPAL = "an alerting rule";
@@ -36,8 +35,8 @@ final class RuleLabels {
         open.stream()
             // A team's rule can name any service.
             .filter(incident -> !incident.getRule().containsLabels(TeamLabel.NAME))
-            .map(incident -> incident.getRule().getLabelsOrDefault(SERVICE_LABEL, ""))
-            .filter(service -> !service.isEmpty())
+            .flatMap(
+                incident -> AlertServices.service(incident.getRule(), ServiceNames.NONE).stream())
             .collect(Collectors.toSet());
     for (Incident incident : open) {
       boolean isAffected = Incidents.services(incident).stream().anyMatch(services::contains);

@@ -2,6 +2,7 @@ package io.heliograph.alertingruntime.incident;
 
 import io.heliograph.analysis.cause.ScopedCauses;
 import io.heliograph.api.v1.Incident;
+import io.heliograph.query.detection.AlertServices;
 import io.heliograph.storage.ServiceScope;
 
 /** Restricts the root cause of an incident, and a user's label of it, to a scope. */
@@ -12,7 +13,7 @@ public final class ScopedIncidentCauses {
   public static Incident of(Incident incident, ServiceScope scope) {
     Incident.Builder visible = Incident.newBuilder();
     // A team's rule can name any service, and the analysis then reads that service's traces.
-    String analysed = CauseRequests.service(incident);
+    String analysed = AlertServices.service(incident.getRule(), scope.names().get()).orElse("");
     if (incident.hasRootCause() && (analysed.isEmpty() || scope.contains(analysed))) {
       visible.setRootCause(ScopedCauses.restrict(incident.getRootCause(), scope));
     }

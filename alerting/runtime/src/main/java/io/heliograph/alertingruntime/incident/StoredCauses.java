@@ -15,6 +15,7 @@ import io.heliograph.query.call.ReadWatermark;
 import io.heliograph.query.document.Notes;
 import io.heliograph.query.shard.ShardWatermark;
 import io.heliograph.storage.LogEnds;
+import io.heliograph.storage.ServiceNames;
 import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
@@ -45,6 +46,11 @@ public final class StoredCauses implements IncidentCauses.Analysis {
   public StoredCauses(QueryService.Stores stores, ReadWatermark watermark) {
     this.stores = stores;
     this.watermark = watermark;
+  }
+
+  @Override
+  public ServiceNames names(String tenant) {
+    return stores.shards().local().traces().serviceNames(tenant);
   }
 
   @Override

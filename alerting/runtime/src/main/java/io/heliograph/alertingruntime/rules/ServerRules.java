@@ -34,6 +34,7 @@ import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Budgets;
 import io.heliograph.query.team.Teams;
 import io.heliograph.receiver.ingest.Tenants;
+import io.heliograph.storage.ServiceNames;
 import io.heliograph.storage.ServiceScope;
 import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
@@ -208,7 +209,10 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
     TeamNotifications ofTeams =
         new TeamNotifications(
             tenantNotifier,
-            services -> dependencies.causes.apply(new TenantScope(tenant, services)));
+            services ->
+                dependencies.causes.apply(
+                    new TenantScope(tenant, services.knowing(() -> serviceNames(tenant)))),
+            () -> serviceNames(tenant));
     RuleConfig rules = new RuleConfig(files, settings.interval(), common);
     TenantRules opened =
         new TenantRules(
@@ -225,10 +229,16 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
   /**
    * Notifies of an incident that anomaly detection has opened, changed or closed.
    *
-   * @param notice returns the incident as a scope sees it, if it does
+   * @param found returns the incident as a scope sees it, if it does
    */
   public void sendNotification(
-      String tenant, Function<ServiceScope, Optional<IncidentNotice>> notice, long unixMillis) {
+      String tenant, Function<ServiceScope, Optional<IncidentNotice>> found, long unixMillis) {
+    ServiceNames names = serviceNames(tenant);
+    Function<ServiceScope, Optional<IncidentNotice>> notice =
+        scope ->
+            found
+                .apply(scope.knowing(() -> names))
+                .map(one -> one.labelled(names.split(Map.of("service", one.service()))));
     IncidentNotice incident = notice.apply(ServiceScope.ALL).orElseThrow();
     tenant(tenant).teams().notifyIncident(incident.id(), notice, unixMillis);
     TenantNotifier tenantNotifier = tenant(tenant).notifier();
@@ -239,9 +249,21 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
   }
 
   /** Notifies of an error group's alert. Must be called every few seconds while it fires. */
-  public void notifyError(String tenant, ErrorNotice error) {
+  public void notifyError(String tenant, ErrorNotice found) {
+    ErrorNotice error =
+        new ErrorNotice(
+            found.groupId(),
+            found.isRegression(),
+            serviceNames(tenant).split(found.labels()),
+            found.summary(),
+            found.startsAt(),
+            found.resolvedAt());
     tenant(tenant).notifier().notifyError(error, dependencies.clock.millis());
     tenant(tenant).teams().notifyError(error, dependencies.clock.millis());
+  }
+
+  private ServiceNames serviceNames(String tenant) {
+    return dependencies.stores.shards().local().traces().serviceNames(tenant);
   }
 
   private void repeat() {

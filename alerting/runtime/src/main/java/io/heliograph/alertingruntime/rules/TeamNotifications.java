@@ -11,11 +11,13 @@ import io.heliograph.alerting.notification.ReceiverDraft;
 import io.heliograph.alerting.notification.Silence;
 import io.heliograph.alerting.notification.TenantNotifier;
 import io.heliograph.alerting.rulefile.TeamLabel;
+import io.heliograph.storage.ServiceNames;
 import io.heliograph.storage.ServiceScope;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -26,9 +28,14 @@ final class TeamNotifications {
   private final TenantNotifier tenant;
   private final Function<ServiceScope, CauseLookup> causes;
 
+  private final Supplier<ServiceNames> names;
   private volatile Map<String, ServiceScope> scopes = Map.of();
 
-  TeamNotifications(TenantNotifier tenant, Function<ServiceScope, CauseLookup> causes) {
+  TeamNotifications(
+      TenantNotifier tenant,
+      Function<ServiceScope, CauseLookup> causes,
+      Supplier<ServiceNames> names) {
+    this.names = names;
     this.tenant = tenant;
     this.causes = causes;
     tenant.explainWith(causes.apply(ServiceScope.ALL));
@@ -76,8 +83,10 @@ final class TeamNotifications {
   }
 
   void notifyError(ErrorNotice error, long unixMillis) {
+    String service = error.labels().getOrDefault("service", "");
+    String namespace = error.labels().get("service_namespace");
     scopes.forEach((name, scope) -> {
-      if (scope.contains(error.labels().getOrDefault("service", ""))) {
+      if (scope.knowing(names).contains(namespace == null ? service : namespace + "/" + service)) {
         tenant.team(name).notifyError(error, unixMillis);
       }
     });

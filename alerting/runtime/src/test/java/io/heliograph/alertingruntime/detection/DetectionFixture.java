@@ -18,6 +18,10 @@ import io.heliograph.query.series.Metrics;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.TenantScope;
+import io.heliograph.storage.budget.MemoryBudget;
+import io.heliograph.storage.engine.stripe.PageStoreEnvironment;
+import io.heliograph.tracestore.TraceStore;
+import io.heliograph.tracestore.TraceStoreConfig;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -49,6 +53,7 @@ final class DetectionFixture implements IncidentNotifier, SpanMetricSteps, AutoC
   private final List<DetectionFixture> servers;
   private final ClusterRole role;
   private final MetricStore metrics;
+  final TraceStore traces;
   private final DocumentStore documents;
   private final Path directory;
   private ServerDetection detection;
@@ -73,6 +78,12 @@ final class DetectionFixture implements IncidentNotifier, SpanMetricSteps, AutoC
             : new ClusterRole(false, () -> 1, this::change);
     this.directory = directory;
     this.metrics = MetricStore.open(MetricStoreConfig.DEFAULT, directory.resolve("m"), this::now);
+    this.traces =
+        TraceStore.open(
+            TraceStoreConfig.DEFAULT,
+            directory.resolve("t"),
+            PageStoreEnvironment.onConsumerThread(
+                () -> Instant.EPOCH, () -> 0, new MemoryBudget(1 << 20), Runnable::run, 1));
     this.documents = DocumentStore.open(directory.resolve("d"), () -> 0);
     this.incidents = new Incidents(documents, this::change);
     this.detection = open();
@@ -80,12 +91,12 @@ final class DetectionFixture implements IncidentNotifier, SpanMetricSteps, AutoC
     servers.add(this);
   }
 
-  @SuppressWarnings("NullAway") // Detection reads neither spans nor log records.
+  @SuppressWarnings("NullAway") // Detection reads no log records.
   private ServerDetection open() {
     return ServerDetection.open(
         directory.resolve("s"),
         new ServerDetection.Dependencies(
-            new Metrics(Shards.single(null, null, metrics)),
+            new Metrics(Shards.single(traces, null, metrics)),
             this,
             documents,
             this::change,
@@ -219,5 +230,6 @@ final class DetectionFixture implements IncidentNotifier, SpanMetricSteps, AutoC
     detection.close();
     documents.close();
     metrics.close();
+    traces.close();
   }
 }

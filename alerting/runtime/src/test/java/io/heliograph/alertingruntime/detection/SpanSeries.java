@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Series as the metric store makes them of spans, as an ordinary OTLP request. */
 final class SpanSeries {
@@ -22,6 +23,7 @@ final class SpanSeries {
   private static final long NANOS = 1_000_000_000;
 
   private final Map<String, List<NumberDataPoint>> points = new LinkedHashMap<>();
+  private String namespace = "";
 
   /** The spans of an operation that ended in a step. */
   SpanSeries spans(long unixSeconds, Operation operation, long good, long errors, double millis) {
@@ -62,11 +64,20 @@ final class SpanSeries {
         .addAllAttributes(labels);
   }
 
-  private static List<KeyValue> of(Operation operation) {
-    return List.of(
-        label("service", operation.service()),
-        label("span_kind", operation.kind()),
-        label("span_name", operation.name()));
+  /** Sets the namespace of the operations that follow. */
+  SpanSeries in(String other) {
+    namespace = other;
+    return this;
+  }
+
+  private List<KeyValue> of(Operation operation) {
+    return Stream.of(
+            label("service", operation.service()),
+            label("service.namespace", namespace),
+            label("span_kind", operation.kind()),
+            label("span_name", operation.name()))
+        .filter(one -> !one.getValue().getStringValue().isEmpty())
+        .toList();
   }
 
   private static KeyValue label(String key, String value) {

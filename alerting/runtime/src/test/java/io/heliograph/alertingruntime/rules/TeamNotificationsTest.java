@@ -26,6 +26,8 @@ import io.heliograph.alerting.rulefile.Rule;
 import io.heliograph.alerting.rulefile.RuleGroup;
 import io.heliograph.alerting.rulefile.TeamLabel;
 import io.heliograph.promql.syntax.LabelMatcher;
+import io.heliograph.storage.ServiceId;
+import io.heliograph.storage.ServiceNames;
 import io.heliograph.storage.ServiceScope;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -45,7 +47,11 @@ import org.junit.jupiter.api.Timeout;
 /** A team's receiver gets the incidents and errors of its services, as the team sees them. */
 @Timeout(60)
 class TeamNotificationsTest {
-  private static final ServiceScope SHOP = ServiceScope.of(List.of("shop"), List.of("cart"));
+  private static final ServiceScope SHOP =
+      ServiceScope.of(
+          List.of("shop"), ServiceScope.patterns(List.of("cart", "shop/*"), List.of("shop/*")));
+  private static final ServiceNames NAMES =
+      ServiceNames.of(List.of(new ServiceId("shop", "api"), new ServiceId("billing", "api")));
   private static final NotifierConfig CONFIG =
       new NotifierConfig(
           List.of(),
@@ -60,7 +66,8 @@ class TeamNotificationsTest {
           new UiLinks(CONFIG.externalUrl(), ""),
           new NoReceipts(),
           (_, alert) -> alert);
-  private final TeamNotifications teams = new TeamNotifications(tenant, _ -> CauseLookup.NONE);
+  private final TeamNotifications teams =
+      new TeamNotifications(tenant, _ -> CauseLookup.NONE, () -> NAMES);
 
   private static IncidentNotice incident(String service) {
     return new IncidentNotice("1", service, "warning", service + " fails", "", "", 1, 0);
@@ -110,11 +117,19 @@ class TeamNotificationsTest {
 
       tenant.follow(incident("zebra"), 1);
       teams.notifyError(error("zebra"), 1);
-      teams.notifyIncident("1", scope -> Optional.of(incident(scope.patterns().getFirst())), 1);
+      teams.notifyIncident("1", scope -> Optional.of(incident(scope.patterns().getLast())), 1);
       assertThat(received.take()).contains("cart fails", "firing").doesNotContain("zebra");
 
       teams.notifyError(error("cart"), 2);
       assertThat(received.take()).contains("NewError", "cart");
+
+      for (String name : List.of("billing/api", "shop/api")) {
+        teams.notifyError(
+            new ErrorNotice(name, false, NAMES.split(error(name).labels()), "", 2, 0), 2);
+      }
+      assertThat(received.take())
+          .contains("\"service\":\"api\"", "\"service_namespace\":\"shop\"")
+          .doesNotContain("billing");
 
       teams.notifyIncident("1", _ -> Optional.empty(), 3);
       assertThat(received.take()).contains("cart fails", "resolved");

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The kinds of documents that files can define, in the order in which they are written. */
 enum DocumentKind {
@@ -121,6 +122,10 @@ enum DocumentKind {
 
   /** The text that is compared, and shown in a difference. */
   String comparable(JsonNode json) {
+    if (this == TEAM && json instanceof ObjectNode team) {
+      // The server maintains this member.
+      return JsonText.sorted(team.deepCopy().without("namespaced"));
+    }
     return this == RULE_FILE ? RuleFileText.of(json) : JsonText.sorted(json);
   }
 

@@ -4,9 +4,7 @@ import io.heliograph.analysis.change.ChangeScope;
 import io.heliograph.api.v1.GetChangesRequest;
 import io.heliograph.api.v1.GetChangesResponse;
 import io.heliograph.api.v1.OperationChange;
-import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
-import io.heliograph.storage.filter.Value;
 import io.heliograph.storage.search.TimeRange;
 import java.time.Duration;
 import java.util.List;
@@ -29,10 +27,7 @@ record CauseQuery(GetChangesRequest request, GetChangesResponse changes, Filter 
 
   /** The same query for the traces of some services. Its conditions test no other spans. */
   CauseQuery among(List<String> services) {
-    return new CauseQuery(
-        request,
-        changes,
-        new Filter.In(Field.intrinsic("service"), services.stream().map(Value::of).toList()));
+    return new CauseQuery(request, changes, Filter.ofServices(services));
   }
 
   /** The requested range, without a healthy start that would dilute the evidence. */

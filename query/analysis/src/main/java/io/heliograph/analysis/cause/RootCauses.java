@@ -24,7 +24,6 @@ import io.heliograph.query.series.Metrics;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.query.spans.Traces;
 import io.heliograph.storage.TenantScope;
-import io.heliograph.tracestore.catalogue.ServiceCount;
 import java.util.List;
 
 /** Runs root-cause analyses. Thread-safe. */
@@ -99,7 +98,7 @@ public final class RootCauses {
     List<String> visible =
         new Traces(sources.spans.shards())
             .services(call, query.range().span(query.baseline())).entries().stream()
-                .map(ServiceCount::name)
+                .flatMap(one -> call.scope().services().visibleNames().resolve(one.name()).stream())
                 .toList();
     if (visible.isEmpty()) {
       return own;

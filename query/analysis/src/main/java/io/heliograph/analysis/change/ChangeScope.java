@@ -33,8 +33,6 @@ public record ChangeScope(
     Optional<String> operation,
     Filter resource) {
 
-  private static final Field SERVICE = Field.intrinsic("service");
-
   public static ChangeScope of(GetChangesRequest request) {
     List<Filter> conditions = new ArrayList<>();
     for (KeyValue attribute : request.getResourceList()) {
@@ -85,8 +83,7 @@ public record ChangeScope(
   /** The filter for log records and series. */
   public Filter ofResources() {
     List<Filter> parts = new ArrayList<>();
-    services.ifPresent(
-        names -> parts.add(new Filter.In(SERVICE, names.stream().map(Value::of).toList())));
+    services.ifPresent(names -> parts.add(Filter.ofServices(names)));
     environment.ifPresent(name -> parts.add(inEnvironment(name)));
     parts.add(resource);
     return parts.size() == 1 ? resource : new Filter.And(parts);

@@ -143,7 +143,7 @@ public final class ErrorApi implements BindableService {
     int version = own.map(it -> it.fingerprint().version()).orElseGet(() -> former.versionOf(id));
     GroupHistory history = own.or(() -> former.history(version, id)).orElse(null);
     ServiceScope scope = CallScope.current().services();
-    Predicate<Sighting> isVisible = sighting -> scope.contains(sighting.source().service());
+    Predicate<Sighting> isVisible = sighting -> scope.contains(sighting.source().serviceId());
     List<Sighting> sightings = history == null ? List.of() : history.sightings();
     if (sightings.stream().noneMatch(isVisible)
         && !(scope.isAll() && documents.mentions(tenant, id))) {

@@ -14,6 +14,7 @@ import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.spans.Traces;
+import io.heliograph.storage.ServiceNames;
 import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.UnixNanos;
 import io.heliograph.storage.search.TimeRange;
@@ -257,9 +258,10 @@ final class ErrorQueries {
 
   /** Newest first. */
   private List<Deploy> deploys(TenantScope scope, String service) {
+    ServiceNames names = scope.services().names().get();
     return deploys.apply(scope.tenant()).stream()
         .filter(deploy -> scope.services().contains(deploy.getService()))
-        .filter(deploy -> service.isEmpty() || deploy.getService().equals(service))
+        .filter(deploy -> service.isEmpty() || names.selects(service, deploy.getService()))
         .sorted(
             Comparator.comparingLong(Deploy::getTimeUnixNano)
                 .reversed()

@@ -59,7 +59,7 @@ record GroupHistory(List<Sighting> sightings) {
   boolean isNewSince(Deploy deploy) {
     List<Sighting> serviceSightings =
         sightings.stream()
-            .filter(one -> one.source().service().equals(deploy.getService()))
+            .filter(one -> one.source().serviceId().isSelectedBy(deploy.getService()))
             .toList();
     return !serviceSightings.isEmpty()
         && serviceSightings.stream()
@@ -79,7 +79,7 @@ record GroupHistory(List<Sighting> sightings) {
         .filter(one ->
             state.getUnfixedVersionsList().stream()
                 .noneMatch(unfixed ->
-                    unfixed.getService().equals(one.source().service())
+                    one.source().serviceId().isSelectedBy(unfixed.getService())
                         && unfixed.getVersion().equals(one.source().version())))
         .max(Sighting.BY_LAST);
   }

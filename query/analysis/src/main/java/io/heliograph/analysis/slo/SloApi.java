@@ -25,6 +25,7 @@ import io.heliograph.query.cache.CachedTraceql;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.CallRunner;
+import io.heliograph.query.call.CallScope;
 import io.heliograph.query.call.Principal;
 import io.heliograph.query.call.Rpcs;
 import io.heliograph.query.detection.Detection;
@@ -97,7 +98,12 @@ public final class SloApi implements BindableService {
   }
 
   private static boolean isSelected(Slo slo, ListSlosRequest request) {
-    return (request.getService().isEmpty() || request.getService().equals(slo.getService()))
+    return (request.getService().isEmpty()
+            || CallScope.current()
+                .services()
+                .names()
+                .get()
+                .selects(request.getService(), slo.getService()))
         && (request.getEnvironment().isEmpty()
             || slo.getEnvironment().isEmpty()
             || request.getEnvironment().equals(slo.getEnvironment()));

@@ -10,6 +10,7 @@ import io.heliograph.api.v1.IncidentFinding;
 import io.heliograph.api.v1.SubjectState.State;
 import io.heliograph.api.v1.SubjectStateOrBuilder;
 import io.heliograph.query.detection.IncidentStates;
+import io.heliograph.storage.ServiceNames;
 import io.heliograph.tracestore.red.GraphNode;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -29,16 +30,19 @@ final class IncidentSymptoms {
   private final ListMultimap<Subject, Symptom> symptoms = ArrayListMultimap.create();
   private final List<Incident> recent = new ArrayList<>();
   private final long time;
+  private final ServiceNames names;
   private final Function<Incident, String> titles;
   private final Predicate<FiredRule> isRecovering;
   private final BiPredicate<FiredRule, String> mayAffect;
 
   IncidentSymptoms(
       long time,
+      ServiceNames names,
       Function<Incident, String> titles,
       Predicate<FiredRule> isRecovering,
       BiPredicate<FiredRule, String> mayAffect) {
     this.time = time;
+    this.names = names;
     this.titles = titles;
     this.isRecovering = isRecovering;
     this.mayAffect = mayAffect;
@@ -67,7 +71,7 @@ final class IncidentSymptoms {
       return;
     }
     Symptom symptom = symptom(State.STATE_ALERTING, incident, incident.getStartUnixNano(), end);
-    IncidentStates.services(incident).stream()
+    IncidentStates.services(incident, names).stream()
         .filter(name -> mayAffect.test(rule, name))
         .forEach(name -> symptoms.put(Subject.service(name), symptom));
   }
@@ -80,11 +84,12 @@ final class IncidentSymptoms {
     }
     Incident alone = Incident.newBuilder().setId(incident.getId()).addFindings(finding).build();
     Symptom symptom = symptom(state(finding), alone, start, end);
-    symptoms.put(Subject.service(finding.getService()), symptom);
-    if (!finding.getOperation().isEmpty()) {
-      symptoms.put(
-          Subject.operation(finding.getService(), finding.getOperation(), finding.getKindValue()),
-          symptom);
+    for (String service : names.resolve(finding.getService())) {
+      symptoms.put(Subject.service(service), symptom);
+      if (!finding.getOperation().isEmpty()) {
+        symptoms.put(
+            Subject.operation(service, finding.getOperation(), finding.getKindValue()), symptom);
+      }
     }
     if (finding.getSignal() == DetectedSignal.DETECTED_SIGNAL_CALL_ERRORS
         || finding.getSignal() == DetectedSignal.DETECTED_SIGNAL_CALL_DURATION) {

@@ -25,6 +25,7 @@ import io.heliograph.query.feature.QueryFeature;
 import io.heliograph.query.spans.Traces;
 import io.heliograph.query.team.Teams;
 import io.heliograph.query.trace.red.RedMessages;
+import io.heliograph.storage.ServiceNames;
 import io.heliograph.storage.UnixNanos;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -139,12 +140,14 @@ public final class StateApi implements BindableService {
   }
 
   private IncidentSymptoms incidents(Call call, Optional<String> environment, long time) {
+    ServiceNames names = call.scope().services().visibleNames();
     IncidentSymptoms symptoms =
         new IncidentSymptoms(
             time,
+            names,
             incident -> detection.described(incident).getTitle(),
             rule -> slos.isRecovering(call, rule, time),
-            (rule, service) -> teams.mayAffect(call.tenant(), rule, service));
+            (rule, service) -> teams.mayAffect(call.tenant(), rule, service, names));
     detection.incidents(call.scope()).stream()
         .map(GetIncidentResponse::getIncident)
         .filter(one ->

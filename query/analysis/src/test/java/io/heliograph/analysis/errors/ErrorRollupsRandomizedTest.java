@@ -121,7 +121,10 @@ class ErrorRollupsRandomizedTest {
     }
     GroupSample all =
         new GroupSample(
-            0, List.of(new Recordings(new GroupSource(fingerprint, "orders", "", ""), recordings)));
+            0,
+            List.of(
+                new Recordings(
+                    new GroupSource(fingerprint, "orders", "", "", "", ""), recordings)));
 
     try (SearchBudget budget =
         SearchBudget.unlimited(new MemoryBudget(1 << 28), System::nanoTime)) {

@@ -10,10 +10,12 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.StatusRuntimeException;
+import io.heliograph.storage.ServiceNames;
 import io.heliograph.storage.ServiceScope;
 import io.heliograph.storage.TenantName;
 import io.heliograph.storage.TenantScope;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** Reads a call's scope, consistency, cache control and principal from its metadata. Immutable. */
@@ -34,6 +36,15 @@ public final class ReadInterceptor implements ServerInterceptor {
       Metadata.Key.of("cache-control", Metadata.ASCII_STRING_MARSHALLER);
   private static final Pattern BYPASS =
       Pattern.compile("(^|,)\\s*no-(cache|store)\\s*(,|$)", Pattern.CASE_INSENSITIVE);
+
+  private final Function<String, ServiceNames> names;
+
+  /**
+   * @param names returns the names of a tenant's services
+   */
+  public ReadInterceptor(Function<String, ServiceNames> names) {
+    this.names = names;
+  }
 
   @Override
   public <ReqT, RespT> ServerCall.Listener<ReqT> interceptCall(
@@ -63,7 +74,7 @@ public final class ReadInterceptor implements ServerInterceptor {
     }
     CallContext context =
         new CallContext(
-            new TenantScope(tenant, services),
+            new TenantScope(tenant, services.knowing(() -> names.apply(tenant))),
             new CallShards(
                 consistency.equals("strong")
                     ? CallShards.Policy.STRONG

@@ -26,6 +26,7 @@ import io.heliograph.query.call.CallScope;
 import io.heliograph.query.call.Principal;
 import io.heliograph.query.call.ReadWatermark;
 import io.heliograph.query.call.Rpcs;
+import io.heliograph.storage.ServiceNames;
 import io.heliograph.storage.ServiceScope;
 import io.heliograph.storage.TenantScope;
 import java.util.Collections;
@@ -96,10 +97,11 @@ public final class DetectionApi implements BindableService {
   private ListIncidentsResponse list(ListIncidentsRequest request) {
     int limit = ApiErrors.limit("limit", request.getLimit(), DEFAULT_INCIDENTS, MAX_INCIDENTS);
     IncidentFilter incidentFilter = IncidentFilter.of(request);
+    ServiceNames names = CallScope.current().services().visibleNames();
     List<Incident> found =
         detection.incidents(CallScope.current()).stream()
             .map(GetIncidentResponse::getIncident)
-            .filter(incidentFilter::has)
+            .filter(incident -> incidentFilter.has(incident, names))
             .sorted(IncidentFilter.ORDER)
             .toList();
     List<Incident> listed = found.stream().limit(limit).map(detection::described).toList();

@@ -4,6 +4,7 @@ import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.ListIncidentsRequest;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.query.call.ApiErrors;
+import io.heliograph.storage.ServiceNames;
 import java.util.Comparator;
 
 /**
@@ -31,11 +32,13 @@ record IncidentFilter(long startUnixNanos, long endUnixNanos, String service, bo
         range.getStartUnixNano(), range.getEndUnixNano(), request.getService(), request.getOpen());
   }
 
-  boolean has(Incident incident) {
+  boolean has(Incident incident, ServiceNames names) {
     long closed = incident.getClosedUnixNano();
     return (!isOpen || closed == 0)
         && (closed == 0 || closed >= startUnixNanos)
         && (endUnixNanos == 0 || incident.getStartUnixNano() < endUnixNanos)
-        && (service.isEmpty() || IncidentStates.services(incident).contains(service));
+        && (service.isEmpty()
+            || IncidentStates.services(incident, names).stream()
+                .anyMatch(one -> names.selects(service, one)));
   }
 }

@@ -1,11 +1,11 @@
 package io.heliograph.query.detection;
 
-import io.heliograph.api.v1.FiredRule;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.IncidentFinding;
 import io.heliograph.query.call.Budgets;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.CallShards;
+import io.heliograph.storage.ServiceNames;
 import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.UnixNanos;
 import io.heliograph.storage.budget.SearchBudget;
@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Decides whether an incident lasts, and which services it concerns. Thread-safe. */
@@ -21,18 +20,6 @@ public final class IncidentStates {
 
   /** Incidents are listed without a query slot, so the checks must be brief. */
   private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(3);
-
-  private static final List<String> SERVICE_LABELS =
-      List.of("service", "service_name", "service.name", "resource.service.name");
-  private static final List<String> ENVIRONMENT_LABELS =
-      List.of(
-          "deployment_environment_name",
-          "deployment_environment",
-          "resource.deployment.environment.name");
-
-  /** An equality matcher of PromQL, LogQL or TraceQL. */
-  private static final Pattern MATCHER =
-      Pattern.compile("(?<![\\w.])([\\w.]++)\\s*=\\s*\"([^\"\\\\]+)\"");
 
   private final List<RecoveryCheck> checks;
   private final Budgets budgets;
@@ -53,7 +40,9 @@ public final class IncidentStates {
   private Incident complete(Call call, Incident incident, long now) {
     Incident.State state = state(call, incident, now);
     Incident.Builder completed =
-        incident.toBuilder().setState(state).addAllServices(services(incident));
+        incident.toBuilder()
+            .setState(state)
+            .addAllServices(services(incident, call.scope().services().visibleNames()));
     if (incident.hasRule() && state == Incident.State.STATE_RECOVERING) {
       // The alert's summary describes its windows as if they were the present.
       completed.setTitle(incident.getRule().getName() + " is recovering");
@@ -90,14 +79,11 @@ public final class IncidentStates {
   }
 
   /** The services of an incident, starting with its origin. */
-  public static List<String> services(Incident incident) {
-    FiredRule rule = incident.getRule();
-    // The label job has the service's namespace as a prefix.
-    Optional<String> alerting =
-        value(rule, SERVICE_LABELS)
-            .or(() -> value(rule, List.of("job")).map(job -> job.substring(job.indexOf('/') + 1)));
+  public static List<String> services(Incident incident, ServiceNames names) {
     return Stream.concat(
-            incident.getFindingsList().stream().map(IncidentFinding::getService), alerting.stream())
+            incident.getFindingsList().stream().map(IncidentFinding::getService),
+            AlertServices.service(incident.getRule(), names).stream()
+                .flatMap(name -> names.resolve(name).stream()))
         .filter(service -> !service.isEmpty())
         .distinct()
         .toList();
@@ -105,27 +91,6 @@ public final class IncidentStates {
 
   /** The deployment environment to which an incident is limited. */
   public static Optional<String> environment(Incident incident) {
-    return value(incident.getRule(), ENVIRONMENT_LABELS);
-  }
-
-  /** An alert's value of a label, or else the only value that its query selects. */
-  private static Optional<String> value(FiredRule rule, List<String> names) {
-    return names.stream()
-        .map(name -> rule.getLabelsOrDefault(name, ""))
-        .filter(value -> !value.isEmpty())
-        .findFirst()
-        .or(() -> selected(rule.getExpression(), names));
-  }
-
-  private static Optional<String> selected(String query, List<String> names) {
-    List<String> values =
-        MATCHER
-            .matcher(query)
-            .results()
-            .filter(match -> names.contains(match.group(1)))
-            .map(match -> match.group(2))
-            .distinct()
-            .toList();
-    return values.size() == 1 ? Optional.of(values.getFirst()) : Optional.empty();
+    return AlertServices.environment(incident.getRule());
   }
 }

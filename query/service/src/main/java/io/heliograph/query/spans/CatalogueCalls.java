@@ -3,6 +3,7 @@ package io.heliograph.query.spans;
 import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.codec.ShardCodecs;
 import io.heliograph.query.traceql.FromSample;
+import io.heliograph.storage.ServiceId;
 import io.heliograph.storage.count.AttributeKey;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.sample.Sample;
@@ -16,6 +17,7 @@ import io.heliograph.tracestore.catalogue.RedSums;
 import io.heliograph.tracestore.catalogue.ServiceCount;
 import io.heliograph.tracestore.red.StepSums;
 import java.util.Optional;
+import java.util.Set;
 
 /** The per-shard calls that list and sum spans. None of them needs whole traces. */
 final class CatalogueCalls {
@@ -36,7 +38,10 @@ final class CatalogueCalls {
 
   record SampledValues(Optional<FromSample<Listing<AttributeValueCount>>> found) {}
 
-  record Sum(RedRequest request) {}
+  /** A release omits {@code withNamespaces}. It would keep only one of the keys of namesakes. */
+  record Sum(RedRequest request, boolean withNamespaces) {}
+
+  record Known(Set<ServiceId> services) {}
 
   record Holdings() {}
 
@@ -120,7 +125,17 @@ final class CatalogueCalls {
           Sum.class,
           RedSums.class,
           CODECS,
-          (shard, call, sum) -> shard.traces().sums(call.scope(), sum.request(), call.budget()));
+          (shard, call, sum) ->
+              shard
+                  .traces()
+                  .sums(call.scope(), sum.request(), sum.withNamespaces(), call.budget()));
+
+  static final ShardCall<Holdings, Known> KNOWN =
+      ShardCall.of(
+          "traces.knownServices",
+          Holdings.class,
+          Known.class,
+          (shard, call, _) -> new Known(shard.traces().serviceNames(call.tenant()).all()));
 
   static final ShardCall<Holdings, StorageTotals> HOLDINGS =
       ShardCall.of(

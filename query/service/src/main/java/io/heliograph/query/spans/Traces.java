@@ -9,6 +9,7 @@ import io.heliograph.query.shard.Shards;
 import io.heliograph.query.spancopy.ShardCopySources;
 import io.heliograph.query.spancopy.SpanCopyCalls;
 import io.heliograph.query.traceql.FromSample;
+import io.heliograph.storage.ServiceNames;
 import io.heliograph.storage.count.AttributeKey;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
@@ -60,6 +61,7 @@ public final class Traces {
           CatalogueCalls.SAMPLED_KEYS,
           CatalogueCalls.SAMPLED_VALUES,
           CatalogueCalls.SUMS,
+          CatalogueCalls.KNOWN,
           CatalogueCalls.HOLDINGS);
 
   private final Shards shards;
@@ -171,8 +173,39 @@ public final class Traces {
 
   /** Queries the rate, errors and duration of operations, services and calls between services. */
   public RedCatalogue red(Call call) {
+    return red(call, serviceNames(call));
+  }
+
+  /**
+   * The names of the services of all shards, regardless of the call's scope. This server remembers
+   * those of other shards. Until all shards are upgraded, namesakes count as one service.
+   */
+  public ServiceNames serviceNames(Call call) {
+    TraceStore local = shards.local().traces();
+    if (!shards.isSingle()) {
+      var known = shards.allIfKnown(call, CatalogueCalls.KNOWN, new CatalogueCalls.Holdings());
+      if (known.isEmpty()) {
+        return ServiceNames.NONE;
+      }
+      known.get().list().stream()
+          .filter(part -> part.shard() != shards.local().number())
+          .forEach(
+              part -> part.value().services().forEach(id -> local.addService(call.tenant(), id)));
+    }
+    return local.serviceNames(call.tenant());
+  }
+
+  /** As {@link #red(Call)}, with other names. */
+  public RedCatalogue red(Call call, ServiceNames names) {
     return new RedCatalogue(
-        request -> shards.all(call, CatalogueCalls.SUMS, new CatalogueCalls.Sum(request)).values(),
+        request ->
+            shards
+                .all(
+                    call,
+                    CatalogueCalls.SUMS,
+                    new CatalogueCalls.Sum(request, names.hasNamesakes()))
+                .values(),
+        names,
         !shards.isSingle(),
         call.budget());
   }

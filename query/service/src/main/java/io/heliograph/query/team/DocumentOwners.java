@@ -114,7 +114,8 @@ public final class DocumentOwners {
       throw ApiErrors.denied("a team cannot own documents of the kind " + key.kind());
     }
     if (key.isTeam() && json.isPresent()) {
-      var _ = ApiErrors.checked("json", () -> Teams.parse(key.name(), json.get()));
+      return Optional.of(
+          ApiErrors.checked("json", () -> teams.withNamespaced(tenant, key.name(), json.get())));
     }
     if (!canBeOwned(tenant, key)) {
       return json;

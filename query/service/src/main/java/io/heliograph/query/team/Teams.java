@@ -13,6 +13,7 @@ import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.documentstore.DocumentVersion;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
+import io.heliograph.storage.ServiceNames;
 import io.heliograph.storage.ServiceScope;
 import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.file.CorruptFileException;
@@ -92,7 +93,7 @@ public final class Teams {
                 new IllegalArgumentException(
                     "team: %s does not exist or is unreadable; create it, or choose another team"
                         .formatted(team)));
-    return new TenantScope(tenant, ServiceScope.of(List.of(team), found.getServicesList()));
+    return new TenantScope(tenant, ServiceScope.of(List.of(team), patterns(found)));
   }
 
   /**
@@ -113,9 +114,42 @@ public final class Teams {
   }
 
   /** Whether an alert can set the state of a service. A team's rule can name any service. */
-  public boolean mayAffect(String tenant, FiredRule alert, String service) {
+  public boolean mayAffect(String tenant, FiredRule alert, String service, ServiceNames names) {
     return find(tenant, alert.getLabelsOrDefault(LABEL, "")).stream()
-        .allMatch(team -> ServiceScope.of(List.of(), team.getServicesList()).contains(service));
+        .allMatch(team ->
+            ServiceScope.of(List.of(), patterns(team)).knowing(() -> names).contains(service));
+  }
+
+  private static List<String> patterns(Team team) {
+    return ServiceScope.patterns(team.getServicesList(), team.getNamespacedList());
+  }
+
+  /**
+   * Returns the JSON to store for a team. Releases compared {@code shop/*} only with {@code
+   * service.name}, and saving such a team again must not give it the whole namespace {@code shop}.
+   * So only the patterns that a change adds become {@code namespaced}.
+   *
+   * @throws IllegalArgumentException that names the invalid field
+   */
+  String withNamespaced(String tenant, String name, String json) {
+    Team team = parse(name, json);
+    Team before = find(tenant, name).orElse(Team.getDefaultInstance());
+    List<String> namespaced =
+        team.getServicesList().stream()
+            .filter(one -> one.contains("/"))
+            .filter(one ->
+                !before.getServicesList().contains(one)
+                    || before.getNamespacedList().contains(one)
+                    || team.getNamespacedList().contains(one))
+            .toList();
+    try {
+      return namespaced.equals(team.getNamespacedList())
+          ? json
+          : JsonFormat.printer()
+              .print(team.toBuilder().clearNamespaced().addAllNamespaced(namespaced));
+    } catch (InvalidProtocolBufferException e) {
+      throw new IllegalStateException("cannot print the team " + name, e);
+    }
   }
 
   private Optional<Team> read(String tenant, DocumentVersion version) {

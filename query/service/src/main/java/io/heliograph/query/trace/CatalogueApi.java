@@ -60,8 +60,7 @@ final class CatalogueApi {
 
   ListOperationsResponse operations(Call call, ListOperationsRequest request) {
     Listing<OperationCount> found =
-        traces
-            .red(call)
+        RedApi.red(traces, call, request.getService())
             .operations(
                 Optional.of(request.getService()).filter(service -> !service.isEmpty()),
                 ApiConversions.range(request.getRange(), "range"));

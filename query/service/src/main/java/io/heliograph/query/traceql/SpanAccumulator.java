@@ -1,5 +1,6 @@
 package io.heliograph.query.traceql;
 
+import io.heliograph.storage.ServiceId;
 import io.heliograph.storage.aggregate.Accumulator;
 import io.heliograph.storage.aggregate.Aggregation;
 import io.heliograph.storage.index.RowCounts;
@@ -49,6 +50,7 @@ final class SpanAccumulator implements Accumulator<SpanRows, SpanAccumulator> {
     RowCounts tally = page.tally();
     Map<Bytes, Long> spans = tally.rowsByKey();
     if (tally.rowCount() != page.summary().rowCount()
+        || page.mask().scope().selectsNamespaces()
         || spans.keySet().stream().anyMatch(ServiceTally::mayBeUnnamed)) {
       return Optional.empty();
     }
@@ -59,7 +61,7 @@ final class SpanAccumulator implements Accumulator<SpanRows, SpanAccumulator> {
                     ServiceTally.service(entry.getKey()),
                     ServiceTally.isError(entry.getKey()),
                     entry.getValue()))
-            .filter(total -> page.mask().scope().contains(total.service()))
+            .filter(total -> page.mask().scope().contains(new ServiceId("", total.service())))
             .toList());
   }
 

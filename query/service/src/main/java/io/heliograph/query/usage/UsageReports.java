@@ -15,6 +15,7 @@ import io.heliograph.query.call.QueryRateLimiter;
 import io.heliograph.query.records.Logs;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.query.spans.Traces;
+import io.heliograph.storage.ServiceNames;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
 import io.heliograph.storage.search.TimeRange;
@@ -74,7 +75,8 @@ public final class UsageReports {
   }
 
   private List<OperationSeries> operations(Call call, SpanChoice spans, TimeRange range) {
-    Listing<OperationSeries> found = new Traces(shards).red(call).operationTotals(spans, range);
+    Listing<OperationSeries> found =
+        new Traces(shards).red(call, ServiceNames.NONE).operationTotals(spans, range);
     return found.outcome().truncation().isPresent() ? List.of() : found.entries();
   }
 

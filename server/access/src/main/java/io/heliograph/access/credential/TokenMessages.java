@@ -9,6 +9,7 @@ import io.heliograph.access.Permission;
 import io.heliograph.access.TeamDirectory;
 import io.heliograph.api.team.TeamName;
 import io.heliograph.api.v1.Token;
+import io.heliograph.storage.ServiceScope;
 import io.heliograph.storage.TenantName;
 import io.heliograph.storage.UnixNanos;
 import java.time.Instant;
@@ -59,7 +60,7 @@ final class TokenMessages {
         .clearTenants()
         .setTeamTenant(membership.tenant())
         .addTeams(membership.team())
-        .addAllServices(membership.services())
+        .addAllServices(membership.services().stream().map(ServiceScope::written).toList())
         .build();
   }
 

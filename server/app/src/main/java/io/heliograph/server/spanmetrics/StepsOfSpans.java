@@ -47,7 +47,11 @@ final class StepsOfSpans {
           StoredSpans.Operation target =
               steps
                   .computeIfAbsent(step.startUnixNanos(), StoredSpans::new)
-                  .operation(environment, operation.service(), operation.name(), operation.kind());
+                  .operation(
+                      environment,
+                      traces.serviceNames(tenant).idOf(operation.service()),
+                      operation.name(),
+                      operation.kind());
           add(step.red(), target);
         }
       }

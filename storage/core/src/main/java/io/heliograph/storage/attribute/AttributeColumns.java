@@ -308,6 +308,20 @@ public final class AttributeColumns {
     return found;
   }
 
+  /** The first string of {@code key} in each row; empty where there is none. For small tables. */
+  public String[] firstStrings(String key) {
+    String[] texts = new String[rowCount()];
+    Arrays.fill(texts, "");
+    for (Values values : values(Bytes.utf8(key))) {
+      if (values instanceof Values.Text(BytesColumn column, ValueRows rows)) {
+        int[] first = rows.firstValues(column.count());
+        Arrays.setAll(
+            texts, row -> first[row] == ValueRows.NOTHING ? "" : column.at(first[row]).utf8());
+      }
+    }
+    return texts;
+  }
+
   /** The types that values of {@code key} have; decodes no values. */
   public Set<ValueType> types(Bytes key) {
     Set<ValueType> types = EnumSet.noneOf(ValueType.class);

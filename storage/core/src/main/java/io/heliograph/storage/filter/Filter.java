@@ -2,6 +2,10 @@ package io.heliograph.storage.filter;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import io.heliograph.storage.ServiceId;
+import io.heliograph.storage.attribute.Level;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -127,6 +131,23 @@ public sealed interface Filter {
 
   static Filter compare(Field field, Comparison comparison, Value value) {
     return new Compare(field, comparison, value);
+  }
+
+  /** Selects services by their plain or qualified names; see {@link ServiceId#isSelectedBy}. */
+  static Filter ofServices(Collection<String> names) {
+    Field service = Field.intrinsic("service");
+    Field namespace = Field.attribute(Level.RESOURCE, ServiceId.NAMESPACE);
+    List<Filter> any =
+        new ArrayList<>(List.of(new In(service, names.stream().map(Value::of).toList())));
+    for (ServiceId id :
+        names.stream().flatMap(name -> ServiceId.ofQualified(name).stream()).toList()) {
+      Filter isEqual = equal(namespace, Value.of(id.namespace()));
+      any.add(
+          and(
+              equal(service, Value.of(id.name())),
+              id.namespace().isEmpty() ? or(isEqual, not(exists(namespace))) : isEqual));
+    }
+    return any.size() == 1 ? any.getFirst() : new Or(any);
   }
 
   static Filter exists(Field field) {

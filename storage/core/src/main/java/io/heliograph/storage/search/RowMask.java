@@ -1,19 +1,19 @@
 package io.heliograph.storage.search;
 
 import com.google.common.collect.Maps;
+import io.heliograph.storage.ServiceId;
 import io.heliograph.storage.ServiceScope;
 import io.heliograph.storage.attribute.AttributeColumns;
 import io.heliograph.storage.attribute.AttributeTerms;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.attribute.ValueRows;
-import io.heliograph.storage.attribute.Values;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.index.RowCounts;
 import io.heliograph.storage.origin.OriginColumns;
 import io.heliograph.storage.page.Bytes;
-import io.heliograph.storage.page.BytesColumn;
 import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.page.RowSet;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -29,6 +29,8 @@ public record RowMask(ServiceScope scope, Optional<Function<PageReader, RowSet>>
 
   private static final Bytes SERVICE_NAME = Bytes.utf8(ServiceScope.SERVICE_NAME);
 
+  private static final ServiceId UNNAMED = new ServiceId("", "");
+
   public RowMask(ServiceScope scope) {
     this(scope, Optional.empty());
   }
@@ -39,7 +41,8 @@ public record RowMask(ServiceScope scope, Optional<Function<PageReader, RowSet>>
 
   /** The pages that can have a visible row. The index has hashes, so it cannot match a wildcard. */
   public Candidates pages() {
-    if (scope.contains(ServiceScope.UNKNOWN_SERVICE)
+    if (scope.contains(UNNAMED)
+        || scope.selectsNamespaces()
         || scope.patterns().stream().anyMatch(pattern -> pattern.contains("*"))) {
       return Candidates.ALL;
     }
@@ -71,21 +74,12 @@ public record RowMask(ServiceScope scope, Optional<Function<PageReader, RowSet>>
   }
 
   private RowSet visibleResources(AttributeColumns resources) {
-    RowSet all = RowSet.all(resources.rowCount());
-    boolean hasUnknown = scope.contains(ServiceScope.UNKNOWN_SERVICE);
-    for (Values values : resources.values(SERVICE_NAME)) {
-      if (values instanceof Values.Text(BytesColumn names, ValueRows rows)) {
-        RowSet entries =
-            RowSet.all(names.entryCount())
-                .where(entry -> scope.contains(names.entry(entry).utf8()));
-        int[] first = rows.firstValues(names.count());
-        return all.where(row ->
-            first[row] == ValueRows.NOTHING
-                ? hasUnknown
-                : entries.contains(names.entryOf(first[row])));
-      }
-    }
-    return all.where(_ -> hasUnknown);
+    String[] names = resources.firstStrings(ServiceScope.SERVICE_NAME);
+    String[] namespaces = resources.firstStrings(ServiceId.NAMESPACE);
+    Map<ServiceId, Boolean> isVisible = new HashMap<>();
+    return RowSet.all(names.length)
+        .where(row ->
+            isVisible.computeIfAbsent(new ServiceId(namespaces[row], names[row]), scope::contains));
   }
 
   /** The visible part of a tally. Rows without a key have no service name. */
@@ -94,11 +88,9 @@ public record RowMask(ServiceScope scope, Optional<Function<PageReader, RowSet>>
       return tally;
     }
     Map<Bytes, Long> visible =
-        Maps.filterKeys(tally.rowsByKey(), key -> scope.contains(serviceOfKey.apply(key)));
-    long unnamed =
-        scope.contains(ServiceScope.UNKNOWN_SERVICE)
-            ? tally.rowCount() - sum(tally.rowsByKey())
-            : 0;
+        Maps.filterKeys(
+            tally.rowsByKey(), key -> scope.contains(new ServiceId("", serviceOfKey.apply(key))));
+    long unnamed = scope.contains(UNNAMED) ? tally.rowCount() - sum(tally.rowsByKey()) : 0;
     return new RowCounts(sum(visible) + Math.max(0, unnamed), visible);
   }
 

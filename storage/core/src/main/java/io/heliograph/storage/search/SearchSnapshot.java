@@ -249,6 +249,9 @@ public final class SearchSnapshot implements AutoCloseable {
       SearchBudget budget,
       Function<Bytes, String> serviceOfKey,
       Consumer<RowCounts> tallies) {
+    if (mask.scope().selectsNamespaces()) {
+      return scan(Candidates.ALL, range, ScanOrder.OLDEST_FIRST, budget);
+    }
     PageSelector selector =
         new UntalliedPages(
             range, applied, tally -> tallies.accept(mask.visibleCounts(tally, serviceOfKey)));

@@ -9,6 +9,7 @@ import io.heliograph.detection.Step;
 import io.heliograph.detection.calendar.CalendarHistory;
 import io.heliograph.detection.detector.Detector;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** A tenant's active detector, and the candidate in shadow mode if any. Confined to one thread. */
@@ -69,9 +70,11 @@ public final class Detectors {
   }
 
   /** Scores a step with both detectors, and returns the active detector's changed incidents. */
-  List<Incident> step(Step step, CalendarHistory calendars) {
+  List<Incident> step(Step step, CalendarHistory calendars, Predicate<String> isForgotten) {
+    active.forget(isForgotten);
     active.use(calendars);
     if (shadow != null) {
+      shadow.forget(isForgotten);
       shadow.use(calendars);
       shadow.step(step, model.unixSeconds());
     }

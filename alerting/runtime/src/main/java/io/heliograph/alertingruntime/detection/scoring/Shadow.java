@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * A candidate in shadow mode: it scores the same steps as the active model, but sends no
@@ -54,6 +55,10 @@ public final class Shadow {
 
   long sizeBytes() {
     return detector.sizeBytes();
+  }
+
+  void forget(Predicate<String> services) {
+    detector.forget(services);
   }
 
   void decide(Decision decision) {

@@ -17,6 +17,7 @@ import io.heliograph.detection.Decision;
 import io.heliograph.detection.Step;
 import io.heliograph.detection.calendar.CalendarHistory;
 import io.heliograph.detection.detector.Detector;
+import io.heliograph.storage.ServiceNames;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.encoding.CorruptBytesException;
@@ -29,9 +30,11 @@ import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -234,7 +237,12 @@ public final class TenantDetection {
   private void score(long endUnixSeconds) {
     long start = scoredUnixSeconds;
     Collection<SeenStep> read;
+    Predicate<String> isSplit;
     try (SearchBudget budget = SearchBudget.unlimited(memory, System::nanoTime)) {
+      ServiceNames names = steps.serviceNames(budget);
+      // A plain name that has got a namesake has no spans any more, but is not silent.
+      isSplit = name -> names.find(name).size() > 1 && !names.resolve(name).contains(name);
+      steps.name(names, Set.copyOf(detectors.active().services()));
       read = steps.read(start, endUnixSeconds, Filter.ALL, Filter.ALL, budget);
     }
     List<Decision> all = decisions.all(tenant);
@@ -252,7 +260,7 @@ public final class TenantDetection {
         detectors.decide(due.get(decided++));
       }
       incidents.enqueue(
-          detectors.step(entries.step(seen), history),
+          detectors.step(entries.step(seen), history, isSplit),
           seen.unixSeconds() + Step.SECONDS,
           entries.versions());
     }

@@ -4,8 +4,11 @@ import io.heliograph.detection.Operation;
 import io.heliograph.detection.Operation.Role;
 import io.heliograph.metricstore.read.SelectedSeries;
 import io.heliograph.metricstore.series.Metric;
+import io.heliograph.storage.ServiceId;
+import io.heliograph.wire.metric.SpanMetricsScope;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /** The meaning of a series' values for anomaly detection. Immutable. */
 sealed interface SeriesMeaning {
@@ -54,11 +57,15 @@ sealed interface SeriesMeaning {
   /** An irrelevant series, such as an overflow series. */
   record Nothing() implements SeriesMeaning {}
 
-  static SeriesMeaning of(SelectedSeries series) {
+  static SeriesMeaning of(SelectedSeries series, Function<ServiceId, String> naming) {
     Metric metric = series.parts().metricMessage();
     Map<String, String> labels = SeriesLabels.of(series.parts());
     if (!metric.isDelta() || labels.containsKey(OVERFLOW)) {
       return new Nothing();
+    }
+    for (String label : List.of("service", "client", "server")) {
+      String namespace = labels.getOrDefault(SpanMetricsScope.namespaceKey(label), "");
+      labels.computeIfPresent(label, (_, plain) -> naming.apply(new ServiceId(namespace, plain)));
     }
     String name = metric.name().replaceFirst("_total$", "");
     return switch (metric.type()) {

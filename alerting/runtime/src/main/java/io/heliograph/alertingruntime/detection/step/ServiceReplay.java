@@ -6,8 +6,8 @@ import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
-import io.heliograph.storage.filter.Value;
 import java.util.Collection;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** Replays the stored steps of one service, a slice at a time. Confined to one thread. */
@@ -60,6 +60,7 @@ public final class ServiceReplay {
             labelIsService(Level.ITEM, "server"));
     Collection<SeenStep> read;
     try (SearchBudget budget = SearchBudget.unlimited(memory, System::nanoTime)) {
+      steps.name(steps.serviceNames(budget), Set.of(service));
       read =
           steps.read(
               nextUnixSeconds,
@@ -75,7 +76,7 @@ public final class ServiceReplay {
   }
 
   private Filter labelIsService(Level level, String label) {
-    return Filter.equal(Field.attribute(level, label), Value.of(service));
+    return StoredSteps.mayBe(Field.attribute(level, label), service);
   }
 
   /** Removes the counts of the service's callers and callees. */

@@ -7,6 +7,9 @@ import io.heliograph.metricstore.series.SeriesId;
 import io.heliograph.metricstore.series.SeriesPoints;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.series.Metrics;
+import io.heliograph.query.spans.Traces;
+import io.heliograph.storage.ServiceId;
+import io.heliograph.storage.ServiceNames;
 import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Field;
@@ -19,7 +22,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Reads a tenant's steps from the span metrics of all shards. Confined to one thread. */
 public final class StoredSteps {
@@ -43,9 +48,37 @@ public final class StoredSteps {
 
   private long points;
 
+  private ServiceNames names = ServiceNames.NONE;
+  private Set<String> modelled = Set.of();
+
   public StoredSteps(Metrics metrics, String tenant) {
     this.metrics = metrics;
     this.tenant = tenant;
+  }
+
+  /** The names of the services of all shards. Throws like {@link #read}. */
+  public ServiceNames serviceNames(SearchBudget budget) {
+    return new Traces(metrics.shards()).serviceNames(new Call(TenantScope.all(tenant), budget));
+  }
+
+  /**
+   * Sets the names of the services in the steps.
+   *
+   * @param kept qualified names that stay when their namesakes are gone, because they have
+   *     baselines
+   */
+  public void name(ServiceNames known, Set<String> kept) {
+    if (!known.equals(names) || !kept.equals(modelled)) {
+      meanings.clear();
+    }
+    names = known;
+    modelled = kept;
+  }
+
+  /** Matches a plain name in a field, if a service's name can stand for it. */
+  public static Filter mayBe(Field field, String service) {
+    Stream<String> plain = ServiceId.ofQualified(service).stream().map(ServiceId::name);
+    return new Filter.In(field, Stream.concat(Stream.of(service), plain).map(Value::of).toList());
   }
 
   private static Filter named(List<String> names) {
@@ -74,7 +107,7 @@ public final class StoredSteps {
     Map<Long, SeenStep> steps =
         read(call, startUnixSeconds, endUnixSeconds, Filter.and(ALL, seriesFilter), true);
     points +=
-        new StoredUsages(start -> steps.computeIfAbsent(start, SeenStep::new))
+        new StoredUsages(start -> steps.computeIfAbsent(start, SeenStep::new), this::nameOf)
             .read(metrics, call, startUnixSeconds, endUnixSeconds, resources);
     return steps.values();
   }
@@ -129,7 +162,18 @@ public final class StoredSteps {
     if (meanings.size() >= MEANINGS_MAX) {
       meanings.clear();
     }
-    return meanings.computeIfAbsent(series.id(), id -> SeriesMeaning.of(series));
+    return meanings.computeIfAbsent(series.id(), id -> SeriesMeaning.of(series, this::nameOf));
+  }
+
+  /**
+   * Series of a release have no namespace. They keep the plain name, unless a namesake has none.
+   */
+  private String nameOf(ServiceId service) {
+    boolean isKnown =
+        !service.namespace().isEmpty() || names.find(service.name()).contains(service);
+    return modelled.contains(service.qualified())
+        ? service.qualified()
+        : isKnown ? names.nameOf(service) : service.name();
   }
 
   private void add(SeriesMeaning meaning, SeriesPoints values, Map<Long, SeenStep> steps) {

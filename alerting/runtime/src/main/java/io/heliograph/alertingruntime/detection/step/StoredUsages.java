@@ -10,6 +10,8 @@ import io.heliograph.metricstore.series.SeriesParts;
 import io.heliograph.metricstore.series.SeriesPoints;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.series.Metrics;
+import io.heliograph.storage.ServiceId;
+import io.heliograph.storage.ServiceScope;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Value;
@@ -17,6 +19,7 @@ import io.heliograph.storage.search.TimeRange;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
@@ -36,12 +39,14 @@ final class StoredUsages {
               .toList());
 
   private final LongFunction<SeenStep> steps;
+  private final Function<ServiceId, String> naming;
   private long points;
 
   /**
    * @param steps returns the step that starts at a time
    */
-  StoredUsages(LongFunction<SeenStep> steps) {
+  StoredUsages(LongFunction<SeenStep> steps, Function<ServiceId, String> naming) {
+    this.naming = naming;
     this.steps = steps;
   }
 
@@ -71,6 +76,10 @@ final class StoredUsages {
       for (SelectedSeries series : ordered) {
         String name = series.parts().metricMessage().name();
         Map<String, String> labels = SeriesLabels.withResource(series.parts());
+        labels.computeIfPresent(
+            ServiceScope.SERVICE_NAME,
+            (_, plain) ->
+                naming.apply(new ServiceId(labels.getOrDefault(ServiceId.NAMESPACE, ""), plain)));
         for (ResourceLimit limit : ResourceLimit.ALL) {
           if ((name.equals(limit.used()) || name.equals(limit.limit())) && matches(limit, labels)) {
             Operation resource = limit.resource(key -> labels.getOrDefault(key, ""));

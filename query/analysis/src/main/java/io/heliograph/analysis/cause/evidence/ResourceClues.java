@@ -3,6 +3,7 @@ package io.heliograph.analysis.cause.evidence;
 import io.heliograph.analysis.cause.sample.Instance;
 import io.heliograph.api.v1.Evidence;
 import io.heliograph.api.v1.SeriesChange;
+import io.heliograph.storage.ServiceId;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
@@ -48,7 +49,10 @@ public final class ResourceClues {
     return Filter.and(
         new Filter.Regex(Field.intrinsic("name"), PRESSURE),
         Filter.or(
-            Filter.and(in(Field.intrinsic("service"), instances, Instance::service), environment),
+            Filter.and(
+                Filter.ofServices(
+                    instances.stream().map(Instance::service).distinct().sorted().toList()),
+                environment),
             in(Field.attribute(Level.RESOURCE, Instance.POD_KEY), instances, Instance::pod),
             in(Field.attribute(Level.RESOURCE, Instance.HOST_KEY), instances, Instance::host)));
   }
@@ -106,7 +110,14 @@ public final class ResourceClues {
   }
 
   private static List<String> owners(SeriesChange change, Collection<Instance> instances) {
-    List<String> named = services(instances, Instance::service, attribute(change, "service.name"));
+    ServiceId id =
+        new ServiceId(attribute(change, ServiceId.NAMESPACE), attribute(change, "service.name"));
+    List<String> named =
+        instances.stream()
+            .map(Instance::service)
+            .filter(name -> !attribute(change, "service.name").isEmpty() && id.isSelectedBy(name))
+            .distinct()
+            .toList();
     List<String> inPod = services(instances, Instance::pod, attribute(change, Instance.POD_KEY));
     List<String> onHost = services(instances, Instance::host, attribute(change, Instance.HOST_KEY));
     return !named.isEmpty() ? named : !inPod.isEmpty() ? inPod : onHost;

@@ -1,13 +1,22 @@
 package io.heliograph.analysis.cause.sample;
 
+import io.heliograph.storage.ServiceId;
+import io.heliograph.storage.ServiceNames;
 import java.util.Collection;
 
 /**
  * The process that sent a span. Attributes that it did not send are empty.
  *
  * @param id its {@code service.instance.id}
+ * @param namespace empty once its service has the name that users see
  */
-public record Instance(String service, String id, String pod, String host, String version) {
+public record Instance(
+    String service, String id, String pod, String host, String version, String namespace) {
+
+  Instance named(ServiceNames names) {
+    return new Instance(
+        names.nameOf(new ServiceId(namespace, service)), id, pod, host, version, "");
+  }
 
   public static final String ID_KEY = "service.instance.id";
   public static final String POD_KEY = "k8s.pod.name";

@@ -9,6 +9,8 @@ import io.heliograph.logindex.LogFields;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.query.shard.Shards;
+import io.heliograph.query.spans.Traces;
+import io.heliograph.storage.ServiceNames;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Value;
 import io.heliograph.storage.search.TimeRange;
@@ -74,10 +76,12 @@ public record LogSampler(Shards shards, int sliceRecords) {
               List<Times> times = shards.all(call, RecordReads.TIMES, request).values();
               return some.cut(slice -> request.lastUnixNanos(times, slice));
             });
+    ServiceNames names = new Traces(shards).serviceNames(call);
     List<SampledRecord> records =
         shards.all(call, RecordReads.RECORDS, new RecordsRequest(cut, filter)).values().stream()
             .flatMap(part -> part.all().stream())
             .filter(record -> record.template().length() > 0)
+            .map(record -> record.named(names))
             .sorted(ORDER)
             .toList();
     call.budget().reserve(RECORD_BYTES * records.size());

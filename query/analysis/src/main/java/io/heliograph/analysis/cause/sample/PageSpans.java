@@ -4,6 +4,7 @@ import com.google.common.base.Suppliers;
 import com.google.common.collect.Interner;
 import com.google.common.collect.Interners;
 import io.heliograph.exceptions.ExceptionAttributes;
+import io.heliograph.storage.ServiceId;
 import io.heliograph.storage.attribute.AttributeColumns;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.attribute.ValueRows;
@@ -70,13 +71,14 @@ final class PageSpans {
     String[] pods = AttributeStrings.byRow(resources, Instance.POD_KEY);
     String[] hosts = AttributeStrings.byRow(resources, Instance.HOST_KEY);
     String[] versions = AttributeStrings.byRow(resources, Instance.VERSION_KEY);
+    String[] namespaces = resources.firstStrings(ServiceId.NAMESPACE);
     BytesColumn services = page.services();
     Map<Integer, Instance> known = new HashMap<>();
     Function<Integer, Instance> read =
         i -> {
           String service = shared.names.intern(AttributeStrings.of(services, services.entryOf(i)));
           return shared.instances.intern(
-              new Instance(service, ids[i], pods[i], hosts[i], versions[i]));
+              new Instance(service, ids[i], pods[i], hosts[i], versions[i], namespaces[i]));
         };
     return resource -> known.computeIfAbsent(resource, read);
   }

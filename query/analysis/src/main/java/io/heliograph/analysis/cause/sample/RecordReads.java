@@ -10,6 +10,7 @@ import io.heliograph.logindex.search.MatchedPage;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.LocalShard;
 import io.heliograph.query.shard.ShardCall;
+import io.heliograph.storage.ServiceId;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.page.Bytes;
@@ -40,12 +41,17 @@ final class RecordReads {
   /** The columns of a page that several records need. */
   @SuppressWarnings("ArrayRecordComponent") // never compared
   private record Columns(
-      String[] services, BytesColumn bodies, int[] bodyEntries, ExceptionMessages exceptions) {
+      String[] services,
+      String[] namespaces,
+      BytesColumn bodies,
+      int[] bodyEntries,
+      ExceptionMessages exceptions) {
 
     static Columns of(RecordPage page) {
       BodiesOfType bodies = page.stringBodies();
       return new Columns(
           AttributeStrings.byRow(page.attributes(Level.RESOURCE), "service.name"),
+          page.attributes(Level.RESOURCE).firstStrings(ServiceId.NAMESPACE),
           bodies.column(),
           bodies.entriesByRow(),
           new ExceptionMessages(page.attributes(Level.ITEM)));
@@ -117,6 +123,7 @@ final class RecordReads {
         spanId.length() == Long.BYTES ? SpanId.valueAt(spanId.unsafeArray(), 0) : 0,
         columns.services[page.resourceRow(row)],
         shared.computeIfAbsent(template, _ -> template),
-        messages.computeIfAbsent(exception, _ -> exception));
+        messages.computeIfAbsent(exception, _ -> exception),
+        columns.namespaces[page.resourceRow(row)]);
   }
 }

@@ -1,5 +1,7 @@
 package io.heliograph.analysis.cause.sample;
 
+import io.heliograph.storage.ServiceId;
+import io.heliograph.storage.ServiceNames;
 import io.heliograph.storage.page.Bytes;
 
 /**
@@ -12,4 +14,22 @@ import io.heliograph.storage.page.Bytes;
  *     none
  */
 public record SampledRecord(
-    long unixNanos, long spanId, String service, Bytes template, String exception) {}
+    long unixNanos,
+    long spanId,
+    String service,
+    Bytes template,
+    String exception,
+    String namespace) {
+
+  SampledRecord named(ServiceNames names) {
+    return service.isEmpty()
+        ? this
+        : new SampledRecord(
+            unixNanos,
+            spanId,
+            names.nameOf(new ServiceId(namespace, service)),
+            template,
+            exception,
+            "");
+  }
+}

@@ -18,6 +18,10 @@ public record SampledSpan(
     this(id, parentId, startUnixNanos, durationNanos, type, SpanDetail.NONE);
   }
 
+  SampledSpan with(SpanType other) {
+    return new SampledSpan(id, parentId, startUnixNanos, durationNanos, other, detail);
+  }
+
   SampledSpan with(SpanDetail other) {
     return new SampledSpan(id, parentId, startUnixNanos, durationNanos, type, other);
   }

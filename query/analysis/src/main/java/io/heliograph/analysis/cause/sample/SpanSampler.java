@@ -10,6 +10,8 @@ import io.heliograph.analysis.cause.sample.TraceCollector.Collected;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.query.shard.Shards;
+import io.heliograph.query.spans.Traces;
+import io.heliograph.storage.ServiceNames;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.span.TraceId;
@@ -18,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
  * Samples the traces of a time range in three steps: it cuts time slices, lists the traces in them
@@ -85,8 +88,18 @@ public record SpanSampler(Shards shards, int sliceSpans, int spansMax) {
       }
     }
     Collected collected = collector.collected();
+    ServiceNames names = new Traces(shards).serviceNames(call);
+    Map<SpanType, SpanType> types = new HashMap<>();
+    UnaryOperator<SampledSpan> named =
+        span -> span.with(types.computeIfAbsent(span.type(), type -> type.named(names)));
     List<SampledTrace> traces =
-        collected.traces().stream().map(SampledTrace::withoutDuplicates).toList();
+        collected.traces().stream()
+            .map(SampledTrace::withoutDuplicates)
+            .map(trace ->
+                names.hasNamesakes()
+                    ? new SampledTrace(trace.id(), trace.spans().stream().map(named).toList())
+                    : trace)
+            .toList();
     call.budget()
         .reserve(
             SpanReads.SPAN_BYTES * traces.stream().mapToLong(trace -> trace.spans().size()).sum());

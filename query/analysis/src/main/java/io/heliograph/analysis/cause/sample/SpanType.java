@@ -1,5 +1,6 @@
 package io.heliograph.analysis.cause.sample;
 
+import io.heliograph.storage.ServiceNames;
 import io.heliograph.tracestore.red.GraphNode;
 
 /**
@@ -12,6 +13,10 @@ import io.heliograph.tracestore.red.GraphNode;
  */
 public record SpanType(
     Instance instance, String name, int kind, GraphNode peer, boolean isFailed, String exception) {
+
+  SpanType named(ServiceNames names) {
+    return new SpanType(instance.named(names), name, kind, peer, isFailed, exception);
+  }
 
   public String service() {
     return instance.service();

@@ -18,10 +18,12 @@ import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.rollup.SliceDeletion;
 import io.heliograph.storage.rollup.SummaryEntry;
 import io.heliograph.tracestore.span.TraceId;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
@@ -44,7 +46,8 @@ record ExceptionDeletion(ExceptionStore store, SliceDeletion deletion) {
           "(?m)^((?:[ \\t]*+(?:Caused by: |Suppressed: |---> )?+[\\w.$\\\\]++: )?+).++$");
 
   /** Returns whether the recordings have changed. */
-  boolean fromRecordings(Map<Long, VariantSample> samples, Map<Long, VariantSample> deleted) {
+  boolean fromRecordings(Map<Long, VariantSample> samples, Map<Long, VariantSample> ofRows) {
+    Map<Long, VariantSample> deleted = byStoredId(ofRows, ExceptionDeletion::sum);
     Map<Long, Variant> variants = deletion.hourOf(new VariantRollup(store)).stored().byId();
     Map<Long, VariantSample> before = Map.copyOf(samples);
     samples.clear();
@@ -68,6 +71,9 @@ record ExceptionDeletion(ExceptionStore store, SliceDeletion deletion) {
   boolean fromVariants(Variants summary, Variants deleted) {
     SliceDeletion.Hour<RecordingRollup.Samples> samples =
         deletion.hourOf(new RecordingRollup(store));
+    Map<Long, VariantSample> deletedSamples =
+        byStoredId(samples.deleted().byId(), ExceptionDeletion::sum);
+    Map<Long, Variant> deletedVariants = byStoredId(deleted.byId(), Variant::plus);
     Variants before = new Variants(Map.copyOf(summary.byId()), Map.copyOf(summary.stacks()));
     summary.byId().clear();
     before
@@ -77,11 +83,11 @@ record ExceptionDeletion(ExceptionStore store, SliceDeletion deletion) {
               edit(
                   variant,
                   samples.stored().byId().get(id),
-                  samples.deleted().byId().get(id),
-                  deleted.byId().get(id));
+                  deletedSamples.get(id),
+                  deletedVariants.get(id));
           after.ifPresent(left -> summary.byId().merge(newId(id, variant), left, Variant::plus));
           boolean isAffected =
-              deleted.byId().containsKey(id) || !after.equals(Optional.of(variant));
+              deletedVariants.containsKey(id) || !after.equals(Optional.of(variant));
           summary
               .stacks()
               .computeIfPresent(
@@ -99,6 +105,29 @@ record ExceptionDeletion(ExceptionStore store, SliceDeletion deletion) {
                 .map(variant -> variant.exception().stackHash())
                 .collect(Collectors.toSet()));
     return !summary.equals(before);
+  }
+
+  /** A rollup that a release has frozen has the variants of all namesakes under one ID. */
+  private <T> Map<Long, T> byStoredId(Map<Long, T> deleted, BinaryOperator<T> sum) {
+    SliceDeletion.Hour<Variants> hour = deletion.hourOf(new VariantRollup(store));
+    Map<Long, T> found = new HashMap<>();
+    deleted.forEach((id, value) -> {
+      Variant variant = hour.deleted().byId().get(id);
+
+      found.merge(
+          variant == null || hour.stored().byId().containsKey(id)
+              ? id
+              : id ^ variant.origin().namespaceHash(),
+          value,
+          sum);
+    });
+    return found;
+  }
+
+  private static VariantSample sum(VariantSample one, VariantSample other) {
+    VariantSample sum = new VariantSample();
+    List.of(one, other).forEach(sum::add);
+    return sum;
   }
 
   /** Returns empty if no recording of the variant remains. */

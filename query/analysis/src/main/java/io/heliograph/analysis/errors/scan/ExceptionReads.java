@@ -12,6 +12,8 @@ import io.heliograph.query.shard.LocalShard;
 import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.query.shard.Shards;
+import io.heliograph.query.spans.Traces;
+import io.heliograph.storage.ServiceNames;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
 import io.heliograph.storage.page.Bytes;
@@ -37,7 +39,7 @@ public final class ExceptionReads {
    * Raise it when the sources of exceptions, the parsing of stack traces and root causes, or the
    * constant words of messages change. Which frames and words make a group is not stored.
    */
-  static final int DEFINITION = 1;
+  static final int DEFINITION = 2;
 
   /**
    * Indexed by the version of the rules. A server knows only the names of the versions that it has.
@@ -116,12 +118,21 @@ public final class ExceptionReads {
   private FoundExceptions scanAll(Call call, TimeRange range, Optional<SourceFilter> sampled) {
     IntFunction<ExceptionScan.Request> request =
         version -> new ExceptionScan.Request(range, sampled, rulesOf(call, version));
-    return shards
-        .allIfKnown(call, SCANS.get(CURRENT_VERSION), request.apply(CURRENT_VERSION))
-        .or(() ->
-            shards.allIfKnown(call, SCANS.get(PREVIOUS_VERSION), request.apply(PREVIOUS_VERSION)))
-        .orElseGet(() -> shards.all(call, SCANS.getFirst(), request.apply(0)))
-        .merge(parts -> ExceptionCollector.merge(parts, call.budget()));
+    FoundExceptions found =
+        shards
+            .allIfKnown(call, SCANS.get(CURRENT_VERSION), request.apply(CURRENT_VERSION))
+            .or(() ->
+                shards.allIfKnown(
+                    call, SCANS.get(PREVIOUS_VERSION), request.apply(PREVIOUS_VERSION)))
+            .orElseGet(() -> shards.all(call, SCANS.getFirst(), request.apply(0)))
+            .merge(parts -> ExceptionCollector.merge(parts, call.budget()));
+    // A service can have log records but no spans. A frozen rollup can lack the namespace.
+    found.sightings().stream()
+        .map(one -> one.source().serviceId())
+        .filter(id -> !id.namespace().isEmpty())
+        .forEach(id -> shards.local().traces().addService(call.tenant(), id));
+    ServiceNames names = new Traces(shards).serviceNames(call);
+    return names.hasNamesakes() ? found.named(names) : found;
   }
 
   private static FoundExceptions scan(LocalShard shard, Call call, ExceptionScan.Request request) {

@@ -33,7 +33,7 @@ record ExceptionRow(
 
   /** The ID of its {@link Variant}. */
   long variantId() {
-    return ByteHash.hash(exception.hash(), origin.hash());
+    return ByteHash.hash(exception.hash(), origin.hash()) ^ origin.origin().namespaceHash();
   }
 
   Variant variant() {

@@ -1,5 +1,7 @@
 package io.heliograph.analysis.errors.scan;
 
+import com.google.common.collect.Maps;
+import io.heliograph.storage.ServiceNames;
 import java.util.List;
 import java.util.Map;
 
@@ -11,4 +13,20 @@ import java.util.Map;
  * @param warnings one sentence for each reason that data is missing
  */
 public record FoundExceptions(
-    List<Sighting> sightings, Map<String, GroupSample> samples, List<String> warnings) {}
+    List<Sighting> sightings, Map<String, GroupSample> samples, List<String> warnings) {
+
+  FoundExceptions named(ServiceNames names) {
+    return new FoundExceptions(
+        sightings.stream()
+            .map(one ->
+                new Sighting(
+                    one.source().named(names),
+                    one.firstUnixNanos(),
+                    one.lastUnixNanos(),
+                    one.message(),
+                    one.wrapperType()))
+            .toList(),
+        Map.copyOf(Maps.transformValues(samples, sample -> sample.named(names))),
+        warnings);
+  }
+}

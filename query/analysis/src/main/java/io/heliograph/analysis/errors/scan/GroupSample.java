@@ -1,5 +1,6 @@
 package io.heliograph.analysis.errors.scan;
 
+import io.heliograph.storage.ServiceNames;
 import java.util.List;
 
 /**
@@ -8,6 +9,14 @@ import java.util.List;
  * @param level the sample has one in 2^level exceptions, with all their recordings
  */
 public record GroupSample(int level, List<Recordings> sources) {
+
+  GroupSample named(ServiceNames names) {
+    return new GroupSample(
+        level,
+        sources.stream()
+            .map(each -> new Recordings(each.source().named(names), each.list()))
+            .toList());
+  }
 
   /** The subset of this sample at a level that is at least its own. */
   public GroupSample at(int newLevel) {

@@ -2,6 +2,7 @@ package io.heliograph.analysis.errors.scan;
 
 import com.google.common.collect.Interner;
 import com.google.common.collect.Interners;
+import io.heliograph.storage.ServiceId;
 import io.heliograph.storage.ServiceScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.page.Bytes;
@@ -86,7 +87,9 @@ final class GroupedVariants {
         .forEach((id, variant) -> {
           // Absent only if the details were corrupt, in which case the partition is scanned.
           Bytes stack = pending.stacks().get(variant.exception().stackHash());
-          if (stack != null && scope.contains(variant.origin().service())) {
+          if (stack != null
+              && scope.contains(
+                  new ServiceId(variant.origin().namespace(), variant.origin().service()))) {
             add(id, variant, grouping.source(variant.origin(), variant.exception(), stack));
           }
         });

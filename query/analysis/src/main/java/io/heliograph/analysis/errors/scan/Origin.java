@@ -1,22 +1,39 @@
 package io.heliograph.analysis.errors.scan;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.heliograph.analysis.errors.fingerprint.Fingerprint;
 import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.storage.page.ByteHash;
 import java.util.List;
+import java.util.function.Function;
 
-/** The resource and instrumentation scope of an exception. An absent name is empty. Immutable. */
-record Origin(String service, String version, String environment, String scope) {
+/**
+ * The resource and instrumentation scope of an exception. An absent name is empty. Immutable.
+ *
+ * @param namespace empty in the frozen rollups of releases. {@link Variant} encodes it, after all
+ *     that they have
+ */
+record Origin(String service, String version, String environment, String scope, String namespace) {
 
   GroupSource source(Fingerprint fingerprint) {
-    return new GroupSource(fingerprint, service, version, environment);
+    return new GroupSource(fingerprint, service, version, environment, namespace, service);
+  }
+
+  /** Turns the ID that releases give a variant into its current one by XOR, and back. */
+  long namespaceHash() {
+    byte[] text = namespace.getBytes(UTF_8);
+    return text.length == 0 ? 0 : ByteHash.hash(text, 0, text.length, 0);
   }
 
   void encode(ByteOutput out) {
     List.of(service, version, environment, scope).forEach(out::string);
   }
 
-  static Origin decode(ByteInput in) {
-    return new Origin(in.string(), in.string(), in.string(), in.string());
+  /** Reads the output of {@link #encode}, and returns a function that adds the namespace. */
+  static Function<String, Origin> decode(ByteInput in) {
+    String[] texts = {in.string(), in.string(), in.string(), in.string()};
+    return namespace -> new Origin(texts[0], texts[1], texts[2], texts[3], namespace);
   }
 }

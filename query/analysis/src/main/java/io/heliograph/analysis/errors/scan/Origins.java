@@ -1,5 +1,6 @@
 package io.heliograph.analysis.errors.scan;
 
+import io.heliograph.storage.ServiceId;
 import io.heliograph.storage.attribute.AttributeColumns;
 import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.storage.origin.OriginColumns;
@@ -23,6 +24,7 @@ final class Origins {
   private final PageReader page;
   private final TextAttribute services;
   private final TextAttribute versions;
+  private final TextAttribute namespaces;
   private final List<TextAttribute> environments;
   private final Map<Rows, Hashed> known = new HashMap<>();
 
@@ -30,6 +32,7 @@ final class Origins {
     this.page = page;
     services = new TextAttribute(resources, "service.name");
     versions = new TextAttribute(resources, "service.version");
+    namespaces = new TextAttribute(resources, ServiceId.NAMESPACE);
     environments =
         EnvironmentKeys.ALL.stream().map(key -> new TextAttribute(resources, key)).toList();
   }
@@ -52,7 +55,8 @@ final class Origins {
             service.isEmpty() ? PageUsage.UNKNOWN_SERVICE : service,
             versions.at(rows.resource).utf8(),
             environment,
-            rows.scope < scopes.count() ? scopes.entry(scopes.entryOf(rows.scope)).utf8() : "");
+            rows.scope < scopes.count() ? scopes.entry(scopes.entryOf(rows.scope)).utf8() : "",
+            namespaces.at(rows.resource).utf8());
     ByteOutput encoded = new ByteOutput(128);
     origin.encode(encoded);
     return new Hashed(origin, ByteHash.hash(encoded.array(), 0, encoded.length(), 0));

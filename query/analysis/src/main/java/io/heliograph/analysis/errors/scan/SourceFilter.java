@@ -6,7 +6,7 @@ public record SourceFilter(String service, String environment) {
   public static final SourceFilter ALL = new SourceFilter("", "");
 
   public boolean matches(GroupSource source) {
-    return (service.isEmpty() || service.equals(source.service()))
+    return (service.isEmpty() || source.serviceId().isSelectedBy(service))
         && (environment.isEmpty() || environment.equals(source.environment()));
   }
 }

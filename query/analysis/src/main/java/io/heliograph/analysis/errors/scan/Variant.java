@@ -5,6 +5,7 @@ import io.heliograph.analysis.errors.fingerprint.ParsedException;
 import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
 import java.util.Comparator;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +54,7 @@ record Variant(
     ByteOutput rest = new ByteOutput(256);
     origin.encode(rest);
     encode(exception, rest);
+    rest.string(origin.namespace());
     out.byteString(rest);
   }
 
@@ -95,11 +97,16 @@ record Variant(
     long last = in.u64();
     long lag = in.varint();
     int restLength = in.count();
+    int end = in.position() + restLength;
     if (known != null && last < known.lastUnixNanos) {
       var _ = in.skip(restLength);
       return known.since(first, lag);
     }
-    Variant read = new Variant(Origin.decode(in), decodeException(in), first, last, lag);
+    Function<String, Origin> origin = Origin.decode(in);
+    ParsedException exception = decodeException(in);
+    Variant read =
+        new Variant(
+            origin.apply(in.position() < end ? in.string() : ""), exception, first, last, lag);
     return known == null ? read : known.plus(read);
   }
 }

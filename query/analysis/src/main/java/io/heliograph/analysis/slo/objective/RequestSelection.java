@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.joining;
 import io.heliograph.api.v1.Slo;
 import io.heliograph.api.v1.SloRequests;
 import io.heliograph.promql.syntax.LabelMatcher;
+import io.heliograph.storage.ServiceId;
 import io.heliograph.wire.trace.EnvironmentKeys;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -146,7 +147,14 @@ public record RequestSelection(
 
   private String spanCondition() {
     List<String> conditions = new ArrayList<>();
-    conditions.add("resource.service.name = " + quoted(service));
+    StringBuilder named = new StringBuilder("resource.service.name = " + quoted(service));
+    for (ServiceId id : ServiceId.ofQualified(service)) {
+      String namespace = id.namespace().isEmpty() ? "nil" : quoted(id.namespace());
+      named.append(
+          " || (resource.service.namespace = %s && resource.service.name = %s)"
+              .formatted(namespace, quoted(id.name())));
+    }
+    conditions.add(service.contains("/") ? "(" + named + ")" : named.toString());
     if (!operation.isEmpty()) {
       conditions.add("name = " + quoted(operation));
     }

@@ -51,7 +51,8 @@ class ExceptionCollectorTest {
 
   private static Recordings recordings(String groupId, int count, int part, int parts) {
     return new Recordings(
-        new GroupSource(Fingerprint.former(groupId, "E", List.of(), false), "orders", "", ""),
+        new GroupSource(
+            Fingerprint.former(groupId, "E", List.of(), false), "orders", "", "", "", ""),
         IntStream.range(0, count)
             .filter(trace -> trace % parts == part)
             .mapToObj(trace -> new Recording.Key(1, trace, groupId.hashCode(), 0))

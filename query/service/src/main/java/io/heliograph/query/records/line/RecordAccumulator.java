@@ -3,6 +3,7 @@ package io.heliograph.query.records.line;
 import io.heliograph.logindex.search.MatchedPage;
 import io.heliograph.logindex.search.PageMatcher;
 import io.heliograph.logql.page.LineAccumulator;
+import io.heliograph.storage.ServiceId;
 import io.heliograph.storage.aggregate.Accumulator;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.index.RowCounts;
@@ -64,6 +65,7 @@ final class RecordAccumulator<A extends LineAccumulator<A>>
   public boolean addMetadata(ScannedPage page) {
     long minTime = page.summary().minTimeUnixNanos();
     if (search.isPresent()
+        || page.mask().scope().selectsNamespaces()
         || !lines.acceptsCounts(RecordLabels.SERVICE, minTime, page.summary().maxTimeUnixNanos())) {
       return false;
     }
@@ -72,7 +74,7 @@ final class RecordAccumulator<A extends LineAccumulator<A>>
       return false;
     }
     Map<String, Long> counts = byService(tally);
-    counts.keySet().removeIf(service -> !page.mask().scope().contains(service));
+    counts.keySet().removeIf(service -> !page.mask().scope().contains(new ServiceId("", service)));
     lines.addCounts(RecordLabels.SERVICE, counts, minTime);
     return true;
   }

@@ -2,6 +2,7 @@ package io.heliograph.query.trace.analysis;
 
 import io.heliograph.query.call.Call;
 import io.heliograph.query.spans.Traces;
+import io.heliograph.storage.ServiceNames;
 import io.heliograph.storage.paging.TopRows;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.catalogue.Listing;
@@ -62,7 +63,7 @@ final class SpanRanking {
       }
     }
     Listing<OperationTotals> found =
-        traces.red(call).operationTotals(Set.copyOf(operations.keySet()), range);
+        traces.red(call, ServiceNames.NONE).operationTotals(Set.copyOf(operations.keySet()), range);
     found.entries().forEach(each -> operations.put(each.operation(), Optional.of(each.red())));
     TopRows<Ranked> best = new TopRows<>(limit, order());
     for (int node = 0; node < tree.spanCount(); node++) {

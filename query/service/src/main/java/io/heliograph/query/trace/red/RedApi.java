@@ -24,6 +24,7 @@ import io.heliograph.tracestore.catalogue.Dependency;
 import io.heliograph.tracestore.catalogue.Listing;
 import io.heliograph.tracestore.catalogue.OperationSeries;
 import io.heliograph.tracestore.catalogue.OperationSeriesRequest;
+import io.heliograph.tracestore.catalogue.RedCatalogue;
 import io.heliograph.tracestore.catalogue.ServiceCall;
 import io.heliograph.tracestore.catalogue.ServiceOverview;
 import io.heliograph.tracestore.catalogue.ServiceRequests;
@@ -51,8 +52,7 @@ public final class RedApi {
   public ListServicesResponse services(Call call, ListServicesRequest request) {
     TimeRange range = ApiConversions.range(request.getRange(), "range");
     ServiceOverview found =
-        traces
-            .red(call)
+        red(traces, call, request.getService())
             .serviceOverview(
                 nonEmpty(request.getEnvironment()),
                 nonEmpty(request.getService()),
@@ -87,6 +87,11 @@ public final class RedApi {
     return message.build();
   }
 
+  /** A request for a plain name gets the sum of all namesakes, under that name. */
+  public static RedCatalogue red(Traces traces, Call call, String service) {
+    return traces.red(call, traces.serviceNames(call).merging(service));
+  }
+
   private static Optional<String> nonEmpty(String text) {
     return Optional.of(text).filter(value -> !value.isEmpty());
   }
@@ -103,7 +108,8 @@ public final class RedApi {
             ApiErrors.checked("step_nanos", () -> new Steps(range, request.getStepNanos())),
             ApiErrors.limit(
                 "limit", request.getLimit(), DEFAULT_OPERATIONS, OperationSeriesRequest.LIMIT_MAX));
-    Listing<OperationSeries> found = traces.red(call).operationSeries(series);
+    Listing<OperationSeries> found =
+        red(traces, call, request.getService()).operationSeries(series);
     GetOperationMetricsResponse.Builder response =
         GetOperationMetricsResponse.newBuilder()
             .setStatistics(ApiConversions.statistics(found.outcome()));

@@ -1,0 +1,80 @@
+package io.heliograph.alertingruntime.detection;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.heliograph.alertingruntime.incident.Incidents;
+import io.heliograph.detection.Operation;
+import io.heliograph.detection.Step;
+import io.heliograph.storage.ServiceId;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The service {@code shop/api} has a day of history without the label of its namespace. */
+@Tag("slow")
+class NamesakeDetectionTest {
+
+  private static final Operation SERVE = new Operation("api", "GET /", "SPAN_KIND_SERVER");
+  private static final long DAY = 86_400;
+
+  private DetectionFixture server;
+  private long now = TwoServices.START;
+
+  @BeforeEach
+  void train(@TempDir Path directory) throws InterruptedException {
+    server = new DetectionFixture(directory);
+    receive(DAY, Map.of("", 0));
+    server.restart(false);
+    server.traces.addService(DetectionFixture.TENANT, new ServiceId("shop", "api"));
+  }
+
+  @AfterEach
+  void close() {
+    server.close();
+  }
+
+  /** Scores 200 requests per step in each namespace, of which some fail. */
+  private void receive(long seconds, Map<String, Integer> errors) throws InterruptedException {
+    for (long end = now + seconds; now < end; ) {
+      SpanSeries series = new SpanSeries();
+      for (long last = Math.min(end, now + 3_600); now < last; now += Step.SECONDS) {
+        errors.forEach(
+            (namespace, count) -> series.in(namespace).spans(now, SERVE, 200 - count, count, 8));
+        var _ =
+            series.in("").spans(now, new Operation("web", "GET /", "SPAN_KIND_SERVER"), 900, 0, 8);
+      }
+      server.receive(series, now);
+    }
+    server.score();
+  }
+
+  private List<String> notified() {
+    return server.notified.stream()
+        .flatMap(incident -> Incidents.services(incident).stream())
+        .distinct()
+        .toList();
+  }
+
+  @Test
+  void service_without_a_namesake_keeps_its_name_and_baselines() throws InterruptedException {
+    receive(60, Map.of("shop", 20));
+
+    assertThat(notified()).containsExactly("api");
+  }
+
+  @Test
+  void namesakes_have_their_own_incidents_and_the_plain_name_is_not_silent()
+      throws InterruptedException {
+    server.traces.addService(DetectionFixture.TENANT, new ServiceId("billing", "api"));
+    receive(DAY, Map.of("shop", 0, "billing", 0));
+    assertThat(notified()).isEmpty();
+
+    receive(60, Map.of("shop", 0, "billing", 20));
+    assertThat(notified()).containsExactly("billing/api");
+  }
+}
