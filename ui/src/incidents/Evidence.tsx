@@ -37,7 +37,7 @@ export function Evidence({ service, finding, shared }: EvidenceProps) {
     operation: finding?.operation ?? "",
     signal: isFailure ? "errors" : "duration",
   });
-  const logQuery = `service:${quoteIfNeeded(service)} level:>=warn`;
+  const logQuery = `service:${quoteIfNeeded(service, service.startsWith("/"))} level:>=warn`;
   const traces = useQuery({
     queryKey: ["incident traces", query, ...key],
     enabled: service !== "",

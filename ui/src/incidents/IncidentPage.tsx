@@ -86,8 +86,7 @@ function Shown({ history: { incident, events }, nowMillis, shared }: ShownProps)
   const { during, around } = useMemo(() => timesOf({ start, end }, minute), [start, end, minute]);
   const place = Math.min(Number(search.finding ?? worst), findings.length - 1);
   const finding = findings.at(place);
-  const service =
-    finding?.service ?? rule?.labels.service ?? rule?.labels.service_name ?? rule?.labels.job ?? "";
+  const service = finding?.service ?? incident.services.at(0) ?? "";
   const isExplained = search.explain === "on" && service !== "";
   const suspect = rootCause?.suspects.find((one) => !one.weak && one.type === "service");
   const services = [...new Set([suspect?.service ?? "", service])].filter((one) => one !== "");

@@ -116,7 +116,8 @@ interface EvidenceLinksProps {
 function EvidenceLinks({ evidence, shared, during }: EvidenceLinksProps) {
   const { service, operation, traceIds, logPattern, metric, version } = evidence;
   const spans = findingQuery({ service, operation, signal: "unspecified" });
-  const records = `service:${quoteIfNeeded(service)} ${patternSearch(logPattern)}`.trim();
+  const records =
+    `service:${quoteIfNeeded(service, service.startsWith("/"))} ${patternSearch(logPattern)}`.trim();
   return (
     <span className={css.links}>
       {traceIds.slice(0, 1).map((traceId) => (

@@ -7,6 +7,7 @@ import type { SharedSearch } from "../app/search";
 import { useSession } from "../app/session";
 import { plainText } from "../controls/plainText";
 import { formatClock } from "../time/format";
+import { namesakesOf } from "../services/serviceSpans";
 import css from "../services/services.module.css";
 
 const INCIDENTS_MAX = 100;
@@ -27,8 +28,8 @@ export default function ServiceAlerts({ service, shared }: ServiceAlertsProps) {
     placeholderData: keepPreviousData,
   });
   const resolved = (inRange.data?.incidents ?? []).filter((one) => one.closed >= range.start);
-  const lines = [...(open.data?.incidents ?? []), ...resolved].filter((one) =>
-    one.services.includes(service),
+  const lines = [...(open.data?.incidents ?? []), ...resolved].filter(
+    (one) => one.services.includes(service) || namesakesOf(service, one.services).length > 0,
   );
   const emptyText =
     open.isError || inRange.isError

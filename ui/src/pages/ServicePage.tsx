@@ -72,8 +72,8 @@ function Overview() {
     [search.from, search.to, search.tenant],
   );
   const operations = useService(service, search.op, search.cmp);
-  const { total, figures, changes: baseline } = operations.data ?? {};
-  const condition = `service:${quoteIfNeeded(service)}`;
+  const { total, figures, namesakes = [], changes: baseline } = operations.data ?? {};
+  const condition = `service:${quoteIfNeeded(service, service.startsWith("/"))}`;
   const own =
     search.op === undefined ? condition : `${condition} ${conditionText("name", search.op, false)}`;
   const query =
@@ -99,7 +99,9 @@ function Overview() {
   const chosen = operations.data?.operations.find((one) => one.name === search.op);
   const health =
     search.op === undefined
-      ? serviceHealth.data?.get(service)
+      ? [...(serviceHealth.data ?? [])].find(
+          ([id]) => id === service || namesakes.includes(id),
+        )?.[1]
       : chosen && operationHealth.data?.get(operationId(chosen));
   const alertQueries = operationQueries(service, search.op, figures).map((one) => ({
     ...one,
@@ -171,6 +173,17 @@ function Overview() {
             </Link>
           ))}
         </span>
+        {namesakes.map((name) => (
+          <Link
+            key={name}
+            to="/services/$service"
+            params={{ service: name }}
+            search={shared}
+            className="accentText cut"
+          >
+            {plainText(name)}
+          </Link>
+        ))}
         <HealthNote health={health} />
         <span className="grow" />
         <ComparisonPicker chosen={search.cmp} />

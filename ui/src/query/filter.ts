@@ -92,9 +92,33 @@ function toFilter(node: Expression): FilterJson {
       return { not: toFilter(node.part) };
     case "word":
       return { anyOf: { filters: wordConditions(node.word).map(conditionFilter) } };
-    case "condition":
-      return conditionFilter(node);
+    case "condition": {
+      const qualified = qualifiedServices(node);
+      return qualified ? toFilter(qualified) : conditionFilter(node);
+    }
   }
+}
+
+/** `service:shop/api` selects the name `shop/api`, and the name `api` in the namespace `shop`. */
+export function qualifiedServices(node: ConditionNode): Expression | undefined {
+  const { key, operator, values, start, end } = node;
+  const on = (name: string, text?: string): Expression => ({
+    ...node,
+    key: { ...key, text: `resource.service.${name}` },
+    operator: text === undefined ? "exists" : "=",
+    values: text === undefined ? [] : [{ text, quoted: true, start, end }],
+  });
+  const parts = values.flatMap(({ text }): Expression[] => {
+    const [, namespace, name] = /^([^/]*)\/(.+)$/.exec(text) ?? [];
+    const inNamespace: Expression = namespace
+      ? on("namespace", namespace)
+      : { kind: "not", part: on("namespace"), start, end };
+    return name
+      ? [on("name", text), { kind: "all", parts: [on("name", name), inNamespace], start, end }]
+      : [on("name", text)];
+  });
+  const isService = key.text === "service" && !key.quoted && operator === "=";
+  return isService && parts.length > values.length ? { kind: "any", parts, start, end } : undefined;
 }
 
 /** The fields in which a word without a key is searched. */

@@ -95,3 +95,14 @@ test("queries that make series are known by their function", () => {
   expect(["{}", '{ name = "| rate()" }', "{} | count() > 2"].some(makesSeries)).toBe(false);
   expect(withoutHints("{} with (a=1)")).toBe("{}");
 });
+
+test("a service with a slash is a name, or a namespace and a name", () => {
+  const name = "resource.service.name";
+  expect(spanset("service:shop/api kind:server", "short")).toContain(
+    `(${name} = "shop/api" || (${name} = "api" && resource.service.namespace = "shop"))) && kind = server`,
+  );
+  expect(spanset("service:/api", "short")).toContain(
+    `${name} = "api" && !(resource.service.namespace != nil)`,
+  );
+  expect(spanset("service:api", "short")).toBe(`{ ${name} = "api" }`);
+});

@@ -1,4 +1,4 @@
-import { parseQuery, wordConditions } from "./filter";
+import { parseQuery, qualifiedServices, wordConditions } from "./filter";
 import type { ConditionNode, Expression, Literal, Operator } from "./syntax";
 import { tokensOf } from "./traceqlTokens";
 
@@ -69,8 +69,10 @@ function conditionOf(node: Expression, form: Form): string {
       return wordConditions(node.word)
         .map((one) => comparisonOf(one, form))
         .join(" || ");
-    case "condition":
-      return comparisonOf(node, form);
+    case "condition": {
+      const qualified = qualifiedServices(node);
+      return qualified ? `(${conditionOf(qualified, form)})` : comparisonOf(node, form);
+    }
   }
 }
 

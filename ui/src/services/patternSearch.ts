@@ -4,5 +4,7 @@ import { quoteIfNeeded } from "../query/syntax";
 /** The log search for the records of a pattern, in one service or, if `service` is empty, in all. */
 export function patternSearch(template: string, service = ""): string {
   const condition = patternCondition(template);
-  return service === "" ? condition : `service:${quoteIfNeeded(service)} ${condition}`;
+  return service === ""
+    ? condition
+    : `service:${quoteIfNeeded(service, service.startsWith("/"))} ${condition}`;
 }

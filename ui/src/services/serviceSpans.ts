@@ -10,6 +10,11 @@ export function isJob({ requestKinds }: Pick<RequestSpans, "requestKinds">): boo
   return !requestKinds.some((kind) => kind === "server" || kind === "consumer");
 }
 
+/** The namesakes that a plain name stands for, such as `shop/api` and `billing/api` for `api`. */
+export function namesakesOf(service: string, names: readonly string[]): string[] {
+  return names.includes(service) ? [] : names.filter((name) => name.endsWith(`/${service}`));
+}
+
 /** The TraceQL condition for a service's spans, or only for its requests if they are given. */
 export function serviceCondition(service: string, requests?: RequestSpans): string {
   const own = spanCondition(`service:${quoteIfNeeded(service, service === "")}`, "short");

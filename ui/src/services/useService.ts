@@ -15,6 +15,7 @@ import { compare, type Compared } from "./comparison";
 import { together } from "./durations";
 import { heatOf, steppedToEnd, type Stepped } from "./steps";
 import { operationId } from "./useHealth";
+import { namesakesOf } from "./serviceSpans";
 import { serviceFiguresQuery } from "./useServiceFigures";
 import { baselineQuery } from "./useServices";
 
@@ -62,7 +63,13 @@ export function useService(
         getServiceFigures(session.http, { service, range: changes.baseline }, signal),
         operationsIn(changes.baseline),
       ]);
-      const own = all.services.find((one) => one.name === service);
+      const names = all.services.map((one) => one.name);
+      const namesakes = namesakesOf(service, names);
+      const own =
+        namesakes.length > 0
+          ? (await getServiceFigures(session.http, { service, range: session.range }, signal))
+              .service
+          : all.services.find((one) => one.name === service);
       const total = (whole: typeof own, { operations }: typeof now) =>
         operation === undefined
           ? together(whole ? [whole.requests] : [])
@@ -76,6 +83,7 @@ export function useService(
           changes.coverage,
         ),
         figures: own,
+        namesakes,
         operations: now.operations.map((one): OperationRow => {
           const baseline = totalOf(earlier.get(operationId(one)) ?? []);
           const compared = compare(service, totalOf([one]), baseline, changes.coverage);

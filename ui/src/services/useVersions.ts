@@ -21,19 +21,30 @@ export function useVersions() {
   return useQuery({
     queryKey: ["versions", ...listKey],
     queryFn: async ({ signal }) => {
-      const { spanCount } = await included(
+      const { spanCount, services } = await included(
         signal,
         queries.fetchQuery(serviceFiguresQuery(session)),
       );
       const stepNanos = heatStep(range);
+      const qualified = new Set(
+        services.map(({ name }) => name).filter((name) => name.includes("/")),
+      );
+      const query =
+        qualified.size > 0
+          ? VERSIONS_QUERY.replace(") > 0", ", resource.service.namespace) > 0")
+          : VERSIONS_QUERY;
       const counted =
         spanCount > SCANNED_SPANS_MAX ? await countedVersions(http, range, signal) : [];
       // Span metrics may be disabled.
-      const series =
+      const found =
         counted.length > 0
           ? counted
-          : (await querySpanSeries(http, { range, query: VERSIONS_QUERY, stepNanos }, signal))
-              .series;
+          : (await querySpanSeries(http, { range, query, stepNanos }, signal)).series;
+      const series = found.map((one) => {
+        const [service, version, namespace] = one.labels;
+        const text = `${one.labels.length > 2 && namespace.type === "str" ? namespace.text : ""}/${service.text}`;
+        return qualified.has(text) ? { ...one, labels: [{ ...service, text }, version] } : one;
+      });
       return { deploys: deploysOf(series, stepNanos), current: currentVersions(series) };
     },
     structuralSharing: false,

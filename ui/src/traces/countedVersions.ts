@@ -15,16 +15,16 @@ export async function countedVersions(
   signal?: AbortSignal,
 ): Promise<SpanSeries[]> {
   const grid = gridOf(range, Math.max(SPAN_METRICS_STEP, heatStep(range)));
-  const query = `sum by (service, service_version) (increase(traces_spanmetrics_versions_total{service_version!=""}[${grid.stepNanos / SECOND}s]))`;
+  const query = `sum by (service, service_version, service_namespace) (increase(traces_spanmetrics_versions_total{service_version!=""}[${grid.stepNanos / SECOND}s]))`;
   const frame = await queryMetrics(http, query, grid, signal);
   return frame.labels.map((labels, series) => {
     const steps = [...valuesOf(frame, series).entries()].filter(([, count]) => count > 0);
     return {
-      labels: ["service", "service_version"].map((key) => ({
-        key,
-        type: "str",
-        text: labels[key] ?? "",
-      })),
+      labels: [
+        "service",
+        "service_version",
+        ...(labels.service_namespace ? ["service_namespace"] : []),
+      ].map((key) => ({ key, type: "str", text: labels[key] ?? "" })),
       times: steps.map(([step]) => unixNanos(grid.start + BigInt(step) * BigInt(grid.stepNanos))),
       values: steps.map(([, count]) => count),
       exemplars: [],

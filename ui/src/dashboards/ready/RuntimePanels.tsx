@@ -33,7 +33,9 @@ export default function RuntimePanels({
 }) {
   const { http, range, key } = useSession();
   // A job is the service's name, behind its namespace if it has one.
-  const job = `(.*/)?${escapeRegex(service)}`;
+  const job = service.startsWith("/")
+    ? escapeRegex(service.slice(1))
+    : `(.*/)?${escapeRegex(service)}`;
   const selector = `{job=~${JSON.stringify(job)}}`;
   const metrics = useMetricNames({ selector }).data;
   const found = useMemo(

@@ -77,11 +77,12 @@ public final class HostApi implements BindableService {
     placements
         .at(call, range.end, request.getEnvironment(), warnings)
         .forEach(inventory::addService);
+    String service = call.scope().services().names().get().idOf(request.getService()).name();
     List<HostEntry> matching =
         (request.getPods() ? inventory.pods() : inventory.hosts())
             .stream()
                 .filter(entry -> entry.contains(request.getContains()))
-                .filter(entry -> request.getService().isEmpty() || entry.runs(request.getService()))
+                .filter(entry -> request.getService().isEmpty() || entry.runs(service))
                 .toList();
     metrics.addUsage(matching, range.end);
     List<HostEntry> listed = matching.stream().sorted(order).limit(limit).toList();

@@ -9,6 +9,7 @@ import io.heliograph.query.call.ApiErrors;
 import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.file.StorageException;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -52,7 +53,15 @@ public final class Notes {
   }
 
   private List<StoredNote> find(TenantScope scope, ListNotesRequest request) {
-    Set<String> services = Set.copyOf(request.getServicesList());
+    Set<String> services = new HashSet<>(request.getServicesList());
+    for (String name : request.getServicesList()) {
+      scope
+          .services()
+          .names()
+          .get()
+          .find(name)
+          .forEach(id -> services.addAll(List.of(id.name(), id.qualified())));
+    }
     return store
         .notes(scope.tenant())
         .flatMap(version -> StoredNote.of(version).stream())
