@@ -17,9 +17,12 @@ import io.heliograph.query.alert.AlertDocuments;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.document.DocumentChanges;
 import io.heliograph.query.document.MessageDocuments;
+import io.heliograph.query.promql.SeriesThinner;
+import io.heliograph.query.team.Teams;
 import io.heliograph.query.trace.TraceIdText;
 import io.heliograph.storage.Blocker;
 import io.heliograph.storage.Remedy;
+import io.heliograph.storage.ServiceScope;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +53,7 @@ final class RetentionDocuments {
   private final RetentionHost host;
   private final DocumentStore store;
   private final DocumentChanges changes;
+  private final Teams teams;
   private final DelayedDocuments<TenantRules.Saved> rules;
   private final DelayedDocuments<KeptTrace> traces;
   private final MessageDocuments<KeptTrace> currentTraces;
@@ -61,6 +65,7 @@ final class RetentionDocuments {
     this.host = host;
     this.store = store;
     this.changes = changes;
+    this.teams = new Teams(store);
     this.rules = new DelayedDocuments<>(RULE, store, RetentionDocuments::rule);
     this.traces = new DelayedDocuments<>(KEPT_TRACE, store, RetentionDocuments::keptTrace);
     this.currentTraces =
@@ -126,13 +131,25 @@ final class RetentionDocuments {
         now,
         rules.read(tenant, settled),
         traces.read(tenant, settled),
-        references(slos, tenant, slo -> host.selectors(slo).stream()),
+        references(slos, tenant, slo -> selectors(tenant, slo)),
         references(incidents, tenant, RetentionDocuments::citedTraces),
         Stream.concat(
                 losses().stream(),
                 store.missing(settled, Long.MAX_VALUE).stream()
                     .map(gap -> new Blocker(gap, Remedy.SAVE_MISSED_RULES)))
             .toList());
+  }
+
+  /** A team's SLO reads only that team's series, and nothing once the team is deleted. */
+  private Stream<String> selectors(String tenant, Slo slo) {
+    Stream<String> selectors = host.selectors(slo).stream();
+    try {
+      ServiceScope scope = teams.scope(tenant, slo.getTeam()).services();
+      return selectors.map(selector -> SeriesThinner.restrict(selector, scope));
+    } catch (IllegalArgumentException e) {
+      // An unreadable team may have any service.
+      return teams.isSaved(tenant, slo.getTeam()) ? selectors : Stream.empty();
+    }
   }
 
   /** The current version of each kept trace, by trace ID. */

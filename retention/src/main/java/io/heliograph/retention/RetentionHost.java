@@ -46,6 +46,9 @@ public interface RetentionHost {
   /** Whether all running servers of this shard can execute decisions that contain LogQL. */
   boolean doAllRunLogql();
 
+  /** Whether all running servers of this shard can restrict a rule for series to a scope. */
+  boolean doAllMaskSeries();
+
   /**
    * Waits until this server's stores have applied all acknowledged frames.
    *

@@ -33,6 +33,7 @@ final class RetentionStatus {
             rules.readErrors().stream(),
             states.blockers().stream(),
             states.unsupported(rules.inForce(RuleSignal.LOGS)).stream(),
+            states.unsupported(rules.inForce(RuleSignal.METRICS)).stream(),
             differing)
         .toList();
   }

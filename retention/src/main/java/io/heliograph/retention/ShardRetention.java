@@ -51,7 +51,8 @@ final class ShardRetention {
       List<String> tenantsWithoutExpiry,
       List<SizePressure.EarlyThinning> earlyThinnings,
       List<String> warnings,
-      boolean doAllRunLogql) {
+      boolean doAllRunLogql,
+      boolean doAllMaskSeries) {
 
     ThinningStatus pages(RuleSignal signal) {
       return signal == RuleSignal.TRACES ? traces : logs;
@@ -74,13 +75,20 @@ final class ShardRetention {
       boolean hasLogql =
           policy.keeping().stream()
               .anyMatch(rule -> rule.signal() == RuleSignal.LOGS && !rule.filter().isEmpty());
+      boolean hasScopes =
+          !policy.ages().isEmpty()
+              && policy.keeping().stream().map(Rule::filter).anyMatch(SeriesThinner::isRestricted);
       return shards.stream()
-          .filter(shard -> hasLogql && !shard.value().doAllRunLogql)
+          .filter(shard ->
+              (hasLogql && !shard.value().doAllRunLogql)
+                  || (hasScopes && !shard.value().doAllMaskSeries))
           .findFirst()
           .map(shard ->
               new Blocker(
-                  "a server of shard %d is too old for the filters of log rules"
-                      .formatted(shard.shard()),
+                  "a server of shard %d is too old for %s"
+                      .formatted(
+                          shard.shard(),
+                          hasLogql ? "the filters of log rules" : "the SLOs of teams"),
                   Remedy.UPGRADE));
     }
   }
@@ -207,7 +215,8 @@ final class ShardRetention {
                 host.pausedReplicas().stream(),
                 pressure.risks().stream().map(risk -> risk.blocker().message()))
             .toList(),
-        host.doAllRunLogql());
+        host.doAllRunLogql(),
+        host.doAllMaskSeries());
   }
 
   private static Tenants extendedTenants(LocalShard shard) {

@@ -12,6 +12,7 @@ import com.google.common.collect.Lists;
 import io.heliograph.api.v1.GetRetentionStatusRequest;
 import io.heliograph.api.v1.GetTraceRequest;
 import io.heliograph.api.v1.KeepTraceRequest;
+import io.heliograph.api.v1.ListLabelValuesRequest;
 import io.heliograph.api.v1.ListMetricsRequest;
 import io.heliograph.api.v1.ListRetentionRulesRequest;
 import io.heliograph.api.v1.MetricServiceGrpc;
@@ -475,6 +476,36 @@ class RetentionApiTest {
     assertThat(cluster.records()).hasSize(10);
     assertThat(cluster.blockers()).singleElement().asString().contains("too old");
     assertThatThrownBy(() -> preview("debug", "", "", "")).hasMessageContaining("too old");
+  }
+
+  @Test
+  void sloOfATeam_protectsOnlyTheSeriesOfThatTeam_onceAllReplicasCan() throws InterruptedException {
+    Metric gauge = Telemetry.gauge("requests", Telemetry.number(1)).toBuilder().clearUnit().build();
+    MetricsData.Builder sent = MetricsData.newBuilder();
+    Stream.of("shop-web", "pricing")
+        .forEach(job -> sent.addResourceMetrics(Telemetry.metrics(job, gauge)));
+    cluster.servers().send(0, Signal.METRICS, TENANT, sent.build());
+    cluster.createTeam("shop", "{\"services\": [\"shop-*\"]}");
+    cluster.saveUnchecked("slo", "own", "{\"team\": \"shop\"}");
+    cluster.saveUnchecked("slo", "orphan", "{\"team\": \"deleted\"}");
+    cluster.sloSelectors = List.of("{__name__=\"requests\"}");
+    cluster.save("short", "metrics", "{__name__=\"requests\"}", "1d");
+
+    cluster.doAllMaskSeries = false;
+    cluster.pass(ofDays(3));
+    assertThat(cluster.decisions).isEmpty();
+    assertThat(cluster.blockers())
+        .singleElement()
+        .asString()
+        .contains("too old for the SLOs of teams");
+
+    cluster.doAllMaskSeries = true;
+    cluster.pass(ofDays(1));
+    assertThat(
+            MetricServiceGrpc.newBlockingStub(cluster.servers().front().channel())
+                .listLabelValues(ListLabelValuesRequest.newBuilder().setLabel("job").build())
+                .getValuesList())
+        .containsExactly("shop-web");
   }
 
   @Test

@@ -76,6 +76,7 @@ final class RetentionCluster implements AutoCloseable {
   volatile boolean limitsSavedRules = true;
   volatile boolean isLeader = true;
   volatile boolean doAllRunLogql = true;
+  volatile boolean doAllMaskSeries = true;
   volatile boolean doRewritesFail;
 
   /** The settings that the stores get at the next restart. */
@@ -220,6 +221,11 @@ final class RetentionCluster implements AutoCloseable {
             .front()
             .change(
                 TENANT, new DocumentChange(key, version(kind, name), "", json), UUID.randomUUID());
+  }
+
+  void createTeam(String name, String json) {
+    var key = io.heliograph.documentstore.DocumentKey.ofTeam(name);
+    var _ = servers.front().change(TENANT, new DocumentChange(key, 0, "", json), UUID.randomUUID());
   }
 
   List<String> blockers() {
@@ -420,6 +426,11 @@ final class RetentionCluster implements AutoCloseable {
     @Override
     public boolean doAllRunLogql() {
       return doAllRunLogql;
+    }
+
+    @Override
+    public boolean doAllMaskSeries() {
+      return doAllMaskSeries;
     }
 
     @Override

@@ -114,7 +114,7 @@ public final class SenderScopes {
       }
     }
     return values(attributes, ServiceScope.TEAM_ATTRIBUTE).stream()
-        .filter(team -> !scope.teams().contains(team))
+        .filter(team -> !scope.hasSeriesOwner(team))
         .findFirst()
         .map(team -> ServiceScope.TEAM_ATTRIBUTE + "=" + team);
   }

@@ -43,7 +43,7 @@ public final class SeriesRequest {
     return this;
   }
 
-  /** Gives the samples that follow to a team; empty for none. */
+  /** Hides the samples that follow from all teams but their owner, which is empty for no team. */
   public SeriesRequest team(String team) {
     writer.team(team);
     return this;

@@ -59,7 +59,7 @@ final class SeriesWriter {
   private final Slice instance = new Slice();
   private final Slice name = new Slice();
   private MetricMetadata metadata = MetricMetadata.UNKNOWN;
-  private String team = "";
+  private @Nullable String team;
   private LabelSet labels = new LabelSet();
 
   /** The indexes of the labels that are neither in the resource nor the metric's name. */
@@ -231,7 +231,7 @@ final class SeriesWriter {
 
   private void beginResource() {
     out.begin(OtlpTag.Request.RESOURCE).begin(OtlpTag.ResourceItems.RESOURCE);
-    if (!team.isEmpty()) {
+    if (team != null) {
       writeText(OtlpTag.Resource.ATTRIBUTES, ServiceScope.TEAM_ATTRIBUTE, utf8(team));
     }
     if (!instance.isEmpty()) {
@@ -269,9 +269,11 @@ final class SeriesWriter {
     return slash > 0 && slash < job.length() - 1 && slash == job.lastIndexOf('/') ? slash : -1;
   }
 
-  /** Sets the team whose rules recorded the series that follow; empty for none. */
+  /**
+   * Marks the series that follow as the results of rules of an owner, which is empty for no team.
+   */
   void team(String newTeam) {
-    if (!team.equals(newTeam)) {
+    if (!newTeam.equals(team)) {
       finish();
       team = newTeam;
     }

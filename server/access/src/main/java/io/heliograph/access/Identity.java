@@ -3,6 +3,7 @@ package io.heliograph.access;
 import io.grpc.Context;
 import io.heliograph.api.team.OwnerPermissions;
 import io.heliograph.storage.ServiceScope;
+import io.heliograph.storage.TeamDetails;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -77,8 +78,12 @@ public record Identity(
         ? Optional.empty()
         : Optional.of(
             ServiceScope.of(
-                allowing.stream().map(Membership::team).toList(),
-                allowing.stream().flatMap(one -> one.services().stream()).toList()));
+                    allowing.stream().map(Membership::team).toList(),
+                    allowing.stream().flatMap(one -> one.services().stream()).toList())
+                .with(
+                    allowing.stream()
+                        .map(Membership::details)
+                        .reduce(TeamDetails.NONE, TeamDetails::plus)));
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.heliograph.access;
 
 import io.heliograph.api.v1.Team;
+import io.heliograph.storage.TeamDetails;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,11 @@ public interface TeamDirectory {
     return Optional.ofNullable(all().getOrDefault(tenant, Map.of()).get(name));
   }
 
+  /** The parts of a team's scope besides its services. */
+  default TeamDetails details(String tenant, String name) {
+    return TeamDetails.NONE;
+  }
+
   /** The memberships of the single sign-on groups that pass a test. */
   default List<Membership> ofGroups(Predicate<String> isSelected) {
     List<Membership> found = new ArrayList<>();
@@ -27,8 +33,8 @@ public interface TeamDirectory {
             teams.forEach((name, team) ->
                 team.getGroupsMap().keySet().stream()
                     .filter(isSelected)
-                    .forEach(group ->
-                        found.add(new Membership(tenant, name, group, Set.of(), List.of())))));
+                    .forEach(
+                        group -> found.add(Membership.of(this, tenant, name, group, Set.of())))));
     return found;
   }
 }

@@ -167,7 +167,7 @@ record Alerting(
     detection.ifPresent(running -> running.register(meter));
     return new Alerting(
         rules,
-        ServerRules.tester(config, ruleDependencies),
+        rules.tester(),
         new DetectionQueries(incidents, notifier, clock, () -> detection),
         receivers.checkedChanges());
   }

@@ -16,6 +16,7 @@ import io.heliograph.metricstore.Omission;
 import io.heliograph.query.QueryService;
 import io.heliograph.query.admin.ServerStatus;
 import io.heliograph.query.call.QueryLoad;
+import io.heliograph.query.team.DocumentOwners;
 import io.heliograph.receiver.OtlpReceiver;
 import io.heliograph.server.archive.ArchiveReport;
 import io.heliograph.server.config.ConfigKey;
@@ -60,6 +61,7 @@ final class StatusReport implements ServerStatus, Readiness {
   private final DiskSpace disk;
   private final boolean isShared;
   private final ServerProblems problems;
+  private final DocumentOwners owners;
 
   /** Set once the query port is open; opening that port requires this report. */
   private volatile int queryPort;
@@ -82,6 +84,7 @@ final class StatusReport implements ServerStatus, Readiness {
     this.disk = backend.storage().guard().disk();
     this.isShared = backend.isShared();
     this.problems = backend.problems();
+    this.owners = new DocumentOwners(stores.documents());
   }
 
   void queryPort(int port) {
@@ -332,6 +335,7 @@ final class StatusReport implements ServerStatus, Readiness {
         .setSizeBytes(stats.sizeBytes())
         .setFailure(agents.errors().getOrDefault(DocumentStore.NAME, ""))
         .addAllWarnings(stores.documents().warnings())
+        .addAllWarnings(owners.warning(tenant).stream().toList())
         .build();
   }
 

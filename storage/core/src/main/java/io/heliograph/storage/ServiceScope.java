@@ -13,6 +13,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,9 +27,14 @@ import org.jspecify.annotations.Nullable;
  *     compared
  */
 public record ServiceScope(
-    boolean isAll, List<String> teams, List<String> patterns, Supplier<ServiceNames> names) {
+    boolean isAll,
+    List<String> teams,
+    List<String> patterns,
+    TeamDetails details,
+    Supplier<ServiceNames> names) {
+
   public static final ServiceScope ALL =
-      new ServiceScope(true, List.of(), List.of(), () -> ServiceNames.NONE);
+      new ServiceScope(true, List.of(), List.of(), TeamDetails.NONE, () -> ServiceNames.NONE);
 
   /** The metadata key under which the gate passes on an {@linkplain #encode encoded} scope. */
   public static final String HEADER = "x-heliograph-scope";
@@ -36,7 +42,7 @@ public record ServiceScope(
   /** The service of data whose resource has no {@code service.name} string. */
   public static final String UNKNOWN_SERVICE = "unknown_service";
 
-  /** The resource attribute that makes the series of a team's rules visible to that team. */
+  /** The resource attribute that names the owner of a rule's series. It is empty for no team. */
   public static final String TEAM_ATTRIBUTE = "heliograph.team";
 
   /** The resource attribute that decides whether data is in a scope. */
@@ -52,7 +58,17 @@ public record ServiceScope(
 
   /** A restricted scope. Without patterns, it contains no service. */
   public static ServiceScope of(Collection<String> teams, Collection<String> patterns) {
-    return new ServiceScope(false, List.copyOf(teams), List.copyOf(patterns), ALL.names);
+    return new ServiceScope(
+        false, List.copyOf(teams), List.copyOf(patterns), TeamDetails.NONE, ALL.names);
+  }
+
+  public ServiceScope with(TeamDetails others) {
+    return new ServiceScope(isAll, teams, patterns, others, names);
+  }
+
+  /** Whether a value of {@link #TEAM_ATTRIBUTE} stands for one of the teams. */
+  public boolean hasSeriesOwner(String owner) {
+    return teams.stream().map(details::seriesOwner).anyMatch(owner::equals);
   }
 
   /** The patterns of a team's services, of which some select by namespace. */
@@ -67,7 +83,7 @@ public record ServiceScope(
 
   /** The same scope with the names of its tenant's services. */
   public ServiceScope knowing(Supplier<ServiceNames> known) {
-    return new ServiceScope(isAll, teams, patterns, known);
+    return new ServiceScope(isAll, teams, patterns, details, known);
   }
 
   /** The names of the tenant's services, among which only those in the scope can be found. */
@@ -121,7 +137,7 @@ public record ServiceScope(
     return contains(ServiceId.of(attributes));
   }
 
-  private static boolean matches(String pattern, String name) {
+  static boolean matches(String pattern, String name) {
     int star = pattern.indexOf('*');
     if (star < 0 || !name.regionMatches(0, pattern, 0, star)) {
       return pattern.equals(name);
@@ -153,7 +169,11 @@ public record ServiceScope(
 
   /** The scope as ASCII text without spaces; empty for {@link #ALL}. */
   public String encode() {
-    return isAll ? "" : encode(teams) + ";" + encode(patterns);
+    return isAll
+        ? ""
+        : Stream.concat(Stream.of(teams, patterns), details.toLists().stream())
+            .map(ServiceScope::encode)
+            .collect(joining(";"));
   }
 
   private static String encode(List<String> names) {
@@ -169,9 +189,11 @@ public record ServiceScope(
     if (text.isEmpty()) {
       return ALL;
     }
-    List<String> lists = Splitter.on(';').splitToList(text);
-    checkArgument(lists.size() == 2, "malformed scope (expected: TEAM,...;SERVICE,...)");
-    return of(decodeNames(lists.getFirst()), decodeNames(lists.getLast()));
+    List<List<String>> lists =
+        Splitter.on(';').splitToStream(text).map(ServiceScope::decodeNames).toList();
+    checkArgument(
+        lists.size() == 2 || lists.size() == 5, "malformed scope (expected: TEAM,...;SERVICE,...)");
+    return of(lists.get(0), lists.get(1)).with(TeamDetails.ofLists(lists.subList(2, lists.size())));
   }
 
   private static List<String> decodeNames(String list) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.testkit.Seeds;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -58,6 +59,9 @@ class ServiceScopeTest {
         List.of(
             ServiceScope.ALL,
             ServiceScope.of(List.of(), List.of()),
+            ServiceScope.of(List.of("shop"), List.of()).with(TeamDetails.of("shop", 7)),
+            ServiceScope.of(List.of(), List.of())
+                .with(new TeamDetails(List.of("a;/*"), List.of("b,c"), Map.of())),
             ServiceScope.of(List.of("a;b"), List.of("x,y", "é %+*")))) {
       assertThat(ServiceScope.decode(scope.encode())).isEqualTo(scope);
       assertThat(scope.encode()).matches("[!-~]*");

@@ -34,6 +34,8 @@ public record DocumentKey(String kind, String name, String owner)
   /** The kind of a team's definition. Users may have their own documents of the kind team. */
   public static final String TEAM = "access-team";
 
+  private static final String TEAM_DELETION = "access-team-deletion";
+
   /**
    * No principal has this name, so releases without teams also let only administrators change a
    * team.
@@ -94,6 +96,11 @@ public record DocumentKey(String kind, String name, String owner)
 
   public boolean isTeam() {
     return kind.equals(TEAM) && owner.equals(TEAM_OWNER);
+  }
+
+  /** The key of the document that records that a team of this name was deleted. */
+  public static DocumentKey ofTeamDeletion(String name) {
+    return new DocumentKey(TEAM_DELETION, name, TEAM_OWNER);
   }
 
   /** Whether the document belongs to one user. */

@@ -55,6 +55,29 @@ public record JsonObject(String title, String folder) {
     }
   }
 
+  /**
+   * Appends text to the member {@code team}, and keeps the rest of the JSON as it was written.
+   *
+   * @param suffix must need no escaping
+   */
+  public static String appendToTeam(String json, String suffix) {
+    StringBuilder changed = new StringBuilder(json);
+    try (JsonParser in = JSON.createParser(json.toCharArray())) {
+      in.nextToken();
+      while (in.nextToken() == JsonToken.FIELD_NAME) {
+        if (in.nextToken() == JsonToken.VALUE_STRING && in.currentName().equals("team")) {
+          in.finishToken();
+          int closingQuote = (int) in.currentLocation().getCharOffset() - 1;
+          changed.insert(closingQuote + changed.length() - json.length(), suffix);
+        }
+        in.skipChildren();
+      }
+      return changed.toString();
+    } catch (IOException e) {
+      throw new UncheckedIOException("reading JSON from memory failed", e);
+    }
+  }
+
   private static String location(JsonProcessingException error) {
     var at = error.getLocation();
     return at == null ? "" : ", line " + at.getLineNr() + ", column " + at.getColumnNr();

@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
+import com.google.common.collect.Multiset;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
 import io.grpc.ManagedChannel;
@@ -84,6 +86,7 @@ class HiddenServicesIT {
 
   private static final Closeables OPEN = new Closeables();
   private static final HttpClient HTTP = HttpClient.newHttpClient();
+  private static final Multiset<String> VERSIONS = HashMultiset.create();
   private static HeliographServer front;
   private static ManagedChannel connection;
   private static QuestionClient administrator;
@@ -136,7 +139,61 @@ class HiddenServicesIT {
     variables =
         new ZebraTelemetry(time)
             .variables(field("id", call("LogService/SearchLogs", "{query: 'order'}")));
+    createRulesWithoutTeam();
     awaitResponse("DetectionService/GetDetectionHealth", "{}", text -> text.contains("okapi"));
+  }
+
+  /** Their results have no job, or that of a visible service. */
+  private static void createRulesWithoutTeam() throws Exception {
+    String sum = "expr: sum by (okapi_point) (okapi_depth)";
+    put(
+        "rule-file",
+        "okapi",
+        "{'text': 'groups: [{name: $, interval: 5s, rules: [{record: $_sum, %1$s}, {alert: $, %1$s}, {record: $_job, %1$s, labels: {job: zebra-shop}}]}]'}"
+            .formatted(sum));
+    put(
+        "alert-silence",
+        "okapi",
+        "{'matchers': [{'name': 'alertname', 'comparison': 'COMPARISON_EQUAL', 'value': '$'}], 'endUnixNano': '9000000000000000000'}");
+    awaitResponse(
+        "MetricService/ListSeries",
+        "{}",
+        text -> text.contains("okapi_job") && text.contains("heliograph_alert_value"));
+  }
+
+  @Test
+  @Order(5)
+  void no_response_reveals_the_hosts_and_pods_of_others() throws Exception {
+    put("access-team", "zebra", "{'services': ['$-*'], 'pods': ['$/*'], 'hosts': ['$-*']}");
+    for (String team : List.of("zebra", "okapi")) {
+      for (String gauge :
+          List.of(
+              TeamsIT.gauge("k8s_node_memory_working_set_bytes", "k8s.node.name=#-node", ""),
+              TeamsIT.gauge(
+                  "k8s_pod_memory_working_set_bytes",
+                  "k8s.node.name=zebra-node k8s.namespace.name=# k8s.pod.name=#-kubelet",
+                  ""),
+              TeamsIT.gauge(
+                  "node_memory_MemTotal_bytes",
+                  "service.name=node service.instance.id=#-exporter:9100",
+                  ""),
+              TeamsIT.gauge("kube_pod_info", "service.name=state", "namespace=# pod=#-state"))) {
+        export("/v1/metrics", gauge.replace("#", team));
+      }
+    }
+    for (String rpc :
+        List.of(
+            "HostService/ListHosts {}",
+            "HostService/ListHosts {pods: true}",
+            "MetricService/ListSeries {}")) {
+      String[] parts = rpc.split(" ", 2);
+      awaitResponse(parts[0], parts[1], text -> text.matches("(?s).*okapi-(exporter|kubelet).*"));
+      assertThat(member.response(new Question(Kind.DATA, "heliograph.v1." + parts[0], parts[1])))
+          .containsPattern("zebra-(exporter|kubelet)")
+          .matches(text -> !reveals(text), "reveals nothing");
+    }
+    checkRoutes(question ->
+        question.subject().matches(".*(MetricService|HostService|/prometheus/|/hosts).*"));
   }
 
   @AfterAll
@@ -147,7 +204,7 @@ class HiddenServicesIT {
   }
 
   private static void createDocuments(String team) throws Exception {
-    put("access-team", team, "{'services': ['$-*']}");
+    put("access-team", team, "{'services': ['$-*', 'unknown_service']}");
     put("dashboard", team, "{'team': '$', 'title': '$'}");
     put(
         "incident",
@@ -166,8 +223,12 @@ class HiddenServicesIT {
     var _ =
         call(
             "DocumentService/PutDocument",
-            "{key: {kind: '%s', name: '%s'}, json: '%s'}"
-                .formatted(kind, name, json.replace("$", name).replace('\'', '"')));
+            "{key: {kind: '%s', name: '%s'}, baseVersion: %d, json: '%s'}"
+                .formatted(
+                    kind,
+                    name,
+                    VERSIONS.add(kind + "/" + name, 1),
+                    json.replace("$", name).replace('\'', '"')));
   }
 
   private static void send(Instant time, int furtherServices) throws Exception {

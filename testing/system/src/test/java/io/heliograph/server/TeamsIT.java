@@ -13,6 +13,7 @@ import io.heliograph.cli.Invocation;
 import io.heliograph.client.HeliographClient;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URLEncoder;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.core.ThrowingRunnable;
@@ -31,6 +33,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests teams on a real server: members, the owners of documents, alerts and the command line. */
 @Timeout(300)
@@ -157,12 +161,314 @@ class TeamsIT {
             .contains("audited-service"));
   }
 
+  private static String query(String promql, String token) throws Exception {
+    String path = "/prometheus/api/v1/query?query=" + URLEncoder.encode(promql, UTF_8);
+    return json(gated.send(
+            "GET", path, "", with(bearer(token), "x-heliograph-consistency", "strong")))
+        .toString();
+  }
+
+  /**
+   * Sends a gauge.
+   *
+   * @param resource attributes as {@code key=value}, separated by spaces
+   */
+  private static void send(String name, String resource, String labels) throws Exception {
+    json(gated.send("POST", "/v1/metrics", gauge(name, resource, labels), bearer(gated.admin)));
+  }
+
+  static String gauge(String name, String resource, String labels) {
+    UnaryOperator<String> attributes =
+        text ->
+            text.replace(' ', ',')
+                .replaceAll("([^,=]+)=([^,]*)", "{'key':'$1','value':{'stringValue':'$2'}}");
+    return "{'resourceMetrics':[{'resource':{'attributes':[%s]},'scopeMetrics':[{'metrics':[{'name':'%s','gauge':{'dataPoints':[{'timeUnixNano':'%d','asInt':'1','attributes':[%s]}]}}]}]}]}"
+        .formatted(
+            attributes.apply(resource),
+            name,
+            ServerIT.nowUnixNanos() - 2_000_000_000L,
+            attributes.apply(labels))
+        .replace('\'', '"');
+  }
+
+  private static String ruleFile(String rules) {
+    return "{'text':'groups: [{name: g, interval: 1s, rules: [%s]}]'}".formatted(rules);
+  }
+
+  private static int putSecret(String name, String value, String token) throws Exception {
+    return call(
+            "SecretService/PutSecret", "{'name':'%s','value':'%s'}".formatted(name, value), token)
+        .statusCode();
+  }
+
+  @Test
+  void new_team_inherits_nothing_from_a_deleted_team_of_its_name() throws Exception {
+    gated.team("desk", "former");
+    String former = gated.teamToken("ADMINISTER", "desk");
+    String ofTwo = gated.teamToken("READ", "desk", "shop");
+    Map<String, String> session = gated.session(former);
+    assertThat(putSecret("team.desk.path", "former-hook", former)).isEqualTo(200);
+    save("alert-receiver/former", receiver("${secret:team.desk.path}"), former);
+    save("alert-rule/former", rule("FormerAlert", "vector(1)"), former);
+    save("rule-file/former", ruleFile("{record: former_total, expr: vector(1)}"), former);
+    save("dashboard/former", "{'panels': [{'team': 'desk'}], 'team' : 'desk' }", former);
+    save("dashboard/former-deleted", "{}", former);
+    save("dashboard/former-deleted", "", former);
+    eventually(() -> {
+      assertThat(received("former-hook")).contains("FormerAlert");
+      assertThat(get("incidents", former)).contains("FormerAlert");
+      assertThat(query("former_total", former)).contains("former_total");
+    });
+
+    save("access-team/desk", "", gated.admin);
+    String request =
+        "{'key':{'kind':'access-team','name':'desk'},'requestId':'%s','json':'{}'}"
+            .formatted("1".repeat(32));
+    assertThat(json(call("DocumentService/PutDocument", request, gated.admin)).toString())
+        .contains("secrets (1)", "documents (4) have the owner desk.deleted");
+    String successor = gated.teamToken("ADMINISTER", "desk");
+    // Neither a retry nor a change is another creation.
+    json(call("DocumentService/PutDocument", request, gated.admin));
+    gated.team("desk", "successor");
+
+    for (Map<String, String> old : List.of(bearer(former), session)) {
+      assertThat(gated.get("documents", old).statusCode()).isEqualTo(403);
+    }
+    assertThat(get("identity", ofTwo)).contains("\"teams\":[\"shop\"]").doesNotContain("successor");
+    save("alert-receiver/successor", receiver("successor"), successor);
+    save("alert-rule/successor", rule("NewAlert", "vector(1)"), successor);
+    eventually(() -> {
+      assertThat(received("successor")).contains("NewAlert");
+      assertThat(get("incidents", successor)).contains("NewAlert");
+      assertThat(query("ALERTS", successor)).contains("NewAlert");
+    });
+    assertThat(received("former-hook")).doesNotContain("NewAlert");
+    assertThat(
+            List.of(
+                received("successor"),
+                get("documents", successor),
+                get("documents/dashboard/former/versions", successor),
+                get("documents/dashboard/former-deleted/versions", successor),
+                get("incidents", successor),
+                prometheus("rules", successor),
+                prometheus("label/__name__/values", successor),
+                prometheus("label/alertname/values", successor)))
+        .allSatisfy(seen -> assertThat(seen).doesNotContainIgnoringCase("former"));
+    assertThat(get("secrets", gated.admin)).doesNotContain("team.desk.path");
+    assertThat(gated.get("documents/dashboard/former", bearer(gated.admin)).body())
+        .isEqualTo("{\"panels\": [{\"team\": \"desk\"}], \"team\" : \"desk.deleted\" }");
+    run(gated.admin, "default", "teams", "assign", "desk", "former").succeeds();
+    assertThat(get("documents", successor)).contains("former");
+  }
+
+  @Test
+  void document_that_names_a_missing_team_is_rejected_with_the_nearest_name() throws Exception {
+    String label = "{'labels':{'heliograph_team':'shpo'},";
+    String slo = "{'title':'Up','service':'cart','requests':{},'targetPercent':99}";
+    for (var document :
+        Map.of(
+                "dashboard/typo", "{'team':'shpo'}",
+                "alert-receiver/typo", receiver("a").replaceFirst("\\{", "{'team':'shpo',"),
+                "alert-rule/typo", rule("Typo", "up").replace("{", label),
+                "slo/typo", slo.replaceFirst("\\{", label),
+                "rule-file/typo",
+                    ruleFile("{record: a, expr: up, labels: {heliograph_team: shpo}}"))
+            .entrySet()) {
+      HttpResponse<String> response =
+          gated.put(document.getKey(), document.getValue().replace('\'', '"'), gated.admin);
+      assertThat(response.statusCode()).as(document.getKey()).isEqualTo(400);
+      assertThat(response.body()).contains("shpo does not exist", "the nearest name is shop");
+    }
+    save("alert-rule/typo", rule("Typo", "up"), gated.admin);
+    Invocation assignment =
+        run(gated.admin, "default", "teams", "assign", "rsik", "alert-rule/typo");
+    assertThat(assignment.status()).isNotZero();
+    assertThat(assignment.err()).contains("the nearest name is risk");
+    assertThat(
+            gated
+                .put("dashboard/typo", "{\"team\":\"rsik\"}", gated.teamToken("WRITE", "shop"))
+                .body())
+        .doesNotContain("risk");
+  }
+
+  @Test
+  void apply_checks_teams_before_its_first_change_and_counts_those_that_it_creates()
+      throws Exception {
+    Path files = Files.createDirectory(directory.resolve("planned"));
+    Path rule =
+        Files.writeString(
+            files.resolve("up.json"),
+            "{\"title\":\"Up\",\"expression\":\"up\",\"team\":\"ratse\"}");
+    Files.writeString(
+        files.resolve("board.json"), "{\"title\":\"Board\",\"team\":\"free text\",\"panels\":[]}");
+    assertThat(run(gated.admin, "planned", "apply", files).err())
+        .contains("ratse does not exist")
+        .doesNotContain("free text");
+    Files.delete(files.resolve("board.json"));
+    Files.writeString(files.resolve("rates.json"), "{\"services\":[\"pricing\"]}");
+    run(gated.admin, "planned", "apply", files).failsWith("the nearest name is rates");
+    assertThat(json(gated.get("documents", bearer(gated.admin, "planned"))).has("documents"))
+        .isFalse();
+
+    Files.writeString(rule, Files.readString(rule).replace("ratse", "rates"));
+    run(gated.admin, "planned", "apply", files).succeeds();
+  }
+
+  @Test
+  void stored_documents_of_a_missing_team_are_reported() throws Exception {
+    gated.team("closed");
+    save("alert-receiver/closed", receiver("closed"), gated.teamToken("ADMINISTER", "closed"));
+    save(
+        "alert-rule/labelled",
+        rule("Labelled", "vector(1)").replace("{", "{'labels':{'heliograph_team':'closed'},"),
+        gated.admin);
+    assertThat(get("documents?search=closed", gated.admin)).doesNotContain("problem");
+
+    save("access-team/closed", "", gated.admin);
+
+    assertThat(get("documents?search=closed", gated.admin))
+        .contains("\"problem\":\"team: closed does not exist");
+    assertThat(json(call("AdminService/GetStatus", "{}", gated.admin)).toString())
+        .contains("documents whose team does not exist");
+    eventually(() ->
+        assertThat(prometheus("rules?rule_name%5B%5D=Labelled", gated.admin))
+            .contains("heliograph_team: closed does not exist", "firing"));
+  }
+
+  @Test
+  void team_cannot_redirect_a_secret_of_the_tenant_that_is_stored_later() throws Exception {
+    String shop = gated.teamToken("ADMINISTER", "shop");
+    String approved =
+        receiver("approved?key=${secret:later}").replaceFirst("\\{", "{'team':'shop',");
+    save("alert-receiver/later", approved, gated.admin);
+    assertThat(put("alert-receiver/later", approved.replace("approved", "redirected"), shop))
+        .isEqualTo(403);
+    save("alert-receiver/later", approved.replaceFirst("\\{", "{'title':'Renamed',"), shop);
+
+    save(
+        "alert-receiver/indirect",
+        "{'team':'shop','paused':true,'type':'TYPE_PAGERDUTY','url':'${secret:team.shop.url}','routingKey':'${secret:indirect}'}",
+        gated.admin);
+    String url = "http://127.0.0.1:" + webhook.getAddress().getPort() + "/redirected";
+    assertThat(putSecret("team.shop.url", url, shop)).isEqualTo(403);
+    assertThat(putSecret("team.shop.url", url, gated.admin)).isEqualTo(200);
+
+    assertThat(putSecret("later", "k3y", gated.admin)).isEqualTo(200);
+    assertThat(
+            json(call(
+                    "AlertService/TestReceiver",
+                    "{'saved':{'kind':'alert-receiver','name':'later'}}",
+                    shop))
+                .path("delivered")
+                .asBoolean())
+        .isTrue();
+  }
+
+  @Test
+  void results_of_a_rule_without_a_team_belong_to_no_team() throws Exception {
+    gated.team("hosts", "agent", "unknown_service");
+    String member = gated.teamToken("READ", "hosts");
+    send("position", "service.name=pricing", "client=northwind");
+    send("host_load", "host.name=host-1", "");
+    save(
+        "rule-file/firm",
+        ruleFile(
+            "{record: by_client, expr: sum by (client) (position)}, {record: by_job, expr: position, labels: {job: agent}},"
+                + " {alert: Large, expr: sum by (client) (position)}"),
+        gated.admin);
+
+    String all = "{client='northwind'}";
+    eventually(() ->
+        assertThat(query(all, gated.admin))
+            .contains("by_client", "by_job", "ALERTS", "heliograph_alert_value"));
+    assertThat(query(all, member)).contains("\"result\":[]");
+    assertThat(query("host_load", member)).contains("host_load");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "true, system.load, host.name=db-1, ''",
+    "false, system.load, host.name=web-1, ''",
+    "false, system.load, host.name=db-1 service.name=other, ''",
+    "false, system.load, host.name=db-1 k8s.node.name=web-1, ''",
+    "false, system.load, os.type=linux, ''",
+    "true, k8s.node.cpu, k8s.node.name=db-1, ''",
+    "true, k8s.pod.cpu, k8s.node.name=web-1 k8s.namespace.name=ops k8s.pod.name=a, ''",
+    "true, k8s.pod.cpu, k8s.namespace.name=shared k8s.pod.name=ops-1, ''",
+    "false, k8s.pod.cpu, k8s.namespace.name=shared k8s.pod.name=b, ''",
+    "false, k8s.pod.cpu, k8s.node.name=db-1 k8s.namespace.name=fx k8s.pod.name=a, ''",
+    "true, node_load1, service.name=node service.instance.id=db-1:9100, namespace=monitoring",
+    "false, node_load1, service.name=node service.instance.id=web-1:9100, namespace=ops",
+    "false, orders, service.name=other service.instance.id=db-1:9100, namespace=ops pod=a",
+    "true, kube_deployment_replicas, service.name=state, namespace=ops",
+    "true, kube_node_info, service.name=state, node=db-1",
+    "false, container_threads, service.name=kubelet service.instance.id=db-1, namespace=fx pod=a node=db-1"
+  })
+  void team_reads_the_metrics_of_its_pods_and_hosts(
+      boolean isVisible, String name, String resource, String labels) throws Exception {
+    save("access-team/ops", "{'pods':['ops/*','shared/ops-*'],'hosts':['db-*']}", gated.admin);
+    String row = "r" + (name + resource + labels).hashCode();
+    send(name, resource, (labels + " row=" + row).strip());
+
+    String selector = "{row='" + row + "'}";
+    assertThat(query(selector, gated.admin)).contains(row);
+    assertThat(query(selector, gated.teamToken("READ", "ops")).contains(row)).isEqualTo(isVisible);
+  }
+
+  @Test
+  void template_gives_each_result_to_its_team_which_sees_the_silences_that_mute_it()
+      throws Exception {
+    for (String team : List.of("east", "west")) {
+      gated.team(team);
+      save("alert-receiver/" + team, receiver(team), gated.teamToken("ADMINISTER", team));
+      send("restarts", "service.name=state", "namespace=" + team);
+    }
+    String east = gated.teamToken("WRITE", "east");
+    String rules =
+        ruleFile(
+            "{alert: Restarts, expr: restarts, labels: $}, {record: restarts_now, expr: restarts, labels: $},"
+                    .replace("$", "{heliograph_team: \\'{{ $labels.namespace }}\\'}")
+                + " {alert: Fixed, expr: vector(1), labels: {heliograph_team: east}}, {alert: Unowned, expr: restarts}");
+    save("rule-file/namespaces", rules, gated.admin);
+    eventually(() -> {
+      assertThat(received("east")).contains("Restarts", "Fixed");
+      assertThat(received("west")).contains("Restarts");
+      assertThat(query("restarts_now", east)).contains("east").doesNotContain("west");
+    });
+    assertThat(received("west")).doesNotContain("east", "Unowned");
+    assertThat(List.of(received("east"), prometheus("alerts", east), prometheus("rules", east)))
+        .allSatisfy(seen ->
+            assertThat(seen).contains("Restarts", "Fixed").doesNotContain("west", "Unowned"));
+
+    for (String team : List.of("west", "east")) {
+      save(
+          "alert-silence/in-" + team,
+          "{'matchers':[{'name':'namespace','comparison':'COMPARISON_EQUAL','value':'%s'}],'endUnixNano':'9000000000000000000'}"
+              .formatted(team),
+          gated.admin);
+    }
+    eventually(() ->
+        assertThat(get("documents?kind=alert-silence", east))
+            .contains("in-east")
+            .doesNotContain("west"));
+    assertThat(get("documents/alert-silence/in-east", east)).contains("namespace");
+    assertThat(put("alert-silence/in-east", "", east)).isEqualTo(403);
+
+    save("alert-silence/in-west", "", gated.admin);
+    save(
+        "rule-file/namespaces",
+        rules.replace("expr: restarts,", "expr: restarts > 1,"),
+        gated.admin);
+    eventually(() -> assertThat(received("west")).contains("resolved"));
+  }
+
   @Test
   void invalid_teams_and_grants_are_rejected() throws Exception {
     for (String team :
         List.of(
             "{'services':['']}",
             "{'except':['a']}",
+            "{'pods':['shop']}",
             "{'services':'a'}",
             "{'groups':{'a':'owner'}}")) {
       assertThat(put("access-team/bad", team, gated.admin)).as(team).isEqualTo(400);

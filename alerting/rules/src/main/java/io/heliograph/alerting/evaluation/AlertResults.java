@@ -27,12 +27,15 @@ final class AlertResults {
   AlertResults(Rule.Alerting rule, RuleSettings settings, InstantQueries queries, long unixMillis) {
     this.rule = rule;
     this.unixMillis = unixMillis;
-    this.context =
-        new TemplateContext(
-            unixMillis,
-            settings.externalLabels(),
-            settings.externalUrl(),
-            text -> queries.evaluate(RuleExpression.parse(text), unixMillis));
+    this.context = context(settings, queries, unixMillis);
+  }
+
+  static TemplateContext context(RuleSettings settings, InstantQueries queries, long unixMillis) {
+    return new TemplateContext(
+        unixMillis,
+        settings.externalLabels(),
+        settings.externalUrl(),
+        text -> queries.evaluate(RuleExpression.parse(text), unixMillis));
   }
 
   /** Returns a new alert for each series. */
@@ -53,9 +56,11 @@ final class AlertResults {
   }
 
   private Alert alert(VectorSample sample) {
-    Map<String, String> labels = TeamLabel.inherited(sample.labels(), rule);
+    Map<String, String> ofRule = expanded(rule.labels(), sample);
+    Map<String, String> labels =
+        TeamLabel.inherited(sample.labels(), ofRule.getOrDefault(TeamLabel.NAME, ""));
     labels.remove(Labels.METRIC_NAME);
-    labels.putAll(expanded(rule.labels(), sample));
+    labels.putAll(ofRule);
     labels.put(Alert.NAME_LABEL, rule.name());
     double value =
         sample.value() instanceof VectorSample.Value.FloatValue(double number) ? number : 0;

@@ -5,6 +5,8 @@ import io.heliograph.alerting.query.VectorSample;
 import io.heliograph.alerting.rulefile.Rule;
 import io.heliograph.alerting.rulefile.RuleGroup;
 import io.heliograph.alerting.rulefile.TeamLabel;
+import io.heliograph.alerting.template.AlertTemplate;
+import io.heliograph.alerting.template.TemplateContext;
 import io.heliograph.promql.series.Labels;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -229,7 +232,7 @@ final class RunningRule {
     List<VectorSample> vector = input.query(queries, time.queryMillis(), alerts.all());
     input.incompleteness().ifPresent(this::fail);
     return switch (rule) {
-      case Rule.Recording recording -> recorded(recording, vector, time);
+      case Rule.Recording recording -> recorded(recording, vector, time, teams(queries, time));
       case Rule.Alerting alerting -> {
         AlertResults results = new AlertResults(alerting, settings, queries, time.unixMillis());
         List<Alert> active =
@@ -241,13 +244,28 @@ final class RunningRule {
     };
   }
 
+  /** Chooses the team of each recorded series. No other label of a recording rule is a template. */
+  private Function<VectorSample, String> teams(InstantQueries queries, EvaluationTime time) {
+    if (!TeamLabel.isTemplate(TeamLabel.of(rule))) {
+      return _ -> TeamLabel.of(rule);
+    }
+    AlertTemplate template = AlertTemplate.parse(TeamLabel.of(rule));
+    TemplateContext context = AlertResults.context(settings, queries, time.unixMillis());
+    return sample -> template.expand(sample, context);
+  }
+
   private List<RuleSample> recorded(
-      Rule.Recording recording, List<VectorSample> vector, EvaluationTime time) {
+      Rule.Recording recording,
+      List<VectorSample> vector,
+      EvaluationTime time,
+      Function<VectorSample, String> teams) {
     List<RuleSample> samples =
         vector.stream()
             .map(sample ->
                 new RuleSample(
-                    labelled(recording, sample.labels()), time.queryMillis(), sample.value()))
+                    labelled(recording, sample.labels(), teams.apply(sample)),
+                    time.queryMillis(),
+                    sample.value()))
             .toList();
     Set<Labels> distinct = new HashSet<>();
     samples.forEach(sample -> distinct.add(sample.labels()));
@@ -262,10 +280,11 @@ final class RunningRule {
     return samples;
   }
 
-  private static Labels labelled(Rule.Recording recording, Labels labels) {
-    Map<String, String> all = TeamLabel.inherited(labels, recording);
+  private static Labels labelled(Rule.Recording recording, Labels labels, String team) {
+    Map<String, String> all = TeamLabel.inherited(labels, team);
     all.put(Labels.METRIC_NAME, recording.name());
     all.putAll(recording.writtenLabels());
+    all.put(TeamLabel.NAME, team);
     return Labels.of(all);
   }
 

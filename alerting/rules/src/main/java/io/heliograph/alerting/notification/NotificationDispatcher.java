@@ -97,6 +97,17 @@ final class NotificationDispatcher {
     }
   }
 
+  /** The labels of the alerts that fire. */
+  List<Labels> firing() {
+    synchronized (lock) {
+      return sources.values().stream()
+          .flatMap(source -> source.alerts().values().stream())
+          .filter(alert -> !alert.isResolved())
+          .map(AlertSource.ObservedAlert::labels)
+          .toList();
+    }
+  }
+
   /** During a log outage, a rule without a result says nothing about its alerts. */
   private AlertSource keptFiring(
       AlertSource evaluated, Map<String, AlertSource.ObservedAlert> before) {

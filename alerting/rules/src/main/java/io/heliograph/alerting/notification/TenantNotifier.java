@@ -116,6 +116,14 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
         name, _ -> new TenantNotifier(common.withoutReceivers(), pages, receipts, links));
   }
 
+  /** Drops a deleted team's receivers, and the alerts and incidents that new ones would get. */
+  public void removeTeam(String name) {
+    TenantNotifier team = teams.remove(name);
+    if (team != null) {
+      team.use(Map.of());
+    }
+  }
+
   /** Sets the source of root causes. */
   public void explainWith(CauseLookup lookup) {
     causes = lookup;
@@ -166,10 +174,13 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
             alerts,
             alert -> NotifiedAlert.of(links.apply(alerts, alert), expression, pages),
             alert -> cause(alerts, alert)));
-    TenantNotifier team = teams.get(TeamLabel.of(alerts.rule()));
-    if (team != null) {
-      team.onAlerts(alerts);
-    }
+    String label = TeamLabel.of(alerts.rule());
+    teams.forEach((name, team) -> {
+      // A team without alerts also gets the evaluation, which resolves those that it had.
+      if (name.equals(label) || TeamLabel.isTemplate(label)) {
+        team.onAlerts(alerts.ofTeam(name));
+      }
+    });
   }
 
   private Cause cause(RuleAlerts alerts, Alert alert) {
@@ -249,6 +260,21 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
   /** Returns the name of a silence that matches the labels; empty if they are not silenced. */
   public Optional<String> silence(Map<String, String> labels, long unixMillis) {
     return covering(Labels.of(labels), unixMillis);
+  }
+
+  /**
+   * The names of the current and future silences that match a firing alert or an open incident.
+   *
+   * @param others the labels of further alerts
+   */
+  public Stream<String> mutingSilences(List<Labels> others, long unixMillis) {
+    List<Labels> all = Stream.concat(dispatcher.firing().stream(), others.stream()).toList();
+    return silences.stream()
+        .filter(silence -> {
+          long time = Math.max(unixMillis, silence.startUnixMillis());
+          return all.stream().anyMatch(labels -> silence.covers(labels, time));
+        })
+        .map(Silence::name);
   }
 
   private Optional<String> covering(Labels labels, long unixMillis) {

@@ -12,19 +12,31 @@ public final class TeamLabel {
 
   private TeamLabel() {}
 
-  /** The team that gets a rule's results; empty for none. */
+  /** The label as the rule has it: a team, a template, or empty. */
   public static String of(Rule rule) {
     return rule.writtenLabels().getOrDefault(NAME, "");
+  }
+
+  /** Whether a label gives all results of its rule to one team. */
+  public static boolean isFixed(String label) {
+    return !label.isEmpty() && !isTemplate(label);
+  }
+
+  /** Whether a label chooses a team for each result. */
+  public static boolean isTemplate(String label) {
+    return label.contains("{{");
   }
 
   /**
    * The labels that a result takes from a series. Only the rule chooses the team, so another team
    * is renamed, as Prometheus renames conflicting labels.
+   *
+   * @param chosen the team that the rule gives this result to
    */
-  public static Map<String, String> inherited(Labels series, Rule rule) {
+  public static Map<String, String> inherited(Labels series, String chosen) {
     Map<String, String> labels = series.toMap();
     String team = labels.remove(NAME);
-    if (team != null && !team.equals(of(rule))) {
+    if (team != null && !team.equals(chosen)) {
       labels.put("exported_" + NAME, team);
     }
     return labels;

@@ -1,13 +1,18 @@
 package io.heliograph.alertingruntime.rules;
 
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
 import io.heliograph.alerting.evaluation.ResultWriter;
 import io.heliograph.alerting.evaluation.RuleSample;
 import io.heliograph.alerting.query.VectorSample;
 import io.heliograph.alerting.rulefile.TeamLabel;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.Signal;
+import io.heliograph.promql.series.Staleness;
+import io.heliograph.query.team.Teams;
 import io.heliograph.receiver.ingest.InternalRequests;
 import io.heliograph.receiver.prometheus.SeriesRequest;
+import io.heliograph.storage.TeamDetails;
 import io.heliograph.storage.UnixNanos;
 import java.time.InstantSource;
 import java.util.List;
@@ -17,13 +22,18 @@ import java.util.TreeMap;
 /** Puts the results of a tenant's rules into the ingest log, like received data. Thread-safe. */
 final class RuleResults implements ResultWriter {
 
+  /** A deleted team's rules end with the next poll of the documents, which is due in a second. */
+  private static final long RULES_END_MILLIS = 5_000;
+
   private final IngestLog log;
   private final String tenant;
+  private final Teams teams;
   private final InstantSource clock;
 
-  RuleResults(IngestLog log, String tenant, InstantSource clock) {
+  RuleResults(IngestLog log, String tenant, Teams teams, InstantSource clock) {
     this.log = log;
     this.tenant = tenant;
+    this.teams = teams;
     this.clock = clock;
   }
 
@@ -41,7 +51,7 @@ final class RuleResults implements ResultWriter {
     for (RuleSample sample : samples) {
       if (sample.value() instanceof VectorSample.Value.FloatValue(double number)) {
         request
-            .team(sample.labels().get(TeamLabel.NAME))
+            .team(owner(sample, Staleness.isMarker(number)))
             .add(new TreeMap<>(sample.labels().toMap()), sample.unixMillis(), number);
       }
     }
@@ -50,5 +60,19 @@ final class RuleResults implements ResultWriter {
     return InternalRequests.append(log, Signal.METRICS, tenant, unixNanos, payload)
         .join()
         .map(rejected -> "ingest log: " + rejected.reason());
+  }
+
+  /**
+   * The series of removed rules get their staleness markers minutes later. If a new team has taken
+   * the name by then, these markers must not show it the labels of the deleted team's series.
+   */
+  private String owner(RuleSample sample, boolean isMarker) {
+    String team = sample.labels().get(TeamLabel.NAME);
+    long recreated = team.isEmpty() ? 0 : teams.recreatedUnixNanos(tenant, team);
+    boolean endsOldSeries =
+        isMarker
+            && recreated != 0
+            && sample.unixMillis() < NANOSECONDS.toMillis(recreated) + RULES_END_MILLIS;
+    return endsOldSeries ? "" : TeamDetails.of(team, recreated).seriesOwner(team);
   }
 }

@@ -2,11 +2,13 @@ package io.heliograph.alertingruntime.rules;
 
 import io.grpc.StatusRuntimeException;
 import io.heliograph.alerting.delivery.ReceiverTestResult;
+import io.heliograph.alerting.document.UserRule;
 import io.heliograph.alerting.message.NotificationMessage;
 import io.heliograph.alerting.notification.NotifierConfig;
 import io.heliograph.alerting.notification.ReceiverDraft;
 import io.heliograph.alerting.query.Language;
 import io.heliograph.alerting.query.RuleExpression;
+import io.heliograph.alerting.rulefile.TeamLabel;
 import io.heliograph.analysis.clock.ClockOffsets;
 import io.heliograph.analysis.slo.objective.Objective;
 import io.heliograph.api.v1.AlertReceiver;
@@ -21,9 +23,14 @@ import io.heliograph.query.alert.QueryShape;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.traceql.Queries;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.search.TimeRange;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Previews rules, tests receivers, and validates their documents. Thread-safe. */
 public final class RuleTrials implements AlertTester {
@@ -33,6 +40,7 @@ public final class RuleTrials implements AlertTester {
   private final RulePreviews previews;
   private final NotifierConfig notifier;
   private final TenantReceivers receivers;
+  private final Function<TenantScope, Set<String>> mutingSilences;
   private final InstantSource clock;
 
   /**
@@ -43,10 +51,12 @@ public final class RuleTrials implements AlertTester {
       ClockOffsets clocks,
       NotifierConfig notifier,
       TenantReceivers receivers,
+      Function<TenantScope, Set<String>> mutingSilences,
       InstantSource clock) {
     this.previews = new RulePreviews(queries, clocks);
     this.notifier = notifier;
     this.receivers = receivers;
+    this.mutingSilences = mutingSilences;
     this.clock = clock;
   }
 
@@ -78,6 +88,29 @@ public final class RuleTrials implements AlertTester {
       }
     }
     return json;
+  }
+
+  @Override
+  public Set<String> labelledTeams(String kind, String json) {
+    Stream<String> labels =
+        switch (kind) {
+          case AlertDocuments.RULE ->
+              Stream.of(AlertDocuments.rule(json).getLabelsOrDefault(TeamLabel.NAME, ""));
+          case AlertDocuments.SLO ->
+              Stream.of(AlertDocuments.slo(json).getLabelsOrDefault(TeamLabel.NAME, ""));
+          case AlertDocuments.RULE_FILE ->
+              UserRule.ofFile(kind, AlertDocuments.ruleFile(json).getText(), Duration.ofMinutes(1))
+                  .stream()
+                  .flatMap(group -> group.group().rules().stream())
+                  .map(TeamLabel::of);
+          default -> Stream.empty();
+        };
+    return labels.filter(TeamLabel::isFixed).collect(Collectors.toSet());
+  }
+
+  @Override
+  public Set<String> mutingSilences(TenantScope scope) {
+    return mutingSilences.apply(scope);
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.query.alert.AlertDocuments;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.document.DocumentChanges;
+import io.heliograph.query.team.TeamSecrets;
 import io.heliograph.receiver.ingest.Tenants;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -134,9 +135,18 @@ final class SecretBindings implements DocumentChanges {
           .filter(newest -> !newest.isDeleted())
           .flatMap(newest -> documents.read(tenant, key, newest.version()))
           .map(Document::json)
-          .map(json -> SecretUse.of(AlertDocuments.receiver(json)));
+          .flatMap(SecretBindings::use);
     } catch (RuntimeException e) {
-      // An invalid or corrupt receiver sends nothing, and must remain deletable.
+      // A corrupt receiver sends nothing, and must remain deletable.
+      return Optional.empty();
+    }
+  }
+
+  /** Empty for an invalid receiver, which sends nothing. */
+  private static Optional<SecretUse> use(String json) {
+    try {
+      return Optional.of(SecretUse.of(AlertDocuments.receiver(json)));
+    } catch (IllegalArgumentException e) {
       return Optional.empty();
     }
   }
@@ -151,10 +161,16 @@ final class SecretBindings implements DocumentChanges {
       bindSavedUses(tenant, values);
       String json = change.json();
       if (isReceiver && json != null) {
-        SecretUse use = SecretUse.of(AlertDocuments.receiver(json));
-        if (!savedUse(tenant, change.key()).equals(Optional.of(use))) {
-          bindNewUse(tenant, use, values);
+        Optional<SecretUse> use = use(json);
+        if (use.isPresent() && !savedUse(tenant, change.key()).equals(use)) {
+          checkOwners(tenant, change.key(), use.get());
+          bindNewUse(tenant, use.get(), values);
         }
+      } else if (json != null) {
+        // A secret in a URL is part of the address that gets the receiver's other secrets.
+        savedUses(tenant).stream()
+            .filter(use -> use.url().contains(SecretUse.reference(change.key().name())))
+            .forEach(use -> use.names().forEach(TeamSecrets::check));
       }
     }
     return changes.change(tenant, change, requestId);
@@ -167,8 +183,22 @@ final class SecretBindings implements DocumentChanges {
    */
   void check(String tenant, DocumentKey key, SecretUse use) {
     if (!savedUse(tenant, key).equals(Optional.of(use))) {
+      checkOwners(tenant, key, use);
       var _ = unbound(tenant, use, snapshot(tenant));
     }
+  }
+
+  /**
+   * A secret that is not stored yet has no binding. A team's receiver may therefore keep another
+   * owner's secret only at the address with which that owner saved the receiver.
+   */
+  private void checkOwners(String tenant, DocumentKey key, SecretUse use) {
+    Set<String> names = use.names();
+    savedUse(tenant, key)
+        .filter(saved ->
+            saved.url().equals(use.url()) && saved.tokenEndpoint().equals(use.tokenEndpoint()))
+        .ifPresent(approved -> names.removeAll(approved.names()));
+    names.forEach(TeamSecrets::check);
   }
 
   private void bindSavedUses(String tenant, UnaryOperator<String> values)

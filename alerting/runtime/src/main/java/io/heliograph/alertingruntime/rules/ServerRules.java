@@ -1,5 +1,7 @@
 package io.heliograph.alertingruntime.rules;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import io.heliograph.alerting.RuleConfig;
 import io.heliograph.alerting.RuleService;
 import io.heliograph.alerting.delivery.DeliveryStatistics;
@@ -46,6 +48,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -118,12 +121,13 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
   }
 
   /** The previews of rules and the tests of receivers. */
-  public static AlertTester tester(RulesConfig settings, Dependencies dependencies) {
+  public AlertTester tester() {
     return new RuleTrials(
         dependencies.queries(),
         dependencies.clocks(),
         settings.notifier(),
         dependencies.receivers,
+        this::mutingSilences,
         dependencies.clock);
   }
 
@@ -170,10 +174,10 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
             queries,
             dependencies.clocks(),
             dependencies.stores.shards(),
-            team -> teams.scope(tenant, team),
+            team -> scopeOfRules(tenant, team),
             budgets,
             slots);
-    RuleResults results = new RuleResults(dependencies.log, tenant, dependencies.clock);
+    RuleResults results = new RuleResults(dependencies.log, tenant, teams, dependencies.clock);
     RuleSettings common = RuleSettings.of(config.externalLabels(), config.externalUrl());
     UiLinks pages = pages(config, tenant);
     return switch (dependencies.servers) {
@@ -194,6 +198,18 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
             tenant, files, common.shared(), ports(series, leased, alerts), alerts.notifier());
       }
     };
+  }
+
+  /**
+   * Until the next poll, a deleted team's rules still run, and must not read its successor's data.
+   */
+  private TenantScope scopeOfRules(String tenant, String team) {
+    TenantScope scope = teams.scope(tenant, team);
+    checkArgument(
+        scope.isAll() || tenant(tenant).teams().inUse(scope.services()).contains(team),
+        "team: %s was deleted",
+        team);
+    return scope;
   }
 
   private RulePorts ports(RuleSeries series, ResultWriter results, AlertListener alerts) {
@@ -359,12 +375,27 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
   public List<GroupStatus> groups(String tenant, String encodedScope) {
     ServiceScope scope =
         ApiErrors.checked(ServiceScope.HEADER, () -> ServiceScope.decode(encodedScope));
+    return groups(tenant, scope);
+  }
+
+  private List<GroupStatus> groups(String tenant, ServiceScope scope) {
     TenantRules rules = tenants.get(tenant);
+    List<GroupStatus> all = rules == null ? List.of() : rules.service().groups();
+    if (rules != null && !scope.isAll()) {
+      List<String> own = rules.teams().inUse(scope);
+      return all.stream().flatMap(group -> ScopedRules.restrict(group, own).stream()).toList();
+    }
+    return teams.areUsedBy(tenant)
+        ? all.stream().map(group -> ScopedRules.withMissingTeams(group, teams, tenant)).toList()
+        : all;
+  }
+
+  private Set<String> mutingSilences(TenantScope scope) {
+    TenantRules rules = tenants.get(scope.tenant());
+    List<Labels> labels = ScopedRules.alertLabels(groups(scope.tenant(), scope.services()));
     return rules == null
-        ? List.of()
-        : rules.service().groups().stream()
-            .filter(status -> scope.isAll() || scope.teams().contains(status.group().team()))
-            .toList();
+        ? Set.of()
+        : rules.teams().mutingSilences(scope.services(), labels, dependencies.clock.millis());
   }
 
   @Override

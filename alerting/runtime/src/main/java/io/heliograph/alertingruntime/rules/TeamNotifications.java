@@ -1,8 +1,6 @@
 package io.heliograph.alertingruntime.rules;
 
 import com.google.common.collect.ListMultimap;
-import com.google.common.collect.Maps;
-import com.google.common.collect.Sets;
 import com.google.common.collect.Table;
 import io.heliograph.alerting.notification.CauseLookup;
 import io.heliograph.alerting.notification.ErrorNotice;
@@ -11,13 +9,16 @@ import io.heliograph.alerting.notification.ReceiverDraft;
 import io.heliograph.alerting.notification.Silence;
 import io.heliograph.alerting.notification.TenantNotifier;
 import io.heliograph.alerting.rulefile.TeamLabel;
+import io.heliograph.promql.series.Labels;
 import io.heliograph.storage.ServiceNames;
 import io.heliograph.storage.ServiceScope;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -55,18 +56,35 @@ final class TeamNotifications {
     tenant.silence(
         silences.entries().stream().map(one -> one.getValue().restrictedTo(one.getKey())).toList());
     tenant.use(receivers.row(""));
-    for (String name : Sets.union(teams.keySet(), scopes.keySet())) {
+    for (String name : scopes.keySet()) {
+      if (!teams.containsKey(name) || inUse(teams.get(name)).isEmpty()) {
+        tenant.removeTeam(name);
+      }
+    }
+    teams.forEach((name, scope) -> {
       TenantNotifier team = tenant.team(name);
-      ServiceScope scope = teams.get(name);
-      team.explainWith(scope == null ? CauseLookup.NONE : causes.apply(scope));
+      team.explainWith(causes.apply(scope));
       team.silence(Stream.concat(silences.get(name).stream(), silences.get("").stream()).toList());
       team.use(receivers.row(name));
-    }
-    // A deleted team has no services, so its incidents end with their next change.
-    scopes =
-        Maps.toMap(
-            Sets.union(teams.keySet(), scopes.keySet()),
-            name -> teams.getOrDefault(name, ServiceScope.of(List.of(), List.of())));
+    });
+    scopes = Map.copyOf(teams);
+  }
+
+  /** The teams of a scope whose documents are in use, rather than those of a deleted namesake. */
+  List<String> inUse(ServiceScope scope) {
+    return scope.teams().stream()
+        .filter(name -> {
+          ServiceScope loaded = scopes.get(name);
+          return loaded != null && loaded.hasSeriesOwner(scope.details().seriesOwner(name));
+        })
+        .toList();
+  }
+
+  /** As {@link TenantNotifier#mutingSilences}, for the teams of a scope. */
+  Set<String> mutingSilences(ServiceScope scope, List<Labels> others, long unixMillis) {
+    return inUse(scope).stream()
+        .flatMap(name -> tenant.team(name).mutingSilences(others, unixMillis))
+        .collect(Collectors.toSet());
   }
 
   /**

@@ -131,7 +131,7 @@ public final class ApplyCommand implements Callable<Integer> {
 
   private int apply(Plan plan, HeliographClient client) {
     PlanCheck check = new PlanCheck(client, isDryRun, problems, notices());
-    plan.changes().forEach(check::validate);
+    check.validate(plan.changes());
     Optional<PreviewRetentionResponse> preview =
         problems.isEmpty() ? check.previewRetention(plan.changes()) : Optional.empty();
     if (!problems.isEmpty()) {

@@ -28,8 +28,10 @@ record Change(
     return stored.map(DocumentInfo::getVersion).orElse(0L);
   }
 
-  CheckDocumentRequest checkRequest() {
+  CheckDocumentRequest checkRequest(List<String> plannedTeams) {
     return CheckDocumentRequest.newBuilder()
+        .setChecksTeams(true)
+        .addAllPlannedTeams(plannedTeams)
         .setKey(id.key())
         .setJson(definition.map(one -> one.json().toString()).orElse(""))
         .build();

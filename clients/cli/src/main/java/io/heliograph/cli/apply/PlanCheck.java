@@ -22,7 +22,17 @@ import java.util.function.UnaryOperator;
 record PlanCheck(
     HeliographClient client, boolean isDryRun, List<String> problems, Notices notices) {
 
-  void validate(Change change) {
+  void validate(List<Change> changes) {
+    List<String> plannedTeams =
+        changes.stream()
+            .filter(change ->
+                change.id().kind() == DocumentKind.TEAM && change.definition().isPresent())
+            .map(change -> change.id().name())
+            .toList();
+    changes.forEach(change -> validate(change, plannedTeams));
+  }
+
+  private void validate(Change change, List<String> plannedTeams) {
     var _ =
         call(
             change.id().toString(),
@@ -34,7 +44,7 @@ record PlanCheck(
             () ->
                 client
                     .stub(DocumentServiceGrpc::newBlockingStub)
-                    .checkDocument(change.checkRequest()));
+                    .checkDocument(change.checkRequest(plannedTeams)));
   }
 
   /** The joint effect of the changes to retention rules; empty if there are none. */

@@ -6,7 +6,9 @@ import io.heliograph.api.v1.PreviewRuleResponse;
 import io.heliograph.api.v1.TestReceiverResponse;
 import io.heliograph.documentstore.DocumentKey;
 import io.heliograph.query.call.Call;
+import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.search.TimeRange;
+import java.util.Set;
 
 /** Previews rules and tests receivers. Implemented by the server. Thread-safe. */
 public interface AlertTester {
@@ -35,6 +37,18 @@ public interface AlertTester {
    * @throws IllegalArgumentException with the reason, or INVALID_ARGUMENT, if it would not
    */
   void checkUsable(String tenant, DocumentKey key, String json);
+
+  /**
+   * The teams that the rules of a valid document name in their labels, other than by a template.
+   */
+  default Set<String> labelledTeams(String kind, String json) {
+    return Set.of();
+  }
+
+  /** The names of the current and future silences that match an alert of the scope's teams. */
+  default Set<String> mutingSilences(TenantScope scope) {
+    return Set.of();
+  }
 
   /**
    * Sends a test notification, even to a paused receiver, and waits up to 10 s for the response.

@@ -1,5 +1,6 @@
 package io.heliograph.query.document;
 
+import com.google.common.base.Suppliers;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
 import io.heliograph.api.v1.CheckDocumentRequest;
@@ -22,6 +23,7 @@ import io.heliograph.documentstore.DocumentKey;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.documentstore.DocumentSubscription;
 import io.heliograph.documentstore.DocumentVersion;
+import io.heliograph.query.alert.AlertDocuments;
 import io.heliograph.query.alert.AlertTester;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.CallRunner;
@@ -35,7 +37,10 @@ import io.heliograph.storage.TenantScope;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** Implements {@code DocumentService}. Thread-safe. */
 public final class DocumentApi implements BindableService {
@@ -69,7 +74,7 @@ public final class DocumentApi implements BindableService {
     this.alerts = alerts;
     this.store = store;
     this.owners = new DocumentOwners(store);
-    this.changes = new DocumentWriter(changes);
+    this.changes = new DocumentWriter(new TeamDeletions(store, owners, changes));
     this.calls = calls;
     this.watermark = watermark;
   }
@@ -105,15 +110,26 @@ public final class DocumentApi implements BindableService {
             : store.versions(tenant, key).stream()
                 .filter(kept -> kept.version() == version)
                 .findFirst();
-    return found.filter(this::isVisible).flatMap(one -> store.read(tenant, key, one.version()));
+    return found.filter(visibility()).flatMap(one -> store.read(tenant, key, one.version()));
   }
 
-  private boolean isVisible(DocumentVersion version) {
-    return owners.isVisible(CallScope.current(), version);
+  /** A member also sees the current version of a silence without a team that mutes its alerts. */
+  private Predicate<DocumentVersion> visibility() {
+    TenantScope scope = CallScope.current();
+    Supplier<Set<String>> muting = Suppliers.memoize(() -> alerts.mutingSilences(scope));
+    return version ->
+        owners.isVisible(scope, version)
+            || (version.key().kind().equals(AlertDocuments.SILENCE)
+                && version.version() == owners.currentVersion(scope.tenant(), version.key())
+                && owners.of(scope.tenant(), version).isEmpty()
+                && muting.get().contains(version.key().name()));
   }
 
   private DocumentInfo info(String tenant, DocumentVersion version) {
-    return DocumentMessages.info(version).toBuilder().setTeam(owners.of(tenant, version)).build();
+    return DocumentMessages.info(version).toBuilder()
+        .setTeam(owners.of(tenant, version))
+        .setProblem(owners.problem(tenant, version).orElse(""))
+        .build();
   }
 
   /** While the store is catching up, a document that was not found may still exist. */
@@ -131,7 +147,7 @@ public final class DocumentApi implements BindableService {
         store
             .all(tenant)
             .filter(search::finds)
-            .filter(this::isVisible)
+            .filter(visibility())
             .sorted(DocumentSearch.ORDER)
             .toList();
     return ListDocumentsResponse.newBuilder()
@@ -145,7 +161,7 @@ public final class DocumentApi implements BindableService {
     return ListDocumentVersionsResponse.newBuilder()
         .addAllVersions(
             store.versions(tenant, key).stream()
-                .filter(this::isVisible)
+                .filter(visibility())
                 .map(version -> info(tenant, version))
                 .toList())
         .addAllWarnings(store.warnings())
@@ -157,6 +173,7 @@ public final class DocumentApi implements BindableService {
     DocumentKey key = DocumentRequests.key(request.getKey());
     String json =
         check(tenant, key, request.getBaseVersion(), Optional.of(request.getJson())).orElseThrow();
+    checkTeams(tenant, key, json, List.of());
     DocumentChange change =
         new DocumentChange(key, request.getBaseVersion(), Principal.current(), json);
     DocumentInfo saved = change(tenant, change, request.getRequestId());
@@ -168,7 +185,11 @@ public final class DocumentApi implements BindableService {
     DocumentRequests.checkWritable(tenant);
     Optional<String> json = Optional.of(request.getJson()).filter(text -> !text.isEmpty());
 
-    var _ = check(tenant, key, owners.currentVersion(tenant, key), json);
+    Optional<String> accepted = check(tenant, key, owners.currentVersion(tenant, key), json);
+    // The apply of an earlier release does not say which teams it will create.
+    if (request.getChecksTeams()) {
+      accepted.ifPresent(text -> checkTeams(tenant, key, text, request.getPlannedTeamsList()));
+    }
     return ApiErrors.checked(
         "json",
         () -> {
@@ -200,6 +221,10 @@ public final class DocumentApi implements BindableService {
     return accepted;
   }
 
+  private void checkTeams(String tenant, DocumentKey key, String json, List<String> planned) {
+    owners.checkTeams(tenant, key, json, () -> alerts.labelledTeams(key.kind(), json), planned);
+  }
+
   private String checkAlert(DocumentKey key, String json) {
     try {
       return alerts.check(key.kind(), json);
@@ -223,7 +248,7 @@ public final class DocumentApi implements BindableService {
       responses.send(DocumentInfo.getDefaultInstance());
       while (!responses.isCancelled()) {
         for (DocumentVersion changed : subscription.next(POLL_INTERVAL)) {
-          if (search.finds(changed) && isVisible(changed)) {
+          if (search.finds(changed) && visibility().test(changed)) {
             responses.send(info(scope.tenant(), changed));
           }
         }

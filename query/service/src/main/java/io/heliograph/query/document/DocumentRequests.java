@@ -34,6 +34,9 @@ public final class DocumentRequests {
     if (key.isSecret() || key.isSecretBinding()) {
       throw ApiErrors.invalid("key.kind", "'" + key.kind() + "' is reserved; use SecretService");
     }
+    if (key.equals(DocumentKey.ofTeamDeletion(key.name()))) {
+      throw ApiErrors.invalid("key.kind", "'" + key.kind() + "' is reserved for the server");
+    }
     if (key.isNote()) {
       throw ApiErrors.invalid("key.kind", "'" + key.kind() + "' is reserved; use NoteService");
     }

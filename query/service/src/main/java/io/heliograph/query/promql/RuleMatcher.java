@@ -2,11 +2,13 @@ package io.heliograph.query.promql;
 
 import io.heliograph.metricstore.deletion.SeriesRule;
 import io.heliograph.metricstore.deletion.SeriesRules;
+import io.heliograph.metricstore.read.SeriesMask;
 import io.heliograph.metricstore.series.SeriesParts;
 import io.heliograph.metricstore.span.SpanShares;
 import io.heliograph.promql.syntax.LabelMatcher;
 import io.heliograph.promql.syntax.Parser;
 import io.heliograph.query.promql.sample.SeriesPart;
+import io.heliograph.storage.ServiceScope;
 import io.heliograph.storage.thinning.TraceSet;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -24,14 +26,26 @@ final class RuleMatcher implements Predicate<SeriesParts> {
   /** The decoded labels of a whole block may not fit into memory. */
   private static final int CACHED_SERIES_MAX = 4_096;
 
+  /**
+   * The matcher {@code __outside_scope__!="SCOPE"} restricts a rule to the series of an encoded
+   * scope. No series has this label, so for release 080d914 the matcher is always true.
+   */
+  static final String OUTSIDE_SCOPE = "__outside_scope__";
+
   private final class Rule {
 
     private final StoreSelector selector;
+    private final List<SeriesMask> masks;
     private final double sampleRate;
     private final IdentityHashMap<byte[], MetricMatch> metrics = new IdentityHashMap<>();
 
     Rule(SeriesRule rule) {
       selector = new StoreSelector(matchers(rule));
+      masks =
+          selector.matchers().stream()
+              .filter(matcher -> matcher.name().equals(OUTSIDE_SCOPE))
+              .map(matcher -> new SeriesMask(ServiceScope.decode(matcher.value())))
+              .toList();
       sampleRate = rule.sampleRate();
     }
 
@@ -45,7 +59,8 @@ final class RuleMatcher implements Predicate<SeriesParts> {
       SeriesNaming naming = names.of(series);
       return selector.onSeries().matches(naming::value)
           && (!metric.isOfNumbers() || selector.onParts().matches(naming::value))
-          && isSampled(naming);
+          && isSampled(naming)
+          && masks.stream().allMatch(mask -> mask.contains(series));
     }
 
     private boolean isWhole(MetricMatch metric) {

@@ -12,6 +12,7 @@ import io.heliograph.metricstore.series.Metric;
 import io.heliograph.metricstore.series.OtlpBytes;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.LocalShard;
+import io.heliograph.storage.ServiceScope;
 import io.heliograph.storage.search.TimeRange;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,6 +74,19 @@ public final class SeriesThinner {
     if (!selector.isBlank()) {
       var _ = SeriesSelection.parse(field, selector);
     }
+  }
+
+  /** Restricts a selector of the form <code>{MATCHERS}</code> to the series of a scope. */
+  public static String restrict(String selector, ServiceScope scope) {
+    return scope.isAll()
+        ? selector
+        : "{%s!=\"%s\", %s"
+            .formatted(RuleMatcher.OUTSIDE_SCOPE, scope.encode(), selector.substring(1));
+  }
+
+  /** Whether {@link #restrict} has changed a selector. */
+  public static boolean isRestricted(String selector) {
+    return selector.startsWith("{" + RuleMatcher.OUTSIDE_SCOPE);
   }
 
   /** The decision for a UTC day; empty if a part of the day could not be read. */

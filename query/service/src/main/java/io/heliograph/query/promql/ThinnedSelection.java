@@ -6,6 +6,7 @@ import io.heliograph.promql.syntax.LabelMatcher;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.LocalShard;
 import io.heliograph.storage.search.TimeRange;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiPredicate;
 
@@ -20,10 +21,17 @@ final class ThinnedSelection {
 
   /** Adds the thinned part of the range to the call's warnings, if there is one. */
   static void report(LocalShard shard, Call call, StoreSelector selector, TimeRange range) {
+    // With this matcher, the rule that protects the series of a team's SLO covers that SLO's query.
+    List<LabelMatcher> query = new ArrayList<>(selector.matchers());
+    query.add(
+        new LabelMatcher(
+            RuleMatcher.OUTSIDE_SCOPE,
+            LabelMatcher.Kind.NOT_EQUAL,
+            call.scope().services().encode()));
     shard
         .metrics()
         .retention(call.tenant())
-        .thinnedIn(range, selector::matchesName, rules -> mayRemove(rules, selector.matchers()))
+        .thinnedIn(range, selector::matchesName, rules -> mayRemove(rules, query))
         .ifPresent(call.budget()::thinned);
   }
 

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Decides which team owns a document, and so who may see and change it. The owner is the member
@@ -39,6 +40,14 @@ public final class DocumentOwners {
           "alert-silence",
           "apply-source");
 
+  /** In a tenant without teams, these kinds may use the member {@code team} for anything. */
+  private static final Set<String> FREE_FORM_KINDS = Set.of(DASHBOARD, "saved-search");
+
+  /**
+   * Ends the owner of a deleted team's documents once its name is reused. No team name has a dot.
+   */
+  public static final String DELETED_SUFFIX = ".deleted";
+
   /** The owner of a corrupt document. No team has this name. */
   private static final String UNKNOWN = "(unknown)";
 
@@ -55,13 +64,90 @@ public final class DocumentOwners {
 
   /** The owner of a version. A deletion has the owner of the version before it. */
   public String of(String tenant, DocumentVersion version) {
-    return canBeOwned(tenant, version.key())
-        ? owners.computeIfAbsent(version, _ -> read(tenant, version))
-        : "";
+    String owner = canBeOwned(tenant, version.key()) ? named(tenant, version) : "";
+    // Only current versions get a new owner when a name is reused, but earlier ones can be read
+    // too.
+    boolean isOfDeletedTeam =
+        version.changedUnixNanos() < teams.recreatedUnixNanos(tenant, owner)
+            && version.version() != currentVersion(tenant, version.key());
+    return isOfDeletedTeam ? owner + DELETED_SUFFIX : owner;
+  }
+
+  private String named(String tenant, DocumentVersion version) {
+    return owners.computeIfAbsent(version, _ -> read(tenant, version));
+  }
+
+  /** The existing documents that name a team. */
+  public List<DocumentVersion> ownedBy(String tenant, String team) {
+    return store
+        .all(tenant)
+        .filter(version -> namesOwner(version.key(), true) && named(tenant, version).equals(team))
+        .toList();
+  }
+
+  private static boolean namesOwner(DocumentKey key, boolean hasTeams) {
+    return KINDS.contains(key.kind())
+        && !key.isPrivate()
+        && (hasTeams || !FREE_FORM_KINDS.contains(key.kind()));
+  }
+
+  /** Why a version has no usable owner; empty if its team exists, or it names none. */
+  public Optional<String> problem(String tenant, DocumentVersion version) {
+    return hasMissingTeam(tenant, version)
+        ? Optional.of("team: " + teams.missing(tenant, named(tenant, version), List.of()))
+        : Optional.empty();
+  }
+
+  private boolean hasMissingTeam(String tenant, DocumentVersion version) {
+    return !version.isDeleted()
+        && namesOwner(version.key(), teams.areUsedBy(tenant))
+        && !Set.of("", UNKNOWN).contains(named(tenant, version))
+        && teams.find(tenant, named(tenant, version)).isEmpty();
+  }
+
+  /** A warning about the documents that have a {@link #problem}, if there are any. */
+  public Optional<String> warning(String tenant) {
+    List<DocumentVersion> found =
+        store.all(tenant).filter(version -> hasMissingTeam(tenant, version)).toList();
+    return found.stream()
+        .findFirst()
+        .map(first ->
+            "documents whose team does not exist or is unreadable: %d, such as %s of the team %s; such rules, SLOs, receivers and silences have no effect, so assign them to another team or delete them"
+                .formatted(found.size(), first.key(), named(tenant, first)));
+  }
+
+  /**
+   * Rejects authorized content that names a missing team.
+   *
+   * @param labelled returns the teams in the labels of its rules. An owner overrides them
+   * @param planned teams that are about to be created
+   */
+  public void checkTeams(
+      String tenant,
+      DocumentKey key,
+      String json,
+      Supplier<Set<String>> labelled,
+      List<String> planned) {
+    boolean hasTeams = teams.areUsedBy(tenant) || !planned.isEmpty();
+    if (!namesOwner(key, hasTeams)) {
+      return;
+    }
+    String owner = JsonObject.team(json).orElse("");
+    if (!owner.isEmpty()) {
+      checkExists(tenant, "team", owner, planned);
+    } else if (hasTeams) {
+      labelled.get().forEach(team -> checkExists(tenant, Teams.LABEL, team, planned));
+    }
+  }
+
+  private void checkExists(String tenant, String field, String team, List<String> planned) {
+    if (!planned.contains(team) && teams.find(tenant, team).isEmpty()) {
+      throw ApiErrors.invalid("json", field + ": " + teams.missing(tenant, team, planned));
+    }
   }
 
   private boolean canBeOwned(String tenant, DocumentKey key) {
-    return KINDS.contains(key.kind()) && !key.isPrivate() && teams.areUsedBy(tenant);
+    return namesOwner(key, true) && teams.areUsedBy(tenant);
   }
 
   private String read(String tenant, DocumentVersion version) {
@@ -134,9 +220,6 @@ public final class DocumentOwners {
         throw ApiErrors.denied(
             key + " can be given only to a team in which the caller may change it");
       }
-      if (isReceiver) {
-        TeamSecrets.checkReceiver(text, replaced.flatMap(version -> content(tenant, version)));
-      }
       return named.isPresent() || owner.isEmpty() ? text : withOwner(text, owner);
     });
   }
@@ -149,9 +232,10 @@ public final class DocumentOwners {
    */
   public String authorize(DocumentKey key, String team) {
     String json = team.isEmpty() ? "{}" : withOwner("{}", checkName(team));
-    return authorize(key, currentVersion(CallScope.current().tenant(), key), Optional.of(json))
-        .flatMap(JsonObject::team)
-        .orElse("");
+    String tenant = CallScope.current().tenant();
+    String accepted = authorize(key, currentVersion(tenant, key), Optional.of(json)).orElseThrow();
+    checkTeams(tenant, key, accepted, Set::of, List.of());
+    return JsonObject.team(accepted).orElse("");
   }
 
   /** The base version for a change of the document as it is now. */

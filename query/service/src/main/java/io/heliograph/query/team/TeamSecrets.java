@@ -1,18 +1,12 @@
 package io.heliograph.query.team;
 
-import com.google.common.collect.Sets;
-import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.TextFormat;
-import com.google.protobuf.util.JsonFormat;
 import io.heliograph.api.team.OwnerPermissions;
 import io.heliograph.api.v1.AlertReceiver;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.storage.TenantScope;
-import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** A secret belongs to a team if its name starts with {@code team.NAME.}. */
 public final class TeamSecrets {
@@ -21,7 +15,8 @@ public final class TeamSecrets {
 
   private TeamSecrets() {}
 
-  private static String owner(String secret) {
+  /** Empty for a secret of the tenant. */
+  public static String owner(String secret) {
     Matcher name = OF_TEAM.matcher(secret);
     return name.matches() ? name.group(1) : "";
   }
@@ -34,43 +29,17 @@ public final class TeamSecrets {
   public static void check(String secret) {
     if (!OwnerPermissions.OF_CALL.get().mayAdminister().test(owner(secret))) {
       throw ApiErrors.denied(
-          "the secret %s belongs to no team that the caller administers (expected: a name like team.TEAM.NAME)"
+          "the secret %s belongs to no team that the caller administers, so the caller can change neither it nor the address that gets it (expected: a name like team.TEAM.NAME)"
               .formatted(secret));
     }
   }
 
-  /** Checks all secrets of an unsaved receiver. */
+  /** Checks all secrets of an unsaved receiver. In the text format, each value has its own line. */
   public static void check(AlertReceiver receiver) {
-    references(receiver).forEach(TeamSecrets::check);
-  }
-
-  /**
-   * A receiver may keep the secrets that an administrator of the tenant gave it, because they are
-   * bound to its address.
-   */
-  static void checkReceiver(String json, Optional<String> replaced) {
-    Sets.difference(references(json), replaced.map(TeamSecrets::references).orElse(Set.of()))
-        .forEach(TeamSecrets::check);
-  }
-
-  private static Set<String> references(String json) {
-    AlertReceiver.Builder receiver = AlertReceiver.newBuilder();
-    try {
-      JsonFormat.parser().merge(json, receiver);
-    } catch (InvalidProtocolBufferException e) {
-      // An invalid receiver sends nothing.
-      return Set.of();
-    }
-    return references(receiver.build());
-  }
-
-  /** Searches every field. In the text format, each value has a line of its own. */
-  private static Set<String> references(AlertReceiver receiver) {
-    return TextFormat.printer()
+    TextFormat.printer()
         .printToString(receiver)
         .lines()
         .flatMap(line -> REFERENCE.matcher(line).results())
-        .map(match -> match.group(1))
-        .collect(Collectors.toSet());
+        .forEach(match -> check(match.group(1)));
   }
 }

@@ -15,6 +15,7 @@ import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
 import io.heliograph.storage.ServiceNames;
 import io.heliograph.storage.ServiceScope;
+import io.heliograph.storage.TeamDetails;
 import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.file.CorruptFileException;
 import java.util.Collection;
@@ -51,7 +52,7 @@ public final class Teams {
   }
 
   /** Whether the tenant has teams, or had some. */
-  boolean areUsedBy(String tenant) {
+  public boolean areUsedBy(String tenant) {
     return keys(tenant).findAny().isPresent();
   }
 
@@ -89,11 +90,44 @@ public final class Teams {
     }
     Team found =
         find(tenant, team)
-            .orElseThrow(() ->
-                new IllegalArgumentException(
-                    "team: %s does not exist or is unreadable; create it, or choose another team"
-                        .formatted(team)));
-    return new TenantScope(tenant, ServiceScope.of(List.of(team), patterns(found)));
+            .orElseThrow(
+                () -> new IllegalArgumentException("team: " + missing(tenant, team, List.of())));
+    return new TenantScope(
+        tenant, ServiceScope.of(List.of(team), patterns(found)).with(details(tenant, team)));
+  }
+
+  /** The parts of a team's scope besides its services. */
+  public TeamDetails details(String tenant, String name) {
+    Team team = find(tenant, name).orElse(Team.getDefaultInstance());
+    return TeamDetails.of(name, recreatedUnixNanos(tenant, name))
+        .plus(new TeamDetails(team.getPodsList(), team.getHostsList(), Map.of()));
+  }
+
+  /** When a name was last freed by a deletion or taken again; 0 if no such team was deleted. */
+  public long recreatedUnixNanos(String tenant, String name) {
+    return documents
+        .newest(tenant, DocumentKey.ofTeamDeletion(name))
+        .map(DocumentVersion::changedUnixNanos)
+        .orElse(0L);
+  }
+
+  /** Whether a team has a definition, even if it is unreadable. */
+  public boolean isSaved(String tenant, String name) {
+    return documents
+        .newest(tenant, DocumentKey.ofTeam(name))
+        .filter(it -> !it.isDeleted())
+        .isPresent();
+  }
+
+  /**
+   * The message about an absent team. It names another team, so it is not for members.
+   *
+   * @param planned teams that are about to be created
+   */
+  public String missing(String tenant, String name, Collection<String> planned) {
+    List<String> known = Stream.concat(all(tenant).keySet().stream(), planned.stream()).toList();
+    return "%s does not exist or is unreadable%s; create it, or choose another team"
+        .formatted(name, TeamName.nearest(name, known));
   }
 
   /**
@@ -182,6 +216,12 @@ public final class Teams {
       throw new IllegalArgumentException(e.getMessage() + " (expected: the fields of Team)", e);
     }
     checkNames("services", team.getServicesList());
+    checkNames("hosts", team.getHostsList());
+    checkNames("pods", team.getPodsList());
+    team.getPodsList()
+        .forEach(pod ->
+            checkArgument(
+                pod.contains("/"), "pods: %s (expected: NAMESPACE/POD, such as shop/*)", pod));
     checkNames("groups", team.getGroupsMap().keySet());
     team.getGroupsMap()
         .forEach((group, role) ->

@@ -110,7 +110,11 @@ public final class AccessApi extends AccessServiceGrpc.AccessServiceImplBase {
     }
     CredentialRegistry.Issued issued =
         credentials.makeToken(
-            name, grant, TokenMessages.teams(request.getGrant(), teams), end, caller.principal());
+            name,
+            grant,
+            TokenMessages.memberships(request.getGrant(), teams),
+            end,
+            caller.principal());
     return CreateTokenResponse.newBuilder()
         .setToken(TokenMessages.of(issued.credential()))
         .setSecret(issued.secret())

@@ -9,6 +9,7 @@ import io.heliograph.access.Grant;
 import io.heliograph.access.Identity;
 import io.heliograph.access.Membership;
 import io.heliograph.access.Permission;
+import io.heliograph.storage.TeamDetails;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.List;
@@ -52,6 +53,9 @@ public final class CredentialJson {
           .put("team", membership.team())
           .put("group", membership.group());
       putRights(written, membership.rights());
+      if (membership.recreatedUnixNanos() != 0) {
+        written.put("recreated", membership.recreatedUnixNanos());
+      }
     }
     return json.toString();
   }
@@ -102,7 +106,8 @@ public final class CredentialJson {
         json.required("team").asText(),
         json.required("group").asText(),
         rights(json),
-        List.of());
+        List.of(),
+        TeamDetails.of(json.required("team").asText(), json.path("recreated").asLong()));
   }
 
   private static Set<Permission> rights(JsonNode json) {

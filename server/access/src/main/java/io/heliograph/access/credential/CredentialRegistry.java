@@ -1,6 +1,5 @@
 package io.heliograph.access.credential;
 
-import com.google.common.collect.Iterables;
 import io.grpc.Status;
 import io.heliograph.access.Grant;
 import io.heliograph.access.Identity;
@@ -98,10 +97,10 @@ public final class CredentialRegistry {
   }
 
   /**
-   * @param teams if there are any, the grant applies only to these teams of its tenant
+   * @param memberships if there are any, they replace the grant
    */
   Issued makeToken(
-      String name, Grant grant, Set<String> teams, Optional<Instant> end, String creator)
+      String name, Grant grant, List<Membership> memberships, Optional<Instant> end, String creator)
       throws InterruptedException {
     if (tokens().count() >= TOKENS_MAX) {
       throw Status.RESOURCE_EXHAUSTED
@@ -109,18 +108,11 @@ public final class CredentialRegistry {
               "the limit of " + TOKENS_MAX + " tokens is reached; revoke expired or unused tokens")
           .asRuntimeException();
     }
-    List<Membership> memberships =
-        teams.stream()
-            .sorted()
-            .map(team ->
-                new Membership(
-                    Iterables.getOnlyElement(grant.tenants()), team, "", grant.rights(), List.of()))
-            .toList();
     Identity identity =
         new Identity(
             Credential.TOKEN_PRINCIPAL + name,
             TokenFormat.newId(random),
-            teams.isEmpty() ? List.of(grant) : List.of(),
+            memberships.isEmpty() ? List.of(grant) : List.of(),
             memberships,
             end);
     return issue(Credential.Kind.TOKEN, identity, creator, creator);

@@ -13,6 +13,8 @@ import io.heliograph.storage.ServiceScope;
 import io.heliograph.storage.TenantName;
 import io.heliograph.storage.UnixNanos;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -64,7 +66,7 @@ final class TokenMessages {
         .build();
   }
 
-  static Set<String> teams(io.heliograph.api.v1.Grant given, TeamDirectory directory) {
+  static List<Membership> memberships(io.heliograph.api.v1.Grant given, TeamDirectory directory) {
     for (String team : given.getTeamsList()) {
 
       if (!TeamName.isValid(team)) {
@@ -72,11 +74,21 @@ final class TokenMessages {
       }
       if (directory.find(given.getTeamTenant(), team).isEmpty()) {
         throw invalid(
-            "grant.teams: the tenant %s has no team %s; create it first"
-                .formatted(given.getTeamTenant(), team));
+            "grant.teams: the tenant %s has no team %s%s; create it first"
+                .formatted(
+                    given.getTeamTenant(),
+                    team,
+                    TeamName.nearest(
+                        team,
+                        directory.all().getOrDefault(given.getTeamTenant(), Map.of()).keySet())));
       }
     }
-    return Set.copyOf(given.getTeamsList());
+    return given.getTeamsList().stream()
+        .distinct()
+        .sorted()
+        .map(team ->
+            Membership.of(directory, given.getTeamTenant(), team, "", grant(given).rights()))
+        .toList();
   }
 
   static String name(String given) {

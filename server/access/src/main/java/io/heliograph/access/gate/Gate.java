@@ -188,7 +188,7 @@ public final class Gate {
     String description =
         identity.unrestrictedGrants().isEmpty()
             ? identity.principal()
-                + " no longer belongs to a team, or the team was deleted or is unreadable; ask an administrator"
+                + " no longer belongs to a team, or the team was deleted or is unreadable; log in again, or ask an administrator"
             : "%s may not %s in %s (expected: a credential with that permission%s)"
                 .formatted(
                     identity.principal(),

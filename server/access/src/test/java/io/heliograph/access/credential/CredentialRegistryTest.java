@@ -47,7 +47,7 @@ class CredentialRegistryTest {
   void token_is_valid_until_it_expires() throws Exception {
     Instant end = now.plusSeconds(60);
     String secret =
-        credentials.makeToken("ci", GRANT, Set.of(), Optional.of(end), "somebody").secret();
+        credentials.makeToken("ci", GRANT, List.of(), Optional.of(end), "somebody").secret();
 
     now = end.minusNanos(1);
     Identity identity = credentials.verify(TOKEN, secret).orElseThrow();

@@ -3,9 +3,9 @@ package io.heliograph.access.credential;
 import io.heliograph.access.Grant;
 import io.heliograph.access.Identity;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
@@ -18,7 +18,7 @@ public final class MapStore implements CredentialStore {
   /** The secret of a new token that never expires. */
   public static String token(CredentialRegistry credentials, Grant grant)
       throws InterruptedException {
-    return credentials.makeToken("test", grant, Set.of(), Optional.empty(), "").secret();
+    return credentials.makeToken("test", grant, List.of(), Optional.empty(), "").secret();
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.heliograph.access.TeamDirectory;
 import io.heliograph.api.v1.Team;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.query.team.Teams;
+import io.heliograph.storage.TeamDetails;
 import java.util.Map;
 import java.util.Optional;
 
@@ -26,5 +27,10 @@ final class StoredTeams implements TeamDirectory {
   @Override
   public Optional<Team> find(String tenant, String name) {
     return teams.find(tenant, name);
+  }
+
+  @Override
+  public TeamDetails details(String tenant, String name) {
+    return teams.details(tenant, name);
   }
 }

@@ -238,6 +238,12 @@ public final class ServerRetention implements RetentionHost {
         .allMatch(member -> member.sharding().flatMap(ShardingReport::problems).isPresent());
   }
 
+  /** The versions that do are those that route by load. */
+  @Override
+  public boolean doAllMaskSeries() {
+    return running.sharedLog().stream().allMatch(log -> log.membership().doOthersRouteByLoad());
+  }
+
   @Override
   public void awaitApplied() throws InterruptedException {
     if (!running.agents().awaitApplied(CATCH_UP_TIMEOUT)) {

@@ -42,8 +42,10 @@ public final class ScopedIncidents {
         incident.getFindingsList().stream()
             .filter(one -> !one.getService().isEmpty() && scope.contains(one.getService()))
             .toList();
+    String team = incident.getRule().getLabelsOrDefault(TeamLabel.NAME, "");
     boolean isOfTeam =
-        scope.teams().contains(incident.getRule().getLabelsOrDefault(TeamLabel.NAME, ""));
+        scope.teams().contains(team)
+            && incident.getOpenedUnixNano() >= scope.details().recreatedUnixNanos(team);
     if (findings.isEmpty() && !isOfTeam) {
       return Optional.empty();
     }
