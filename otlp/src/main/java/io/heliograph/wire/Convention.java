@@ -28,6 +28,7 @@ public enum Convention {
    */
   HTTP_HOST("http.host"),
   HTTP_METHOD("http.request.method", "http.method"),
+  USER_AGENT("user_agent.original", "http.user_agent"),
   HTTP_STATUS("http.response.status_code", "http.status_code"),
   HTTP_RESEND_COUNT("http.request.resend_count", "http.resend_count", "http.retry_count"),
 

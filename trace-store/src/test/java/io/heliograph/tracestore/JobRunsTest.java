@@ -15,14 +15,20 @@ import io.heliograph.tracestore.catalogue.Listing;
 import io.heliograph.tracestore.catalogue.RedCatalogue;
 import io.heliograph.tracestore.catalogue.RedRequest;
 import io.heliograph.tracestore.catalogue.ServiceRequests;
+import io.heliograph.tracestore.catalogue.WorkSelection;
 import io.heliograph.tracestore.red.Steps;
 import io.heliograph.tracestore.rollup.ReleasedRollups;
+import io.heliograph.wire.trace.SpanWork;
+import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.trace.v1.Span;
 import io.opentelemetry.proto.trace.v1.Span.SpanKind;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -107,6 +113,102 @@ class JobRunsTest {
     assertThat(rows(read(Optional.of("job")))).containsExactly("job 3 roots");
   }
 
+  /** Attributes are keys and values; a value of digits is an integer. */
+  private Span.Builder root(SpanKind kind, String name, String... attributes) {
+    Span.Builder span = internal(++traces, 1, 0).toBuilder().setKind(kind).setName(name);
+    for (int i = 0; i < attributes.length; i += 2) {
+      AnyValue.Builder value = span.addAttributesBuilder().setKey(attributes[i]).getValueBuilder();
+      String text = attributes[i + 1];
+      var _ =
+          text.matches("\\d+")
+              ? value.setIntValue(Long.parseLong(text))
+              : value.setStringValue(text);
+    }
+    return span;
+  }
+
+  private List<String> work(WorkSelection selection) {
+    store.checkpoint();
+    store.tick();
+    return store
+        .read(budget ->
+            store
+                .store()
+                .red(TenantScope.all(TestStore.TENANT), budget)
+                .serviceWork(Optional.empty(), Optional.empty(), selection, ALL_TIME))
+        .entries()
+        .stream()
+        .map(one ->
+            "%s %s %d".formatted(one.work(), one.name(), one.steps().getFirst().red().spanCount()))
+        .toList();
+  }
+
+  @Test
+  void probesPollsAndLateErrors_haveTheirOwnSeries_withAndWithoutRollups() {
+    SpanKind server = SpanKind.SPAN_KIND_SERVER;
+    SpanKind consumer = SpanKind.SPAN_KIND_CONSUMER;
+    String[] empty = {"messaging.operation.type", "receive", "messaging.batch.message_count", "0"};
+    Span.Builder timeout = root(server, "GET");
+    timeout
+        .setEndTimeUnixNano(timeout.getStartTimeUnixNano() + 90_000_000_000L)
+        .getStatusBuilder()
+        .setCodeValue(2);
+    Span.Builder refused = root(consumer, "orders", empty);
+    refused.getStatusBuilder().setCodeValue(2);
+    List<Span.Builder> spans =
+        List.of(
+            timeout,
+            root(server, "GET", "url.path", "/cart", "user_agent.original", "curl/8"),
+            root(server, "GET", "http.target", "/healthz"),
+            root(server, "GET /", "user_agent.original", "kube-probe/1.31"),
+            root(server, "GET /users/{id}", "url.path", "/users/health"),
+            root(server, "GET /readyz"),
+            root(consumer, "orders", empty),
+            refused,
+            root(consumer, "orders", "messaging.operation", "receive")
+                .setParentSpanId(ByteString.copyFromUtf8("producer")),
+            root(consumer, "orders", "messaging.operation.type", "process"));
+    store.send(TestSpans.request("shop", spans.stream().map(Span.Builder::build).toList()));
+    List<String> expected =
+        List.of(
+            "REQUEST GET 1",
+            "REQUEST GET 1",
+            "PROBE GET 1",
+            "PROBE GET / 1",
+            "REQUEST GET /users/{id} 1",
+            "PROBE GET /readyz 1",
+            "EMPTY_POLL orders 1",
+            "POLL orders 1",
+            "RECEIVE orders 1",
+            "MESSAGE orders 1");
+    WorkSelection all = new WorkSelection(Set.of(), Map.of());
+    assertThat(work(all)).containsExactlyInAnyOrderElementsOf(expected);
+
+    rollUp();
+    store.reopen();
+    assertThat(work(all)).containsExactlyInAnyOrderElementsOf(expected);
+    assertThat(pagesRead(read(Optional.empty()))).isZero();
+    assertThat(work(new WorkSelection(Set.of("GET /"), Map.of("shop", Set.of(SpanWork.values())))))
+        .containsExactly("PROBE GET / 1");
+  }
+
+  @Test
+  void generatedNames_areMerged_andProbesLeaveAJobAJob() {
+    List<Span> requests = new ArrayList<>();
+    for (int user = 0; user < 40; user++) {
+      requests.add(root(SpanKind.SPAN_KIND_SERVER, "GET /users/" + user).build());
+    }
+    store.send(TestSpans.request("shop", requests));
+    assertThat(work(new WorkSelection(Set.of(), Map.of()))).hasSize(33).contains("REQUEST  8");
+
+    sendTrace("worker", SpanKind.SPAN_KIND_INTERNAL);
+    store.send(
+        TestSpans.request(
+            "worker", List.of(root(SpanKind.SPAN_KIND_SERVER, "GET /health").build())));
+    rollUp();
+    assertThat(rows(read(Optional.of("worker")))).containsExactly("worker 1 roots");
+  }
+
   @Test
   void rollupWithoutRoles_isScannedOnlyForJobs_untilItIsRebuilt() throws IOException {
     sendTrace("job", SpanKind.SPAN_KIND_INTERNAL);
@@ -142,7 +244,13 @@ class JobRunsTest {
   private Listing<ServiceRequests> jobInMixedCluster(Optional<Filter> filter, SearchBudget budget) {
     RedRequest released =
         new RedRequest.ByService(
-            Optional.empty(), ALL_TIME, false, Optional.empty(), Optional.empty());
+            Optional.empty(),
+            ALL_TIME,
+            false,
+            Optional.empty(),
+            Optional.empty(),
+            false,
+            Optional.empty());
     return new RedCatalogue(
             request ->
                 List.of(

@@ -90,7 +90,10 @@ public final class RedCatalogue {
       Optional<Filter> filter,
       Steps steps) {
     Map<RedKey.Spans, SortedMap<Integer, Red>> sums = new HashMap<>();
-    sum(new RedRequest.ByService(environment, steps, true, plain(service), filter), service)
+    sum(
+            new RedRequest.ByService(
+                environment, steps, true, plain(service), filter, true, Optional.empty()),
+            service)
         .forEach((key, byStep) -> sums.put((RedKey.Spans) key, byStep));
     // A shard of 77075f8 returns all spans. A scan by any other returns roles.
     if (filter.isPresent() && sums.keySet().removeIf(key -> key.role() == SpanRole.UNKNOWN)) {
@@ -101,6 +104,45 @@ public final class RedCatalogue {
     return new ServiceOverview(
         listing(ServiceOverview.services(sums, origins, steps, budget::reserve)),
         ServiceOverview.environments(origins));
+  }
+
+  /**
+   * Returns the work of services in each environment, unordered.
+   *
+   * @param environment the deployment environment, or empty for all
+   * @param service the service, or empty for all
+   */
+  public Listing<WorkSeries> serviceWork(
+      Optional<String> environment,
+      Optional<String> service,
+      WorkSelection selection,
+      Steps steps) {
+    RedRequest request =
+        new RedRequest.ByService(
+            environment,
+            steps,
+            true,
+            plain(service),
+            Optional.empty(),
+            true,
+            Optional.of(selection));
+    List<WorkSeries> all = new ArrayList<>();
+    sum(request, service)
+        .forEach((key, sums) -> all.add(WorkSeries.of((RedKey.Spans) key, steps, sums)));
+    return listing(all);
+  }
+
+  /** Returns the work of the operations with the greatest total duration, unordered. */
+  public Listing<WorkSeries> operationWork(OperationSeriesRequest request) {
+    Optional<Set<Operation>> only =
+        isDistributed ? Optional.of(longest(request)) : Optional.empty();
+    var sums = sum(request.spans(), request.steps(), false, only, true);
+    Set<Operation> longest = longest(sums, request.steps(), request.limit());
+    return listing(
+        sums.entrySet().stream()
+            .filter(one -> longest.contains(Operation.of((RedKey.Spans) one.getKey())))
+            .map(one -> WorkSeries.of((RedKey.Spans) one.getKey(), request.steps(), one.getValue()))
+            .toList());
   }
 
   /**
@@ -147,12 +189,18 @@ public final class RedCatalogue {
   /** Ranks the operations by their totals. */
   private Set<Operation> longest(OperationSeriesRequest request) {
     Steps singleStep = new Steps(request.steps().range(), 0);
-    return sum(request.spans(), singleStep, false, Optional.empty()).entrySet().stream()
-        .map(
-            sums -> Map.entry(Operation.of((RedKey.Spans) sums.getKey()), series(sums, singleStep)))
+    var totals = sum(request.spans(), singleStep, false, Optional.empty());
+    return longest(totals, singleStep, request.limit());
+  }
+
+  private static Set<Operation> longest(
+      Map<RedKey, SortedMap<Integer, Red>> all, Steps steps, int limit) {
+    return all.entrySet().stream()
+        .map(sums -> Map.entry(Operation.of((RedKey.Spans) sums.getKey()), series(sums, steps)))
         .sorted(Map.Entry.comparingByValue(LONGEST_FIRST))
-        .limit(request.limit())
         .map(Map.Entry::getKey)
+        .distinct()
+        .limit(limit)
         .collect(Collectors.toSet());
   }
 
@@ -250,6 +298,15 @@ public final class RedCatalogue {
   /** See {@link ByOperation}. */
   private Map<RedKey, SortedMap<Integer, Red>> sum(
       SpanChoice choice, Steps steps, boolean needsAllNames, Optional<Set<Operation>> only) {
+    return sum(choice, steps, needsAllNames, only, false);
+  }
+
+  private Map<RedKey, SortedMap<Integer, Red>> sum(
+      SpanChoice choice,
+      Steps steps,
+      boolean needsAllNames,
+      Optional<Set<Operation>> only,
+      boolean withWork) {
     SpanChoice plain =
         new SpanChoice(
             choice.environment(), plain(choice.service()), choice.name(), choice.filter());
@@ -262,7 +319,7 @@ public final class RedCatalogue {
                         one.name(),
                         one.kind()))
                 .collect(Collectors.toSet()));
-    return sum(new ByOperation(plain, steps, needsAllNames, plainOnly), choice.service());
+    return sum(new ByOperation(plain, steps, needsAllNames, plainOnly, withWork), choice.service());
   }
 
   private Map<RedKey, SortedMap<Integer, Red>> sum(RedRequest request) {

@@ -12,6 +12,7 @@ import io.heliograph.tracestore.rollup.RedQuery;
 import io.heliograph.tracestore.rollup.RedReads;
 import io.heliograph.tracestore.rollup.RedTable;
 import io.heliograph.tracestore.span.SpanFields;
+import io.heliograph.wire.trace.SpanWork;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -41,9 +43,14 @@ public sealed interface RedRequest {
    * @param needsAllNames whether to scan partitions in which a service exceeds its cardinality
    *     limit
    * @param only restricts the result to these operations, if present
+   * @param withWork whether an operation has a key for each of its {@link WorkSeries}
    */
   record ByOperation(
-      SpanChoice choice, Steps steps, boolean needsAllNames, Optional<Set<Operation>> only)
+      SpanChoice choice,
+      Steps steps,
+      boolean needsAllNames,
+      Optional<Set<Operation>> only,
+      boolean withWork)
       implements RedRequest {
 
     @Override
@@ -71,12 +78,15 @@ public sealed interface RedRequest {
                       .filter(spans -> only.isEmpty() || only.get().contains(Operation.of(spans)))
                       .map(spans ->
                           new RedKey.Spans(
-                              "",
-                              spans.service(),
-                              spans.name(),
-                              spans.kind(),
-                              SpanRole.UNKNOWN,
-                              spans.namespace())),
+                                  "",
+                                  spans.service(),
+                                  spans.name(),
+                                  spans.kind(),
+                                  withWork ? spans.role() : SpanRole.UNKNOWN,
+                                  spans.namespace())
+                              .withWork(
+                                  withWork ? spans.work() : SpanWork.NONE,
+                                  withWork && spans.isLateError())),
               choice.filter(),
               Candidates.allOf(pages),
               key ->
@@ -104,14 +114,21 @@ public sealed interface RedRequest {
    *     differ in their role
    * @param service the service, or empty for all
    * @param filter see {@link SpanChoice#filter}
+   * @param withProbes whether probes have keys of their own; false from a server of 080d914
+   * @param work if present, it groups the keys instead
    */
   record ByService(
       Optional<String> environment,
       Steps steps,
       boolean withRoles,
       Optional<String> service,
-      Optional<Filter> filter)
+      Optional<Filter> filter,
+      boolean withProbes,
+      Optional<WorkSelection> work)
       implements RedRequest {
+
+    /** Most rollups repeat the same keys, but generated names must not fill the memory. */
+    private static final int KNOWN_KEYS_MAX = 20_000;
 
     @Override
     public RedSums read(RedReads reads) {
@@ -126,6 +143,9 @@ public sealed interface RedRequest {
     private RedSums read(RedReads reads, Set<Bytes> jobs) {
       Optional<Bytes> wanted = service.map(Bytes::utf8);
       Set<RedSums.Origin> origins = ConcurrentHashMap.newKeySet();
+      Function<RedKey.Spans, Optional<RedKey>> groups =
+          work.map(WorkSelection::groups).orElse(key -> Optional.of(group(key)));
+      Map<RedKey.Spans, Optional<RedKey>> known = new ConcurrentHashMap<>();
       RedQuery<RedKey> query =
           new RedQuery<>(
               RedTable.SPANS,
@@ -137,22 +157,24 @@ public sealed interface RedRequest {
                 }
                 origins.add(
                     new RedSums.Origin(spans.service(), spans.environment(), spans.namespace()));
-                SpanRole role = withRoles ? spans.role() : SpanRole.UNKNOWN;
-                return allows(environment, spans.environment())
-                    ? Optional.of(
-                        new RedKey.Spans(
-                            "",
-                            spans.service(),
-                            Bytes.EMPTY,
-                            spans.kind(),
-                            role,
-                            spans.namespace()))
-                    : Optional.empty();
+                if (!allows(environment, spans.environment())) {
+                  return Optional.empty();
+                }
+                return known.size() < KNOWN_KEYS_MAX
+                    ? known.computeIfAbsent(spans, groups)
+                    : groups.apply(spans);
               },
               filter.orElse(Filter.ALL),
               wanted.map(ByOperation::ofService).orElse(Candidates.ALL),
               key -> key.role() == SpanRole.UNKNOWN && jobs.contains(key.service()));
       return RedSums.read(reads, query, origins);
+    }
+
+    private RedKey group(RedKey.Spans key) {
+      SpanRole role = withRoles ? key.role() : SpanRole.UNKNOWN;
+      boolean isProbe = withProbes && key.classify() == SpanWork.PROBE;
+      return new RedKey.Spans("", key.service(), Bytes.EMPTY, key.kind(), role, key.namespace())
+          .withWork(isProbe ? SpanWork.PROBE : SpanWork.NONE, false);
     }
   }
 

@@ -3,6 +3,7 @@ package io.heliograph.tracestore.catalogue;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.tracestore.red.RedKey;
 import io.heliograph.tracestore.red.SpanRole;
+import io.heliograph.wire.trace.SpanWork;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -12,8 +13,8 @@ import java.util.stream.Stream;
 
 /**
  * Decides which spans are a service's <i>requests</i>: its server and consumer spans. A <i>job</i>
- * has none, and its requests are the first of these that it has: internal root spans, so that a run
- * counts once; other internal spans; client and producer spans.
+ * has none except probes, and its requests are the first of these that it has: internal root spans,
+ * so that a run counts once; other internal spans; client and producer spans.
  */
 final class RequestRule {
 
@@ -30,9 +31,12 @@ final class RequestRule {
    */
   static List<RedKey.Spans> select(Collection<RedKey.Spans> keys) {
     boolean hasRoles = keys.stream().noneMatch(RequestRule::mayIncludeRuns);
+    boolean isCalled =
+        keys.stream().anyMatch(key -> isIncoming(key) && key.work() != SpanWork.PROBE);
     return Stream.<Predicate<RedKey.Spans>>of(
-            RequestRule::isIncoming,
+            key -> isCalled && isIncoming(key),
             key -> hasRoles && key.role() == SpanRole.RUN,
+            RequestRule::isIncoming,
             key -> SpanRole.isInternal(key.kind()))
         .map(rule -> keys.stream().filter(rule).toList())
         .filter(selected -> !selected.isEmpty())

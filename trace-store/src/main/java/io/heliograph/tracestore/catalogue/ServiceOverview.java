@@ -26,7 +26,9 @@ import java.util.stream.Collectors;
 public record ServiceOverview(Listing<ServiceRequests> services, List<String> environments) {
 
   private static final Comparator<RedKey.Spans> BY_KIND =
-      Comparator.comparingInt(RedKey.Spans::kind).thenComparing(RedKey.Spans::role);
+      Comparator.comparingInt(RedKey.Spans::kind)
+          .thenComparing(RedKey.Spans::role)
+          .thenComparing(RedKey.Spans::work);
 
   public ServiceOverview {
     environments = List.copyOf(environments);

@@ -8,6 +8,7 @@ import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.page.SpanPage.RowRange;
 import io.heliograph.tracestore.red.RedKey;
 import io.heliograph.tracestore.red.SpanRole;
+import io.heliograph.wire.trace.SpanWork;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -42,6 +43,8 @@ public final class PageSums implements ServicePage {
     }
   }
 
+  private static final int WORK_COUNT = SpanWork.values().length;
+
   private final SpanPage page;
   private final Supplier<SpanMeasures> measures;
   private final Supplier<PageOrigins> origins;
@@ -75,30 +78,35 @@ public final class PageSums implements ServicePage {
   }
 
   @Override
+  @SuppressWarnings("EnumOrdinal") // A part of a number that stays in this method.
   public KeyedRows<RedKey.Spans> operations(RowSet rows) {
     SpanMeasures spans = measures.get();
     PageOrigins origin = origins.get();
     BytesColumn names = page.names();
     int[] nameOfRow = names.entryCodes();
     int[] kinds = page.kinds().toInts();
+    PageWork works = new PageWork(page, kinds, names, nameOfRow);
     TupleNumbers numbers = new TupleNumbers();
     List<RedKey.Spans> keys = new ArrayList<>();
     KeyedRows<RedKey.Spans> operations = new KeyedRows<>(spans, keys, rows.count());
     for (int row : rows.toArray()) {
       boolean isRun = SpanRole.isInternal(kinds[row]) && page.isRoot(row);
       int name = nameOfRow[row];
-      int key =
-          numbers.number(
-              origin.environment(row), origin.service(row), isRun ? ~name : name, kinds[row]);
+      SpanWork work = works.of(row, spans.isError(row));
+      boolean isLateError = spans.isError(row) && spans.nanos(row) >= RedKey.Spans.LONG_NANOS;
+      int variant =
+          4 * (name * WORK_COUNT + work.ordinal()) + (isRun ? 2 : 0) + (isLateError ? 1 : 0);
+      int key = numbers.number(origin.environment(row), origin.service(row), variant, kinds[row]);
       if (key == keys.size()) {
         keys.add(
             new RedKey.Spans(
-                origin.environmentName(row),
-                origin.serviceName(row),
-                names.entry(name),
-                kinds[row],
-                isRun ? SpanRole.RUN : SpanRole.OTHER,
-                origin.namespace(row)));
+                    origin.environmentName(row),
+                    origin.serviceName(row),
+                    names.entry(name),
+                    kinds[row],
+                    isRun ? SpanRole.RUN : SpanRole.OTHER,
+                    origin.namespace(row))
+                .withWork(work, isLateError));
       }
       operations.add(row, key, spans.isError(row));
     }

@@ -32,11 +32,7 @@ public final class KeyDeletion {
         key.isOverflow() || !findsName(entry, key.name().utf8(), deletion)
             ? key.name()
             : Bytes.utf8(SliceDeletion.MASK);
-    return deletion.removes(entry)
-        ? Optional.empty()
-        : Optional.of(
-            new RedKey.Spans(
-                key.environment(), key.service(), name, key.kind(), key.role(), key.namespace()));
+    return deletion.removes(entry) ? Optional.empty() : Optional.of(key.withName(name));
   }
 
   /** Adds a span name to an entry, and returns whether the name must be masked. */

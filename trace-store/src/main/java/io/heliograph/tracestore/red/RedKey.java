@@ -7,6 +7,8 @@ import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.storage.encoding.CorruptBytesException;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.wire.trace.OtherNames;
+import io.heliograph.wire.trace.SpanWork;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -45,6 +47,10 @@ public sealed interface RedKey {
         if (!spans.namespace.isEmpty()) {
           out.u8(Spans.NAMESPACED);
           out.string(spans.namespace);
+        }
+        if (spans.work != SpanWork.NONE || spans.isLateError) {
+          out.u8(Spans.WITH_WORK);
+          out.u8(2 * Spans.WORKS.indexOf(spans.work) + (spans.isLateError ? 1 : 0));
         }
         out.u8(
             switch (spans.role) {
@@ -85,6 +91,12 @@ public sealed interface RedKey {
         }
         yield spans.of(spans.service, namespace);
       }
+      case Spans.WITH_WORK -> {
+        int code = in.size("work of a key", 2 * Spans.WORKS.size() - 1);
+        SpanRole role = in.size("type of a key", 3) == 2 ? SpanRole.RUN : SpanRole.OTHER;
+        yield Spans.decode(environment, in, role)
+            .withWork(Spans.WORKS.get(code / 2), code % 2 == 1);
+      }
       case 0 -> Spans.decode(environment, in, SpanRole.UNKNOWN);
       case 1 -> Calls.decode(environment, in);
       case 2 -> Spans.decode(environment, in, SpanRole.RUN);
@@ -98,10 +110,27 @@ public sealed interface RedKey {
    * @param kind OTLP's number of the span kind, as sent
    * @param namespace that of the service. The keys of a query's result have none, because their
    *     names are unique
+   * @param work {@link SpanWork#NONE} if it follows from the other components; see {@link
+   *     #classify}
+   * @param isLateError whether the spans failed after {@link #LONG_NANOS} or more. Their histogram
+   *     then shows when the errors occurred
    */
   record Spans(
-      String environment, Bytes service, Bytes name, int kind, SpanRole role, String namespace)
+      String environment,
+      Bytes service,
+      Bytes name,
+      int kind,
+      SpanRole role,
+      String namespace,
+      SpanWork work,
+      boolean isLateError)
       implements RedKey {
+
+    /** About 8.6 s, the boundary of a duration bucket. A longer span ends in another slice. */
+    public static final long LONG_NANOS = (1L << 33) + 1;
+
+    private static final int WITH_WORK = 4;
+    private static final List<SpanWork> WORKS = List.of(SpanWork.values());
 
     /** The type that precedes a namespace and the rest of an encoded key. */
     private static final int NAMESPACED = 5;
@@ -112,18 +141,37 @@ public sealed interface RedKey {
       this(environment, service, name, kind, role, "");
     }
 
+    public Spans(
+        String environment, Bytes service, Bytes name, int kind, SpanRole role, String namespace) {
+      this(environment, service, name, kind, role, namespace, SpanWork.NONE, false);
+    }
+
     public ServiceId serviceId() {
       return new ServiceId(namespace, service.utf8());
     }
 
     /** The same operation of another service. */
     public Spans of(Bytes otherService, String otherNamespace) {
-      return new Spans(environment, otherService, name, kind, role, otherNamespace);
+      return new Spans(
+          environment, otherService, name, kind, role, otherNamespace, work, isLateError);
     }
 
     @Override
     public Spans withoutNamespaces() {
       return of(service, "");
+    }
+
+    public Spans withName(Bytes other) {
+      return new Spans(environment, service, other, kind, role, namespace, work, isLateError);
+    }
+
+    public Spans withWork(SpanWork other, boolean areLateErrors) {
+      return new Spans(environment, service, name, kind, role, namespace, other, areLateErrors);
+    }
+
+    /** The spans' part in the work of their service. Names also classify those of older rollups. */
+    public SpanWork classify() {
+      return work == SpanWork.NONE ? SpanWork.named(kind, role == SpanRole.RUN, name.utf8()) : work;
     }
 
     private static Spans decode(String environment, ByteInput in, SpanRole role) {
@@ -134,7 +182,7 @@ public sealed interface RedKey {
 
     /** The key that replaces this one if its service exceeds the cardinality limit. */
     public Spans overflow() {
-      return new Spans(environment, service, OVERFLOW, kind, role, namespace);
+      return withName(OVERFLOW);
     }
 
     /** Whether this key stands for a service's operations above the cardinality limit. */

@@ -1,0 +1,54 @@
+package io.heliograph.tracestore.catalogue;
+
+import io.heliograph.storage.page.Bytes;
+import io.heliograph.tracestore.red.RedKey;
+import io.heliograph.wire.trace.SpanWork;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * Selects the {@link WorkSeries} of a read. Each operation has its own, but generated names would
+ * exhaust the memory. Above a limit for each service and kind of work, further names are therefore
+ * merged under the empty name. Which names those are is arbitrary, so a reader that finds the empty
+ * name must treat that kind of work as a whole.
+ *
+ * @param corrected span names that are neither merged nor skipped
+ * @param skipped the work that need not be read, by service. The empty name stands for all services
+ *     without an entry. A shard of 080d914 skips nothing, and merges all names and environments
+ */
+public record WorkSelection(Set<String> corrected, Map<String, Set<SpanWork>> skipped) {
+
+  private static final int NAMES_MAX = 32;
+
+  /** Runs have few steps each, and one name is one job. */
+  private static final int RUN_NAMES_MAX = 200;
+
+  /** Returns a thread-safe function that gives the group of a key, for one read. */
+  Function<RedKey.Spans, Optional<RedKey>> groups() {
+    Map<List<Object>, Set<Bytes>> admitted = new HashMap<>();
+    return key -> {
+      SpanWork work = key.classify();
+      Set<SpanWork> unwanted =
+          skipped.getOrDefault(key.service().utf8(), skipped.getOrDefault("", Set.of()));
+      boolean isNamed = corrected.contains(key.name().utf8());
+      if (!isNamed && unwanted.contains(work)) {
+        return Optional.empty();
+      }
+      if (!isNamed && work != SpanWork.NONE && !key.isOverflow()) {
+        synchronized (admitted) {
+          Set<Bytes> names =
+              admitted.computeIfAbsent(List.of(key.service(), work), _ -> new HashSet<>());
+          int limit = work == SpanWork.RUN ? RUN_NAMES_MAX : NAMES_MAX;
+          isNamed = names.contains(key.name()) || (names.size() < limit && names.add(key.name()));
+        }
+      }
+      return Optional.of(
+          key.withName(isNamed ? key.name() : Bytes.EMPTY).withWork(work, key.isLateError()));
+    };
+  }
+}
