@@ -23,9 +23,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongPredicate;
 
 /** Incidents that a test has added, shared by all tenants. Thread-safe. */
 public final class TestDetection implements Detection {
+
+  public volatile LongPredicate closures = _ -> false;
 
   private final Map<String, Incident> incidents = new ConcurrentHashMap<>();
 
@@ -126,6 +129,11 @@ public final class TestDetection implements Detection {
   @Override
   public Instant now() {
     return now;
+  }
+
+  @Override
+  public LongPredicate closures(String tenant) {
+    return closures;
   }
 
   @Override

@@ -54,7 +54,7 @@ class GateIT {
         "/v1/.*|opentelemetry\\..*|POST /(prometheus/api/v1/write|.*/otlp/v1/.*|loki/.*/push|zipkin/api/v./spans)"),
     WRITE(
         ".*/((Put|Check|Delete)Document|(Label|Acknowledge)Incident|LabelRootCause|ChangeModel)|(PUT|DELETE) .*/documents/:/:"
-            + "|.*/(SetCalendar|ImportSlos|(Update|Merge|Unmerge)Error\\w+)|.*/(Create|Update|Delete)Note|POST .*/notes|.*/notes/:"
+            + "|.*/(SetCalendar|CorrectState|ImportSlos|(Update|Merge|Unmerge)Error\\w+)|.*/(Create|Update|Delete)Note|POST .*/notes|.*/notes/:"
             + "|.*/(Keep|Release)Trace"),
     ADMINISTER(
         ".*/(PutSecret|DeleteSecret|TestReceiver|Flush|Delete(Spans|LogRecords|DataPoints)|secrets/:)"

@@ -26,6 +26,7 @@ import io.heliograph.api.v1.LabelIncidentResponse;
 import io.heliograph.api.v1.SetCalendarRequest;
 import io.heliograph.api.v1.SetCalendarResponse;
 import io.heliograph.api.v1.TenantCalendar;
+import io.heliograph.detection.calendar.BusinessCalendar;
 import io.heliograph.detection.detector.Detector;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.detection.Detection;
@@ -40,6 +41,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -279,10 +281,20 @@ public final class DetectionQueries implements Detection {
 
   @Override
   public ZoneId timeZone(String tenant) {
+    return latestCalendar(tenant).zone();
+  }
+
+  @Override
+  public LongPredicate closures(String tenant) {
+    BusinessCalendar calendar = latestCalendar(tenant);
+    return time -> calendar.step(time / 1_000_000_000).isClosed();
+  }
+
+  private BusinessCalendar latestCalendar(String tenant) {
     return detection
         .get()
-        .map(running -> running.calendars().of(tenant).latest().zone())
-        .orElse(ZoneId.of("UTC"));
+        .map(running -> running.calendars().of(tenant).latest())
+        .orElse(BusinessCalendar.UTC);
   }
 
   @Override

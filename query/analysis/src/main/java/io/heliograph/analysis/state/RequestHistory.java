@@ -1,13 +1,14 @@
 package io.heliograph.analysis.state;
 
-import io.heliograph.api.v1.SubjectState.State;
+import io.heliograph.analysis.state.Faults.Fault;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
-/** Finds the symptoms in a subject's requests. Times are Unix nanoseconds. Immutable. */
+/** Finds the symptoms in one kind of a subject's work. Times are Unix nanoseconds. Immutable. */
 final class RequestHistory {
 
   static final long MINUTE = Duration.ofMinutes(1).toNanos();
@@ -15,49 +16,218 @@ final class RequestHistory {
   /** The period with steps of a minute, for which a recovery is reported. */
   static final long RECENT = 15 * MINUTE;
 
-  private static final long WINDOW_MAX = 5 * MINUTE;
+  private static final long DAY = Duration.ofDays(1).toNanos();
 
-  /** A shorter pause can be the delay of a Collector's tail sampling. */
-  private static final long SILENCE_MIN = 2 * MINUTE;
-
-  /** After this, the subject counts as retired. */
-  private static final long SILENCE_MAX = 60 * MINUTE;
-
-  /** Fewer steps can be a single burst. */
-  private static final int STEADY_STEPS_MIN = 3;
-
+  private final WorkKind kind;
+  private final String name;
   private final List<Requests> steps;
   private final long end;
-  private final Comparison latest;
+  private final Pause.Calendar calendar;
+  private final Pause pause;
+
+  /** By measure, the most urgent first. */
+  private final List<Faults> faults = new ArrayList<>();
+
+  private final Optional<Faults> ongoing;
+  private final Requests current;
 
   /**
-   * @param steps those with requests, in order; at least one
+   * @param name starts each reason, if it is not empty
+   * @param steps those with work, in order; at least one
    */
-  RequestHistory(List<Requests> steps, long end) {
+  RequestHistory(
+      WorkKind kind, String name, List<Requests> steps, long end, Pause.Calendar calendar) {
+    this.kind = kind;
+    this.name = name;
     this.steps = List.copyOf(steps);
     this.end = end;
-    this.latest = hasStopped() ? last(MINUTE) : window();
+    this.calendar = calendar;
+    this.pause = new Pause(this.steps, end, kind, calendar);
+    // Of little work, one half is the baseline.
+    int window = latest(steps, Math.min(kind.windowSamples(), Math.floor(samples() / 2)));
+    BitSet faulty = new BitSet();
+    for (Measure measure :
+        kind.hasLatency() ? List.of(Measure.values()) : List.of(Measure.ERRORS)) {
+      faults.add(Faults.find(measure, kind, this.steps, window, faulty));
+      faults.getLast().all().forEach(one -> faulty.set(one.first(), one.last() + 1));
+    }
+    this.ongoing = faults.stream().filter(one -> one.isOpen() && !isDaily(one)).findFirst();
+    int first = hasBaseline() ? window : latest(steps, kind.windowSamples());
+    this.current = since(ongoing.map(one -> proof(one, first)).orElse(first));
   }
 
-  Comparison latest() {
-    return latest;
+  /** The first of the latest steps that together have so many samples, if there are that many. */
+  static int latest(List<Requests> steps, double samples) {
+    int first = steps.size() - 1;
+    for (Share sum = steps.get(first).errors(); first > 0 && sum.samples() < samples; ) {
+      sum = sum.plus(steps.get(--first).errors());
+    }
+    return first;
   }
 
-  /** The time for which there have been no requests, in whole steps. */
+  private Requests since(int first) {
+    return Requests.sum(steps.get(first).start(), end, steps.subList(first, steps.size()));
+  }
+
+  /** The first of the latest steps that show the open fault by themselves. */
+  private int proof(Faults found, int window) {
+    int onset = found.open().orElseThrow().first();
+    int first = Math.max(window, onset);
+    while (first > onset && !found.proves(found.share(first, steps.size() - 1))) {
+      first--;
+    }
+    return first;
+  }
+
+  /** Whether a separate slowdown of this size was under way a day ago, as at a market's opening. */
+  private boolean isDaily(Faults found) {
+    List<Fault> earlier = found.all().subList(0, found.all().size() - 1);
+    return found.measure() != Measure.ERRORS
+        && earlier.stream()
+            .flatMap(one -> steps.subList(one.first(), one.last() + 1).stream())
+            .filter(step -> Math.abs(step.start() + step.nanos() / 2 - (end - DAY)) <= step.nanos())
+            .anyMatch(step -> 2 * step.median() >= steps.getLast().median());
+  }
+
+  /**
+   * The history in which a symptom that had begun by a time is the baseline.
+   *
+   * @param time when someone accepted the state
+   */
+  RequestHistory accepted(long time) {
+    int first = ongoing.flatMap(Faults::open).map(Fault::first).orElse(steps.size());
+    if (first >= steps.size() - 1 || steps.get(first).start() - steps.get(first).nanos() > time) {
+      return this;
+    }
+    // The first step can be partly healthy.
+    return new RequestHistory(kind, name, steps.subList(first + 1, steps.size()), end, calendar)
+        .accepted(time);
+  }
+
+  /** The ongoing symptom, or else the latest one that has ended. */
+  Optional<Symptom> symptom() {
+    return pause
+        .symptom()
+        // A job's last runs still count over a weekend.
+        .or(() ->
+            ongoing
+                .filter(_ ->
+                    !isIdle()
+                        || (pause.interval() > RECENT && pause.nanos() < 4 * pause.interval()))
+                .map(this::ongoingSymptom))
+        .map(one -> one.withReason(named(one.reason())))
+        .or(this::ended);
+  }
+
+  private Symptom ongoingSymptom(Faults found) {
+    Measure measure = found.measure();
+    String reason =
+        "%s in the last %s%s"
+            .formatted(
+                measure.describe(current),
+                Texts.period(current.nanos()),
+                found.hasBaseline() ? ", usually " + measure.value(found.baseline()) : "");
+    int first = found.open().orElseThrow().first();
+    // A single step does not show when the fault began, and too early a start would precede its
+    // cause.
+    long start =
+        steps.get(first).end()
+            - (first == steps.size() - 1 ? 0 : found.faultyNanos(first, first + 1));
+    return new Symptom(measure.state, reason, start, Symptom.ONGOING, "");
+  }
+
+  /** A single abnormal step is not reported once it is over. */
+  private Optional<Symptom> ended() {
+    return faults.stream()
+        .flatMap(found ->
+            found.all().stream()
+                .filter(one -> one.first() < one.last() && !found.open().equals(Optional.of(one)))
+                .filter(one -> steps.get(one.last()).end() > end - RECENT)
+                .map(one ->
+                    new Symptom(
+                        found.measure().state,
+                        "",
+                        steps.get(one.first()).start(),
+                        steps.get(one.last()).start()
+                            + found.faultyNanos(one.last(), one.last() - 1),
+                        "")))
+        .max(Comparator.comparingLong(Symptom::end));
+  }
+
+  /** Describes the latest work if it is bad, but too little to prove a fault. */
+  Optional<String> doubt() {
+    for (Faults found : faults) {
+      long count = found.isOpen() || found.measure() == Measure.TAIL ? 0 : found.doubtfulSamples();
+      boolean isErrors = found.measure() == Measure.ERRORS;
+      // One bad span matters only if the next one is far off.
+      if (count >= (pause.interval() >= RECENT ? 1 : isErrors || kind == WorkKind.RUNS ? 2 : 5)) {
+        String last = count == 1 ? kind.noun(1) : count + " " + kind.noun(count);
+        return Optional.of(
+            named("the last " + last + (isErrors ? " failed" : " took unusually long")));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private String named(String text) {
+    return name.isEmpty() ? text : text + " (" + name + ")";
+  }
+
+  /** Whether some calls fail more often than the baseline. */
+  boolean isFailing(Share errors) {
+    return faults.getFirst().proves(errors);
+  }
+
+  WorkKind kind() {
+    return kind;
+  }
+
+  Pause pause() {
+    return pause;
+  }
+
+  boolean isIdle() {
+    return kind == WorkKind.IGNORED || pause.isIdle();
+  }
+
+  /** The latest work, on which the state rests. */
+  Requests current() {
+    return current;
+  }
+
+  boolean hasBaseline() {
+    return faults.getFirst().hasBaseline();
+  }
+
+  /** The earlier work without its errors' faults and, for the durations, its slow periods. */
+  Requests baseline() {
+    Requests healthy = faults.getFirst().baseline();
+    Faults latency =
+        ongoing
+            .filter(one -> one.measure() != Measure.ERRORS)
+            .orElse(faults.get(Math.min(1, faults.size() - 1)));
+    return new Requests(0, healthy.end(), healthy.errors(), latency.baseline().durations());
+  }
+
+  double samples() {
+    return steps.stream().mapToDouble(Requests::samples).sum();
+  }
+
+  /** The time for which there has been no work, in whole steps. */
   long pauseNanos() {
-    return end - steps.getLast().end();
+    return pause.nanos();
   }
 
   String pauseText() {
-    return "no requests in the last " + pauseNanos() / MINUTE + " min";
+    return kind == WorkKind.IGNORED ? "only probes, empty polls or housekeeping" : pause.text();
   }
 
-  /** Whether the requests lasted until about this time. */
+  /** Whether the work lasted until about this time. */
   boolean wasActiveAt(long time) {
-    return steps.getLast().end() > time - WINDOW_MAX;
+    return kind.isEvidence() && steps.getLast().end() > time - 5 * MINUTE;
   }
 
-  /** This time, or the end of the pause that follows it: only requests can show a recovery. */
+  /** This time, or the end of the pause that follows it: only work can show a recovery. */
   long resumedAfter(long time) {
     long next =
         steps.stream()
@@ -65,104 +235,6 @@ final class RequestHistory {
             .mapToLong(Requests::start)
             .findFirst()
             .orElse(time);
-    return next - time >= SILENCE_MIN ? next : time;
-  }
-
-  private Comparison last(long nanos) {
-    return Comparison.of(steps, end - nanos, end);
-  }
-
-  /** The last minute, or more if it has few requests. */
-  private Comparison window() {
-    Comparison narrow = last(MINUTE);
-    while (narrow.current().samples() < Requests.FEW
-        && narrow.current().nanos() < WINDOW_MAX
-        && narrow.current().start() > steps.getFirst().start()) {
-      narrow = last(narrow.current().nanos() + MINUTE);
-    }
-    // More minutes can prove a fault that the last one shows as well, but with too few requests.
-    Comparison wide = last(WINDOW_MAX);
-    boolean continues = 2 * narrow.current().errorRatio() >= wide.current().errorRatio();
-    return narrow.state() != State.STATE_FAILING && wide.state() == State.STATE_FAILING && continues
-        ? wide
-        : narrow;
-  }
-
-  /** Whether neither chance, a schedule nor requests in progress explain the current pause. */
-  private boolean hasStopped() {
-    if (steps.size() < STEADY_STEPS_MIN) {
-      return false;
-    }
-    // The longest pause may have been an outage.
-    long usualPause =
-        IntStream.range(1, steps.size())
-            .mapToObj(i -> steps.get(i).start() - steps.get(i - 1).end())
-            .sorted(Comparator.reverseOrder())
-            .toList()
-            .get(1);
-    List<Requests> last = steps.subList(steps.size() - STEADY_STEPS_MIN, steps.size());
-    Requests before = Requests.sum(last.getFirst().start(), last.getLast().end(), last);
-    double pause = (double) pauseNanos();
-    return pause > 2 * Math.max((double) usualPause, before.p50())
-        && before.samples() * pause / (double) before.nanos() >= Requests.FEW;
-  }
-
-  /** The ongoing symptom, or else the latest one that has ended. */
-  Optional<Symptom> symptom() {
-    if (hasStopped()) {
-      return silence();
-    }
-    State state = latest.state();
-    return state == State.STATE_NORMAL
-        ? ended()
-        : Optional.of(new Symptom(state, latest.reason(), onset(state), Symptom.ONGOING, ""));
-  }
-
-  private Optional<Symptom> silence() {
-    Requests last = steps.getLast();
-    double activeShare = Math.min(1, last.perSecond() / steps.get(steps.size() - 2).perSecond());
-    long start = last.start() + Math.round(activeShare * (double) last.nanos());
-    return pauseNanos() >= SILENCE_MIN && pauseNanos() <= SILENCE_MAX
-        ? Optional.of(new Symptom(State.STATE_SILENT, pauseText(), start, Symptom.ONGOING, ""))
-        : Optional.empty();
-  }
-
-  /** The start of the run of abnormal steps that leads into the window. */
-  private long onset(State state) {
-    int first = steps.size() - 1;
-    while (first > 0
-        && (steps.get(first - 1).start() >= latest.current().start()
-            || latest.shows(state, steps.get(first - 1)))) {
-      first--;
-    }
-    // A wide window can start before the errors.
-    while (state == State.STATE_FAILING
-        && first < steps.size() - 1
-        && !latest.shows(state, steps.get(first))) {
-      first++;
-    }
-    Requests step = steps.get(first);
-    // A single step does not show when the fault began, and too early a start would precede its
-    // cause.
-    return first == steps.size() - 1
-        ? step.end()
-        : step.end() - latest.abnormalNanos(state, step, steps.get(first + 1));
-  }
-
-  /** A single abnormal minute is not reported once it is over. */
-  private Optional<Symptom> ended() {
-    List<Requests> abnormal =
-        steps.stream()
-            .filter(
-                step -> step.start() >= end - RECENT && latest.stateOf(step) != State.STATE_NORMAL)
-            .toList();
-    if (abnormal.size() < 2) {
-      return Optional.empty();
-    }
-    Requests last = abnormal.getLast();
-    State state = latest.stateOf(last);
-    long until =
-        last.start() + latest.abnormalNanos(state, last, abnormal.get(abnormal.size() - 2));
-    return Optional.of(new Symptom(state, "", abnormal.getFirst().start(), until, ""));
+    return next - time >= 2 * MINUTE ? next : time;
   }
 }

@@ -1,13 +1,8 @@
 package io.heliograph.analysis.state;
 
-import static io.heliograph.analysis.state.RequestHistory.MINUTE;
-
-import com.google.common.collect.ArrayListMultimap;
-import com.google.common.collect.ListMultimap;
-import com.google.common.collect.Maps;
-import com.google.common.collect.Streams;
 import io.heliograph.api.v1.FailingCaller;
-import io.heliograph.api.v1.SubjectState;
+import io.heliograph.api.v1.StateCorrection.Treatment;
+import io.heliograph.api.v1.SubjectState.State;
 import io.heliograph.query.trace.red.RedMessages;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.search.TimeRange;
@@ -18,150 +13,246 @@ import io.heliograph.tracestore.catalogue.OperationSeriesRequest;
 import io.heliograph.tracestore.catalogue.RedCatalogue;
 import io.heliograph.tracestore.catalogue.ServiceCall;
 import io.heliograph.tracestore.catalogue.SpanChoice;
+import io.heliograph.tracestore.catalogue.WorkSelection;
+import io.heliograph.tracestore.catalogue.WorkSeries;
 import io.heliograph.tracestore.read.ReadOutcome;
 import io.heliograph.tracestore.red.GraphNode;
+import io.heliograph.tracestore.red.SpanRole;
 import io.heliograph.tracestore.red.Steps;
-import java.time.Duration;
+import io.heliograph.wire.trace.SpanWork;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.stream.Stream;
+import java.util.Set;
 
-/** Reads the requests before one time from the rollups. Confined to the call's thread. */
+/** Reads the work before one time from the rollups. Confined to the call's thread. */
 final class RequestReads {
 
   private static final int SUBJECTS_MAX = 500;
-  private static final long BASELINE = Duration.ofHours(4).toNanos();
-  private static final long BASELINE_STEP = 5 * MINUTE;
-
-  /** The narrowest slice of a rollup. Rounding down to it also leaves time for spans to arrive. */
-  private static final long SLICE = Duration.ofSeconds(10).toNanos();
-
-  /** The earliest time whose steps start after the epoch. */
-  static final long TIME_MIN = BASELINE + RequestHistory.RECENT;
+  private static final Set<SpanWork> NO_WORK =
+      Set.of(SpanWork.NONE, SpanWork.PROBE, SpanWork.EMPTY_POLL);
 
   private final RedCatalogue catalogue;
   private final SearchBudget budget;
   private final Optional<String> environment;
-  private final long end;
-  private final Steps earlier;
-  private final Steps recent;
+  private final Timeline timeline;
+  private final Pause.Calendar calendar;
+  private final Map<Subject, ServiceWork> subjects = new HashMap<>();
   private final Map<TimeRange, List<ServiceCall>> graphs = new HashMap<>();
   private final List<ReadOutcome> outcomes = new ArrayList<>();
+  private boolean isComplete = true;
 
   RequestReads(
-      RedCatalogue catalogue, SearchBudget budget, Optional<String> environment, long time) {
+      RedCatalogue catalogue,
+      SearchBudget budget,
+      Optional<String> environment,
+      long time,
+      Pause.Calendar calendar) {
     this.catalogue = catalogue;
     this.budget = budget;
     this.environment = environment;
-    this.end = time - time % SLICE;
-    long start = end - RequestHistory.RECENT;
-    this.earlier =
-        new Steps(new TimeRange(start - start % BASELINE_STEP - BASELINE, start), BASELINE_STEP);
-    this.recent = new Steps(new TimeRange(start, time), MINUTE);
-  }
-
-  Map<Subject, RequestHistory> services(Optional<String> service) {
-    return histories(
-        steps ->
-            entries(
-                    catalogue
-                        .serviceOverview(environment, service, Optional.empty(), steps)
-                        .services())
-                .stream()
-                .map(one -> Map.entry(Subject.service(one.stored().name()), one.steps())),
-        true);
-  }
-
-  Map<Subject, RequestHistory> operations(Optional<String> service) {
-    SpanChoice spans = SpanChoice.of(environment, service);
-    return histories(
-        steps ->
-            entries(
-                    catalogue.operationSeries(
-                        new OperationSeriesRequest(spans, steps, SUBJECTS_MAX)))
-                .stream()
-                .map(one ->
-                    Map.entry(
-                        Subject.operation(one.service(), one.name(), one.kind()), one.steps())),
-        false);
-  }
-
-  Map<Subject, RequestHistory> dependencies() {
-    List<Dependency> all =
-        Dependency.of(graph(recent.range()), budget::reserve).stream().limit(SUBJECTS_MAX).toList();
-    return histories(
-        steps ->
-            Streams.zip(
-                all.stream().map(one -> Subject.of(one.node())),
-                entries(catalogue.dependencySeries(all, steps)).stream(),
-                Map::entry),
-        false);
+    this.timeline = new Timeline(time);
+    this.calendar = calendar;
   }
 
   /**
-   * @param readsAll whether a subject that a read omits had no requests, as opposed to too few
+   * Reads a day of each service. The week before is read only for those that have rare work, or a
+   * pause that may recur.
    */
-  private Map<Subject, RequestHistory> histories(
-      Function<Steps, Stream<Map.Entry<Subject, List<Step>>>> read, boolean readsAll) {
-    ListMultimap<Subject, Requests> all = ArrayListMultimap.create();
-    read.apply(recent).forEach(one -> all.putAll(one.getKey(), minutes(one.getValue())));
-    read.apply(earlier)
-        .filter(one -> readsAll || all.containsKey(one.getKey()))
-        .forEach(one ->
-            all.get(one.getKey())
-                .addAll(0, one.getValue().stream().map(this::earlierStep).toList()));
-    return Maps.toMap(all.keySet(), subject -> new RequestHistory(all.get(subject), end));
-  }
-
-  private Requests earlierStep(Step step) {
-    long start = step.startUnixNanos();
-    return Requests.of(
-        start, Math.min(start + BASELINE_STEP, earlier.range().endUnixNanos()), step.red());
-  }
-
-  /** The seconds after the last minute replace it if it is empty, so that first requests show. */
-  private List<Requests> minutes(List<Step> steps) {
-    SortedMap<Long, Requests> minutes = new TreeMap<>();
-    for (Step step : steps) {
-      minutes.computeIfAbsent(
-          Math.min(step.startUnixNanos(), end - MINUTE),
-          start -> Requests.of(start, start + MINUTE, step.red()));
-    }
-    return List.copyOf(minutes.values());
-  }
-
-  /** The callers whose calls to a node fail in the window of a comparison. */
-  List<FailingCaller> failingCallers(GraphNode node, Comparison latest) {
-    Requests window = latest.current();
-    List<FailingCaller> callers = new ArrayList<>();
-    for (ServiceCall edge : graph(new TimeRange(window.start(), window.end()))) {
-      if (edge.to().equals(node)) {
-        Requests calls = Requests.of(window.start(), window.end(), edge.red());
-        if (latest.stateOf(calls) == SubjectState.State.STATE_FAILING) {
-          callers.add(
-              FailingCaller.newBuilder()
-                  .setNode(RedMessages.node(edge.from()))
-                  .setErrorRatio(calls.errorRatio())
-                  .build());
+  Map<Subject, ServiceWork> services(Optional<String> service, Corrections.Of corrections) {
+    Map<String, Set<SpanWork>> skipped = new HashMap<>();
+    for (Steps steps : List.of(timeline.recent, timeline.earlier, timeline.day)) {
+      read(service, corrections, skipped, steps).forEach(one -> add(one, corrections));
+      subjects.forEach((subject, work) -> {
+        if (!skipped.containsKey(subject.node().name()) && work.hasWork()) {
+          skipped.put(subject.node().name(), NO_WORK);
         }
+      });
+    }
+    Set<String> wanted = rareJobs(service, corrections);
+    subjects.forEach((subject, work) -> {
+      if (needsWeek(work.histories())) {
+        wanted.add(subject.node().name());
+      }
+    });
+    if (!wanted.isEmpty()) {
+      subjects.keySet().stream()
+          .map(subject -> subject.node().name())
+          .filter(name -> !wanted.contains(name))
+          .forEach(name -> skipped.put(name, EnumSet.allOf(SpanWork.class)));
+      read(service, corrections, skipped, timeline.week).stream()
+          .filter(one -> wanted.contains(one.service()))
+          .forEach(one -> add(one, corrections));
+    }
+    return listed();
+  }
+
+  private static boolean needsWeek(List<RequestHistory> histories) {
+    return histories.stream()
+            .allMatch(one -> one.kind().isEvidence() && one.samples() < Requests.FEW)
+        || histories.stream()
+            .anyMatch(one ->
+                (one.kind() == WorkKind.RUNS && one.samples() < Requests.FEW)
+                    || one.symptom().filter(it -> it.state() == State.STATE_SILENT).isPresent());
+  }
+
+  /**
+   * The services with runs in the last days that the day does not have. Whole days are single
+   * slices.
+   */
+  private Set<String> rareJobs(Optional<String> service, Corrections.Of corrections) {
+    long end = Math.ceilDiv(timeline.week.range().endUnixNanos(), Timeline.DAY) * Timeline.DAY;
+    Steps days =
+        new Steps(
+            new TimeRange(
+                end - 4 * Timeline.DAY, Math.min(end, timeline.day.range().endUnixNanos())),
+            0);
+    Set<String> services = new HashSet<>();
+    for (WorkSeries one :
+        read(
+            service,
+            corrections,
+            Map.of("", EnumSet.complementOf(EnumSet.of(SpanWork.RUN))),
+            days)) {
+      ServiceWork work = subjects.get(Subject.service(one.service()).in(one.environment()));
+      if (one.work() == SpanWork.RUN && (work == null || !work.has(operation(one, corrections)))) {
+        services.add(one.service());
+      }
+    }
+    return services;
+  }
+
+  private List<WorkSeries> read(
+      Optional<String> service,
+      Corrections.Of corrections,
+      Map<String, Set<SpanWork>> skipped,
+      Steps steps) {
+    WorkSelection selection = new WorkSelection(corrections.operations(), Map.copyOf(skipped));
+    return entries(catalogue.serviceWork(environment, service, selection, steps), steps);
+  }
+
+  private void add(WorkSeries series, Corrections.Of corrections) {
+    add(
+        Subject.service(series.service()).in(series.environment()),
+        operation(series, corrections),
+        series.steps(),
+        false);
+  }
+
+  private static ServiceWork.Operation operation(WorkSeries series, Corrections.Of corrections) {
+    Treatment treatment = corrections.treatment(series.service(), series.name());
+    SpanWork work = series.work();
+    if (treatment == Treatment.TREATMENT_IGNORED) {
+      return new ServiceWork.Operation(SpanWork.PROBE, series.name(), true);
+    }
+    if (treatment == Treatment.TREATMENT_WORK && work != SpanWork.EMPTY_POLL) {
+      SpanWork ofKind = SpanWork.of(series.kind(), true);
+      return new ServiceWork.Operation(
+          ofKind == SpanWork.NONE ? SpanWork.RUN : ofKind, series.name(), true);
+    }
+    String steps = SpanRole.isInternal(series.kind()) ? ServiceWork.INTERNAL : "";
+    return new ServiceWork.Operation(work, work == SpanWork.NONE ? steps : series.name(), false);
+  }
+
+  private void add(
+      Subject subject, ServiceWork.Operation operation, List<Step> steps, boolean failLast) {
+    subjects
+        .computeIfAbsent(subject, _ -> new ServiceWork(timeline, calendar))
+        .add(operation, timeline.completed(steps, failLast));
+  }
+
+  /** The subjects that had spans in the last hours, or have work that is due. */
+  private Map<Subject, ServiceWork> listed() {
+    subjects
+        .values()
+        .removeIf(work ->
+            !work.hasSpansSince(timeline.earlier.range().startUnixNanos())
+                && work.histories().stream()
+                    .allMatch(one ->
+                        !one.kind().isEvidence() || (one.isIdle() && one.symptom().isEmpty())));
+    return subjects;
+  }
+
+  /** For all services, only the operations with recent spans, and no more than their last hours. */
+  Map<Subject, ServiceWork> operations(Optional<String> service) {
+    boolean listsAll = service.isPresent();
+    for (Steps steps :
+        service.isPresent()
+            ? List.of(timeline.recent, timeline.earlier, timeline.day)
+            : List.of(timeline.recent, timeline.earlier)) {
+      OperationSeriesRequest request =
+          new OperationSeriesRequest(SpanChoice.of(environment, service), steps, SUBJECTS_MAX);
+      for (WorkSeries one : entries(catalogue.operationWork(request), steps)) {
+        Subject subject = Subject.operation(one.service(), one.name(), one.kind());
+        if (listsAll || steps.equals(timeline.recent) || subjects.containsKey(subject)) {
+          // A probe's own state shows whether it fails.
+          SpanWork work = one.work() == SpanWork.PROBE ? SpanWork.REQUEST : one.work();
+          add(subject, new ServiceWork.Operation(work, one.name(), false), one.steps(), false);
+        }
+      }
+      // An operation that a read omits may have had too little work rather than none.
+      listsAll &= subjects.size() < SUBJECTS_MAX;
+    }
+    return listed();
+  }
+
+  Map<Subject, ServiceWork> dependencies() {
+    List<Dependency> all =
+        Dependency.of(graph(timeline.recent.range()), budget::reserve).stream()
+            .limit(SUBJECTS_MAX)
+            .toList();
+    for (Steps steps : List.of(timeline.recent, timeline.earlier)) {
+      List<List<Step>> series = entries(catalogue.dependencySeries(all, steps), steps);
+      for (int i = 0; i < all.size(); i++) {
+        // Calls have no keys for late errors. A long call that has failed is usually a timeout.
+        add(
+            Subject.of(all.get(i).node()),
+            new ServiceWork.Operation(SpanWork.NONE, "", false),
+            series.get(i),
+            true);
+      }
+    }
+    return listed();
+  }
+
+  /** The callers whose calls to a node fail in the window of its history. */
+  List<FailingCaller> failingCallers(GraphNode node, RequestHistory history) {
+    Requests window = history.current();
+    long start = Math.max(window.start(), timeline.recent.range().startUnixNanos());
+    List<FailingCaller> callers = new ArrayList<>();
+    for (ServiceCall edge : graph(new TimeRange(start, window.end()))) {
+      Share errors = Requests.errorsOf(edge.red());
+      if (edge.to().equals(node) && history.isFailing(errors)) {
+        callers.add(
+            FailingCaller.newBuilder()
+                .setNode(RedMessages.node(edge.from()))
+                .setErrorRatio(errors.ratio())
+                .build());
       }
     }
     return callers;
   }
 
   private List<ServiceCall> graph(TimeRange range) {
-    return graphs.computeIfAbsent(range, _ -> entries(catalogue.serviceGraph(environment, range)));
+    return graphs.computeIfAbsent(
+        range, _ -> entries(catalogue.serviceGraph(environment, range), timeline.recent));
   }
 
-  private <T> List<T> entries(Listing<T> listing) {
+  private <T> List<T> entries(Listing<T> listing, Steps steps) {
     outcomes.add(listing.outcome());
+    isComplete &=
+        listing.outcome().isComplete()
+            || steps.range().startUnixNanos() < timeline.earlier.range().startUnixNanos();
     return listing.entries();
+  }
+
+  /** Whether the last hours were read completely, so that missing work is a pause. */
+  boolean isComplete() {
+    return isComplete;
   }
 
   /** The warnings and statistics of all reads so far. */

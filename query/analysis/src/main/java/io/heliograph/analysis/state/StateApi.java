@@ -3,6 +3,8 @@ package io.heliograph.analysis.state;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
 import io.heliograph.analysis.slo.SloRecovery;
+import io.heliograph.api.v1.CorrectStateRequest;
+import io.heliograph.api.v1.CorrectStateResponse;
 import io.heliograph.api.v1.GetIncidentResponse;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.ListStatesRequest;
@@ -22,13 +24,13 @@ import io.heliograph.query.detection.Detection;
 import io.heliograph.query.detection.IncidentStates;
 import io.heliograph.query.feature.QueryContext;
 import io.heliograph.query.feature.QueryFeature;
-import io.heliograph.query.spans.Traces;
 import io.heliograph.query.team.Teams;
-import io.heliograph.query.trace.red.RedMessages;
 import io.heliograph.storage.ServiceNames;
 import io.heliograph.storage.UnixNanos;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,7 +47,7 @@ public final class StateApi implements BindableService {
           .thenComparing(SubjectState::getOperation)
           .thenComparingInt(SubjectState::getKindValue);
 
-  private final Traces traces;
+  private final WorkStates work;
   private final Detection detection;
   private final SloRecovery slos;
   private final Teams teams;
@@ -53,7 +55,9 @@ public final class StateApi implements BindableService {
   private final CallRunner calls;
 
   private StateApi(QueryContext context) {
-    this.traces = context.traces();
+    this.work =
+        new WorkStates(
+            context.shards(), context.documents(), context.documentChanges(), context.detection());
     this.detection = context.detection();
     this.slos = new SloRecovery(context);
     this.teams = new Teams(context.documents());
@@ -69,7 +73,19 @@ public final class StateApi implements BindableService {
   public ServerServiceDefinition bindService() {
     return new Rpcs(calls, StateServiceGrpc.getServiceDescriptor())
         .unary(StateServiceGrpc.getListStatesMethod(), this::list)
+        .awaited(StateServiceGrpc.getCorrectStateMethod(), this::correct)
         .buildReading(DocumentStore.NAME);
+  }
+
+  private CorrectStateResponse correct(String tenant, CorrectStateRequest request)
+      throws InterruptedException {
+    work.corrections()
+        .put(
+            tenant,
+            request.getCorrection().toBuilder()
+                .setTimeUnixNano(UnixNanos.of(detection.now()))
+                .build());
+    return CorrectStateResponse.getDefaultInstance();
   }
 
   private ListStatesResponse list(Call call, ListStatesRequest request) {
@@ -77,24 +93,27 @@ public final class StateApi implements BindableService {
     long requested = request.getEndUnixNano();
     long time = requested > 0 ? Math.min(requested, now) : now;
     Optional<String> environment = nonEmpty(request.getEnvironment());
-    RequestReads reads =
-        new RequestReads(
-            traces.red(call), call.budget(), environment, indexedUntil(call, time, now));
-    Map<Subject, RequestHistory> histories = histories(reads, request);
-    boolean isComplete = reads.outcome().isComplete() && call.shards().warnings().isEmpty();
+    Optional<String> service = nonEmpty(request.getService());
+    WorkStates.Reading reading = work.read(call, environment, indexedUntil(call, time, now));
+    RequestReads reads = reading.reads();
     IncidentSymptoms incidents = incidents(call, environment, time);
+    Map<Subject, List<SubjectState>> byEnvironment = new HashMap<>();
+    subjects(reading, request.getSubjects(), service)
+        .forEach((located, spans) -> {
+          Subject subject = located.in("");
+          StateDecision decision = reading.decide(located, spans);
+          SubjectState.Builder state =
+              WorkStates.describe(
+                  located, spans, decision.state(incidents.of(subject, decision.history())));
+          if (state.getState() == State.STATE_FAILING && subject.operation().isEmpty()) {
+            state.addAllFailingCallers(reads.failingCallers(subject.node(), decision.history()));
+          }
+          byEnvironment
+              .computeIfAbsent(subject, _ -> new ArrayList<>())
+              .add(state.setSinceUnixNano(incidents.since(state)).build());
+        });
     List<SubjectState> states = new ArrayList<>();
-    histories.forEach((subject, history) -> {
-      SubjectState.Builder state =
-          StateDecision.of(history, incidents.of(subject, history), isComplete)
-              .setNode(RedMessages.node(subject.node()))
-              .setOperation(subject.operation().orElse(""))
-              .setKindValue(subject.kind());
-      if (state.getState() == State.STATE_FAILING && subject.operation().isEmpty()) {
-        state.addAllFailingCallers(reads.failingCallers(subject.node(), history.latest()));
-      }
-      states.add(state.setSinceUnixNano(incidents.since(state)).build());
-    });
+    byEnvironment.values().forEach(all -> states.add(mostUrgent(all)));
     states.sort(MOST_URGENT_FIRST);
     return ListStatesResponse.newBuilder()
         .addAllStates(states)
@@ -118,14 +137,24 @@ public final class StateApi implements BindableService {
               "indexing of traces lags, so the figures are %d min old; incidents and alerts are current"
                   .formatted(minutes));
     }
-    return Math.max(RequestReads.TIME_MIN, indexed);
+    return Math.max(Timeline.TIME_MIN, indexed);
   }
 
-  private static Map<Subject, RequestHistory> histories(
-      RequestReads reads, ListStatesRequest request) {
-    Optional<String> service = nonEmpty(request.getService());
-    return switch (request.getSubjects()) {
-      case SUBJECTS_UNSPECIFIED, SUBJECTS_SERVICES -> reads.services(service);
+  /** Of equal states, that of the environment with the most work. */
+  private static SubjectState mostUrgent(List<SubjectState> environments) {
+    return Collections.min(
+        environments,
+        Comparator.comparing(SubjectState::getState)
+            .thenComparingDouble(one -> -one.getCurrent().getRequestsPerSecond())
+            .thenComparing(SubjectState::getEnvironment));
+  }
+
+  private static Map<Subject, ServiceWork> subjects(
+      WorkStates.Reading reading, ListStatesRequest.Subjects subjects, Optional<String> service) {
+    RequestReads reads = reading.reads();
+    return switch (subjects) {
+      case SUBJECTS_UNSPECIFIED, SUBJECTS_SERVICES ->
+          reads.services(service, reading.corrections());
       case SUBJECTS_OPERATIONS -> reads.operations(service);
       case SUBJECTS_DEPENDENCIES -> {
         if (service.isPresent()) {

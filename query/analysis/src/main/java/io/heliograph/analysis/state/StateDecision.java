@@ -9,37 +9,88 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Combines the symptoms of a subject into its state. */
+/** Combines the symptoms of a subject's work and of its incidents into its state. Immutable. */
 final class StateDecision {
 
-  private StateDecision() {}
+  /** One kind of work, and its own symptom. */
+  private record Part(RequestHistory history, Optional<Symptom> symptom) {
+
+    /** Lower for the part that says more about the subject. */
+    int rank() {
+      boolean isEvidence = history.kind().isEvidence();
+      if (symptom.filter(Symptom::isOngoing).isPresent()) {
+        return symptom.get().state().getNumber();
+      }
+      if (history.isIdle() || !(isEvidence || symptom.isPresent())) {
+        return isEvidence ? 9 : 10;
+      }
+      return history.doubt().isPresent()
+          ? 5
+          : symptom.isPresent() ? 6 : history.hasBaseline() ? 7 : 8;
+    }
+  }
+
+  private final List<RequestHistory> all;
+  private final Part deciding;
+  private final boolean isComplete;
+
+  /**
+   * @param histories one for each kind of the subject's work; at least one
+   * @param isComplete whether all work could be read; otherwise its absence means nothing
+   * @param acceptedAt when someone last accepted the subject's state; 0 if nobody has
+   */
+  StateDecision(List<RequestHistory> histories, boolean isComplete, long acceptedAt) {
+    this.all = histories.stream().map(one -> one.accepted(acceptedAt)).toList();
+    this.isComplete = isComplete;
+    this.deciding =
+        all.stream()
+            .map(history ->
+                new Part(
+                    history,
+                    history
+                        .symptom()
+                        .filter(one ->
+                            one.state() != State.STATE_SILENT
+                                || (isComplete && one.start() > acceptedAt))))
+            .min(
+                Comparator.comparingInt(Part::rank)
+                    .thenComparingDouble(one -> -one.history.samples()))
+            .orElseThrow();
+  }
+
+  /** The work that decides the state. */
+  RequestHistory history() {
+    return deciding.history;
+  }
 
   /**
    * @param reported the symptoms of incidents and alerts
-   * @param isComplete whether all requests could be read; otherwise their absence means nothing
    */
-  static SubjectState.Builder of(
-      RequestHistory history, List<Symptom> reported, boolean isComplete) {
-    Optional<Symptom> measured =
-        history.symptom().filter(one -> isComplete || one.state() != State.STATE_SILENT);
-    List<Symptom> all = Stream.concat(measured.stream(), reported.stream()).toList();
-    List<Symptom> ongoing = all.stream().filter(Symptom::isOngoing).toList();
-    Comparison latest = history.latest();
+  SubjectState.Builder state(List<Symptom> reported) {
+    RequestHistory history = deciding.history;
+    List<Symptom> symptoms = Stream.concat(deciding.symptom.stream(), reported.stream()).toList();
+    List<Symptom> ongoing = symptoms.stream().filter(Symptom::isOngoing).toList();
+    boolean isIdle = deciding.rank() >= 9;
     SubjectState.Builder result = SubjectState.newBuilder();
     if (!ongoing.isEmpty()) {
       setAbnormal(result, ongoing);
-    } else if (latest.current().count() == 0) {
+    } else if (isIdle && !isComplete) {
+      result.setState(State.STATE_UNKNOWN).setReason("the latest requests could not be read");
+    } else if (isIdle) {
+      String closure = history.pause().isClosed() ? ", during a closure of the calendar" : "";
+      result.setState(State.STATE_IDLE).setReason(history.pauseText() + closure);
+    } else if (history.doubt().isPresent()) {
+      result.setState(State.STATE_UNKNOWN).setReason(history.doubt().orElseThrow());
+    } else if (!symptoms.isEmpty()) {
       result
-          .setState(isComplete ? State.STATE_IDLE : State.STATE_UNKNOWN)
-          .setReason(isComplete ? history.pauseText() : "the latest requests could not be read");
-    } else if (!all.isEmpty()) {
-      result.setState(State.STATE_RECOVERED).setSinceUnixNano(history.resumedAfter(recovery(all)));
-    } else if (latest.hasBaseline()) {
+          .setState(State.STATE_RECOVERED)
+          .setSinceUnixNano(history.resumedAfter(recovery(symptoms)));
+    } else if (history.hasBaseline()) {
       result.setState(State.STATE_NORMAL);
     } else {
       result.setState(State.STATE_UNKNOWN).setReason("no baseline yet");
     }
-    return withFigures(result, latest);
+    return withFigures(result, isIdle || result.getState() == State.STATE_SILENT);
   }
 
   /** The requests have the most recent figures, and an incident has the most exact start. */
@@ -69,25 +120,51 @@ final class StateDecision {
         .end();
   }
 
-  private static SubjectState.Builder withFigures(SubjectState.Builder result, Comparison latest) {
-    Requests current = latest.current();
-    if (result.getState() == State.STATE_SILENT) {
-      current = Requests.none(current.end() - RequestHistory.MINUTE, current.end());
+  private SubjectState.Builder withFigures(SubjectState.Builder result, boolean hasNoWork) {
+    RequestHistory history = deciding.history;
+    Requests latest = history.current();
+    Requests current =
+        hasNoWork ? Requests.none(latest.end() - RequestHistory.MINUTE, latest.end()) : latest;
+    StateFigures.Builder figures = figures(current);
+    if (!hasNoWork) {
+      long count = figures.getStoredSpanCount();
+      result.setEvidence(
+          "%d %s in the last %s"
+              .formatted(count, history.kind().noun(count), Texts.period(current.nanos())));
+      if (deciding.symptom.filter(Symptom::isOngoing).isEmpty()) {
+        addOtherWork(figures);
+      }
     }
     result
-        .setCurrent(figures(current))
+        .setCurrent(figures)
+        .setPeriodNanos(history.pause().interval())
         .getWindowBuilder()
         .setStartUnixNano(current.start())
         .setEndUnixNano(current.end());
-    return latest.hasBaseline() ? result.setBaseline(figures(latest.baseline())) : result;
+    return history.hasBaseline() ? result.setBaseline(figures(history.baseline())) : result;
   }
 
-  private static StateFigures figures(Requests requests) {
+  /** Without a fault in one kind of work, the rate and the errors are those of all kinds. */
+  private void addOtherWork(StateFigures.Builder figures) {
+    List<Requests> active =
+        all.stream()
+            .filter(one -> one.kind().isEvidence() && !one.isIdle())
+            .map(RequestHistory::current)
+            .toList();
+    if (active.size() > 1) {
+      double rate = active.stream().mapToDouble(Requests::perSecond).sum();
+      double errors =
+          active.stream().mapToDouble(one -> one.perSecond() * one.errors().ratio()).sum();
+      figures.setRequestsPerSecond(rate).setErrorRatio(errors / rate);
+    }
+  }
+
+  private static StateFigures.Builder figures(Requests requests) {
     return StateFigures.newBuilder()
         .setRequestsPerSecond(requests.perSecond())
-        .setErrorRatio(requests.errorRatio())
-        .setP50Nanos(Math.round(requests.p50()))
-        .setP99Nanos(Math.round(requests.p99()))
-        .build();
+        .setErrorRatio(requests.errors().ratio())
+        .setP50Nanos(requests.median())
+        .setP99Nanos(requests.durations().quantile(0.99))
+        .setStoredSpanCount(Math.round(requests.samples()));
   }
 }

@@ -8,11 +8,12 @@ import java.util.Optional;
  *
  * @param operation the span name of an operation
  * @param kind OTLP's number of an operation's span kind
+ * @param environment of a service; empty if its spans have none
  */
-record Subject(GraphNode node, Optional<String> operation, int kind) {
+record Subject(GraphNode node, Optional<String> operation, int kind, String environment) {
 
   static Subject of(GraphNode node) {
-    return new Subject(node, Optional.empty(), 0);
+    return new Subject(node, Optional.empty(), 0, "");
   }
 
   static Subject service(String name) {
@@ -20,6 +21,10 @@ record Subject(GraphNode node, Optional<String> operation, int kind) {
   }
 
   static Subject operation(String service, String name, int kind) {
-    return new Subject(service(service).node, Optional.of(name), kind);
+    return new Subject(service(service).node, Optional.of(name), kind, "");
+  }
+
+  Subject in(String otherEnvironment) {
+    return new Subject(node, operation, kind, otherEnvironment);
   }
 }

@@ -12,6 +12,10 @@ record Symptom(State state, String reason, long start, long end, String incident
 
   static final long ONGOING = Long.MAX_VALUE;
 
+  Symptom withReason(String other) {
+    return new Symptom(state, other, start, end, incidentId);
+  }
+
   boolean isOngoing() {
     return end == ONGOING;
   }

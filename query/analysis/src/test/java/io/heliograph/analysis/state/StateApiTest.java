@@ -2,20 +2,25 @@ package io.heliograph.analysis.state;
 
 import static io.heliograph.analysis.state.RequestHistory.MINUTE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.heliograph.analysis.AnalysisFixture;
+import io.heliograph.api.v1.CorrectStateRequest;
 import io.heliograph.api.v1.DetectionServiceGrpc;
 import io.heliograph.api.v1.DocumentKey;
 import io.heliograph.api.v1.DocumentServiceGrpc;
 import io.heliograph.api.v1.FiredRule;
 import io.heliograph.api.v1.Incident;
+import io.heliograph.api.v1.IncidentFinding;
+import io.heliograph.api.v1.IncidentLabel;
 import io.heliograph.api.v1.ListIncidentsRequest;
 import io.heliograph.api.v1.ListSlosRequest;
 import io.heliograph.api.v1.ListStatesRequest;
 import io.heliograph.api.v1.PutDocumentRequest;
 import io.heliograph.api.v1.SloServiceGrpc;
 import io.heliograph.api.v1.SloStatus;
+import io.heliograph.api.v1.StateCorrection;
 import io.heliograph.api.v1.StateServiceGrpc;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.query.QueryFixture;
@@ -149,6 +154,46 @@ class StateApiTest {
                     .setSubjects(ListStatesRequest.Subjects.SUBJECTS_OPERATIONS)
                     .setService("ledger")))
         .containsExactly("ledger FAILING []");
+  }
+
+  private void correct(StateCorrection.Builder correction) {
+    var _ =
+        front
+            .stub(StateServiceGrpc.StateServiceBlockingStub.class)
+            .correctState(CorrectStateRequest.newBuilder().setCorrection(correction).build());
+  }
+
+  @Test
+  void users_can_ignore_an_operation_and_accept_a_state() {
+    StateCorrection.Builder serve =
+        StateCorrection.newBuilder().setService("ledger").setOperation("serve");
+    correct(serve.setTreatment(StateCorrection.Treatment.TREATMENT_IGNORED));
+    correct(StateCorrection.newBuilder().setService("feed"));
+    assertThat(states(at(0))).containsExactly("quotes NORMAL []", "feed IDLE []", "ledger IDLE []");
+
+    correct(serve.clearTreatment());
+    assertThat(states(at(0))).contains("ledger FAILING []");
+    assertThatThrownBy(() -> correct(serve.setEnvironment("staging")))
+        .hasMessageContaining("INVALID_ARGUMENT");
+  }
+
+  @Test
+  void closure_and_an_expected_incident_explain_a_pause() {
+    front.server.detection.closures = time -> time > minute(7);
+    assertThat(states(at(0))).contains("feed IDLE []", "ledger FAILING []");
+
+    front.server.detection.closures = _ -> false;
+    Incident.Builder incident =
+        Incident.newBuilder().setId("stop").setStartUnixNano(minute(7)).setEndUnixNano(minute(9));
+    incident.addFindings(IncidentFinding.newBuilder().setService("feed"));
+    front.server.detection.put(incident.build());
+    assertThat(states(at(0))).contains("feed SILENT []");
+    incident
+        .getLabelBuilder()
+        .setVerdict(IncidentLabel.Verdict.VERDICT_EXPECTED)
+        .setTimeUnixNano(minute(9));
+    front.server.detection.put(incident.build());
+    assertThat(states(at(0))).contains("feed IDLE []");
   }
 
   @Test

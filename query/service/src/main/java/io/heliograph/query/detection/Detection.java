@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 
 /** The server's anomaly detection: incidents, baselines and models. Thread-safe. */
 public interface Detection {
@@ -90,6 +91,11 @@ public interface Detection {
 
   /** The time zone of a tenant's latest calendar; UTC if detection is disabled. */
   ZoneId timeZone(String tenant);
+
+  /**
+   * Whether a Unix time in nanoseconds is in or next to a closure of a tenant's latest calendar.
+   */
+  LongPredicate closures(String tenant);
 
   /**
    * Replaces a tenant's calendar.

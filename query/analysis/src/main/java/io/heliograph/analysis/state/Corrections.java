@@ -1,0 +1,144 @@
+package io.heliograph.analysis.state;
+
+import io.heliograph.api.v1.Incident;
+import io.heliograph.api.v1.IncidentLabel;
+import io.heliograph.api.v1.StateCorrection;
+import io.heliograph.api.v1.StateCorrection.Treatment;
+import io.heliograph.api.v1.StateCorrections;
+import io.heliograph.documentstore.DocumentStore;
+import io.heliograph.query.call.ApiErrors;
+import io.heliograph.query.call.Principal;
+import io.heliograph.query.detection.IncidentStates;
+import io.heliograph.query.document.DocumentChanges;
+import io.heliograph.query.document.DocumentRequests;
+import io.heliograph.query.document.MessageDocuments;
+import io.heliograph.storage.ServiceNames;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Stores users' decisions about states, in one document per tenant. Thread-safe. */
+public final class Corrections {
+
+  private static final String NAME = "corrections";
+  private static final int COUNT_MAX = 1_000;
+  private static final int NAME_LENGTH_MAX = 300;
+
+  /**
+   * The corrections that apply to one query.
+   *
+   * @param treatments by service and span name
+   * @param acceptances the latest times, by service and environment
+   */
+  record Of(Map<List<String>, Treatment> treatments, Map<Subject, Long> acceptances) {
+
+    Set<String> operations() {
+      return treatments.keySet().stream().map(List::getLast).collect(Collectors.toSet());
+    }
+
+    Treatment treatment(String service, String operation) {
+      return treatments.getOrDefault(List.of(service, operation), Treatment.TREATMENT_UNSPECIFIED);
+    }
+
+    /** The acceptance of a service also applies to its operations. */
+    long acceptedAt(Subject subject) {
+      Subject service = Subject.of(subject.node());
+      return Math.max(
+          acceptances.getOrDefault(service, 0L),
+          acceptances.getOrDefault(service.in(subject.environment()), 0L));
+    }
+  }
+
+  private final MessageDocuments<StateCorrections> documents;
+
+  public Corrections(DocumentStore store, DocumentChanges changes) {
+    this.documents =
+        new MessageDocuments<>(
+            "state-settings", StateCorrections.getDefaultInstance(), store, changes);
+  }
+
+  public List<StateCorrection> all(String tenant) {
+    return documents.find(tenant, NAME).map(StateCorrections::getCorrectionsList).orElse(List.of());
+  }
+
+  /**
+   * An incident that is labelled as expected accepts the state that its services had until its end.
+   */
+  Of of(String tenant, ServiceNames names, Stream<Incident> incidents, long time) {
+    Of found = new Of(new HashMap<>(), new HashMap<>());
+    for (StateCorrection one : all(tenant)) {
+      for (String service : names.resolve(one.getService())) {
+        if (one.getOperation().isEmpty()) {
+          found.acceptances.merge(
+              Subject.service(service).in(one.getEnvironment()), one.getTimeUnixNano(), Math::max);
+        } else {
+          found.treatments.put(List.of(service, one.getOperation()), one.getTreatment());
+        }
+      }
+    }
+    incidents
+        .filter(one -> one.getLabel().getVerdict() == IncidentLabel.Verdict.VERDICT_EXPECTED)
+        .forEach(one -> {
+          long until = Math.min(one.getLabel().getTimeUnixNano(), IncidentStates.end(one));
+          String environment = IncidentStates.environment(one).orElse("");
+          IncidentStates.services(one, names)
+              .forEach(name ->
+                  found.acceptances.merge(Subject.service(name).in(environment), until, Math::max));
+        });
+    // A later acceptance does not change a state in the past. The index can be minutes behind.
+    found.acceptances.values().removeIf(at -> at > time + RequestHistory.RECENT);
+    return found;
+  }
+
+  /** Saves a correction, or throws INVALID_ARGUMENT. */
+  void put(String tenant, StateCorrection given) throws InterruptedException {
+    DocumentRequests.checkWritable(tenant);
+    check(given);
+    var _ =
+        documents.change(
+            tenant,
+            NAME,
+            Principal.current(),
+            before -> {
+              List<StateCorrection> all = new ArrayList<>(before.getCorrectionsList());
+              all.removeIf(one -> names(one).equals(names(given)));
+              all.add(given);
+              // An acceptance has no effect once its fault is older than all history.
+              all.removeIf(one ->
+                  one.getOperation().isEmpty()
+                      ? one.getTimeUnixNano() < given.getTimeUnixNano() - Timeline.TIME_MIN
+                      : one.getTreatment() == Treatment.TREATMENT_UNSPECIFIED);
+              if (all.size() > COUNT_MAX) {
+                throw ApiErrors.invalid(
+                    "correction", "the tenant already has " + COUNT_MAX + "; remove one first");
+              }
+              return StateCorrections.newBuilder().addAllCorrections(all).build();
+            });
+  }
+
+  private static List<String> names(StateCorrection one) {
+    return List.of(one.getService(), one.getOperation(), one.getEnvironment());
+  }
+
+  private static void check(StateCorrection given) {
+    if (given.getService().isEmpty()) {
+      throw ApiErrors.invalid("correction.service", "missing");
+    }
+    if (names(given).stream().anyMatch(name -> name.length() > NAME_LENGTH_MAX)) {
+      throw ApiErrors.invalid(
+          "correction", "a name has more than " + NAME_LENGTH_MAX + " characters");
+    }
+    if (given.getTreatment() == Treatment.UNRECOGNIZED
+        || (given.getOperation().isEmpty()
+            ? given.getTreatmentValue() != 0
+            : !given.getEnvironment().isEmpty())) {
+      throw ApiErrors.invalid(
+          "correction",
+          "expected either an operation with a treatment, or an environment to accept");
+    }
+  }
+}
