@@ -1,6 +1,7 @@
 package io.heliograph.cli;
 
 import com.google.protobuf.Message;
+import io.heliograph.api.v1.CorrectStateRequest;
 import io.heliograph.api.v1.GetOperationMetricsRequest;
 import io.heliograph.api.v1.GetOperationMetricsResponse;
 import io.heliograph.api.v1.GetServiceGraphRequest;
@@ -9,6 +10,9 @@ import io.heliograph.api.v1.ListServicesRequest;
 import io.heliograph.api.v1.ListServicesResponse;
 import io.heliograph.api.v1.Service;
 import io.heliograph.api.v1.SpanMetrics;
+import io.heliograph.api.v1.StateCorrection;
+import io.heliograph.api.v1.StateCorrection.Treatment;
+import io.heliograph.api.v1.StateServiceGrpc;
 import io.heliograph.api.v1.SubjectState;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.cli.option.Environment;
@@ -26,8 +30,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** {@code heliograph services [NAME]}. */
 @Command(
@@ -36,7 +43,16 @@ import picocli.CommandLine.Parameters;
 final class ServicesCommand extends ServerCommand {
 
   private static final Duration DEFAULT_RANGE = Duration.ofHours(1);
+  private static final Map<String, Treatment> TREATMENTS =
+      Map.of(
+          "work",
+          Treatment.TREATMENT_WORK,
+          "ignored",
+          Treatment.TREATMENT_IGNORED,
+          "auto",
+          Treatment.TREATMENT_UNSPECIFIED);
 
+  @Spec private CommandSpec command = CommandSpec.create();
   @Mixin private final RangeOptions range;
 
   @Parameters(
@@ -56,6 +72,15 @@ final class ServicesCommand extends ServerCommand {
       description = "count only the spans of this deployment environment")
   private String deployment = "";
 
+  @Option(names = "--accept", description = "accept the current state of NAME as its baseline")
+  private boolean accepts;
+
+  @Option(
+      names = "--treat",
+      paramLabel = "OPERATION=HOW",
+      description = "correct how an operation counts in the state of NAME: work, ignored or auto")
+  private @Nullable String treated;
+
   ServicesCommand(Environment environment) {
     super(environment);
     this.range = new RangeOptions(environment);
@@ -64,6 +89,9 @@ final class ServicesCommand extends ServerCommand {
   @Override
   public Integer call() {
     try (HeliographClient client = server.connect()) {
+      if (accepts || treated != null) {
+        return correct(client);
+      }
       if (listsCalls) {
         return calls(client, range.boundedRange(DEFAULT_RANGE));
       }
@@ -71,6 +99,30 @@ final class ServicesCommand extends ServerCommand {
           ? services(client)
           : operations(client, service, range.boundedRange(DEFAULT_RANGE));
     }
+  }
+
+  private int correct(HeliographClient client) {
+    if (service == null || (accepts && treated != null)) {
+      throw new ParameterException(
+          command.commandLine(), "give a service, and either --accept or --treat");
+    }
+    StateCorrection.Builder correction =
+        StateCorrection.newBuilder().setService(service).setEnvironment(deployment);
+    if (treated != null) {
+      int equals = treated.lastIndexOf('=');
+      Treatment treatment = TREATMENTS.get(treated.substring(equals + 1));
+      if (equals <= 0 || treatment == null) {
+        throw new ParameterException(
+            command.commandLine(),
+            "--treat: expected OPERATION=work, OPERATION=ignored or OPERATION=auto");
+      }
+      correction.setOperation(treated.substring(0, equals)).setTreatment(treatment);
+    }
+    var _ =
+        client
+            .stub(StateServiceGrpc::newBlockingStub)
+            .correctState(CorrectStateRequest.newBuilder().setCorrection(correction).build());
+    return services(client);
   }
 
   /** Without {@code --since}, lists all stored services, with the requests of the last hour. */

@@ -75,7 +75,7 @@ public final class ServiceTables {
     return table;
   }
 
-  /** Such as "failing since 06:16: 11 % errors in the last 1 min". */
+  /** Such as "failing since 06:16: 11 % errors in the last 1 min", and the evidence. */
   private static String state(SubjectState state) {
     String text = Formats.words(state.getState());
     if (state.getSinceUnixNano() != 0) {
@@ -83,7 +83,8 @@ public final class ServiceTables {
           (state.getState() == SubjectState.State.STATE_RECOVERED ? " at " : " since ")
               + CLOCK.format(Instant.EPOCH.plusNanos(state.getSinceUnixNano()));
     }
-    return state.getReason().isEmpty() ? text : text + ": " + Formats.printable(state.getReason());
+    String reason = state.getReason().isEmpty() ? "" : ": " + Formats.printable(state.getReason());
+    return text + reason + (state.getEvidence().isEmpty() ? "" : " (" + state.getEvidence() + ")");
   }
 
   public static Table calls(GetServiceGraphResponse response, TimeRange range) {
