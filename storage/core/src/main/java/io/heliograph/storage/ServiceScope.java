@@ -171,7 +171,7 @@ public record ServiceScope(
   public String encode() {
     return isAll
         ? ""
-        : Stream.concat(Stream.of(teams, patterns), details.toLists().stream())
+        : Stream.concat(Stream.of(teams, patterns), details.toLists(selectsNamespaces()).stream())
             .map(ServiceScope::encode)
             .collect(joining(";"));
   }

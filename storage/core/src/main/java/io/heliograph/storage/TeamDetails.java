@@ -58,9 +58,13 @@ public record TeamDetails(List<String> pods, List<String> hosts, Map<String, Lon
         both);
   }
 
-  /** The lists that follow the services in an encoded scope. An older server rejects them. */
-  List<List<String>> toLists() {
-    return equals(NONE)
+  /**
+   * The lists that follow the services in an encoded scope. An older server rejects them.
+   *
+   * @param isRequired whether an older server must reject the scope even without details
+   */
+  List<List<String>> toLists(boolean isRequired) {
+    return equals(NONE) && !isRequired
         ? List.of()
         : List.of(pods, hosts, recreated.keySet().stream().map(this::seriesOwner).toList());
   }

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -27,10 +28,14 @@ final class IncidentSymptoms {
   /** Anomaly detection reports the silence of all senders for a service without a name. */
   private static final Subject ALL = Subject.service("");
 
-  private final ListMultimap<Subject, Symptom> symptoms = ArrayListMultimap.create();
+  /** A symptom, and the test for the environments in which it counts. */
+  private record Reported(Symptom symptom, Predicate<String> countsIn) {}
+
+  private final ListMultimap<Subject, Reported> symptoms = ArrayListMultimap.create();
   private final List<Incident> recent = new ArrayList<>();
   private final long time;
   private final ServiceNames names;
+  private final Environments environments;
   private final Function<Incident, String> titles;
   private final Predicate<FiredRule> isRecovering;
   private final BiPredicate<FiredRule, String> mayAffect;
@@ -38,11 +43,13 @@ final class IncidentSymptoms {
   IncidentSymptoms(
       long time,
       ServiceNames names,
+      Environments environments,
       Function<Incident, String> titles,
       Predicate<FiredRule> isRecovering,
       BiPredicate<FiredRule, String> mayAffect) {
     this.time = time;
     this.names = names;
+    this.environments = environments;
     this.titles = titles;
     this.isRecovering = isRecovering;
     this.mayAffect = mayAffect;
@@ -73,7 +80,7 @@ final class IncidentSymptoms {
     Symptom symptom = symptom(State.STATE_ALERTING, incident, incident.getStartUnixNano(), end);
     IncidentStates.services(incident, names).stream()
         .filter(name -> mayAffect.test(rule, name))
-        .forEach(name -> symptoms.put(Subject.service(name), symptom));
+        .forEach(name -> symptoms.put(Subject.service(name), new Reported(symptom, _ -> true)));
   }
 
   private void addFinding(Incident incident, IncidentFinding finding) {
@@ -84,19 +91,31 @@ final class IncidentSymptoms {
     }
     Incident alone = Incident.newBuilder().setId(incident.getId()).addFindings(finding).build();
     Symptom symptom = symptom(state(finding), alone, start, end);
+    Optional<String> named = IncidentStates.environment(incident);
+    Function<String, Reported> of =
+        service ->
+            new Reported(
+                symptom,
+                environment ->
+                    named
+                        .map(environment::equals)
+                        .orElseGet(() -> environments.countsIn(environment, service, symptom)));
     for (String service : names.resolve(finding.getService())) {
-      symptoms.put(Subject.service(service), symptom);
+      symptoms.put(Subject.service(service), of.apply(service));
       if (!finding.getOperation().isEmpty()) {
         symptoms.put(
-            Subject.operation(service, finding.getOperation(), finding.getKindValue()), symptom);
+            Subject.operation(service, finding.getOperation(), finding.getKindValue()),
+            of.apply(service));
       }
     }
     if (finding.getSignal() == DetectedSignal.DETECTED_SIGNAL_CALL_ERRORS
         || finding.getSignal() == DetectedSignal.DETECTED_SIGNAL_CALL_DURATION) {
       // A finding does not have the type of its peer. A service has findings of its own.
       EnumSet.complementOf(EnumSet.of(GraphNode.Type.SERVICE))
-          .forEach(
-              type -> symptoms.put(Subject.of(new GraphNode(type, finding.getSubject())), symptom));
+          .forEach(type ->
+              symptoms.put(
+                  Subject.of(new GraphNode(type, finding.getSubject())),
+                  of.apply(finding.getService())));
     }
   }
 
@@ -136,11 +155,19 @@ final class IncidentSymptoms {
     };
   }
 
-  List<Symptom> of(Subject subject, RequestHistory history) {
+  /**
+   * @param environment empty for all
+   */
+  List<Symptom> of(Subject subject, Optional<String> environment, RequestHistory history) {
+    Stream<Symptom> own =
+        symptoms.get(subject).stream()
+            .filter(one -> environment.stream().allMatch(one.countsIn))
+            .map(Reported::symptom);
     Stream<Symptom> shared =
         symptoms.get(ALL).stream()
+            .map(Reported::symptom)
             .filter(one -> one.state() == State.STATE_SILENT && history.wasActiveAt(one.start()));
-    return Stream.concat(symptoms.get(subject).stream(), shared)
+    return Stream.concat(own, shared)
         .map(one -> one.state() == State.STATE_SILENT ? lowTraffic(one, history) : one)
         .toList();
   }

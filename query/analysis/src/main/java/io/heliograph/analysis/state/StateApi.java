@@ -28,7 +28,6 @@ import io.heliograph.query.team.Teams;
 import io.heliograph.storage.ServiceNames;
 import io.heliograph.storage.UnixNanos;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -94,26 +93,40 @@ public final class StateApi implements BindableService {
     long time = requested > 0 ? Math.min(requested, now) : now;
     Optional<String> environment = nonEmpty(request.getEnvironment());
     Optional<String> service = nonEmpty(request.getService());
-    WorkStates.Reading reading = work.read(call, environment, indexedUntil(call, time, now));
+    long indexed = indexedUntil(call, time, now);
+    WorkStates.Reading reading = work.read(call, environment, indexed);
     RequestReads reads = reading.reads();
-    IncidentSymptoms incidents = incidents(call, environment, time);
+    Map<Subject, ServiceWork> subjects = subjects(reading, request.getSubjects(), service);
+    boolean areServices =
+        request.getSubjectsValue() <= ListStatesRequest.Subjects.SUBJECTS_SERVICES_VALUE;
+    Environments environments =
+        new Environments(() ->
+            environment.isEmpty()
+                ? reading.states(subjects)
+                : work.read(call, Optional.empty(), indexed).services(service));
+    IncidentSymptoms incidents = incidents(call, environment, environments, time);
     Map<Subject, List<SubjectState>> byEnvironment = new HashMap<>();
-    subjects(reading, request.getSubjects(), service)
-        .forEach((located, spans) -> {
-          Subject subject = located.in("");
-          StateDecision decision = reading.decide(located, spans);
-          SubjectState.Builder state =
-              WorkStates.describe(
-                  located, spans, decision.state(incidents.of(subject, decision.history())));
-          if (state.getState() == State.STATE_FAILING && subject.operation().isEmpty()) {
-            state.addAllFailingCallers(reads.failingCallers(subject.node(), decision.history()));
-          }
-          byEnvironment
-              .computeIfAbsent(subject, _ -> new ArrayList<>())
-              .add(state.setSinceUnixNano(incidents.since(state)).build());
-        });
+    subjects.forEach((located, spans) -> {
+      Subject subject = located.in("");
+      StateDecision decision = reading.decide(located, spans);
+      SubjectState.Builder state =
+          WorkStates.describe(
+              located,
+              spans,
+              decision.state(
+                  incidents.of(
+                      subject,
+                      areServices ? Optional.of(located.environment()) : environment,
+                      decision.history())));
+      if (state.getState() == State.STATE_FAILING && subject.operation().isEmpty()) {
+        state.addAllFailingCallers(reads.failingCallers(subject.node(), decision.history()));
+      }
+      byEnvironment
+          .computeIfAbsent(subject, _ -> new ArrayList<>())
+          .add(state.setSinceUnixNano(incidents.since(state)).build());
+    });
     List<SubjectState> states = new ArrayList<>();
-    byEnvironment.values().forEach(all -> states.add(mostUrgent(all)));
+    byEnvironment.values().forEach(all -> states.add(Environments.overall(all)));
     states.sort(MOST_URGENT_FIRST);
     return ListStatesResponse.newBuilder()
         .addAllStates(states)
@@ -140,15 +153,6 @@ public final class StateApi implements BindableService {
     return Math.max(Timeline.TIME_MIN, indexed);
   }
 
-  /** Of equal states, that of the environment with the most work. */
-  private static SubjectState mostUrgent(List<SubjectState> environments) {
-    return Collections.min(
-        environments,
-        Comparator.comparing(SubjectState::getState)
-            .thenComparingDouble(one -> -one.getCurrent().getRequestsPerSecond())
-            .thenComparing(SubjectState::getEnvironment));
-  }
-
   private static Map<Subject, ServiceWork> subjects(
       WorkStates.Reading reading, ListStatesRequest.Subjects subjects, Optional<String> service) {
     RequestReads reads = reading.reads();
@@ -168,12 +172,14 @@ public final class StateApi implements BindableService {
     };
   }
 
-  private IncidentSymptoms incidents(Call call, Optional<String> environment, long time) {
+  private IncidentSymptoms incidents(
+      Call call, Optional<String> environment, Environments environments, long time) {
     ServiceNames names = call.scope().services().visibleNames();
     IncidentSymptoms symptoms =
         new IncidentSymptoms(
             time,
             names,
+            environments,
             incident -> detection.described(incident).getTitle(),
             rule -> slos.isRecovering(call, rule, time),
             (rule, service) -> teams.mayAffect(call.tenant(), rule, service, names));

@@ -12,6 +12,7 @@ import io.heliograph.query.spans.Traces;
 import io.heliograph.query.trace.red.RedMessages;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -31,6 +32,18 @@ public final class WorkStates {
 
     boolean isComplete() {
       return reads.isComplete() && call.shards().warnings().isEmpty();
+    }
+
+    /** Reads services, and returns their states in each environment without incidents. */
+    List<SubjectState> services(Optional<String> service) {
+      return states(reads.services(service, corrections));
+    }
+
+    List<SubjectState> states(Map<Subject, ServiceWork> subjects) {
+      List<SubjectState> states = new ArrayList<>();
+      subjects.forEach((subject, work) ->
+          states.add(describe(subject, work, decide(subject, work).state(List.of())).build()));
+      return states;
     }
 
     StateDecision decide(Subject subject, ServiceWork work) {
@@ -56,13 +69,7 @@ public final class WorkStates {
    */
   public Abnormal abnormal(Call call, long unixNanos) {
     Reading reading = read(call, Optional.empty(), Math.max(Timeline.TIME_MIN, unixNanos));
-    List<SubjectState> states = new ArrayList<>();
-    reading
-        .reads
-        .services(Optional.empty(), reading.corrections)
-        .forEach((subject, work) ->
-            states.add(
-                describe(subject, work, reading.decide(subject, work).state(List.of())).build()));
+    List<SubjectState> states = reading.services(Optional.empty());
     int active = (int) states.stream().filter(one -> one.getState() != State.STATE_IDLE).count();
     states.removeIf(one -> one.getStateValue() > State.STATE_SLOW_VALUE);
     return new Abnormal(

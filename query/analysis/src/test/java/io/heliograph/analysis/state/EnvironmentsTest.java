@@ -1,0 +1,146 @@
+package io.heliograph.analysis.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.Iterables;
+import com.google.protobuf.ByteString;
+import io.heliograph.analysis.AnalysisFixture;
+import io.heliograph.api.v1.DetectedSignal;
+import io.heliograph.api.v1.Incident;
+import io.heliograph.api.v1.IncidentFinding;
+import io.heliograph.api.v1.ListStatesRequest;
+import io.heliograph.api.v1.ListStatesRequest.Subjects;
+import io.heliograph.api.v1.StateServiceGrpc;
+import io.heliograph.api.v1.SubjectState;
+import io.heliograph.ingestlog.Signal;
+import io.heliograph.query.QueryFixture;
+import io.heliograph.query.ShardedFixture;
+import io.heliograph.query.Telemetry;
+import io.opentelemetry.proto.trace.v1.Span;
+import io.opentelemetry.proto.trace.v1.TracesData;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * The service checkout has 30 requests per minute in production and 60 in staging, in two shards.
+ */
+@Tag("slow")
+class EnvironmentsTest {
+
+  private static final long MINUTE = 60_000_000_000L;
+  private static final long START = Telemetry.START_UNIX_NANOS;
+
+  private ShardedFixture cluster;
+  private int traces;
+
+  @BeforeEach
+  void start(@TempDir Path directory) {
+    cluster = AnalysisFixture.cluster(directory, 2);
+    cluster.advance(Duration.ofMinutes(20));
+    cluster.front().server.detection.now = Instant.EPOCH.plusNanos(START + 20 * MINUTE);
+  }
+
+  @AfterEach
+  void close() {
+    cluster.close();
+  }
+
+  private void send(String environment, int minutes, int failingFrom) {
+    int perMinute = environment.equals("staging") ? 60 : 30;
+    TracesData.Builder data = TracesData.newBuilder();
+    var spans =
+        data.addResourceSpansBuilder()
+            .setResource(
+                Telemetry.resource("checkout").toBuilder()
+                    .addAttributes(Telemetry.text("deployment.environment.name", environment)))
+            .addScopeSpansBuilder();
+    for (int i = 0; i < perMinute * minutes; i++) {
+      long start = START + i * MINUTE / perMinute;
+      spans
+          .addSpansBuilder()
+          .setTraceId(Telemetry.traceId(++traces))
+          .setSpanId(ByteString.copyFromUtf8("12345678"))
+          .setName("pay")
+          .setKind(Span.SpanKind.SPAN_KIND_SERVER)
+          .setStartTimeUnixNano(start)
+          .setEndTimeUnixNano(start + 1_000)
+          .getStatusBuilder()
+          .setCodeValue(i >= perMinute * failingFrom ? 2 : 0);
+    }
+    cluster.send(perMinute / 60, Signal.TRACES, QueryFixture.TENANT, data.build());
+    cluster.tick();
+  }
+
+  private void find(DetectedSignal signal) {
+    cluster
+        .front()
+        .server
+        .detection
+        .put(
+            Incident.newBuilder()
+                .setId("found")
+                .setStartUnixNano(START + 16 * MINUTE)
+                .addFindings(
+                    IncidentFinding.newBuilder()
+                        .setService("checkout")
+                        .setOperation("pay")
+                        .setKind(Span.SpanKind.SPAN_KIND_SERVER)
+                        .setSignal(signal))
+                .build());
+  }
+
+  private String state(Subjects subjects, String environment) {
+    SubjectState state =
+        Iterables.getOnlyElement(
+            cluster
+                .front()
+                .stub(StateServiceGrpc.StateServiceBlockingStub.class)
+                .listStates(
+                    ListStatesRequest.newBuilder()
+                        .setSubjects(subjects)
+                        .setEnvironment(environment)
+                        .build())
+                .getStatesList());
+    return "%s %s %s".formatted(state.getState(), state.getIncidentIdsList(), state.getReason());
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"SUBJECTS_SERVICES", "SUBJECTS_OPERATIONS"})
+  void errors_in_staging_leave_production_normal(Subjects subjects) {
+    send("production", 20, 20);
+    send("staging", 20, 16);
+    find(DetectedSignal.DETECTED_SIGNAL_ERRORS);
+
+    assertThat(state(subjects, "production")).startsWith("STATE_NORMAL []");
+    assertThat(state(subjects, "staging")).startsWith("STATE_FAILING [found]");
+    assertThat(state(Subjects.SUBJECTS_SERVICES, "")).startsWith("STATE_FAILING [found] staging: ");
+  }
+
+  @Test
+  void staging_does_not_hide_that_production_has_stopped() {
+    send("production", 16, 20);
+    send("staging", 20, 20);
+    find(DetectedSignal.DETECTED_SIGNAL_TRAFFIC);
+
+    assertThat(state(Subjects.SUBJECTS_SERVICES, ""))
+        .startsWith("STATE_SILENT [found] production: ");
+    assertThat(state(Subjects.SUBJECTS_SERVICES, "staging")).startsWith("STATE_NORMAL []");
+  }
+
+  @Test
+  void finding_that_no_work_explains_counts_in_all_environments() {
+    send("production", 20, 20);
+    send("staging", 20, 16);
+    find(DetectedSignal.DETECTED_SIGNAL_DURATION);
+
+    assertThat(state(Subjects.SUBJECTS_SERVICES, "production")).startsWith("STATE_SLOW [found]");
+  }
+}
