@@ -312,8 +312,13 @@ class ImportIT {
     Path file = Files.createDirectory(directory.resolve("shop")).resolve("data");
 
     Files.write(file, Arrays.copyOf(whole, whole.length - 3));
-    run(server, format, "import", directory).failsWith("invalid or truncated OTLP");
-    assertThat(storedRecords(format)).isZero();
+    Invocation cut = run(server, format + "-cut", "import", directory);
+    cut.failsWith("invalid or truncated OTLP");
+    // A cut in a compressed stream costs its last block, which is all of this one.
+    if (!format.endsWith("stream")) {
+      cut.failsWith("skipped or repaired 1 invalid item");
+      assertThat(storedRecords(format + "-cut")).isEqualTo(2);
+    }
 
     Files.write(file, whole);
     run(server, format, "import", directory).succeeds();

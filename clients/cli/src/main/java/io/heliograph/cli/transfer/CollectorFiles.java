@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Validates and counts the files of the Collector's file exporter, which writes no manifest. */
 final class CollectorFiles {
@@ -30,12 +31,12 @@ final class CollectorFiles {
   private CollectorFiles() {}
 
   /** Returns a manifest for each signal in a file or a directory tree. */
-  static List<Manifest> scan(Path location) throws IOException {
+  static List<Manifest> scan(Path location, Consumer<String> bad) throws IOException {
     Map<Signal, List<DataFile>> found = new EnumMap<>(Signal.class);
     for (Path file : Files.exists(location) ? files(location) : List.<Path>of()) {
       String sha256 = MoreFiles.asByteSource(file).hash(Hashing.sha256()).toString();
       long bytes = Files.size(file);
-      count(file)
+      count(file, bad)
           .forEach((signal, tally) -> {
             DataFile data = tally.describe(location.relativize(file).toString(), bytes, sha256);
             if (data.items() > 0) {
@@ -63,19 +64,15 @@ final class CollectorFiles {
     return files;
   }
 
-  private static Map<Signal, CollectorFiles> count(Path file) throws IOException {
+  private static Map<Signal, CollectorFiles> count(Path file, Consumer<String> bad)
+      throws IOException {
     Map<Signal, CollectorFiles> tallies = new EnumMap<>(Signal.class);
-    try (OtlpFile messages = new OtlpFile(file, Optional.empty())) {
+    try (OtlpFile messages = new OtlpFile(file, Optional.empty(), bad)) {
       for (var next = messages.next(); next.isPresent(); next = messages.next()) {
         Signal signal = next.get().signal();
-        try {
-          tallies
-              .computeIfAbsent(signal, _ -> new CollectorFiles())
-              .add(signal.parse(ByteString.copyFrom(next.get().bytes())));
-        } catch (TransferException e) {
-          throw new TransferException(
-              "%s, message %d: %s".formatted(file, messages.messageCount(), e.getMessage()), e);
-        }
+        tallies
+            .computeIfAbsent(signal, _ -> new CollectorFiles())
+            .add(signal.parse(ByteString.copyFrom(next.get().bytes())));
       }
     }
     return tallies;

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,17 +83,16 @@ final class ExportSource implements ImportSource {
 
   /** Verifies an export, or files without a manifest, and returns a source for each signal. */
   static List<ImportSource> open(
-      Path location, HeliographClient target, Overlap overlap, Notices notices) throws IOException {
-    Optional<Manifest> written =
-        Files.isDirectory(location) ? Manifest.read(location) : Optional.empty();
+      Path path, HeliographClient target, Overlap overlap, Notices notices, Consumer<String> bad)
+      throws IOException {
+    Optional<Manifest> written = Files.isDirectory(path) ? Manifest.read(path) : Optional.empty();
     if (written.isPresent()) {
-      verify(location, written.get(), notices);
+      verify(path, written.get(), notices);
     }
     List<Manifest> manifests =
-        written.isPresent() ? List.of(written.get()) : CollectorFiles.scan(location);
+        written.isPresent() ? List.of(written.get()) : CollectorFiles.scan(path, bad);
     return manifests.stream()
-        .<ImportSource>map(
-            manifest -> new ExportSource(location, manifest, target, overlap, notices))
+        .<ImportSource>map(manifest -> new ExportSource(path, manifest, target, overlap, notices))
         .toList();
   }
 
@@ -169,9 +169,8 @@ final class ExportSource implements ImportSource {
       if (messages == null) {
         Path file = directory.resolve(manifest.files().get(position.file).name());
         boolean hasOneSignal = manifest.request().format() == Manifest.Format.PROTOBUF;
-        messages =
-            new RequestReader(
-                new OtlpFile(file, hasOneSignal ? Optional.of(signal) : Optional.empty()), signal);
+        Optional<Signal> known = hasOneSignal ? Optional.of(signal) : Optional.empty();
+        messages = new RequestReader(new OtlpFile(file, known, this::fault), signal);
         reader = messages;
         messages.skip(position.message);
         if (overlap == Overlap.SKIP) {
@@ -199,6 +198,13 @@ final class ExportSource implements ImportSource {
       position = new Position(position.baseline, position.file + 1, 0);
     }
     return Optional.empty();
+  }
+
+  /** The scan has reported the faults of the Collector's files. An export has none. */
+  private void fault(String description) {
+    if (!manifest.startedAt().isEmpty()) {
+      throw new TransferException(description);
+    }
   }
 
   private Batch withoutExisting(Batch batch) {

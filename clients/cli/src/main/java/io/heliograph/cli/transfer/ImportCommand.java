@@ -28,8 +28,12 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "import",
     description =
-        "Imports an OTLP export or the history of a Prometheus, and compares the counts. Run it again to resume. Fails if the counts differ.")
+        "Imports an OTLP export or the history of a Prometheus, and compares the counts. Run it again to resume. Fails if the counts differ, or if it skipped or repaired invalid items.")
 public final class ImportCommand extends TransferCommand {
+
+  private static final int LISTED_MAX = 100;
+
+  private long invalidItems;
 
   @Spec private CommandSpec command = CommandSpec.create();
 
@@ -83,7 +87,14 @@ public final class ImportCommand extends TransferCommand {
         Path.of(location),
         client,
         isSkipping ? ExportSource.Overlap.SKIP : overlap,
-        output.notices());
+        output.notices(),
+        this::noteInvalid);
+  }
+
+  private void noteInvalid(String placeAndProblem) {
+    if (++invalidItems <= LISTED_MAX) {
+      output.notices().print(placeAndProblem);
+    }
   }
 
   @Override
@@ -97,7 +108,10 @@ public final class ImportCommand extends TransferCommand {
     for (int i = 0; i < sources.size(); i++) {
       status = Math.max(status, transfer(sources.get(i), i == 0 ? "" : "." + i, client));
     }
-    return status;
+    if (invalidItems > 0) {
+      output.notices().print("skipped or repaired " + Formats.count(invalidItems, "invalid item"));
+    }
+    return invalidItems > 0 ? ExitStatus.FAILED : status;
   }
 
   private int transfer(ImportSource source, String stateSuffix, HeliographClient client)

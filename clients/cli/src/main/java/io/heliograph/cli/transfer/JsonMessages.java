@@ -1,18 +1,17 @@
 package io.heliograph.cli.transfer;
 
 import static com.google.common.base.Preconditions.checkArgument;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.collect.Maps;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.heliograph.wire.WireType;
 import io.heliograph.wire.WireWriter;
-import java.io.InputStream;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
@@ -21,8 +20,8 @@ import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.json.JsonFactory;
 
 /**
- * Converts OTLP JSON to protobuf. Unlike the server, it rejects unknown members, which would be
- * lost. Confined to one thread.
+ * Converts one message of OTLP JSON to protobuf. Unlike the server, it notes the unknown members
+ * and invalid values that it omits. Confined to one thread.
  */
 final class JsonMessages {
 
@@ -39,9 +38,14 @@ final class JsonMessages {
 
   private final JsonParser json;
   private final WireWriter out = new WireWriter();
+  private final List<String> repairs;
+  private final boolean isUtf8;
 
-  JsonMessages(InputStream in) {
-    this.json = JSON.createParser(ObjectReadContext.empty(), in);
+  JsonMessages(byte[] message, boolean isUtf8, List<String> repairs) {
+    this.repairs = repairs;
+    this.isUtf8 = isUtf8;
+    byte[] valid = isUtf8 ? message : new String(message, UTF_8).getBytes(UTF_8);
+    this.json = JSON.createParser(ObjectReadContext.empty(), valid);
   }
 
   private static Map<String, Field> fields(
@@ -64,20 +68,18 @@ final class JsonMessages {
     return fields;
   }
 
-  /** Returns the next message; empty at the end. */
-  Optional<OtlpFile.Entry> next() {
-    if (json.nextToken() == null) {
-      return Optional.empty();
-    }
+  OtlpFile.Entry read() {
+    json.nextToken();
     String first = firstName();
     Signal signal =
         Stream.of(Signal.values())
             .filter(one -> REQUEST_FIELDS.getOrDefault(one, Map.of()).containsKey(first))
             .findFirst()
             .orElse(Signal.LOGS);
-    out.reset();
-    members(REQUEST_FIELDS.getOrDefault(signal, Map.of()), first);
-    return Optional.of(new OtlpFile.Entry(signal, out.toByteArray()));
+    Map<String, Field> fields = REQUEST_FIELDS.getOrDefault(signal, Map.of());
+    checkArgument(first == null || fields.containsKey(first), "unknown member %s", first);
+    members(fields, first);
+    return new OtlpFile.Entry(signal, out.toByteArray());
   }
 
   private @Nullable String firstName() {
@@ -90,14 +92,15 @@ final class JsonMessages {
     for (String name = first; name != null; name = json.nextName()) {
       Field field = fields.get(name);
       if (field == null) {
-        throw new IllegalArgumentException("unknown member " + name);
-      }
-      if (json.nextToken() != JsonToken.START_ARRAY) {
+        repairs.add("omitted the unknown member " + name);
+        json.nextToken();
+        json.skipChildren();
+      } else if (json.nextToken() != JsonToken.START_ARRAY) {
         value(field);
-        continue;
-      }
-      while (json.nextToken() != JsonToken.END_ARRAY) {
-        value(field);
+      } else {
+        while (json.nextToken() != JsonToken.END_ARRAY) {
+          value(field);
+        }
       }
     }
   }
@@ -106,33 +109,39 @@ final class JsonMessages {
     if (json.hasToken(JsonToken.VALUE_NULL)) {
       return;
     }
-    int tag = field.tag;
+    if (field.type == FieldDescriptor.Type.MESSAGE) {
+      out.begin(field.tag);
+      members(field.fields, firstName());
+      out.end();
+      return;
+    }
+    checkArgument(json.currentToken().isScalarValue(), "%s is not a value", json.currentName());
+    try {
+      scalar(field, field.tag);
+    } catch (IllegalArgumentException e) {
+      repairs.add("omitted the invalid value of " + json.currentName());
+    }
+  }
+
+  private void scalar(Field field, int tag) {
     switch (field.type) {
-      case MESSAGE -> {
-        out.begin(tag);
-        members(field.fields, firstName());
-        out.end();
+      case STRING -> {
+        if (!isUtf8 && json.getString().contains("\uFFFD")) {
+          repairs.add("replaced invalid UTF-8 in a string");
+        }
+        out.string(tag, json.getString());
       }
-      case STRING -> out.string(tag, json.getString());
       case BYTES ->
           out.bytes(
               tag, field.isId ? HexFormat.of().parseHex(json.getString()) : json.getBinaryValue());
       case BOOL -> out.bool(tag, json.getBooleanValue());
       case DOUBLE -> out.float64(tag, Double.parseDouble(json.getString()));
-      case FIXED64 -> out.fixed64(tag, unsigned());
-      case UINT64 -> out.varint(tag, unsigned());
-      case SFIXED64 -> out.fixed64(tag, signed());
-      case FIXED32 -> out.fixed32(tag, (int) signed());
-      case SINT32 -> out.sint32(tag, (int) signed());
-      default -> out.varint(tag, signed());
+      case FIXED64 -> out.fixed64(tag, Long.parseUnsignedLong(json.getString()));
+      case UINT64 -> out.varint(tag, Long.parseUnsignedLong(json.getString()));
+      case SFIXED64 -> out.fixed64(tag, Long.parseLong(json.getString()));
+      case FIXED32 -> out.fixed32(tag, (int) Long.parseLong(json.getString()));
+      case SINT32 -> out.sint32(tag, (int) Long.parseLong(json.getString()));
+      default -> out.varint(tag, Long.parseLong(json.getString()));
     }
-  }
-
-  private long signed() {
-    return Long.parseLong(json.getString());
-  }
-
-  private long unsigned() {
-    return Long.parseUnsignedLong(json.getString());
   }
 }

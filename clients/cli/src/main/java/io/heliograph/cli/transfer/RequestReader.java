@@ -4,7 +4,6 @@ import io.heliograph.wire.OtlpTag;
 import io.heliograph.wire.WireCursor;
 import io.heliograph.wire.WireWriter;
 import io.heliograph.wire.validation.ItemValidator;
-import io.heliograph.wire.validation.Validation;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.Optional;
@@ -60,13 +59,7 @@ final class RequestReader implements Closeable {
           .raw(message, resources.offset(), resources.length())
           .end();
     }
-    Validation items =
-        switch (signal) {
-          case TRACES -> counter.traces(message, 0, message.length);
-          case LOGS -> counter.logs(message, 0, message.length);
-          case METRICS -> counter.metrics(message, 0, message.length);
-        };
-    itemCount += items.accepted();
+    itemCount += signal.validate(counter, message).accepted();
   }
 
   /** The messages that were read or skipped. */

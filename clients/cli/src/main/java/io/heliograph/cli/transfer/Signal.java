@@ -7,6 +7,7 @@ import com.google.protobuf.Message;
 import io.heliograph.api.v1.ExportSignal;
 import io.heliograph.otlpjson.OtlpJsonWriter;
 import io.heliograph.wire.validation.ItemValidator;
+import io.heliograph.wire.validation.Validation;
 import io.opentelemetry.proto.logs.v1.LogsData;
 import io.opentelemetry.proto.metrics.v1.MetricsData;
 import io.opentelemetry.proto.trace.v1.TracesData;
@@ -57,6 +58,14 @@ enum Signal {
     } catch (InvalidProtocolBufferException e) {
       throw new TransferException("invalid OTLP: " + e.getMessage(), e);
     }
+  }
+
+  Validation validate(ItemValidator validator, byte[] message) {
+    return switch (this) {
+      case TRACES -> validator.traces(message, 0, message.length);
+      case LOGS -> validator.logs(message, 0, message.length);
+      case METRICS -> validator.metrics(message, 0, message.length);
+    };
   }
 
   /** Converts such a message to one line of OTLP JSON. */
