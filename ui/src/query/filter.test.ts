@@ -38,10 +38,12 @@ describe("conditions", () => {
       condition({ attribute: "http.status" }, "EQUAL", { stringValue: "500" }),
     ));
   test("a bare unequal number is neither the number nor the text", () =>
-    expect(filter("a!=5")).toMatchObject({ allOf: { filters: [{}, {}] } }));
-  test("comparisons use the number", () =>
+    expect(filter("a!=5")).toEqual({
+      allOf: { filters: [filter("a:*"), { not: filter("a=5") }] },
+    }));
+  test("comparisons use the number, also for strings", () =>
     expect(filter("exec.px>72.4")).toEqual(
-      condition({ attribute: "exec.px" }, "GREATER", { doubleValue: 72.4 }),
+      condition({ attribute: "exec.px", numericStrings: true }, "GREATER", { doubleValue: 72.4 }),
     ));
   test("regular expressions", () => {
     expect(filter('name~"GET .*"')).toEqual(

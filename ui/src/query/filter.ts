@@ -182,7 +182,9 @@ function valueFilter(field: Field, node: ConditionNode, value: Literal): FilterJ
   if (node.operator === "=" || node.operator === "!=") {
     return equality(field, node.operator, typed, value);
   }
-  return condition(field, node.operator, typed ?? { stringValue: value.text });
+  const number = typed?.boolValue === undefined ? typed : undefined;
+  const ordered = number === undefined ? field : { ...field, numericStrings: true };
+  return condition(ordered, node.operator, number ?? { stringValue: value.text });
 }
 
 /** A bare 200 matches both the number and the string, because the user may not know which type the exporter chose. */
@@ -192,12 +194,15 @@ function equality(
   typed: AnyValueJson | undefined,
   value: Literal,
 ): FilterJson {
-  const asText = condition(field, operator, { stringValue: value.text });
   if (typed === undefined) {
-    return asText;
+    return condition(field, operator, { stringValue: value.text });
   }
-  const filters = [condition(field, operator, typed), asText];
-  return operator === "=" ? { anyOf: { filters } } : { allOf: { filters } };
+  const filters = [typed, { stringValue: value.text }].map((one) => condition(field, "=", one));
+  // The API's != is typed: the number 404 is not unequal to the string "200".
+  const exists = { condition: { ...field, comparison: COMPARISONS.exists } };
+  return operator === "="
+    ? { anyOf: { filters } }
+    : { allOf: { filters: [exists, { not: { anyOf: { filters } } }] } };
 }
 
 function typedValue(text: string): AnyValueJson | undefined {

@@ -90,8 +90,17 @@ function comparisonOf(node: ConditionNode, form: Form): string {
   const values =
     node.operator === "exists" ? ["nil"] : node.values.flatMap((value) => valuesOf(node, value));
   const negative = node.operator === "!=" || node.operator === "!~";
+  const isAttribute = node.key.quoted || own(FIELDS, node.key.text) === undefined;
+  // TraceQL's comparisons are typed, and a bare number also means the strings that are numbers.
+  const hasBothTypes = node.operator === "!=" && values.length > node.values.length;
+  const side = (field: string, value: string) =>
+    isAttribute && /^[<>]/.test(operator) && /^[-.\d]/.test(value) ? `number(${field})` : field;
   const one = (field: string) =>
-    values.map((value) => `${field} ${operator} ${value}`).join(negative ? " && " : " || ");
+    hasBothTypes
+      ? `${field} != nil && !(${values.map((value) => `${field} = ${value}`).join(" || ")})`
+      : values
+          .map((value) => `${side(field, value)} ${operator} ${value}`)
+          .join(negative ? " && " : " || ");
   const fields = fieldsOf(node.key, form);
   return fields.length === 1
     ? one(fields[0])
@@ -119,7 +128,9 @@ function valuesOf(node: ConditionNode, value: Literal): string[] {
   if (!isNumber && !isBoolean) {
     return [quoted(value.text)];
   }
-  return isEquality ? [value.text, quoted(value.text)] : [value.text];
+  return isEquality
+    ? [value.text, quoted(value.text)]
+    : [isNumber ? value.text : quoted(value.text)];
 }
 
 function fieldsOf(key: Literal, form: Form): string[] {

@@ -220,6 +220,7 @@ export function suggestFields(
     ...(hasIntervals(tokensOf(before)) ? INTERVAL_FIELDS : []),
     ...FIELDS.map(([name, type]) => word(name, "span field", `${name} `, type)),
     word("bucket()", "rounds down, to eight buckets per doubling", "bucket("),
+    word("number()", "compares numbers, also in strings", "number("),
   ];
   const attributes = known.map((one) => {
     const text = attribute(PREFIXES[one.level] ?? "", one.key);

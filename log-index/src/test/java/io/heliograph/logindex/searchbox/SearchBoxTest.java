@@ -7,6 +7,7 @@ import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Filter.Comparison;
+import io.heliograph.storage.filter.NumericStrings;
 import io.heliograph.storage.filter.Value;
 import io.heliograph.storage.page.Bytes;
 import java.util.HexFormat;
@@ -17,6 +18,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SearchBoxTest {
+
+  private static final Value[] FIVE_HUNDRED = {
+    Value.of("500"), Value.of(500), Value.of("500.0"), Value.of("500.00"), Value.of("500.000")
+  };
 
   private static final Field BODY = LogFields.BODY;
   private static final Field SEVERITY = LogFields.SEVERITY;
@@ -79,11 +84,11 @@ class SearchBoxTest {
   void fieldInsideTheBody_isComparedLikeAnAttribute() throws SearchBoxException {
     Field status = Field.intrinsic("body.http.status");
     assertThat(filter("body.http.status:500"))
-        .isEqualTo(new Filter.In(status, List.of(Value.of("500"), Value.of(500))));
+        .isEqualTo(new Filter.In(status, List.of(FIVE_HUNDRED)));
     assertThat(filter("body.http.status:>=500"))
-        .isEqualTo(Filter.compare(status, Filter.Comparison.GREATER_OR_EQUAL, Value.of(500)));
-    assertThat(filter("\"body.http.status\":500"))
-        .isEqualTo(any("body.http.status", Value.of("500"), Value.of(500)));
+        .isEqualTo(
+            NumericStrings.compare(status, Filter.Comparison.GREATER_OR_EQUAL, Value.of(500)));
+    assertThat(filter("\"body.http.status\":500")).isEqualTo(any("body.http.status", FIVE_HUNDRED));
   }
 
   @Test
@@ -192,11 +197,11 @@ class SearchBoxTest {
   @Test
   void attribute_equalsTheStringOrItsTypedValue() throws SearchBoxException {
     assertThat(filter("peer:ledger")).isEqualTo(any("peer", Value.of("ledger")));
-    assertThat(filter("code:500")).isEqualTo(any("code", Value.of("500"), Value.of(500)));
+    assertThat(filter("code:500")).isEqualTo(any("code", FIVE_HUNDRED));
     assertThat(filter("ratio:0.5")).isEqualTo(any("ratio", Value.of("0.5"), Value.of(0.5)));
     assertThat(filter("ok:true")).isEqualTo(any("ok", Value.of("true"), Value.of(true)));
-    assertThat(filter("n:99999999999999999999"))
-        .isEqualTo(any("n", Value.of("99999999999999999999"), Value.of(1e20)));
+    assertThat(filter("n:+99999999999999999999"))
+        .isEqualTo(any("n", Value.of("+99999999999999999999"), Value.of(1e20)));
     assertThat(filter("code:\"500\"")).isEqualTo(any("code", Value.of("500")));
     assertThat(filter("user:\"a b\" x"))
         .isEqualTo(Filter.and(any("user", Value.of("a b")), word("x")));
@@ -221,9 +226,10 @@ class SearchBoxTest {
   @Test
   void comparison_isByNumberOrByText() throws SearchBoxException {
     Field field = Field.anyAttribute("n");
-    assertThat(filter("n:>10")).isEqualTo(Filter.compare(field, Comparison.GREATER, Value.of(10)));
+    assertThat(filter("n:>10"))
+        .isEqualTo(NumericStrings.compare(field, Comparison.GREATER, Value.of(10)));
     assertThat(filter("n:<=-1.5"))
-        .isEqualTo(Filter.compare(field, Comparison.LESS_OR_EQUAL, Value.of(-1.5)));
+        .isEqualTo(NumericStrings.compare(field, Comparison.LESS_OR_EQUAL, Value.of(-1.5)));
     assertThat(filter("n:>=abc"))
         .isEqualTo(Filter.compare(field, Comparison.GREATER_OR_EQUAL, Value.of("abc")));
     assertThat(filter("n:<\"10\""))
@@ -306,7 +312,8 @@ class SearchBoxTest {
   @Test
   void body_isSearchedForWordsAndCompared() throws SearchBoxException {
     assertThat(filter("body:refused")).isEqualTo(new Filter.Word(BODY, "refused"));
-    assertThat(filter("body:>5")).isEqualTo(Filter.compare(BODY, Comparison.GREATER, Value.of(5)));
+    assertThat(filter("body:>5"))
+        .isEqualTo(NumericStrings.compare(BODY, Comparison.GREATER, Value.of(5)));
     assertThat(filter("body:=\"whole text\""))
         .isEqualTo(Filter.equal(BODY, Value.of("whole text")));
   }

@@ -7,6 +7,7 @@ import io.heliograph.query.call.ApiErrors;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.filter.NumericStrings;
 import io.heliograph.storage.filter.Value;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.syntax.RegexBudget;
@@ -99,13 +100,16 @@ public final class FilterTranslator {
       case COMPARISON_EQUAL -> Filter.equal(field, value(condition, path));
       case COMPARISON_NOT_EQUAL ->
           Filter.compare(field, Filter.Comparison.NOT_EQUAL, value(condition, path));
-      case COMPARISON_LESS -> Filter.compare(field, Filter.Comparison.LESS, value(condition, path));
-      case COMPARISON_LESS_OR_EQUAL ->
-          Filter.compare(field, Filter.Comparison.LESS_OR_EQUAL, value(condition, path));
-      case COMPARISON_GREATER ->
-          Filter.compare(field, Filter.Comparison.GREATER, value(condition, path));
-      case COMPARISON_GREATER_OR_EQUAL ->
-          Filter.compare(field, Filter.Comparison.GREATER_OR_EQUAL, value(condition, path));
+      case COMPARISON_LESS,
+          COMPARISON_LESS_OR_EQUAL,
+          COMPARISON_GREATER,
+          COMPARISON_GREATER_OR_EQUAL -> {
+        String name = condition.getComparison().name().substring("COMPARISON_".length());
+        Value value = value(condition, path);
+        yield condition.getNumericStrings() && !value.equals(Value.of(Double.NaN))
+            ? NumericStrings.compare(field, Filter.Comparison.valueOf(name), value)
+            : Filter.compare(field, Filter.Comparison.valueOf(name), value);
+      }
       case COMPARISON_MATCHES -> new Filter.Regex(field, pattern(condition, path));
       case COMPARISON_NOT_MATCHES ->
           Filter.and(

@@ -1,5 +1,8 @@
 package io.heliograph.traceql.syntax;
 
+import io.heliograph.storage.filter.Filter.Comparison;
+import io.heliograph.storage.filter.NumericStrings;
+import io.heliograph.storage.filter.Value;
 import io.heliograph.syntax.GoDuration;
 import io.heliograph.syntax.SourceRange;
 import io.heliograph.syntax.Token;
@@ -229,6 +232,9 @@ final class FieldParser {
       FieldExpr number = tokens.inParentheses(tokens.next().text(), this::number);
       return new FieldExpr.Bucket(number, tokens.since(token.location()));
     }
+    if (token.isWord("number") && tokens.peek(1).is("(")) {
+      return numberComparison(tokens.next());
+    }
     IntrinsicField field =
         IntrinsicField.of(token.text())
             .orElseThrow(() -> tokens.unexpected(WHERE, "a field such as span:name, or a value"));
@@ -237,6 +243,24 @@ final class FieldParser {
     }
     boolean isScoped = token.text().equals(field.text(true));
     return new FieldExpr.Intrinsic(field, isScoped, tokens.next().location());
+  }
+
+  /** Expands {@code number(.a) > 5} to {@code .a > 5 || .a =~ "..."}, which every shard knows. */
+  private FieldExpr numberComparison(Token name) {
+    FieldExpr field = tokens.inParentheses(name.text(), () -> tokens.nested(this::operand));
+    if (!(field instanceof FieldExpr.Attribute) || !tokens.peek().text().matches("[<>]=?")) {
+      throw tokens.error(name.location(), "expected a comparison such as number(span.code) >= 500");
+    }
+    FieldOperator order = FieldOperator.of(tokens.operator().text()).orElseThrow();
+    FieldValue limit = signedNumber();
+    Value value =
+        limit instanceof FieldValue.Int(long n) ? Value.of(n) : Value.of(limit.toDouble());
+    String pattern = NumericStrings.pattern(Comparison.valueOf(order.name()), value);
+    SourceRange at = tokens.since(name.location());
+    tokens.countRegex(pattern, at);
+    FieldExpr regex = new FieldExpr.Literal(new FieldValue.Text(pattern), at);
+    FieldExpr typed = binary(order, field, new FieldExpr.Literal(limit, at));
+    return binary(FieldOperator.OR, typed, binary(FieldOperator.MATCHES, field, regex));
   }
 
   private FieldExpr ofPoint(Token name) {
