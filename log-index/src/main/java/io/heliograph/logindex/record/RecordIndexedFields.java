@@ -71,9 +71,7 @@ public enum RecordIndexedFields implements IndexedFields {
     return switch (value) {
       case Value.Text(Bytes utf8) -> new Candidates.Term(field, utf8);
       case Value.Binary(Bytes bytes) -> new Candidates.Term(field, bytes);
-      case Value.Int ignored -> Candidates.NONE;
-      case Value.Real ignored -> Candidates.NONE;
-      case Value.Bool ignored -> Candidates.NONE;
+      case Value.Int _, Value.Real _, Value.Bool _ -> Candidates.NONE;
     };
   }
 
@@ -81,9 +79,7 @@ public enum RecordIndexedFields implements IndexedFields {
     return switch (value) {
       case Value.Int(long number) -> severity(comparison, (double) number);
       case Value.Real(double number) -> severity(comparison, number);
-      case Value.Text ignored -> Candidates.NONE;
-      case Value.Binary ignored -> Candidates.NONE;
-      case Value.Bool ignored -> Candidates.NONE;
+      case Value.Text _, Value.Binary _, Value.Bool _ -> Candidates.NONE;
     };
   }
 
@@ -152,9 +148,12 @@ public enum RecordIndexedFields implements IndexedFields {
   @Override
   public Candidates substring(Field field, String text) {
     if (field instanceof Field.Intrinsic(String name)) {
-      return name.equals(RecordFields.BODY) || name.equals(RecordFields.NON_STRING_BODY)
-          ? Candidates.allOf(List.of(SubstringCandidates.of(text), exists(name)))
-          : Candidates.ALL;
+      // A null has no n-grams in the index, although it is a word in JSON.
+      boolean isJson = name.equals(RecordFields.NON_STRING_BODY);
+      String indexed = isJson ? text.replaceAll("(?i)null", " ") : text;
+      return isJson || name.equals(RecordFields.BODY)
+          ? Candidates.allOf(List.of(SubstringCandidates.of(indexed), exists(name)))
+          : exists(name);
     }
     return ERROR_WORDS.fields().contains(field) ? SubstringCandidates.of(text) : Candidates.ALL;
   }

@@ -81,17 +81,25 @@ public record AttributeNaming(Map<String, String> values, Map<String, String> la
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || MetricNames.isDigit(c) || c == '_';
   }
 
-  /** Formats a value as a string: lists and maps as JSON, bytes as Base64. */
+  /** Formats a value as a string: lists and maps as JSON, bytes as Base64, and null as nothing. */
   public static String text(AnyValue value) {
-    return value.hasStringValue() ? value.getStringValue() : json(value);
+    return switch (value.getValueCase()) {
+      case STRING_VALUE -> value.getStringValue();
+      case DOUBLE_VALUE -> GoNumbers.shortest(value.getDoubleValue());
+      case BYTES_VALUE -> Base64.getEncoder().encodeToString(value.getBytesValue().toByteArray());
+      case BOOL_VALUE, INT_VALUE, ARRAY_VALUE, KVLIST_VALUE -> json(value);
+      default -> "";
+    };
   }
 
+  /** JSON has no bytes, NaN or infinities, so these are strings. */
   static String json(AnyValue value) {
     return switch (value.getValueCase()) {
-      case STRING_VALUE -> quoted(value.getStringValue());
+      case STRING_VALUE, BYTES_VALUE -> quoted(text(value));
       case BOOL_VALUE -> Boolean.toString(value.getBoolValue());
       case INT_VALUE -> Long.toString(value.getIntValue());
-      case DOUBLE_VALUE -> GoNumbers.shortest(value.getDoubleValue());
+      case DOUBLE_VALUE ->
+          Double.isFinite(value.getDoubleValue()) ? text(value) : quoted(text(value));
       case ARRAY_VALUE ->
           value.getArrayValue().getValuesList().stream()
               .map(AttributeNaming::json)
@@ -100,8 +108,7 @@ public record AttributeNaming(Map<String, String> values, Map<String, String> la
           value.getKvlistValue().getValuesList().stream()
               .map(part -> quoted(part.getKey()) + ":" + json(part.getValue()))
               .collect(Collectors.joining(",", "{", "}"));
-      case BYTES_VALUE -> Base64.getEncoder().encodeToString(value.getBytesValue().toByteArray());
-      default -> "";
+      default -> "null";
     };
   }
 

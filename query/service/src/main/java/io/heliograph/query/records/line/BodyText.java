@@ -72,11 +72,12 @@ final class BodyText {
 
   /**
    * Writes an AnyValue. Like the following methods, it returns false for repeated or unexpected
-   * fields, which need protobuf's rules for merging.
+   * fields, which need protobuf's rules for merging, and for the rare values that JSON lacks.
    */
   private boolean value(int depth, byte[] message, int offset, int length) {
     WireCursor field = cursor(depth, message, offset, length);
     if (!field.nextField()) {
+      ascii(depth == 0 ? "" : "null");
       return true;
     }
     switch (field.tag()) {
@@ -89,7 +90,10 @@ final class BodyText {
       }
       case OtlpTag.AnyValue.BOOL_VALUE -> ascii(field.bool() ? "true" : "false");
       case OtlpTag.AnyValue.INT_VALUE -> integer(field.varint());
-      case OtlpTag.AnyValue.DOUBLE_VALUE -> real(field.float64());
+      case OtlpTag.AnyValue.DOUBLE_VALUE -> {
+        real(field.float64());
+        return Double.isFinite(field.float64()) && !field.nextField();
+      }
       case OtlpTag.AnyValue.ARRAY_VALUE, OtlpTag.AnyValue.KVLIST_VALUE -> {
         boolean isMap = field.tag() == OtlpTag.AnyValue.KVLIST_VALUE;
         return list(depth + 1, isMap, message, field.offset(), field.length())

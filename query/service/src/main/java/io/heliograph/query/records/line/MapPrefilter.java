@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  *
  * <p>Keys and strings appear in the line as they are stored, apart from escapes. So a part of a
  * required text must occur in the encoded map, unless the rendering itself can produce that part:
- * as punctuation, an escape, a number, a boolean or Base64. Immutable.
+ * as punctuation, an escape, a number, a boolean, null or Base64. Immutable.
  */
 final class MapPrefilter {
 
@@ -26,7 +26,7 @@ final class MapPrefilter {
   private static final Pattern ESCAPE_END = Pattern.compile("(?i)^(?:[nrt]|u?[0-9a-f]{0,4})");
 
   private static final Pattern NUMBER = Pattern.compile("(?i)[0-9e+.-]*");
-  private static final List<String> WORDS = List.of("true", "false", "nan", "+inf", "-inf");
+  private static final List<String> WORDS = List.of("true", "false", "null", "nan", "+inf", "-inf");
   private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/=]*");
 
   /** The first byte of the tag of a bytes value, also if the tag is padded to several bytes. */
