@@ -2,12 +2,15 @@ package io.heliograph.logindex.body;
 
 import io.heliograph.storage.filter.EscapedText;
 import io.heliograph.storage.page.Bytes;
+import java.util.HexFormat;
 
 /** Handles quoted strings in JSON and logfmt. */
 public final class JsonBodyText {
 
   /** Printable ASCII characters that writers escape, some of them only for HTML safety. */
   private static final String OFTEN_ESCAPED = "\"\\<>&'=+`";
+
+  private static final HexFormat HEX = HexFormat.of().withUpperCase();
 
   private JsonBodyText() {}
 
@@ -22,6 +25,12 @@ public final class JsonBodyText {
   /** Whether all characters of a string are plain, that is, never escaped. */
   public static boolean isPlain(String text) {
     return text.chars().allMatch(JsonBodyText::isPlain);
+  }
+
+  /** The escape of a control character in a line, without its backslash: n, or u001B. */
+  public static String escape(int control) {
+    int index = "\b\t\n\f\r".indexOf(control);
+    return index < 0 ? "u00" + HEX.toHexDigits((byte) control) : "" + "btnfr".charAt(index);
   }
 
   /** Unescapes {@code source[from, to)}, which contains a backslash. */

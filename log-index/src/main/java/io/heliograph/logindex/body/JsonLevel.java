@@ -15,13 +15,13 @@ final class JsonLevel {
   /**
    * Reads the object at {@code from}, which may be truncated.
    *
+   * @param headEnd where to stop, unless the level of the object's format may come later
+   * @param isOutermost whether the object is the whole record
    * @return the severity number; 0 if there is none
    */
-  static int of(byte[] text, int from, int end) {
-    return ofObject(text, from, end, true);
-  }
-
-  private static int ofObject(byte[] text, int from, int end, boolean isOutermost) {
+  static int of(byte[] text, int from, int headEnd, int to, boolean isOutermost) {
+    FormatLevel format = new FormatLevel();
+    int end = headEnd;
     int at = from + 1;
     while (at < end) {
       int key = JsonFields.space(text, at, end);
@@ -30,46 +30,49 @@ final class JsonLevel {
       int colon = keyEnd < 0 ? end : JsonFields.space(text, keyEnd + 1, end);
       int value = colon < end ? JsonFields.space(text, colon + 1, end) : end;
       if (value >= end || text[colon] != ':') {
-        return 0;
+        break;
       }
+      boolean hasLevel = format.key(text, key + 1, keyEnd);
+      end = format.mayComeLate() ? to : end;
       int level = 0;
-      if (LevelKeys.isLevel(text, key + 1, keyEnd)) {
-        level = ofValue(text, value, end);
+      if (hasLevel) {
+        level = ofValue(text, value, end, format);
       } else if (isOutermost && text[value] == '{' && LevelKeys.is(LOG, text, key + 1, keyEnd)) {
-        level = ofObject(text, value, end, false);
+        level = of(text, value, end, end, false);
       }
-      if (level > 0) {
-        return level;
+      int next = level > 0 ? -1 : JsonFields.skip(text, value, end);
+      at = next < 0 ? end : JsonFields.space(text, next, end);
+      if (level > 0 || (at < end && text[at++] == '}')) {
+        return level > 0 ? level : format.severity(true);
       }
-      int next = JsonFields.skip(text, value, end);
-      at = next < 0 ? end : JsonFields.space(text, next, end) + 1;
     }
-    return 0;
+    return format.severity(false);
   }
 
-  private static int ofValue(byte[] text, int from, int end) {
+  private static int ofValue(byte[] text, int from, int end, FormatLevel format) {
     if (text[from] != '"') {
-      return ofNumber(text, from, end);
+      return format.number(number(text, from, end));
     }
     int close = EscapedText.closingQuote(text, from + 1, end);
     if (close < 0) {
       return 0;
     }
     if (!EscapedText.hasEscapes(text, from + 1, close)) {
-      return LevelNames.severity(text, from + 1, close);
+      return format.text(text, from + 1, close);
     }
     // Some programs colour the level in JSON, too.
     Bytes name = JsonBodyText.unescaped(text, from + 1, close);
     Bytes shown = VisibleText.shown(name.unsafeArray(), 0, name.length());
-    return LevelNames.severity(shown.unsafeArray(), 0, shown.length());
+    return format.text(shown.unsafeArray(), 0, shown.length());
   }
 
-  private static int ofNumber(byte[] text, int from, int end) {
+  /** Returns -1 for anything but a small whole number. */
+  private static int number(byte[] text, int from, int end) {
     int at = from;
-    long number = 0;
+    int number = 0;
     while (at < end && text[at] >= '0' && text[at] <= '9' && at - from < 3) {
       number = number * 10 + text[at++] - '0';
     }
-    return at < end && ",} \t\r\n".indexOf(text[at]) >= 0 ? LevelNames.severity(number) : 0;
+    return at > from && at < end && ",} \t\r\n".indexOf(text[at]) >= 0 ? number : -1;
   }
 }

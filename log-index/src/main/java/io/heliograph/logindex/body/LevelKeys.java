@@ -14,8 +14,9 @@ final class LevelKeys {
 
   /** Whether a key is a level key, ignoring case and separators. */
   static boolean isLevel(byte[] text, int from, int to) {
-    if (to - from < 3 || to - from > LENGTH_MAX) {
-      return false;
+    if (to - from < 3 || to - from > LENGTH_MAX || "lLsS._-@".indexOf(text[from]) < 0) {
+      // Serilog's compact format
+      return to - from == 2 && text[from] == '@' && text[from + 1] == 'l';
     }
     for (String key : KEYS) {
       if (is(key, text, from, to)) {

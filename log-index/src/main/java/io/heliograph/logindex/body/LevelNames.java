@@ -10,6 +10,11 @@ public final class LevelNames {
   /** Upper bound on the length of a level name. */
   private static final int LENGTH_MAX = 16;
 
+  static final int INFO = 9;
+
+  /** By syslog's severity, from emergency to debug, as for their names. */
+  private static final int[] OF_SYSLOG = {21, 21, 21, 17, 13, 10, INFO, 5};
+
   private LevelNames() {}
 
   /** Returns the severity number of {@code text[from, to)}, ignoring case; 0 if it is unknown. */
@@ -28,10 +33,16 @@ public final class LevelNames {
   }
 
   private static int severity(String name) {
+    int last = name.length() - 1;
+    // OpenTelemetry's short names, such as ERROR2
+    if (last > 0 && name.charAt(last) >= '1' && name.charAt(last) <= '4') {
+      int first = severity(name.substring(0, last));
+      return first % 4 == 1 ? first + name.charAt(last) - '1' : 0;
+    }
     return switch (name.toLowerCase(Locale.ROOT)) {
       case "trace", "trc", "trce", "verbose", "vrb", "finest", "finer" -> 1;
       case "debug", "dbg", "dbug", "fine" -> 5;
-      case "info", "inf", "information", "informational" -> 9;
+      case "info", "inf", "information", "informational" -> INFO;
       case "notice" -> 10;
       case "warn", "warning", "wrn" -> 13;
       case "error", "err", "severe", "fail" -> 17;
@@ -40,17 +51,20 @@ public final class LevelNames {
     };
   }
 
+  /** Returns the severity number of a syslog priority, which may include a facility. */
+  static int ofSyslog(int priority) {
+    return OF_SYSLOG[priority % OF_SYSLOG.length];
+  }
+
+  /** Returns the severity number of a letter of glog or MongoDB, or of MongoDB's D1 to D5; or 0. */
+  static int ofLetter(byte[] text, int from, int to) {
+    boolean hasDigit = to - from == 2 && text[from] == 'D' && Character.isDigit(text[from + 1]);
+    int index = to - from == 1 || hasDigit ? "DIWEF".indexOf(text[from]) : -1;
+    return index < 0 ? 0 : 5 + 4 * index;
+  }
+
   /** Returns the severity number of a numeric pino or bunyan level, where 30 is info. */
   static int severity(long level) {
-    return level % 10 != 0 || level < 10 || level > 60
-        ? 0
-        : switch ((int) level) {
-          case 10 -> 1;
-          case 20 -> 5;
-          case 30 -> 9;
-          case 40 -> 13;
-          case 50 -> 17;
-          default -> 21;
-        };
+    return level % 10 != 0 || level < 10 || level > 60 ? 0 : (int) level / 10 * 4 - 3;
   }
 }

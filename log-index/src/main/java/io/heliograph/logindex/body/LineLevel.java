@@ -1,8 +1,12 @@
 package io.heliograph.logindex.body;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import io.heliograph.storage.filter.EscapedText;
 import io.heliograph.storage.filter.VisibleText;
 import io.heliograph.storage.page.Bytes;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Detects the level of a log line, either under a JSON or logfmt key or as a word before the
@@ -20,19 +24,39 @@ final class LineLevel {
   private static final String OPENING = " \t[<(|*";
   private static final String CLOSING = " \t]>)|*:,!";
 
+  /** A syslog message begins with 8 times its facility plus its severity, at most 191. */
+  private static final Pattern PRIORITY = Pattern.compile("<(0?\\d?\\d|1[0-8]\\d|19[01])>");
+
+  /** Before 4.4, MongoDB writes {@code 2026-10-02T09:30:00.123+0200 W NETWORK [conn1]}. */
+  private static final Pattern MONGO_COMPONENT = Pattern.compile(" +([A-Z_]{2,}|-) +\\[");
+
   private LineLevel() {}
 
   /** Returns the severity number of the line's level, or 0 if it has none. */
   static int of(byte[] text, int from, int to) {
     int end = Math.min(to, from + HEAD_BYTES);
-    if (VisibleText.hides(text, from, end)) {
-      Bytes shown = VisibleText.shown(text, from, end);
-      return ofShown(shown.unsafeArray(), 0, shown.length());
+    int priority = from < end && text[from] == '<' ? ofPriority(text, from, end) : 0;
+    // Forwarders give every line of a program the priority info or notice, whatever it says.
+    if (priority > 0 && priority != LevelNames.INFO && priority != LevelNames.INFO + 1) {
+      return priority;
     }
-    return ofShown(text, from, end);
+    Bytes shown = VisibleText.hides(text, from, end) ? VisibleText.shown(text, from, end) : null;
+    int size = shown == null ? 0 : shown.length();
+    int level =
+        shown == null ? ofShown(text, from, end, to) : ofShown(shown.unsafeArray(), 0, size, size);
+    return level > 0 ? level : priority;
   }
 
-  private static int ofShown(byte[] text, int from, int end) {
+  private static int ofPriority(byte[] text, int from, int end) {
+    Matcher priority = PRIORITY.matcher(start(text, from, end));
+    return priority.lookingAt() ? LevelNames.ofSyslog(Integer.parseInt(priority.group(1))) : 0;
+  }
+
+  private static String start(byte[] text, int from, int end) {
+    return new String(text, from, Math.min(end - from, 24), ISO_8859_1);
+  }
+
+  private static int ofShown(byte[] text, int from, int end, int lineEnd) {
     int words = 0;
     boolean hasName = false;
     int at = from;
@@ -40,7 +64,7 @@ final class LineLevel {
       if (text[at] == '"') {
         at = Math.max(at, EscapedText.closingQuote(text, at + 1, end)) + 1;
       } else if (text[at] == '{' && JsonFields.begins(text, at, end)) {
-        return JsonLevel.of(text, at, end);
+        return JsonLevel.of(text, at, end, lineEnd, true);
       } else if (!isWordByte(text[at])) {
         words += JsonFields.isSpace(text[at++]) ? 1 : 0;
       } else {
@@ -113,7 +137,11 @@ final class LineLevel {
   private static int ofWord(byte[] text, int from, int word, int stop, int end, boolean hasName) {
     byte next = stop < end ? text[stop] : (byte) ' ';
     if (word == from && isGlog(text, word, stop)) {
-      return ofLetter(text[word]);
+      return text[word] == 'D' ? 0 : LevelNames.ofLetter(text, word, word + 1);
+    }
+    int letter = hasName || word == from ? 0 : LevelNames.ofLetter(text, word, stop);
+    if (letter > 0 && MONGO_COMPONENT.matcher(start(text, stop, end)).lookingAt()) {
+      return letter;
     }
     boolean isBracketed =
         (next == ']' || next == '>' || next == '\t') && isAfter("[<:\t", text, from, word);
@@ -141,15 +169,5 @@ final class LineLevel {
       }
     }
     return to - from == 5;
-  }
-
-  private static int ofLetter(byte character) {
-    return switch (character) {
-      case 'I' -> 9;
-      case 'W' -> 13;
-      case 'E' -> 17;
-      case 'F' -> 21;
-      default -> 0;
-    };
   }
 }

@@ -41,24 +41,27 @@ public final class RecordLevel {
   }
 
   private static int of(AttributesView entries) {
+    FormatLevel format = new FormatLevel();
     for (int i = 0; i < entries.size(); i++) {
       KeyValueView entry = entries.at(i);
       Slice key = entry.key();
       int level =
-          LevelKeys.isLevel(key.array(), key.offset(), key.end()) ? ofValue(entry.value()) : 0;
+          format.key(key.array(), key.offset(), key.end()) ? ofValue(entry.value(), format) : 0;
       if (level > 0) {
         return level;
       }
     }
-    return 0;
+    return format.severity(true);
   }
 
-  private static int ofValue(AnyValueView value) {
+  /** The Collector's JSON parser turns every number into a double. */
+  private static int ofValue(AnyValueView value, FormatLevel format) {
     Slice content = value.content();
     return switch (value.type()) {
-      case STRING -> LevelNames.severity(content.array(), content.offset(), content.end());
-      case INT -> LevelNames.severity(value.intValue());
-      case EMPTY, BOOL, DOUBLE, ARRAY, KVLIST, BYTES, STRING_INDEX -> 0;
+      case STRING -> format.text(content.array(), content.offset(), content.end());
+      case INT -> format.number((double) value.intValue());
+      case DOUBLE -> format.number(value.doubleValue());
+      case EMPTY, BOOL, ARRAY, KVLIST, BYTES, STRING_INDEX -> 0;
     };
   }
 }

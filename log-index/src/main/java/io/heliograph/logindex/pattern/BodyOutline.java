@@ -2,6 +2,7 @@ package io.heliograph.logindex.pattern;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.heliograph.logindex.body.JsonBodyText;
 import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.wire.AnyValueView;
 import io.heliograph.wire.ArrayView;
@@ -15,11 +16,6 @@ import io.heliograph.wire.Slice;
  * confined to one thread.
  */
 final class BodyOutline {
-
-  /** Control characters, and the letters of their short escapes in JSON. */
-  private static final String CONTROLS = "\b\t\n\f\r";
-
-  private static final String ESCAPES = "btnfr";
 
   private final ByteOutput text = new ByteOutput(TemplateBuilder.LENGTH_MAX);
   private final Slice message = new Slice();
@@ -87,19 +83,12 @@ final class BodyOutline {
         text.u8('\\');
         text.u8(next);
       } else if (next >= 0 && next < ' ') {
-        control(next);
+        text.bytes(("\\" + JsonBodyText.escape(next)).getBytes(UTF_8));
       } else {
         text.u8(next);
       }
     }
     text.u8('"');
-  }
-
-  private void control(int character) {
-    int index = CONTROLS.indexOf(character);
-    String escape = index < 0 ? "u%04X".formatted(character) : ESCAPES.substring(index, index + 1);
-    text.u8('\\');
-    text.bytes(escape.getBytes(UTF_8));
   }
 
   /** Whether a template would ignore further text. */

@@ -51,7 +51,7 @@ final class BodyColumnsBuilder {
       case INT -> ints.add(body.intValue());
       case DOUBLE -> doubles.add(body.doubleValue());
       case ARRAY -> arrays.add(body.content());
-      case KVLIST -> kvlists.add(body.content());
+      case KVLIST -> kvlists.add(JournalMessage.restored(body));
       case BYTES -> bytes.add(body.content());
       case VERBATIM -> verbatim.add(message);
     }

@@ -2,6 +2,7 @@ package io.heliograph.logindex.record;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.heliograph.logindex.body.JsonBodyText;
 import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.storage.filter.VisibleText;
 import io.heliograph.wire.OtlpTag;
@@ -9,7 +10,6 @@ import io.heliograph.wire.WireCursor;
 import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.Base64;
-import java.util.HexFormat;
 import java.util.Optional;
 
 /**
@@ -23,11 +23,6 @@ final class BodyTokens {
 
   /** A smaller integer is shorter than an n-gram of digits. */
   private static final long INTEGER_MIN = 100_000;
-
-  /** The control characters that JSON escapes with one letter, and those letters. */
-  private static final String CONTROLS = "\b\t\n\f\r";
-
-  private static final String ESCAPES = "btnfr";
 
   /** Bounds the memory for a page with a huge record. Other pages stay far below it. */
   private static final int TOKEN_BYTES_MAX = 8 << 20;
@@ -141,7 +136,7 @@ final class BodyTokens {
     ByteOutput escaped = new ByteOutput(end - at);
     for (; at < end; at++) {
       if (isControl(utf8[at])) {
-        escaped.bytes(escape(utf8[at]).getBytes(UTF_8));
+        escaped.bytes((" " + JsonBodyText.escape(utf8[at])).getBytes(UTF_8));
       } else {
         escaped.u8(utf8[at]);
       }
@@ -151,12 +146,6 @@ final class BodyTokens {
 
   private static boolean isControl(byte character) {
     return (character & 0xff) < ' ';
-  }
-
-  /** The escape, with a space for its backslash. */
-  private static String escape(byte control) {
-    int known = CONTROLS.indexOf(control);
-    return known < 0 ? " u00" + HexFormat.of().toHexDigits(control) : " " + ESCAPES.charAt(known);
   }
 
   void bool() {

@@ -226,11 +226,6 @@ public final class RecordPage implements ColumnResolver {
     return BodiesOfType.read(page, ValueType.KVLIST, RecordColumns.BODY_KVLIST);
   }
 
-  /** The bodies that are strings, with the row of each. */
-  public TypedBodies bodyTexts() {
-    return bodies().texts();
-  }
-
   /** The attributes of a level: of records, or of the rows of the resource or scope table. */
   public AttributeColumns attributes(Level level) {
     return attributes.computeIfAbsent(level, wanted -> AttributeColumns.of(page, wanted));

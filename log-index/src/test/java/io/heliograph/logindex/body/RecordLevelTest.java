@@ -47,6 +47,8 @@ class RecordLevelTest {
     "notice, 10",
     "SEVERE, 17",
     "' warn ', 13",
+    "ERROR2, 18",
+    "info4, 12",
     "LOG, 0",
     "'', 0"
   })
@@ -77,6 +79,16 @@ class RecordLevelTest {
         "ERROR:root:no stock → 17",
         "warn: Microsoft.AspNetCore[3] → 13",
         "E1002 09:30:00.123456       1 reflector.go:12] failed → 17",
+        "<11>Oct  2 09:30:00 db su: no terminal → 17",
+        "<34>1 2026-10-02T09:30:00Z db su - - - INFO failed → 21",
+        "<30>Oct  2 09:30:00 db cron[7]: started → 9",
+        "<30>Oct  2 09:30:00 db shop[7]: level=error → 17",
+        "{\"_PID\":\"7\",\"MESSAGE\":\"no disk\",\"PRIORITY\":\"4\"} → 13",
+        "{\"level\":3,\"short_message\":\"no stock\"} → 17",
+        "{\"@t\":\"2026-10-02\",\"@mt\":\"No {Item}\",\"@l\":\"Fatal\"} → 21",
+        "{\"@t\":\"2026-10-02\",\"@m\":\"Sold\"} → 9",
+        "{\"t\":{\"$date\":\"2026\"},\"s\":\"D2\",  \"c\":\"NETWORK\",  \"id\":7,\"ctx\":\"conn1\",\"msg\":\"x\"} → 5",
+        "2026-10-02T09:30:00.123+0200 W NETWORK  [conn1] slow → 13",
         "npm ERR! code ENOENT → 17",
         "2026-10-02 09:30:00 UTC [7] FATAL:  the database system is starting up → 21",
         "\u001b[2m2026-10-02\u001b[0;39m \u001b[32m INFO\u001b[0;39m started → 9",
@@ -92,6 +104,12 @@ class RecordLevelTest {
         "{\"message\":\"level=error\",\"level\":7}",
         "10.0.0.1 - - \"GET /ERROR?level=error HTTP/1.1\" 200",
         "GET https://shop.example/logs?level=error",
+        "<192>too great",
+        "<1,2> is a pair",
+        "{\"priority\":3}",
+        "{\"s\":\"F\",\"c\":12.5,\"t\":1}",
+        "{\"@t\":\"2026-10-02\",\"@mt\":\"The level was cut off",
+        "7 I AM here",
         "An error occurred",
         "error while reading",
         "panic is no answer",
@@ -121,6 +139,18 @@ class RecordLevelTest {
     LogRecord.Builder logRecord =
         LogRecord.newBuilder().setBody(AnyValue.newBuilder().setKvlistValue(map));
     assertThat(severity(logRecord)).isEqualTo(TRACE);
+  }
+
+  @Test
+  void level_ofAKnownFormat_isDetectedInAttributesAndAfterLongFields() {
+    AnyValue four = AnyValue.newBuilder().setDoubleValue(4).build();
+    LogRecord.Builder gelf = line("x").addAttributes(attribute("level", four));
+    assertThat(severity(gelf)).isZero();
+    assertThat(severity(gelf.addAttributes(attribute("short_message", text("x"))))).isEqualTo(WARN);
+    assertThat(severity(line("x").addAttributes(attribute("PRIORITY", text("3")))))
+        .isEqualTo(ERROR);
+    assertThat(severity(line("{\"MESSAGE\":\"" + "y".repeat(2_000) + "\",\"PRIORITY\":\"7\"}")))
+        .isEqualTo(DEBUG);
   }
 
   @Test
