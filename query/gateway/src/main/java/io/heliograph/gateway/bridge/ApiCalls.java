@@ -143,6 +143,11 @@ public final class ApiCalls {
         : Accuracy.ACCURACY_UNSPECIFIED;
   }
 
+  /** The same for a hint in a query, which a client may add without showing an estimate as one. */
+  public Accuracy visibleAccuracy(boolean hasHint) {
+    return accuracy(hasHint && !hidesWarnings);
+  }
+
   /** Records the warnings of a response. */
   public void note(QueryStatistics statistics) {
     warnings.addAll(TruncatedResult.warnings(statistics));

@@ -31,9 +31,14 @@ import java.util.function.Function;
  * @param now when the request arrived
  * @param isCategorized whether to return each line's own labels separately from the stream labels
  * @param asksForEstimate whether the client accepts estimates
+ * @param isDrilldown whether the client is Grafana's Logs Drilldown
  */
 record LokiParameters(
-    QueryParams given, Instant now, boolean isCategorized, boolean asksForEstimate) {
+    QueryParams given,
+    Instant now,
+    boolean isCategorized,
+    boolean asksForEstimate,
+    boolean isDrilldown) {
 
   static final String QUERY = "query";
 

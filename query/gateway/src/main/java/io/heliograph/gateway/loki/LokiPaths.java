@@ -17,6 +17,7 @@ import io.heliograph.gateway.bridge.HiddenWarnings;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Loki's HTTP query API under {@code /loki}, which clients use as Loki's base URL. Parameters may
@@ -33,6 +34,8 @@ public final class LokiPaths {
 
   /** With the value {@code estimate}, metric queries and lists of streams may use a sample. */
   private static final String ACCURACY = "x-heliograph-accuracy";
+
+  private static final Pattern DRILLDOWN = Pattern.compile("(?i)source=grafana-lokiexplore-app");
 
   private final Channel channel;
   private final InstantSource clock;
@@ -127,7 +130,8 @@ public final class LokiPaths {
             .build(),
         clock.instant(),
         Arrays.asList(flags.split("\\s*,\\s*", -1)).contains(LokiQueryPaths.CATEGORIZED),
-        "estimate".equalsIgnoreCase(context.request().headers().get(ACCURACY)));
+        "estimate".equalsIgnoreCase(context.request().headers().get(ACCURACY)),
+        DRILLDOWN.matcher(context.request().headers().get("x-query-tags", "")).find());
   }
 
   private static HttpResponse notServed(ServiceRequestContext context, HttpRequest request) {

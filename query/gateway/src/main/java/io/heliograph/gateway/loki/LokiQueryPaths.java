@@ -16,6 +16,7 @@ import io.heliograph.logql.syntax.Parser;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.syntax.SyntaxException;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Serves LogQL queries. */
@@ -59,14 +60,14 @@ final class LokiQueryPaths {
       LokiParameters parameters,
       QueryLogsRequest.Builder request,
       boolean isRange) {
+    request.setQuery(parameters.text(LokiParameters.QUERY));
+    request.setAccuracy(calls.accuracy(parameters.asksForEstimate()));
+    Function<QueryLogsRequest, QueryLogsResponse> api =
+        query -> calls.stream(LogServiceGrpc.getQueryLogsMethod(), query).next();
     QueryLogsResponse response =
-        calls.stream(
-                LogServiceGrpc.getQueryLogsMethod(),
-                request
-                    .setQuery(parameters.text(LokiParameters.QUERY))
-                    .setAccuracy(calls.accuracy(parameters.asksForEstimate()))
-                    .build())
-            .next();
+        parameters.isDrilldown() && parameters.query() instanceof MetricExpr metric
+            ? new TopSeries(api).query(request.build(), metric)
+            : api.apply(request.build());
     return LokiJson.success(
         Stream.of(
                 TruncatedResult.warnings(response.getStatistics()),

@@ -41,13 +41,16 @@ final class SpanSeries {
         request.getStep() == 0
             ? RoundSteps.of(request.getEnd() - request.getStart())
             : request.getStep();
+    // Aligned steps reach beyond the range, which would mix other spans into a comparison.
+    boolean isAligned = request.getStart() % step == 0 && request.getEnd() % step == 0;
+    boolean isOneStep = options.function().equals("compare") && step > 0 && !isAligned;
     QueryTraceMetricsResponse found =
         call(
             QueryTraceMetricsRequest.newBuilder()
                 .setQuery(request.getQuery())
                 .setRange(range(request.getStart(), request.getEnd()))
-                .setStepNanos(step)
-                .setAccuracy(calls.accuracy(options.allowsSample()))
+                .setStepNanos(isOneStep ? 0 : step)
+                .setAccuracy(calls.visibleAccuracy(options.allowsSample()))
                 .setExemplars(exemplars));
     QueryRangeResponse.Builder response =
         QueryRangeResponse.newBuilder()
@@ -70,7 +73,7 @@ final class SpanSeries {
         call(
             QueryTraceMetricsRequest.newBuilder()
                 .setQuery(request.getQuery())
-                .setAccuracy(calls.accuracy(options.allowsSample()))
+                .setAccuracy(calls.visibleAccuracy(options.allowsSample()))
                 .setRange(range(request.getStart(), request.getEnd())));
     QueryInstantResponse.Builder response =
         QueryInstantResponse.newBuilder()

@@ -25,6 +25,7 @@ import io.heliograph.gateway.tempo.tempopb.QueryInstantResponse;
 import io.heliograph.gateway.tempo.tempopb.QueryRangeResponse;
 import io.heliograph.query.call.ApiErrors;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -37,9 +38,6 @@ import java.util.regex.Pattern;
 public final class TempoPaths {
 
   static final String ROOT = "/tempo";
-
-  /** The name of the tag path parameter. */
-  static final String TAG = "tag";
 
   /** The newest Tempo version whose API is implemented. Clients use it to detect features. */
   private static final String BUILD =
@@ -125,16 +123,19 @@ public final class TempoPaths {
         "/api/v2/search/tags",
         (calls, parameters) ->
             new TagLists(calls, clock.instant()).byScope(TempoRequests.tags(parameters)));
-    add(
-        builder,
-        "/api/search/tag/{" + TAG + "}/values",
-        (calls, parameters) ->
-            new TagValues(calls, clock.instant()).plain(TempoRequests.tagValues(parameters)));
-    add(
-        builder,
-        "/api/v2/search/tag/{" + TAG + "}/values",
-        (calls, parameters) ->
-            new TagValues(calls, clock.instant()).typed(TempoRequests.tagValues(parameters)));
+    // Grafana does not escape the slash in a name such as app.kubernetes.io/name.
+    for (String path : List.of("/search/tag/{tag}/values", "/search/tag/{*rest}")) {
+      add(
+          builder,
+          "/api" + path,
+          (calls, parameters) ->
+              new TagValues(calls, clock.instant()).plain(TempoRequests.tagValues(parameters)));
+      add(
+          builder,
+          "/api/v2" + path,
+          (calls, parameters) ->
+              new TagValues(calls, clock.instant()).typed(TempoRequests.tagValues(parameters)));
+    }
   }
 
   private void add(ServerBuilder builder, String path, RouteHandler work) {

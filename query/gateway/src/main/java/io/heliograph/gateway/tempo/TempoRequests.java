@@ -3,6 +3,7 @@ package io.heliograph.gateway.tempo;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
+import io.grpc.Status;
 import io.heliograph.gateway.tempo.tempopb.QueryInstantRequest;
 import io.heliograph.gateway.tempo.tempopb.QueryRangeRequest;
 import io.heliograph.gateway.tempo.tempopb.SearchRequest;
@@ -88,8 +89,13 @@ final class TempoRequests {
   }
 
   static SearchTagValuesRequest tagValues(TempoParameters parameters) {
+    String rest = parameters.inPath("rest");
+    String tag = parameters.inPath("tag") + rest.replaceFirst("/values$", "");
+    if (tag.equals(rest)) {
+      throw Status.NOT_FOUND.withDescription("path must end with /TAG/values").asRuntimeException();
+    }
     return SearchTagValuesRequest.newBuilder()
-        .setTagName(decoded(parameters.inPath(TempoPaths.TAG)))
+        .setTagName(decoded(tag))
         .setQuery(parameters.text("q"))
         .setStart(parameters.count("start").orElse(0))
         .setEnd(parameters.count("end").orElse(0))

@@ -19,7 +19,7 @@ class LokiParametersTest {
 
   private static LokiParameters parameters(String query) {
     return new LokiParameters(
-        QueryParams.fromQueryString(query), Instant.ofEpochSecond(NOW), false, false);
+        QueryParams.fromQueryString(query), Instant.ofEpochSecond(NOW), false, false, false);
   }
 
   @ParameterizedTest
@@ -41,7 +41,8 @@ class LokiParametersTest {
   @ValueSource(strings = {"yesterday", "NaN", "99999999999999999999", "+999999-01-01T00:00:00Z"})
   void invalidTime_isRejected(String text) {
     QueryParams given = QueryParams.of("time", text);
-    assertThatThrownBy(() -> new LokiParameters(given, Instant.EPOCH, false, false).time("time"))
+    assertThatThrownBy(
+            () -> new LokiParameters(given, Instant.EPOCH, false, false, false).time("time"))
         .hasMessageContaining("time: '" + text);
   }
 

@@ -151,13 +151,13 @@ class TruncatedResponsesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"query_range", "query"})
-  void sampleHint_getsAPartialEstimate_exceptInAlertRules(String endpoint) throws Exception {
+  void sampleHint_getsAPartialEstimate_exceptInGrafana(String endpoint) throws Exception {
     String path = "/tempo/api/metrics/" + endpoint + "?" + RATE + "%20with(sample=true)";
 
-    assertThat(get(path, "user-agent", GRAFANA).body())
+    assertThat(get(path, "user-agent", "curl").body())
         .contains("\"value\"", "PARTIAL", "estimated from a sample");
-    assertThat(get(path, "user-agent", GRAFANA, "fromalert", "true").body())
-        .contains("row limit exceeded");
+    assertThat(get(path, "user-agent", GRAFANA).body()).contains("row limit exceeded");
+    assertThat(get(path, "fromalert", "true").body()).contains("row limit exceeded");
   }
 
   @ParameterizedTest

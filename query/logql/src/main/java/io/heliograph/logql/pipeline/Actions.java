@@ -24,10 +24,7 @@ final class Actions {
    */
   static Action of(Stage stage, Optional<Set<String>> wanted, SearchBudget budget) {
     return switch (stage) {
-      case Stage.LineFilter filter -> {
-        LineMatcher test = new LineMatcher(filter, budget);
-        yield line -> test.matches(line.text(), line.from(), line.to());
-      }
+      case Stage.LineFilter filter -> new LineMatcher(filter, budget)::matches;
       case Stage.LabelFilter filter -> {
         LabelPredicate test = LabelPredicate.of(filter.condition(), budget);
         yield line -> test.matches(line.labels);

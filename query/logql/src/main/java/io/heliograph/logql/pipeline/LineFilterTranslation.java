@@ -28,8 +28,7 @@ public final class LineFilterTranslation {
    * ignoring any negation in {@code match}.
    */
   public static Filter superset(Field field, Stage.LineMatch match, Stage.Operand operand) {
-    boolean isPattern = match == Stage.LineMatch.PATTERN || match == Stage.LineMatch.NOT_PATTERN;
-    if (!isPattern || operand.isAddress()) {
+    if (!match.isPattern() || operand.isAddress()) {
       return of(field, match, operand).orElse(Filter.ALL);
     }
     List<Filter> literals =

@@ -1,9 +1,12 @@
 package io.heliograph.logql.pipeline;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.heliograph.logql.literal.IpRange;
 import io.heliograph.logql.literal.LinePattern;
 import io.heliograph.logql.literal.TextPredicate;
 import io.heliograph.logql.literal.TextRegex;
+import io.heliograph.logql.page.LabelColumn;
 import io.heliograph.logql.page.LinePage;
 import io.heliograph.logql.page.LineTest;
 import io.heliograph.logql.syntax.Stage;
@@ -19,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A compiled line filter, which tests single lines or whole columns. Confined to one thread. */
 final class LineMatcher {
+
+  static final String EVENT = "event_name";
 
   private final Stage.LineFilter filter;
   private final SearchBudget budget;
@@ -57,14 +62,25 @@ final class LineMatcher {
     return (line, from, to) -> search.find(line, from, to) >= 0;
   }
 
-  /** Whether the line {@code text[from, to)} passes. */
-  boolean matches(byte[] text, int from, int to) {
+  /** Whether the line passes. An event without a body has its name as its pattern. */
+  boolean matches(CurrentLine line) {
+    boolean isEvent = filter.match().isPattern() && line.from() == line.to();
+    boolean isFound = isFound(line.text(), line.from(), line.to());
+    return (isFound || (isEvent && isFound(line.label(EVENT)))) != filter.match().isNegative();
+  }
+
+  private boolean isFound(String eventName) {
+    byte[] name = eventName.getBytes(UTF_8);
+    return isFound(name, 0, name.length);
+  }
+
+  private boolean isFound(byte[] text, int from, int to) {
     for (TextPredicate test : alternatives) {
       if (test.matches(text, from, to)) {
-        return !filter.match().isNegative();
+        return true;
       }
     }
-    return filter.match().isNegative();
+    return false;
   }
 
   /** The rows of {@code among} whose lines pass. */
@@ -75,6 +91,11 @@ final class LineMatcher {
     RowSet found = RowSet.none(among.size());
     for (LineTest test : pageTests) {
       found.or(page.matchingLines(among, test));
+    }
+    if (filter.match().isPattern()) {
+      LabelColumn names = page.metadataLabel(EVENT);
+      RowSet codes = RowSet.all(names.codeCount()).where(code -> isFound(names.text(code)));
+      found.or(names.codes().rowsWith(codes, among).where(row -> page.lineSizeBytes(row) == 0));
     }
     if (filter.match().isNegative()) {
       found.flip();

@@ -82,6 +82,7 @@ final class RequiredLabels {
       // Removing a label matters only if something else needs that label.
       case Stage.Keep keep -> {}
       case Stage.Drop drop -> {}
+      case Stage.LineFilter filter when filter.match().isPattern() -> names.add(LineMatcher.EVENT);
       case Stage.LineFilter filter -> {}
       case Stage.Json json -> {}
       case Stage.Logfmt logfmt -> {}

@@ -43,6 +43,10 @@ public sealed interface Stage {
     public boolean isNegative() {
       return isNegative;
     }
+
+    public boolean isPattern() {
+      return this == PATTERN || this == NOT_PATTERN;
+    }
   }
 
   /**

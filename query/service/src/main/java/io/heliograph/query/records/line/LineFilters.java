@@ -41,6 +41,7 @@ import java.util.stream.Stream;
 public final class LineFilters {
 
   private static final Field SERVICE = Field.intrinsic("service");
+  private static final Field EVENT_NAME = Field.intrinsic("event_name");
   private static final Field BODY = Field.intrinsic("body");
   private static final Field NON_STRING_BODY = Field.intrinsic("untextual_body");
   public static final Filter NON_STRING = Filter.exists(NON_STRING_BODY);
@@ -181,9 +182,12 @@ public final class LineFilters {
     if (filter.match().isNegative()) {
       return Filter.ALL;
     }
+    List<Field> fields = filter.match().isPattern() ? List.of(BODY, EVENT_NAME) : List.of(BODY);
     Stream<Filter> ofStrings =
         filter.operands().stream()
-            .map(operand -> LineFilterTranslation.superset(BODY, filter.match(), operand));
+            .flatMap(operand ->
+                fields.stream()
+                    .map(field -> LineFilterTranslation.superset(field, filter.match(), operand)));
     return any(
         Stream.concat(ofStrings, filter.operands().stream().map(ofNonString).distinct()).toList());
   }
