@@ -84,7 +84,7 @@ startTimeoutSeconds: 3600
 rollout:
   # If false, Kubernetes updates all shards at once, and stops a pod even while another of its shard is down.
   enabled: true
-  # The tag of the Job's image, which must be newer than release 080d914. If empty, the servers' tag.
+  # The tag of the Job's image, which must be newer than release 2027-01-01. If empty, the servers' tag.
   imageTag: ""
 
 # The Service NAME, for OTLP. It also has the query port. With several replicas it selects only the servers
