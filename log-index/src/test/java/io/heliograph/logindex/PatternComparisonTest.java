@@ -81,6 +81,39 @@ class PatternComparisonTest {
     }
   }
 
+  /** The errors of the sample have the weight 1, which says nothing about one that it lacks. */
+  @Test
+  @Tag("slow")
+  void fewErrorsInManyPages_areSampled_andTheResultSaysSo() throws IOException {
+    try (LogIndexFixture fixture =
+        new LogIndexFixture(
+            new LogIndexConfig(1_000, LogIndexConfig.DEFAULT.pages().sampling(4_096)), directory)) {
+      for (int from = 0; from < 20_000; from += 1_000) {
+        fixture.send(
+            Requests.of(
+                "gateway",
+                IntStream.range(from, from + 1_000)
+                    .mapToObj(i ->
+                        at(i, "done").toBuilder()
+                            .setSeverityNumberValue(i % 1_000 == 0 ? 17 : 9)
+                            .build())
+                    .toList()));
+      }
+      fixture.pass(Duration.ofSeconds(11));
+      fixture.index().rollups().updateAll(List.of());
+      long last = LogIndexFixture.START_UNIX_NANOS + 19_999;
+
+      PartialPatterns found =
+          new IndexReads(fixture.index(), fixture.budget())
+              .comparedTemplates(
+                  new TimeRange(last, last + 1),
+                  new TimeRange(LogIndexFixture.START_UNIX_NANOS, last),
+                  new Sampling(2_000));
+
+      assertThat(found.errorInterval()).isGreaterThan(1);
+    }
+  }
+
   /** A caller must not take an error for new only because the sample of the baseline lacks it. */
   @Test
   @Tag("slow")

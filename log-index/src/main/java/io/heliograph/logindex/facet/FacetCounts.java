@@ -14,6 +14,7 @@ import io.heliograph.storage.aggregate.Accumulator;
 import io.heliograph.storage.attribute.LevelItems;
 import io.heliograph.storage.budget.Reservation;
 import io.heliograph.storage.budget.SearchBudget;
+import io.heliograph.storage.estimate.Estimation;
 import io.heliograph.storage.estimate.SampledRows;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
@@ -71,7 +72,9 @@ public final class FacetCounts implements Accumulator<MatchedPage, FacetCounts> 
         source -> Optional.of(services(source, query));
     if (hasTallies && fields.size() == 1) {
       Optional<Aggregated<FacetCounts>> exact =
-          sampling.equals(Sampling.NONE) ? tallies.apply(reads.source()) : reads.ifQuick(tallies);
+          sampling.equals(Sampling.NONE)
+              ? tallies.apply(reads.source())
+              : reads.attempt(Estimation.QUICK, tallies);
       if (exact.isPresent()) {
         return exact.get().merged().partial(0, exact.get().statistics());
       }
@@ -84,7 +87,7 @@ public final class FacetCounts implements Accumulator<MatchedPage, FacetCounts> 
     counts.add(counts.fields, counts.sampled);
     if (hasTallies && fields.size() != 1 && read.statistics().sample().isPresent()) {
       reads
-          .ifBrief(tallies)
+          .attempt(Estimation.BRIEF, tallies)
           .filter(exact -> exact.statistics().truncation().isEmpty())
           .ifPresent(exact -> {
             counts.fields.putAll(exact.merged().fields);

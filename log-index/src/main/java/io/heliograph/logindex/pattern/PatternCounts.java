@@ -6,6 +6,7 @@ import io.heliograph.logindex.search.TimeBuckets;
 import io.heliograph.storage.aggregate.Accumulator;
 import io.heliograph.storage.budget.Reservation;
 import io.heliograph.storage.budget.SearchBudget;
+import io.heliograph.storage.estimate.SampledRows;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.page.RowSet;
@@ -32,6 +33,7 @@ final class PatternCounts implements Accumulator<MatchedPage, PatternCounts> {
   private final SearchBudget budget;
   private final Reservation memory;
   private TemplateTable all = new TemplateTable();
+  private long baselineErrors;
   private long errorWeightMax = 1;
 
   /**
@@ -63,6 +65,7 @@ final class PatternCounts implements Accumulator<MatchedPage, PatternCounts> {
       if (role == Role.BASELINE) {
         tallies[i].addBaseline(weight);
         if (severities[row] >= SeverityRange.ERROR.least()) {
+          baselineErrors++;
           errorWeightMax = Math.max(errorWeightMax, weight);
         }
       } else {
@@ -103,6 +106,7 @@ final class PatternCounts implements Accumulator<MatchedPage, PatternCounts> {
   @Override
   public void merge(PatternCounts other) {
     all.addAll(other.all);
+    baselineErrors += other.baselineErrors;
     errorWeightMax = Math.max(errorWeightMax, other.errorWeightMax);
     other.memory.release();
     enforceLimits(() -> {});
@@ -118,9 +122,9 @@ final class PatternCounts implements Accumulator<MatchedPage, PatternCounts> {
     }
   }
 
-  /** The most records that one error of a baseline stands for. */
-  long errorWeightMax() {
-    return errorWeightMax;
+  /** The records that an error would stand for, which the sample of a baseline has missed. */
+  long missedErrorWeight(SampledRows sample) {
+    return 1 + (long) sample.missedWeight(baselineErrors, (double) errorWeightMax);
   }
 
   /** The templates so far, which are not merged unless there were too many. */

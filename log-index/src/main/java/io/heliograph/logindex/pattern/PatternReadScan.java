@@ -18,6 +18,7 @@ import io.heliograph.storage.rollup.RollupReader;
 import io.heliograph.storage.rollup.TimeSteps;
 import io.heliograph.storage.search.ScanOrder;
 import io.heliograph.storage.search.TimeRange;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -32,6 +33,9 @@ public final class PatternReadScan {
 
   /** Summaries leave the slices at the ends of a range, which should not be sampled. */
   private static final int REST_FACTOR = 4;
+
+  /** The cost of summaries does not grow with the records, and a sample would be little faster. */
+  private static final Attempt SUMMARIES = new Attempt(Duration.ofSeconds(10), true);
 
   private final RollupReader rollups;
   private final SampledReads reads;
@@ -80,6 +84,13 @@ public final class PatternReadScan {
       // The patterns of the unread part of the baseline would look new.
       throw budget.stopAttempt();
     }
+    long errorInterval =
+        before
+            .statistics()
+            .sample()
+            .filter(_ -> reads.hasSampledErrors())
+            .map(before.merged()::missedErrorWeight)
+            .orElse(1L);
     Aggregated<PatternCounts> now =
         count(query, usesSummaries, MessageScope.FIRST_LINES, Role.SUBJECT);
     now.merged().merge(before.merged());
@@ -91,7 +102,7 @@ public final class PatternReadScan {
         statistics.sampledRecords(),
         interval,
         statistics,
-        Ints.saturatedCast(before.merged().errorWeightMax()));
+        Ints.saturatedCast(errorInterval));
   }
 
   private boolean needsSummaries(RecordQuery records) {
@@ -125,7 +136,7 @@ public final class PatternReadScan {
           sum.merge(rest.aggregate(records, counts));
           return Optional.of(new Aggregated<>(sum, source.statistics()));
         };
-    return (isThinned ? summarized.apply(reads.source()) : reads.ifSummarized(summarized))
+    return (isThinned ? summarized.apply(reads.source()) : reads.attempt(SUMMARIES, summarized))
         .orElseGet(() -> reads.estimate(records, sampling, counts));
   }
 

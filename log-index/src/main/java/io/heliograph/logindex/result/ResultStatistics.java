@@ -2,6 +2,7 @@ package io.heliograph.logindex.result;
 
 import io.heliograph.storage.budget.SearchStatistics;
 import io.heliograph.storage.budget.Truncation;
+import io.heliograph.storage.estimate.Read;
 import io.heliograph.storage.estimate.SampledRows;
 import java.util.List;
 import java.util.Locale;
@@ -37,6 +38,11 @@ public record ResultStatistics(
   /** The matching records behind the estimates; 0 if counts are exact. */
   public long sampledRecords() {
     return sample.map(SampledRows::matchedRows).orElse(0L);
+  }
+
+  /** A result with these statistics. */
+  public <T> Read<T> read(T value) {
+    return new Read<>(value, warnings, truncation, sample.orElse(SampledRows.NONE));
   }
 
   /** Adds a warning if there are sampled records. The response stays complete. */

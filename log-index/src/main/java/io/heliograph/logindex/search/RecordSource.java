@@ -10,7 +10,6 @@ import io.heliograph.storage.aggregate.Aggregation;
 import io.heliograph.storage.aggregate.PageInput;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
-import io.heliograph.storage.estimate.SampledRows;
 import io.heliograph.storage.filter.CandidateDerivation;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.index.Candidates;
@@ -149,13 +148,7 @@ public final class RecordSource {
         budget.statistics(),
         Optional.empty(),
         Optional.ofNullable(sample)
-            .map(read ->
-                new SampledRows(
-                    read.sampledRows(),
-                    read.representedRows(),
-                    matchedRows.sum(),
-                    read.weightMax(),
-                    matchedWeightMax.get())));
+            .map(read -> read.size().withMatches(matchedRows.sum(), matchedWeightMax.get())));
   }
 
   /** The time that the candidate pages cover, or empty if there is none. */

@@ -1,20 +1,17 @@
 package io.heliograph.logindex.search;
 
-import com.google.common.base.Suppliers;
 import io.heliograph.logindex.record.RecordIndexedFields;
 import io.heliograph.logindex.result.Aggregated;
-import io.heliograph.logindex.result.ResultStatistics;
 import io.heliograph.logindex.result.SeverityRange;
 import io.heliograph.storage.aggregate.Accumulator;
 import io.heliograph.storage.budget.Attempt;
 import io.heliograph.storage.budget.SearchBudget;
-import io.heliograph.storage.estimate.SampleTries;
-import io.heliograph.storage.estimate.SampledRows;
+import io.heliograph.storage.estimate.Estimation;
+import io.heliograph.storage.estimate.Read;
 import io.heliograph.storage.sample.Sample;
 import io.heliograph.storage.sample.StoredSamples;
 import io.heliograph.storage.search.SearchSnapshot;
 import io.heliograph.storage.search.TimeRange;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,33 +23,17 @@ import java.util.function.Supplier;
  * Aggregates records in a time that does not depend on their number, with the stored sample.
  * Confined to the searching thread.
  *
- * <p>No single sample suits every filter. Of 36 million records, one of 140,000 is enough without a
- * filter. If 1 % match, it has 1,400 of them, so a larger one is read. If 20 records match, it most
- * likely has none, and only an exact scan is of use; the index usually makes that short. Severe
- * records are few and each may matter, so they are read exactly where that is cheap.
+ * <p>Severe records are few and each may matter, so they are read exactly where that is cheap.
  */
 public final class SampledReads {
 
-  private static final Attempt EXACT = new Attempt(Duration.ofSeconds(2), true);
-
-  /** For a read that only improves an estimate. */
-  private static final Attempt BRIEF = new Attempt(Duration.ofMillis(500), true);
-
-  /** The cost of summaries does not grow with the records, and a sample would be little faster. */
-  private static final Attempt SUMMARIES = new Attempt(Duration.ofSeconds(10), true);
-
   private static final int SELECTIVE_FACTOR = 16;
-
-  /** With fewer matches in the sample, an exact scan is tried briefly. */
-  private static final int FEW_MATCHES = 1_000;
-
-  /** With fewer, an estimate says nothing, so the scan has only the limits of the query. */
-  private static final int RARE_MATCHES = 10;
 
   private final StoredSamples samples;
   private final String tenant;
   private final SearchSnapshot snapshot;
   private final SearchBudget budget;
+  private boolean hasSampledErrors;
 
   /** The caller closes the snapshot and the budget. */
   public SampledReads(
@@ -87,9 +68,9 @@ public final class SampledReads {
         source -> List.copyOf(RecordContext.records(source, keys, range).values());
     long rows = 2 * SELECTIVE_FACTOR * Sampling.DEFAULT.records();
     List<FoundRecord> found =
-        EXACT
+        Estimation.QUICK
             .run(budget, () -> lookUp.apply(source()))
-            .or(() -> EXACT.run(budget, () -> inSample(range, rows, lookUp)))
+            .or(() -> Estimation.QUICK.run(budget, () -> inSample(range, rows, lookUp)))
             .orElse(List.of());
     return new FoundRecords(found, source().statistics());
   }
@@ -99,42 +80,26 @@ public final class SampledReads {
       RecordQuery query, Sampling sampling, Supplier<A> factory) {
     return sampling.equals(Sampling.NONE)
         ? source().aggregateCovered(query, factory)
-        : ifQuick(source -> ifAffordable(source, query, sampling.exactRowsMax(), factory))
+        : attempt(
+                Estimation.QUICK,
+                source -> ifAffordable(source, query, sampling.exactRowsMax(), factory))
             .orElseGet(() -> estimate(query, sampling, factory));
   }
 
   /** Runs an exact read; empty if it declines, takes long or needs the object store. */
-  public <A> Optional<Aggregated<A>> ifQuick(Function<RecordSource, Optional<Aggregated<A>>> read) {
-    return attempt(EXACT, read);
-  }
-
-  /** As {@link #ifQuick}, with more time. */
-  public <A> Optional<Aggregated<A>> ifSummarized(
-      Function<RecordSource, Optional<Aggregated<A>>> read) {
-    return attempt(SUMMARIES, read);
-  }
-
-  /** As {@link #ifQuick}, with less time. */
-  public <A> Optional<Aggregated<A>> ifBrief(Function<RecordSource, Optional<Aggregated<A>>> read) {
-    return attempt(BRIEF, read);
-  }
-
-  private <A> Optional<Aggregated<A>> attempt(
+  public <A> Optional<Aggregated<A>> attempt(
       Attempt attempt, Function<RecordSource, Optional<Aggregated<A>>> read) {
     return attempt
-        .run(budget, () -> read.apply(source()))
-        .flatMap(found -> found)
-        .filter(SampledReads::isFinished);
-  }
-
-  /** A read that a limit of the query stopped is finished too, because no other could follow it. */
-  private static boolean isFinished(Aggregated<?> read) {
-    return read.statistics().warnings().stream().noneMatch(Attempt::isReason);
+        .finish(
+            budget,
+            () -> read.apply(source()),
+            found -> found.map(it -> it.statistics().warnings()).orElse(List.of()))
+        .flatMap(found -> found);
   }
 
   /** Whether the index quickly shows that the candidate pages have at most this many rows. */
   public boolean isAffordable(RecordQuery query, long rowsMax) {
-    return BRIEF.run(budget, () -> source().isAffordable(query, rowsMax)).orElse(false);
+    return Estimation.BRIEF.run(budget, () -> source().isAffordable(query, rowsMax)).orElse(false);
   }
 
   /** Aggregates all records of a source, if its candidate pages have at most this many rows. */
@@ -157,60 +122,47 @@ public final class SampledReads {
               .among(RecordIndexedFields.severities(least, greatest))
               .where((page, rows, _) -> rows.and(page.severities().between(least, greatest)));
       Optional<Aggregated<A>> exact =
-          ifBrief(source -> ifAffordable(source, severe, 2 * sampling.records(), factory));
+          attempt(
+              Estimation.BRIEF,
+              source -> ifAffordable(source, severe, 2 * sampling.records(), factory));
       if (exact.isPresent()) {
         RecordQuery others =
             query.where((page, rows, _) -> rows.andNot(page.severities().between(least, greatest)));
         Aggregated<A> sum = fromSample(others, sampling, factory);
+        hasSampledErrors |= range == SeverityRange.FATAL;
         sum.merged().merge(exact.get().merged());
         return new Aggregated<>(
             sum.merged(), exact.get().statistics().followedBy(sum.statistics()));
       }
     }
+    hasSampledErrors = true;
     return fromSample(query, sampling, factory);
+  }
+
+  /** Whether an estimate so far has left the errors to its sample. */
+  public boolean hasSampledErrors() {
+    return hasSampledErrors;
   }
 
   private <A extends Accumulator<MatchedPage, A>> Aggregated<A> fromSample(
       RecordQuery query, Sampling sampling, Supplier<A> factory) {
     List<String> warnings = new ArrayList<>();
     long rows = 2 * sampling.records();
-    Optional<Aggregated<A>> found =
-        SampleTries.read(
+    Function<Aggregated<A>, Read<Aggregated<A>>> read = found -> found.statistics().read(found);
+    Aggregated<A> found =
+        Estimation.choose(
             budget,
-            rows,
-            wanted -> sample(query, wanted, factory),
-            SampledReads::isFinished,
+            new Estimation.Plan(
+                rows,
+                SELECTIVE_FACTOR * rows,
+                Estimation.RARE_MATCHES,
+                Estimation.SUFFICIENT_MATCHES,
+                Estimation.BRIEF.time()),
+            () -> read.apply(source().aggregateCovered(query, factory)),
+            wanted -> Optional.of(read.apply(sample(query, wanted, factory))),
             warnings::add);
-    if (warnings.isEmpty() && matches(found) < rows / SELECTIVE_FACTOR) {
-      found =
-          attempt(EXACT, _ -> Optional.of(sample(query, SELECTIVE_FACTOR * rows, factory)))
-              .or(Suppliers.ofInstance(found));
-    }
-    Supplier<Aggregated<A>> exact = () -> source().aggregateCovered(query, factory);
-    if (found.isEmpty()) {
-      return SampleTries.FALLBACK.run(budget, exact).orElseGet(exact);
-    }
-    // Under overload, a poor estimate is better than a timeout.
-    if (matches(found) < (warnings.isEmpty() ? RARE_MATCHES : 1)) {
-      return exact.get();
-    }
-    ResultStatistics statistics = found.get().statistics();
-    Aggregated<A> estimate =
-        new Aggregated<>(
-            found.get().merged(),
-            warnings.isEmpty() || statistics.sample().isEmpty()
-                ? statistics
-                : statistics.withWarning(warnings.getFirst()));
-    return matches(found) < FEW_MATCHES
-        ? ifBrief(source -> Optional.of(source.aggregateCovered(query, factory))).orElse(estimate)
-        : estimate;
-  }
-
-  /** The greatest number if the result is not an estimate. */
-  private static long matches(Optional<? extends Aggregated<?>> found) {
-    return found
-        .flatMap(read -> read.statistics().sample())
-        .map(SampledRows::matchedRows)
-        .orElse(Long.MAX_VALUE);
+    return warnings.isEmpty()
+        ? found
+        : new Aggregated<>(found.merged(), found.statistics().withWarning(warnings.getFirst()));
   }
 }

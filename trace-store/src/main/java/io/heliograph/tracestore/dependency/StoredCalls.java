@@ -1,7 +1,9 @@
 package io.heliograph.tracestore.dependency;
 
 import io.heliograph.storage.budget.SearchBudget;
-import io.heliograph.storage.estimate.SampleTries;
+import io.heliograph.storage.estimate.Estimation;
+import io.heliograph.storage.estimate.Read;
+import io.heliograph.storage.estimate.SampledRows;
 import io.heliograph.storage.filter.SharedPageFilter;
 import io.heliograph.storage.sample.Sample;
 import io.heliograph.storage.sample.StoredSamples;
@@ -17,7 +19,6 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.IntToDoubleFunction;
-import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
 /**
@@ -32,6 +33,8 @@ import java.util.function.Supplier;
 public final class StoredCalls {
 
   private static final long ROWS = 1_000_000;
+  private static final Estimation.Plan PLAN =
+      new Estimation.Plan(ROWS, (long) CallSample.CALLS_MIN);
 
   /** Traces are sampled one by one, so a sample this much sparser than pages is still as good. */
   private static final int SPARSER_MAX = 4;
@@ -71,38 +74,47 @@ public final class StoredCalls {
    */
   <T, A> Optional<A> read(
       CallSample calls, Evaluation<T> evaluation, Supplier<A> totals, BiConsumer<A, T> add) {
-    SharedPageFilter namesPeer = SharedPageFilter.compile(PeerFilter.of(calls.keys()));
-    LongFunction<Optional<A>> read =
+    if (!isDense(calls)) {
+      return Optional.empty();
+    }
+    // The callers read the pages, each in its own way.
+    return Estimation.choose(
+        budget,
+        PLAN,
+        () -> new Read<>(Optional.<A>empty(), List.of(), SampledRows.NONE),
         rows -> {
           A sum = totals.get();
-          LongAdder found = new LongAdder();
-          try (Sample sample = open(calls, rows, Sample.Unit.TRACES)) {
-            TraceReads view = view(sample).unmasked();
-            view.evaluateAll(
-                view.scan(calls.candidates(), calls.range(), ScanOrder.OLDEST_FIRST),
-                scanned -> {
-                  SpanPage page = new SpanPage(scanned.openMasked());
-                  Optional<long[]> weights = SpanSampler.weights(sample, page);
-                  IntToDoubleFunction weight =
-                      row -> weights.isPresent() ? (double) weights.get()[row] : 1;
-                  List<PageCall> visible =
-                      calls.calls(page, namesPeer, view).stream()
-                          .filter(call -> weight.applyAsDouble(call.row()) > 0)
-                          .toList();
-                  found.add(visible.size());
-                  return visible.isEmpty()
-                      ? Optional.empty()
-                      : Optional.of(evaluation.apply(page, visible, weight));
-                },
-                result -> add.accept(sum, result));
-          }
-          return found.sum() < CallSample.CALLS_MIN && rows == ROWS
-              ? Optional.empty()
-              : Optional.of(sum);
-        };
-    return isDense(calls)
-        ? SampleTries.read(budget, ROWS, read, _ -> true, reads::warn).flatMap(sum -> sum)
-        : Optional.empty();
+          SampledRows size = read(calls, rows, evaluation, result -> add.accept(sum, result));
+          return Optional.of(new Read<>(Optional.of(sum), List.of(), size));
+        },
+        reads::warn);
+  }
+
+  private <T> SampledRows read(
+      CallSample calls, long rows, Evaluation<T> evaluation, Consumer<T> sink) {
+    SharedPageFilter namesPeer = SharedPageFilter.compile(PeerFilter.of(calls.keys()));
+    LongAdder found = new LongAdder();
+    try (Sample sample = open(calls, rows, Sample.Unit.TRACES)) {
+      TraceReads view = view(sample).unmasked();
+      view.evaluateAll(
+          view.scan(calls.candidates(), calls.range(), ScanOrder.OLDEST_FIRST),
+          scanned -> {
+            SpanPage page = new SpanPage(scanned.openMasked());
+            Optional<long[]> weights = SpanSampler.weights(sample, page);
+            IntToDoubleFunction weight =
+                row -> weights.isPresent() ? (double) weights.get()[row] : 1;
+            List<PageCall> visible =
+                calls.calls(page, namesPeer, view).stream()
+                    .filter(call -> weight.applyAsDouble(call.row()) > 0)
+                    .toList();
+            found.add(visible.size());
+            return visible.isEmpty()
+                ? Optional.empty()
+                : Optional.of(evaluation.apply(page, visible, weight));
+          },
+          sink);
+      return sample.size().withMatches(found.sum());
+    }
   }
 
   /** Evaluates the calls of a page. */

@@ -3,6 +3,7 @@ package io.heliograph.analysis.explain;
 import io.heliograph.analysis.explain.compare.ItemCount;
 import io.heliograph.analysis.explain.compare.ItemPage;
 import io.heliograph.analysis.explain.compare.PackedCounts;
+import io.heliograph.storage.estimate.Estimation;
 import io.heliograph.storage.page.ByteHash;
 import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.search.ParallelPageEvaluator;
@@ -22,9 +23,6 @@ import java.util.Optional;
  */
 final class ItemSampler<P extends ItemPage, T>
     implements ParallelPageEvaluator.ResultConsumer<ItemSampler.Counted<P, T>> {
-
-  /** This sample size gives each proportion to within 3 percentage points. */
-  static final long SUFFICIENT_SAMPLE = 1_000;
 
   /**
    * The items to read from a source.
@@ -156,8 +154,12 @@ final class ItemSampler<P extends ItemPage, T>
       return pass.sets;
     }
     return pass.sets
-        & ((PackedCounts.selection(items) < SUFFICIENT_SAMPLE ? PackedCounts.SELECTION : 0)
-            | (PackedCounts.baseline(items) < SUFFICIENT_SAMPLE ? PackedCounts.BASELINE : 0));
+        & ((PackedCounts.selection(items) < Estimation.SUFFICIENT_MATCHES
+                ? PackedCounts.SELECTION
+                : 0)
+            | (PackedCounts.baseline(items) < Estimation.SUFFICIENT_MATCHES
+                ? PackedCounts.BASELINE
+                : 0));
   }
 
   /** The items that were read. A set that the pass lacks has the share 1. */

@@ -1,6 +1,5 @@
 package io.heliograph.analysis.explain;
 
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.heliograph.analysis.explain.ItemSampler.Pass;
 import io.heliograph.analysis.explain.compare.ComparedValue;
 import io.heliograph.analysis.explain.compare.CountedFields;
@@ -14,18 +13,19 @@ import io.heliograph.query.shard.LocalShard;
 import io.heliograph.query.shard.ShardRound;
 import io.heliograph.query.shard.ShardSession;
 import io.heliograph.query.shard.codec.ShardCodecs;
-import io.heliograph.storage.budget.Attempt;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
-import io.heliograph.storage.estimate.SampleTries;
+import io.heliograph.storage.budget.Truncation;
+import io.heliograph.storage.estimate.Estimation;
+import io.heliograph.storage.estimate.Read;
+import io.heliograph.storage.estimate.SampledRows;
 import io.heliograph.storage.sample.Sample;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
+import java.util.stream.LongStream;
 
 /**
  * The part of an explanation that runs on a shard: snapshots of its items, which are counted once
@@ -56,10 +56,13 @@ final class ShardSample<P extends ItemPage> implements AutoCloseable {
   private static final long ITEMS_MAX = 1_000_000;
   private static final long SAMPLE_ROWS = 1_000_000;
 
-  /** With this many items of each set in the stored sample, pages get only {@link #QUICK}. */
-  private static final long USABLE_SAMPLE = 100;
-
-  private static final Attempt QUICK = new Attempt(Duration.ofSeconds(3), true);
+  private static final Estimation.Plan PLAN =
+      new Estimation.Plan(
+          SAMPLE_ROWS,
+          SAMPLE_ROWS,
+          /* usable= */ 100,
+          Estimation.SUFFICIENT_MATCHES,
+          Estimation.QUICK.time());
 
   private static final ShardCodecs CODECS =
       ShardCodecs.DEFAULT.with(FieldTotals.class, FieldTotals::writeTo, FieldTotals::readFrom);
@@ -87,6 +90,9 @@ final class ShardSample<P extends ItemPage> implements AutoCloseable {
   private final List<ItemSource<P>> opened = new ArrayList<>();
   private final List<Pass<P>> passes = new ArrayList<>();
   private final Set<String> warnings = new LinkedHashSet<>();
+
+  /** The last stored samples that were read to their ends. Empty if the sets are small. */
+  private List<StoredSets<P>> stored = List.of();
 
   ShardSample(ItemSource.Opener<P> opener, Call call) {
     this.opener = opener;
@@ -121,51 +127,73 @@ final class ShardSample<P extends ItemPage> implements AutoCloseable {
    * @param memory holds the counts, which outlast an attempt
    */
   Count count(RequestedSets request, long itemsMax, SearchBudget memory) {
-    List<StoredSets<P>> stored =
-        request.parts().stream()
-            .flatMap(sets -> stored(request.only(sets), sets, itemsMax).stream())
-            .toList();
-    boolean isLarge = stored.stream().mapToLong(StoredSets::items).sum() > itemsMax;
-    long rare = isLarge ? ~setsWith(stored, ItemSampler.SUFFICIENT_SAMPLE) : PackedCounts.BOTH;
-    Supplier<Counter> ofPages =
-        () -> new Counter(memory).add(Pass.ofPages(open(request.only(rare), 0), rare, itemsMax));
-    Optional<Counter> read;
-    if (rare == 0) {
-      read = Optional.empty();
-    } else if ((rare & ~setsWith(stored, USABLE_SAMPLE)) == 0) {
-      read = QUICK.run(call.budget(), ofPages).filter(Counter::isFinished);
-    } else {
-      read = Optional.of(ofPages.get());
-    }
-    Counter counter = read.orElseGet(() -> new Counter(memory));
-    long rest = read.isPresent() ? ~rare : PackedCounts.BOTH;
+    List<Long> large =
+        request.parts().stream().filter(sets -> isLarge(request.only(sets), itemsMax)).toList();
+    Counter chosen =
+        Estimation.choose(
+            call.budget(),
+            PLAN,
+            () -> countRare(request, itemsMax, new Counter(memory)),
+            rows -> measure(request, large, rows, itemsMax, new Counter(memory)),
+            warnings::add);
+    // A sample that has all rows of the range is chosen even if the sets are too small for it.
+    Counter counter =
+        chosen.added.isEmpty() && stored.isEmpty()
+            ? countRare(request, itemsMax, chosen).value()
+            : chosen;
+
+    long rest = counter.added.isEmpty() ? PackedCounts.BOTH : ~counter.added.getFirst().sets();
     stored.forEach(sets -> sets.pass(rest).ifPresent(counter::add));
     passes.addAll(counter.added);
     return new Count(counter.size, counter.fields.result(), counter.isWhole, warnings());
   }
 
-  /** Empty if the range of some sets is small, or if its sample cannot be read quickly. */
-  private Optional<StoredSets<P>> stored(RequestedSets request, long sets, long itemsMax) {
+  /** Whether the range of some sets has too many items to read in full, and a stored sample. */
+  private boolean isLarge(RequestedSets request, long itemsMax) {
     try (ItemSource<P> probe =
         opener.open(call, RequestedSets.none(request.range()), SAMPLE_ROWS)) {
       Sample sample = probe.sample().orElseThrow();
-      if (!sample.isBounded(SAMPLE_ROWS) || sample.representedRows() <= itemsMax) {
-        return Optional.empty();
-      }
+      return sample.isBounded(SAMPLE_ROWS) && sample.size().representedRows() > itemsMax;
     } catch (SearchBudgetExceededException e) {
       // The read of the pages reports the limit.
-      return Optional.empty();
+      return false;
     }
-    return SampleTries.read(
-        call.budget(),
-        SAMPLE_ROWS,
-        rows -> new StoredSets<>(open(request, rows), sets),
-        StoredSets::isWhole,
-        warnings::add);
   }
 
-  private long setsWith(List<StoredSets<P>> stored, long items) {
-    return stored.stream().mapToLong(sets -> sets.setsWith(items)).sum();
+  /** Finds the sizes of the sets in the stored sample. Its matches are those of the rarer set. */
+  private Optional<Read<Counter>> measure(
+      RequestedSets request, List<Long> parts, long rows, long itemsMax, Counter empty) {
+    List<StoredSets<P>> read =
+        parts.stream().map(sets -> new StoredSets<>(open(request.only(sets), rows), sets)).toList();
+    List<String> problems =
+        read.stream().flatMap(sets -> sets.source().warnings().stream()).toList();
+    boolean isUsed =
+        Truncation.of(problems).isEmpty()
+            && read.stream().mapToLong(StoredSets::items).sum() > itemsMax;
+    stored = isUsed ? read : List.of();
+    long matches = Math.min(matches(PackedCounts.SELECTION), matches(PackedCounts.BASELINE));
+    return read.stream()
+        .map(sets -> sets.source().sample().orElseThrow().size())
+        .reduce(SampledRows::plus)
+        .map(size -> new Read<>(empty, problems, size.withMatches(matches)));
+  }
+
+  private long matches(long set) {
+    return stored.stream().mapToLong(sets -> sets.matches(set)).sum();
+  }
+
+  /** Counts in the pages the sets of which the stored sample has too few items. */
+  private Read<Counter> countRare(RequestedSets request, long itemsMax, Counter counter) {
+    long rare =
+        LongStream.of(PackedCounts.SELECTION, PackedCounts.BASELINE)
+            .filter(set -> matches(set) < PLAN.sufficient())
+            .sum();
+    if (rare == 0) {
+      return new Read<>(counter, List.of(), SampledRows.NONE);
+    }
+    ItemSource<P> pages = open(request.only(rare), 0);
+    counter.add(Pass.ofPages(pages, rare, itemsMax));
+    return new Read<>(counter, pages.warnings(), SampledRows.NONE);
   }
 
   private ItemSource<P> open(RequestedSets sets, long sampleRows) {
@@ -184,18 +212,11 @@ final class ShardSample<P extends ItemPage> implements AutoCloseable {
       fields = new FieldCount(memory);
     }
 
-    @CanIgnoreReturnValue
-    Counter add(Pass<P> pass) {
+    void add(Pass<P> pass) {
       ItemSampler<P, ?> sampler = new ItemSampler<>(pass, fields);
       isWhole &= sampler.read();
       size = size.plus(sampler.size());
       added.add(pass);
-      return this;
-    }
-
-    /** Whether the first pass was not stopped by the end of an attempt. */
-    boolean isFinished() {
-      return added.getFirst().source().warnings().stream().noneMatch(Attempt::isReason);
     }
   }
 

@@ -2,7 +2,6 @@ package io.heliograph.analysis.explain;
 
 import io.heliograph.analysis.explain.compare.ItemPage;
 import io.heliograph.analysis.explain.compare.PackedCounts;
-import io.heliograph.storage.budget.Attempt;
 import io.heliograph.storage.search.ParallelPageEvaluator;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +28,7 @@ final class StoredSets<P extends ItemPage>
 
   private final ItemSource<P> source;
   private final long sets;
-  private final boolean isWhole;
+
   private Size selection = Size.NONE;
   private Size baseline = Size.NONE;
 
@@ -41,9 +40,7 @@ final class StoredSets<P extends ItemPage>
   StoredSets(ItemSource<P> source, long sets) {
     this.source = source;
     this.sets = sets;
-    this.isWhole =
-        source.read(page -> Optional.of(sizes(page)), this)
-            && source.warnings().stream().noneMatch(Attempt::isReason);
+    var _ = source.read(page -> Optional.of(sizes(page)), this);
   }
 
   private List<Size> sizes(P page) {
@@ -78,19 +75,18 @@ final class StoredSets<P extends ItemPage>
     baseline = baseline.plus(page.getLast());
   }
 
-  /** Whether no limit stopped the read. */
-  boolean isWhole() {
-    return isWhole;
+  ItemSource<P> source() {
+    return source;
   }
 
   long items() {
     return selection.items + baseline.items;
   }
 
-  /** The mask of the sets of which a sample with equal weights has at least this many items. */
-  long setsWith(long items) {
-    return (selection.items / selection.weight >= items ? PackedCounts.SELECTION : 0)
-        | (baseline.items / baseline.weight >= items ? PackedCounts.BASELINE : 0);
+  /** The items that a sample with equal weights has of one set; 0 if this is not its sample. */
+  long matches(long set) {
+    Size size = set == PackedCounts.SELECTION ? selection : baseline;
+    return size.items / size.weight;
   }
 
   /** Reads those of some sets that this sample has; empty if there are none. */

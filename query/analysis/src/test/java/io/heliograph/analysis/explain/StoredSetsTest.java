@@ -189,11 +189,12 @@ class StoredSetsTest {
   }
 
   @Test
-  void slowSample_isReduced_withAWarning() {
+  void slowSample_isReadAgain_withoutAWarningIfItIsTheSame() {
     Count count = count(slow(1_000_000), ofSpans("{ name = \"cart\" }"), ALL, ITEMS_MAX);
 
     assertThat(count.isWhole()).isTrue();
-    assertThat(count.warnings()).singleElement().asString().contains("reduced");
+    assertThat(count.size().share()).isEqualTo(0.5);
+    assertThat(count.warnings()).isEmpty();
   }
 
   @Test

@@ -14,6 +14,7 @@ import io.heliograph.query.logql.LogqlEstimate;
 import io.heliograph.query.logql.LogqlQueries;
 import io.heliograph.query.logql.LogqlResult;
 import io.heliograph.storage.budget.Truncation;
+import io.heliograph.storage.estimate.Read;
 import io.heliograph.storage.search.TimeRange;
 import java.util.ArrayList;
 import java.util.List;
@@ -98,11 +99,11 @@ public final class CachedLogql {
     }
 
     @Override
-    public Exact<LogqlResult> exact() {
+    public Read<LogqlResult> exact() {
       boolean isCached = !cache.isBypassed(call) && !readsClock(metric);
       cachedFromUnixNanos = isCached ? Long.MIN_VALUE : Long.MAX_VALUE;
       LogqlResult result = isCached ? cached() : queries.evaluate(call, request, metric);
-      return new Exact<>(
+      return new Read<>(
           result,
           result.warnings(),
           result
@@ -139,22 +140,20 @@ public final class CachedLogql {
     }
 
     @Override
-    public Optional<Sampled<LogqlEstimate>> estimate(long rows) {
+    public Optional<Read<LogqlEstimate>> estimate(long rows) {
       return queries
           .estimate(call, request, metric, lines(), rows)
-          .map(found ->
-              new Sampled<>(
-                  found,
-                  found.warnings(),
-                  found.sample().sampledRows(),
-                  found.sample().representedRows(),
-                  found.sample().matchedRows(),
-                  2 * QueryResponses.sizeBytes(found.metrics())));
+          .map(found -> new Read<>(found, found.warnings(), found.sample()));
+    }
+
+    @Override
+    public long sizeBytes(LogqlEstimate estimate) {
+      return 2 * QueryResponses.sizeBytes(estimate.metrics());
     }
 
     QueryLogsResponse response(Outcome<LogqlResult, LogqlEstimate> outcome) {
       if (outcome.estimate().isEmpty()) {
-        return outcome.exact().orElseThrow().result().response(call, request);
+        return outcome.exact().orElseThrow().value().response(call, request);
       }
       long from = outcome.exactFromUnixNanos();
       long firstStep =
@@ -162,11 +161,11 @@ public final class CachedLogql {
       QueryResponse exact =
           outcome
               .exact()
-              .map(found -> found.result().metrics())
+              .map(found -> found.value().metrics())
               .orElse(QueryResponse.getDefaultInstance());
       long end = LongMath.saturatedAdd(request.getRange().getEndUnixNano(), 1);
       return QueryLogsResponse.newBuilder()
-          .setMetrics(outcome.estimate().get().result().refinedBy(exact, firstStep))
+          .setMetrics(outcome.estimate().get().value().refinedBy(exact, firstStep))
           .setStatistics(outcome.statistics(call, grid.count() > 1 ? firstStep : from, end))
           .build();
     }

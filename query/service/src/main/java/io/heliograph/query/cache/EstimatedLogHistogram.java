@@ -10,6 +10,7 @@ import io.heliograph.query.call.Call;
 import io.heliograph.query.logql.SampledStatistics;
 import io.heliograph.query.records.Logs;
 import io.heliograph.storage.estimate.EstimatedValue;
+import io.heliograph.storage.estimate.Read;
 import io.heliograph.storage.estimate.SampledRows;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
@@ -57,30 +58,27 @@ public final class EstimatedLogHistogram implements EstimableQuery<LogHistogram,
   }
 
   @Override
-  public Exact<LogHistogram> exact() {
+  public Read<LogHistogram> exact() {
     LogHistogram found = cached.histogram(call, request.range, request.filter, request.buckets);
-    return new Exact<>(found, found.statistics().warnings(), found.statistics().truncation());
+    return found.statistics().read(found);
   }
 
   @Override
-  public Optional<Sampled<LogHistogram>> estimate(long rows) {
+  public Optional<Read<LogHistogram>> estimate(long rows) {
     LogHistogram found =
         logs.sampledHistogram(call, request.range, request.filter, request.buckets, rows);
-    SampledRows size = found.statistics().sample().orElse(SampledRows.NONE);
-    return Optional.of(
-        new Sampled<>(
-            found,
-            found.statistics().warnings(),
-            size.sampledRows(),
-            size.representedRows(),
-            size.matchedRows(),
-            (long) BUCKET_BYTES * found.buckets().size()));
+    return Optional.of(found.statistics().read(found));
+  }
+
+  @Override
+  public long sizeBytes(LogHistogram estimate) {
+    return (long) BUCKET_BYTES * estimate.buckets().size();
   }
 
   public GetLogHistogramResponse response(Estimator estimator, Accuracy accuracy) {
     Outcome<LogHistogram, LogHistogram> outcome = estimator.run(call, accuracy, this);
     return outcome.estimate().isEmpty()
-        ? exactResponse(outcome.exact().orElseThrow().result())
+        ? exactResponse(outcome.exact().orElseThrow().value())
         : estimatedResponse(outcome);
   }
 
@@ -99,13 +97,13 @@ public final class EstimatedLogHistogram implements EstimableQuery<LogHistogram,
   }
 
   private GetLogHistogramResponse estimatedResponse(Outcome<LogHistogram, LogHistogram> outcome) {
-    LogHistogram estimate = outcome.estimate().orElseThrow().result();
+    LogHistogram estimate = outcome.estimate().orElseThrow().value();
     SampledRows size = estimate.statistics().sample().orElseThrow();
     // The buckets of an open range move with the data, so those of an older estimate may not fit.
     List<Bucket> exact =
         outcome
             .exact()
-            .map(found -> found.result().coveredBuckets())
+            .map(found -> found.value().coveredBuckets())
             .filter(covered -> areLast(covered, estimate.buckets()))
             .orElse(List.of());
     List<Bucket> estimated =

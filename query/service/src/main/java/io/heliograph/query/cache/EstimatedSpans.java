@@ -5,8 +5,6 @@ import io.heliograph.api.v1.Estimate;
 import io.heliograph.api.v1.QueryStatistics;
 import io.heliograph.api.v1.QueryTraceMetricsRequest;
 import io.heliograph.api.v1.QueryTraceMetricsResponse;
-import io.heliograph.query.cache.EstimableQuery.Exact;
-import io.heliograph.query.cache.EstimableQuery.Sampled;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.Shards;
@@ -14,6 +12,7 @@ import io.heliograph.query.traceql.FromSample;
 import io.heliograph.query.traceql.TraceMetrics;
 import io.heliograph.query.traceql.TraceMetrics.Found;
 import io.heliograph.storage.budget.Truncation;
+import io.heliograph.storage.estimate.Read;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.traceql.metrics.CoveredSeries;
 import io.heliograph.traceql.metrics.MetricSteps;
@@ -67,7 +66,7 @@ public final class EstimatedSpans {
               SpanFunction function = new SpanFunction(call, alone, steps, exemplars);
               Outcome<Found, Found> outcome = estimator.run(call, request.getAccuracy(), function);
               if (outcome.estimate().isEmpty()) {
-                return outcome.exact().orElseThrow().result();
+                return outcome.exact().orElseThrow().value();
               }
               estimates.add(outcome);
               return function.join(outcome);
@@ -132,9 +131,9 @@ public final class EstimatedSpans {
 
     /** The progress of a single step is the time that its scan has reached. */
     @Override
-    public Exact<Found> exact() {
+    public Read<Found> exact() {
       Found found = exact.resumable(call, query, steps, exemplars);
-      return new Exact<>(
+      return new Read<>(
           found,
           found.warnings(),
           found.truncation().map(read -> steps.count() == 1 ? read : wholeSteps(read)));
@@ -148,30 +147,32 @@ public final class EstimatedSpans {
     }
 
     @Override
-    public Optional<Sampled<Found>> estimate(long rows) {
+    public Optional<Read<Found>> estimate(long rows) {
       return new TraceMetrics(shards)
           .estimate(call, query, steps, exemplars, rows)
           .map(sample -> {
             Found found = sample.value().found(steps);
-            return new Sampled<>(
+            return new Read<>(
                 found,
                 found.warnings(),
-                sample.sampledRows(),
-                sample.representedRows(),
-                sample.value().total().matchedUnits(),
-                TraceqlSteps.seriesBytes(found));
+                sample.size().withMatches(sample.value().total().matchedUnits()));
           });
     }
 
+    @Override
+    public long sizeBytes(Found estimate) {
+      return TraceqlSteps.seriesBytes(estimate);
+    }
+
     Found join(Outcome<Found, Found> outcome) {
-      List<SpanMetricSeries> series = outcome.estimate().orElseThrow().result().series();
+      List<SpanMetricSeries> series = outcome.estimate().orElseThrow().value().series();
       int first =
           CoveredSeries.firstStep(
               query.expression(), steps, new Truncation(outcome.exactFromUnixNanos()));
       if (first < steps.count() && query.expression() instanceof MetricExpr.OverTime function) {
         SeriesSplice splice = new SeriesSplice(function, steps);
         series =
-            splice.withEstimates(series, first, outcome.exact().orElseThrow().result().series());
+            splice.withEstimates(series, first, outcome.exact().orElseThrow().value().series());
         series = splice.withExemplars(series, exemplars);
       }
       return new Found(steps, series, List.of(), outcome.warnings(), Optional.empty());
@@ -191,10 +192,10 @@ public final class EstimatedSpans {
         estimator.run(uncached, accuracy, new Listed<>(range, all, sampled));
     if (outcome.estimate().isPresent()) {
       return response.apply(
-          outcome.estimate().get().result().entries(),
+          outcome.estimate().get().value().entries(),
           outcome.statistics(call, Long.MAX_VALUE, range.endUnixNanos()));
     }
-    Listing<T> found = outcome.exact().orElseThrow().result();
+    Listing<T> found = outcome.exact().orElseThrow().value();
     return response.apply(found.entries(), ApiConversions.statistics(found.outcome()));
   }
 
@@ -215,23 +216,27 @@ public final class EstimatedSpans {
     }
 
     @Override
-    public Exact<Listing<T>> exact() {
+    public Read<Listing<T>> exact() {
       Listing<T> found = all.get();
-      return new Exact<>(found, found.outcome().warnings(), found.outcome().truncation());
+      return new Read<>(found, found.outcome().warnings(), found.outcome().truncation());
     }
 
     @Override
-    public Optional<Sampled<Listing<T>>> estimate(long rows) {
+    public Optional<Read<Listing<T>>> estimate(long rows) {
       return sampled
           .apply(rows)
           .map(sample ->
-              new Sampled<>(
+              new Read<>(
                   sample.value(),
                   sample.value().outcome().warnings(),
-                  sample.sampledRows(),
-                  sample.representedRows(),
-                  sample.value().entries().isEmpty() ? 0 : Long.MAX_VALUE,
-                  0));
+                  sample
+                      .size()
+                      .withMatches(sample.value().entries().isEmpty() ? 0 : Long.MAX_VALUE)));
+    }
+
+    @Override
+    public long sizeBytes(Listing<T> estimate) {
+      return 0;
     }
   }
 }

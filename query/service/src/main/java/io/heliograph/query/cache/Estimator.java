@@ -4,27 +4,19 @@ import com.google.common.collect.Range;
 import com.google.common.collect.RangeSet;
 import io.heliograph.api.v1.Accuracy;
 import io.heliograph.query.cache.CachedResults.Entry;
-import io.heliograph.query.cache.EstimableQuery.Exact;
-import io.heliograph.query.cache.EstimableQuery.Sampled;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
 import io.heliograph.storage.budget.Attempt;
 import io.heliograph.storage.budget.Truncation;
-import io.heliograph.storage.estimate.SampleTries;
-import io.heliograph.storage.search.TimeRange;
+import io.heliograph.storage.estimate.Estimation;
+import io.heliograph.storage.estimate.Read;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * Decides whether a request that allows an estimate gets one, and refines it. Thread-safe.
- *
- * <p>The cost of an exact result is hard to predict: it depends on the index, the result cache, the
- * function and the other queries. So the exact evaluation starts, and its progress is the
- * prediction. With a time of 1 s, a trial runs for 200 ms. If it has finished a fifth of the range,
- * it continues. Otherwise the sample is read. The trial is not wasted, because its steps are
- * cached.
+ * Runs the {@link Estimation} of a request that allows an estimate, and refines its result.
+ * Thread-safe.
  *
  * <p>Each round of refinement continues the exact evaluation for 2 s, and reuses the estimate. A
  * round that finishes no step is repeated with twice the time. If it reaches a limit of the query
@@ -40,14 +32,7 @@ public final class Estimator {
     public static final long SAMPLE_ROWS = 2_000_000;
   }
 
-  private static final int TRIAL_DIVISOR = 5;
   private static final Duration ROUND_MIN = Duration.ofMillis(10);
-
-  /** The share of a query's limits that exact attempts may use. The rest is for the estimate. */
-  private static final double EXACT_SHARE = 0.8;
-
-  /** With fewer matches in the sample, an estimate says little, and the index is likely to help. */
-  private static final int RARE_UNITS = 10;
 
   /**
    * The state between the rounds of one request.
@@ -55,7 +40,7 @@ public final class Estimator {
    * @param estimate empty if it is too large to keep, or outdated
    * @param round the time that a round needs to finish a step
    */
-  private record State<E>(Optional<Sampled<E>> estimate, long exactFromUnixNanos, Duration round) {}
+  private record State<E>(Optional<Read<E>> estimate, long exactFromUnixNanos, Duration round) {}
 
   private final ResultCache cache;
   private final Config config;
@@ -79,42 +64,24 @@ public final class Estimator {
   private final class Run<R, E> {
     private final Call call;
     private final EstimableQuery<R, E> query;
-    private Optional<Exact<R>> exact = Optional.empty();
-    private Optional<Sampled<E>> estimate = Optional.empty();
-    private boolean isSampleUnavailable;
+    private final Estimation<R, E> estimation;
     private DataVersions versions = DataVersions.NONE;
     private Duration round = config.exactTime.multipliedBy(2).plus(ROUND_MIN);
 
     Run(Call call, EstimableQuery<R, E> query) {
       this.call = call;
       this.query = query;
+      this.estimation = new Estimation<>(call.budget(), query::exact, query::estimate);
     }
 
     Outcome<R, E> first() {
-      TimeRange range = query.range();
-      Duration trial = config.exactTime.dividedBy(TRIAL_DIVISOR);
-      Duration rest = config.exactTime.minus(trial);
-      tryExact(trial, true);
-      long lengthOnPace =
-          range.endUnixNanos() / TRIAL_DIVISOR - range.startUnixNanos() / TRIAL_DIVISOR;
-      boolean isOnPace = exactFrom() <= range.endUnixNanos() - lengthOnPace;
-      if (!isDone() && isOnPace) {
-        tryExact(rest, true);
+      Duration rest = estimation.tryAtPace(config.exactTime, query.range());
+      if (estimation.isExact()) {
+        return withoutEstimate();
       }
-      if (!isDone()) {
-        var _ = recall();
-        estimate = sample();
-        if (!isOnPace && estimate.filter(this::looksCheap).isPresent()) {
-          tryExact(rest, true);
-        }
-      }
-      return finish(!cache.isBypassed(call));
-    }
-
-    /** The trial cannot see that the older part of a range has little data, or few matches. */
-    private boolean looksCheap(Sampled<E> sample) {
-      return sample.matchedUnits() < RARE_UNITS
-          || sample.representedItems() <= 2 * config.sampleRows;
+      var _ = recall();
+      // The trial cannot see that the older part of a range has little data, or few matches.
+      return finish(sample(rest), !cache.isBypassed(call));
     }
 
     Outcome<R, E> refine() {
@@ -122,87 +89,64 @@ public final class Estimator {
       long before = earlier.map(it -> it.state.exactFromUnixNanos).orElse(Long.MAX_VALUE);
       long reached = Math.min(before, query.range().endUnixNanos());
       round = earlier.map(it -> it.state.round).orElse(round);
-      tryExact(round, false);
+      estimation.tryExact(new Attempt(round, false));
       while (exactFrom() >= reached && hasTimeLeft() && !cache.isBypassed(call)) {
         round = round.multipliedBy(2);
-        tryExact(round, false);
+        estimation.tryExact(new Attempt(round, false));
       }
-      if (!isDone()) {
-        // New items in the exact steps, as in a range that ends now, leave the estimate valid.
-        Range<Long> estimated = Range.lessThan(Math.min(exactFrom(), query.range().endUnixNanos()));
-        estimate =
-            earlier
-                .filter(it -> !it.changed.intersects(estimated))
-                .flatMap(it -> it.state.estimate)
-                .or(this::sample);
+      if (estimation.isExact()) {
+        return withoutEstimate();
       }
-      return finish(exactFrom() < reached && !cache.isBypassed(call));
+      // New items in the exact steps, as in a range that ends now, leave the estimate valid.
+      Range<Long> estimated = Range.lessThan(Math.min(exactFrom(), query.range().endUnixNanos()));
+      return finish(
+          earlier
+              .filter(it -> !it.changed.intersects(estimated))
+              .flatMap(it -> it.state.estimate)
+              .or(() -> sample(Duration.ZERO)),
+          exactFrom() < reached && !cache.isBypassed(call));
     }
 
     /** Whether the last attempt was stopped by its own time, and not by a limit of the query. */
     private boolean hasTimeLeft() {
-      return call.budget().usedShare() < EXACT_SHARE
+      return call.budget().usedShare() < Estimation.EXACT_SHARE
           && round.compareTo(call.budget().timeLeft()) < 0
           && !call.budget().isAbandoned()
-          && exact.stream()
+          && estimation.exact().stream()
               .flatMap(found -> found.warnings().stream())
               .filter(Truncation::isReason)
               .allMatch(Attempt::isReason);
     }
 
-    private void tryExact(Duration time, boolean isLocal) {
-      if (time.isPositive()) {
-        call.budget().allow(EXACT_SHARE);
-        exact = new Attempt(time, isLocal).run(call.budget(), query::exact);
-        call.budget().allow(1);
-      }
-    }
-
-    /** Empty if there is no sample, or if even the smallest one cannot be read in time. */
-    private Optional<Sampled<E>> sample() {
-      List<String> warnings = new ArrayList<>();
-      Optional<Optional<Sampled<E>>> read =
-          SampleTries.read(
-              call.budget(),
-              config.sampleRows,
-              query::estimate,
-              found ->
-                  found.stream().allMatch(sample -> Truncation.of(sample.warnings()).isEmpty()),
-              warnings::add);
-      isSampleUnavailable = read.isEmpty();
-      return read.flatMap(found -> found)
-          .filter(sample -> sample.sampledItems() < sample.representedItems())
-          .map(sample -> sample.with(warnings));
+    /** Any sample is usable, because a response marks the steps that it lacks as pending. */
+    private Optional<Read<E>> sample(Duration retry) {
+      long rows = config.sampleRows;
+      estimation.estimate(new Estimation.Plan(rows, rows, 0, Estimation.RARE_MATCHES, retry));
+      return estimation
+          .estimate()
+          .map(found ->
+              new Read<>(
+                  found.value(),
+                  Stream.concat(found.warnings().stream(), estimation.warnings().stream()).toList(),
+                  found.sample()));
     }
 
     private long exactFrom() {
-      return new Outcome<>(exact, estimate, false).exactFromUnixNanos();
+      return Estimation.exactFromUnixNanos(estimation.exact());
     }
 
-    private boolean isDone() {
-      return exact.filter(found -> found.truncation().isEmpty()).isPresent();
-    }
-
-    private Outcome<R, E> finish(boolean isRefinable) {
-      if (isDone()) {
-        return new Outcome<>(exact, Optional.empty(), false);
-      }
-      if (isSampleUnavailable) {
-        exact = SampleTries.FALLBACK.run(call.budget(), query::exact);
-      }
-      if (estimate.isEmpty()) {
-        return isSampleUnavailable && exact.isPresent()
-            ? new Outcome<>(exact, estimate, false)
-            : withoutEstimate();
+    private Outcome<R, E> finish(Optional<Read<E>> estimate, boolean isRefinable) {
+      if (estimation.isExact() || estimate.isEmpty()) {
+        return withoutEstimate();
       }
       if (!cache.isBypassed(call)) {
-        remember();
+        remember(estimate.get());
       }
-      return new Outcome<>(exact, estimate, isRefinable);
+      return new Outcome<>(estimation.exact(), estimate, isRefinable);
     }
 
     Outcome<R, E> withoutEstimate() {
-      return new Outcome<>(Optional.of(query.exact()), Optional.empty(), false);
+      return new Outcome<>(Optional.of(estimation.finishExactly()), Optional.empty(), false);
     }
 
     /** Also takes the versions of the data, which must precede the reading of a sample. */
@@ -225,18 +169,11 @@ public final class Estimator {
       return state.map(found -> new Recalled<>(found, changed));
     }
 
-    private void remember() {
-      Optional<Sampled<E>> kept =
-          estimate.filter(
-              sample -> ResultCache.isCacheable(call) && cache.results().fits(sample.sizeBytes()));
-      cache
-          .results()
-          .putState(
-              call.scope(),
-              query.key(),
-              versions,
-              new State<>(kept, exactFrom(), round),
-              kept.map(Sampled::sizeBytes).orElse(0L));
+    private void remember(Read<E> estimate) {
+      long sizeBytes = query.sizeBytes(estimate.value());
+      boolean isKept = ResultCache.isCacheable(call) && cache.results().fits(sizeBytes);
+      State<E> state = new State<>(Optional.of(estimate).filter(_ -> isKept), exactFrom(), round);
+      cache.results().putState(call.scope(), query.key(), versions, state, isKept ? sizeBytes : 0);
     }
   }
 

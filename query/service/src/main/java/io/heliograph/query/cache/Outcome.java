@@ -2,11 +2,12 @@ package io.heliograph.query.cache;
 
 import io.heliograph.api.v1.Estimate;
 import io.heliograph.api.v1.QueryStatistics;
-import io.heliograph.query.cache.EstimableQuery.Exact;
-import io.heliograph.query.cache.EstimableQuery.Sampled;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.Call;
 import io.heliograph.storage.budget.Truncation;
+import io.heliograph.storage.estimate.Estimation;
+import io.heliograph.storage.estimate.Read;
+import io.heliograph.storage.estimate.SampledRows;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -17,14 +18,11 @@ import java.util.stream.Stream;
  * @param exact empty only if there is an estimate, and no step is exact
  * @param isRefinable whether another round can add exact steps
  */
-record Outcome<R, E>(Optional<Exact<R>> exact, Optional<Sampled<E>> estimate, boolean isRefinable) {
+record Outcome<R, E>(Optional<Read<R>> exact, Optional<Read<E>> estimate, boolean isRefinable) {
 
   /** The steps from this time on are exact. */
   long exactFromUnixNanos() {
-    return exact
-        .map(found ->
-            found.truncation().map(Truncation::coveredFromUnixNanos).orElse(Long.MIN_VALUE))
-        .orElse(Long.MAX_VALUE);
+    return Estimation.exactFromUnixNanos(exact);
   }
 
   /**
@@ -41,10 +39,10 @@ record Outcome<R, E>(Optional<Exact<R>> exact, Optional<Sampled<E>> estimate, bo
 
   /** Requires an estimate. A call with a scope gets no sizes, because they include hidden rows. */
   Estimate message(Call call) {
-    Sampled<E> sample = estimate.orElseThrow();
+    SampledRows sample = estimate.orElseThrow().sample();
     Estimate.Builder message = Estimate.newBuilder().setRefinable(isRefinable);
     if (call.scope().isAll()) {
-      message.setSampledItems(sample.sampledItems()).setRepresentedItems(sample.representedItems());
+      message.setSampledItems(sample.sampledRows()).setRepresentedItems(sample.representedRows());
     }
     return message.build();
   }

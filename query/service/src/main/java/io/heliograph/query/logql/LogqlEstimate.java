@@ -35,7 +35,7 @@ public record LogqlEstimate(QueryResponse metrics, List<String> warnings, Sample
     return new LogqlEstimate(
         QueryResponse.newBuilder().setType("vector").addInfos(PENDING).build(),
         read.warnings(),
-        new SampledRows(0, rows, 0, 0, 0));
+        new SampledRows(0, rows, 0, 0, 0, Long.MAX_VALUE));
   }
 
   static QueryResponse.Builder message(

@@ -3,6 +3,7 @@ package io.heliograph.query.traceql;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.LocalShard;
 import io.heliograph.query.shard.Partials;
+import io.heliograph.storage.estimate.SampledRows;
 import io.heliograph.storage.sample.Sample;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.SampledSpans;
@@ -12,7 +13,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** The result of a read of sampled spans, with the size of the sample. */
-public record FromSample<T>(T value, long sampledRows, long representedRows) {
+public record FromSample<T>(T value, SampledRows size) {
 
   /** Reads a shard's sample. Without one it reads all spans, or nothing if it is the only shard. */
   public static <T> Optional<FromSample<T>> read(
@@ -27,8 +28,7 @@ public record FromSample<T>(T value, long sampledRows, long representedRows) {
       Sample sample = spans.sample();
       return sample.isExact() && shard.shards().isSingle()
           ? Optional.empty()
-          : Optional.of(
-              new FromSample<>(read.apply(spans), sample.sampledRows(), sample.representedRows()));
+          : Optional.of(new FromSample<>(read.apply(spans), sample.size()));
     }
   }
 
@@ -44,7 +44,6 @@ public record FromSample<T>(T value, long sampledRows, long representedRows) {
         .map(all ->
             new FromSample<>(
                 merge.apply(all.stream().map(FromSample::value).toList()),
-                all.stream().mapToLong(FromSample::sampledRows).sum(),
-                all.stream().mapToLong(FromSample::representedRows).sum()));
+                all.stream().map(FromSample::size).reduce(SampledRows.NONE, SampledRows::plus)));
   }
 }

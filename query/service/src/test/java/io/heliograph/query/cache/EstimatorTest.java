@@ -16,6 +16,8 @@ import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
 import io.heliograph.storage.budget.Truncation;
+import io.heliograph.storage.estimate.Read;
+import io.heliograph.storage.estimate.SampledRows;
 import io.heliograph.storage.search.TimeRange;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -49,6 +51,7 @@ class EstimatorTest {
   private int evictedSteps;
   private int unreadSteps = 100;
   private boolean mayUseCache = true;
+  private boolean hasDenserSample = true;
 
   @BeforeAll
   static void open(@TempDir Path directory) {
@@ -163,6 +166,15 @@ class EstimatorTest {
   }
 
   @Test
+  void secondTry_thatReadsTheSameSample_hasNoWarning() {
+    millisPerSample = 3_000;
+    hasDenserSample = false;
+
+    assertThat(run(ACCURACY_ESTIMATE).warnings()).isEmpty();
+    assertThat(samples).hasSize(2);
+  }
+
+  @Test
   void withoutTheCache_nothingIsRefinable() {
     mayUseCache = false;
 
@@ -212,7 +224,7 @@ class EstimatorTest {
     }
 
     @Override
-    public Exact<String> exact() {
+    public Read<String> exact() {
       try {
         for (; unreadSteps > 0; unreadSteps--) {
           if (unreadSteps <= evictedSteps) {
@@ -220,18 +232,26 @@ class EstimatorTest {
           }
           work(millisPerStep);
         }
-        return new Exact<>("exact", List.of(), Optional.empty());
+        return new Read<>("exact", List.of(), Optional.empty());
       } catch (SearchBudgetExceededException e) {
         Truncation read = new Truncation(START + unreadSteps * STEP);
-        return new Exact<>("part", List.of(String.valueOf(e.getMessage())), Optional.of(read));
+        return new Read<>("part", List.of(String.valueOf(e.getMessage())), Optional.of(read));
       }
     }
 
     @Override
-    public Optional<Sampled<String>> estimate(long rows) {
+    public Optional<Read<String>> estimate(long rows) {
       samples.add(rows);
       work(millisPerSample * rows / ROWS);
-      return Optional.of(new Sampled<>("estimate", List.of(), rows, 100 * ROWS, matchedUnits, 10));
+      SampledRows size =
+          new SampledRows(
+              rows, 100 * ROWS, matchedUnits, 100, 1, hasDenserSample ? 2 * rows : Long.MAX_VALUE);
+      return Optional.of(new Read<>("estimate", List.of(), size));
+    }
+
+    @Override
+    public long sizeBytes(String estimate) {
+      return 10;
     }
 
     private void work(long durationMillis) {

@@ -1,7 +1,9 @@
 package io.heliograph.storage.budget;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -33,6 +35,16 @@ public record Attempt(Duration time, boolean isLocal) {
       budget.endAttempt();
       budget.releaseAbove(reservedBytes);
     }
+  }
+
+  /**
+   * As {@link #run}, but also empty for a partial result. Work that a limit of the whole search has
+   * stopped counts as finished, because no other work could follow it.
+   */
+  public <T> Optional<T> finish(
+      SearchBudget budget, Supplier<T> work, Function<T, List<String>> warnings) {
+    return run(budget, work)
+        .filter(result -> warnings.apply(result).stream().noneMatch(Attempt::isReason));
   }
 
   /** Whether a warning reports the end of an attempt, and not a limit of the whole search. */

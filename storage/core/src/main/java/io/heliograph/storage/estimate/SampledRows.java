@@ -4,23 +4,25 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 
 /**
- * The sample behind an estimated result, whose records were sampled one by one.
+ * The sample behind an estimated result.
  *
- * @param sampledRows the records in the sample, matching or not; includes those that a scope hides
- * @param representedRows the records that they stand for
- * @param matchedRows the matching records that were read
- * @param weightMax the most records that one record of the sample can stand for
+ * @param sampledRows the rows in the sample, matching or not; includes those that a scope hides
+ * @param representedRows the rows that they stand for
+ * @param matchedRows the matching traces or records that were read
+ * @param weightMax the most rows that one row of the sample can stand for
  * @param matchedWeightMax the same for the matching records
+ * @param denserRows the least number of rows for which a query would get a denser sample
  */
 public record SampledRows(
     long sampledRows,
     long representedRows,
     long matchedRows,
     long weightMax,
-    long matchedWeightMax) {
+    long matchedWeightMax,
+    long denserRows) {
 
   /** The size of an exact result. */
-  public static final SampledRows NONE = new SampledRows(0, 0, 0, 0, 0);
+  public static final SampledRows NONE = new SampledRows(0, 0, 0, 0, 0, Long.MAX_VALUE);
 
   private static final int MATCHES_MIN = 30;
 
@@ -34,7 +36,12 @@ public record SampledRows(
   }
 
   public SampledRows withMatches(long rows) {
-    return new SampledRows(sampledRows, representedRows, rows, weightMax, matchedWeightMax);
+    return withMatches(rows, matchedWeightMax);
+  }
+
+  public SampledRows withMatches(long rows, long theirWeightMax) {
+    return new SampledRows(
+        sampledRows, representedRows, rows, weightMax, theirWeightMax, denserRows);
   }
 
   public SampledRows plus(SampledRows other) {
@@ -43,7 +50,8 @@ public record SampledRows(
         representedRows + other.representedRows,
         matchedRows + other.matchedRows,
         Math.max(weightMax, other.weightMax),
-        Math.max(matchedWeightMax, other.matchedWeightMax));
+        Math.max(matchedWeightMax, other.matchedWeightMax),
+        Math.min(denserRows, other.denserRows));
   }
 
   /**

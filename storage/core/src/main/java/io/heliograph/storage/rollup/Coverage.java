@@ -22,10 +22,10 @@ import java.util.List;
  */
 public record Coverage(long endOffset, long fingerprint, long revision) {
 
-  static final Coverage NONE = new Coverage(0, 0, 0);
+  public static final Coverage NONE = new Coverage(0, 0, 0);
 
   /** The result of {@link #endOfPages} for a partition that is covered whole. */
-  static final long WHOLE = Long.MAX_VALUE;
+  public static final long WHOLE = Long.MAX_VALUE;
 
   /** Adds the next page of the file. */
   public Coverage with(PageAddress page) {
@@ -49,7 +49,7 @@ public record Coverage(long endOffset, long fingerprint, long revision) {
   }
 
   /** The offset below which the pages of a partition that {@link #matches} are covered. */
-  long endOfPages() {
+  public long endOfPages() {
     return revision != 0 ? WHOLE : endOffset;
   }
 
@@ -72,7 +72,7 @@ public record Coverage(long endOffset, long fingerprint, long revision) {
   }
 
   /** Whether the rollup is unfinished, and its pages are the first of the given ones. */
-  boolean isPrefixOf(List<PageAddress> pages) {
+  public boolean isPrefixOf(List<PageAddress> pages) {
     return revision == 0
         && fingerprint
             == pages.stream()

@@ -10,6 +10,7 @@ import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.index.PageSummary;
 import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.partition.format.PartitionState;
+import io.heliograph.storage.rollup.Coverage;
 import io.heliograph.storage.rollup.PartitionPages;
 import io.heliograph.storage.search.SearchSnapshot;
 import io.heliograph.storage.search.TimeRange;
@@ -67,6 +68,7 @@ final class OpenRuns implements AutoCloseable {
   private final Map<PageReader, StoredPage> readers = new MapMaker().weakKeys().makeMap();
 
   private RunTree tree = RunTree.EMPTY;
+  private long denserRows = Long.MAX_VALUE;
 
   OpenRuns(SearchSnapshot snapshot, TimeRange range, Sample.Unit unit, SearchBudget budget) {
     this.snapshot = snapshot;
@@ -84,6 +86,7 @@ final class OpenRuns implements AutoCloseable {
       close();
       tree = runs.matching(partitions);
       choice = RunChoice.of(tree, range, rows, unit, runs.baseRows());
+      denserRows = choice.denserRows();
     } while (!choice.runs().isEmpty()
         && !open(runs, RunChoice.at(tree, wider(), choice.shift()).runs()));
   }
@@ -164,6 +167,11 @@ final class OpenRuns implements AutoCloseable {
         });
   }
 
+  /** See {@link RunChoice#denserRows}. */
+  long denserRows() {
+    return denserRows;
+  }
+
   long sampledRows() {
     return Math.round(
         opened.stream()
@@ -189,7 +197,7 @@ final class OpenRuns implements AutoCloseable {
 
   private Stream<PartitionPages> uncovered(TimeRange times) {
     return partitions.stream()
-        .filter(each -> each.meets(times) && tree.endOffset(each.directory()) != RunTree.WHOLE);
+        .filter(each -> each.meets(times) && tree.endOffset(each.directory()) != Coverage.WHOLE);
   }
 
   private long uncoveredRows(PartitionPages partition) {

@@ -8,8 +8,9 @@ import java.util.List;
  * The runs that a query reads. They represent each covered row of its range once. Immutable.
  *
  * @param shift the highest shift among them
+ * @param denserRows the cost of the next denser choice; the greatest number if there is none
  */
-record RunChoice(List<Run> runs, int shift) {
+record RunChoice(List<Run> runs, int shift, long denserRows) {
 
   /** Opening a run costs as much as reading this part of its base rows, even if it has fewer. */
   private static final int SMALL_RUN_DIVISOR = 4;
@@ -29,8 +30,11 @@ record RunChoice(List<Run> runs, int shift) {
     long affordable = Math.max(rows, choice.cost(unit, baseRows) * 3 / 2);
     while (true) {
       RunChoice denser = at(tree, range, choice.shift - 1);
-      if (denser.shift >= choice.shift || denser.cost(unit, baseRows) > affordable) {
+      if (denser.shift >= choice.shift) {
         return choice;
+      }
+      if (denser.cost(unit, baseRows) > affordable) {
+        return new RunChoice(choice.runs, choice.shift, denser.cost(unit, baseRows));
       }
       choice = denser;
     }
@@ -40,7 +44,8 @@ record RunChoice(List<Run> runs, int shift) {
   static RunChoice at(RunTree tree, TimeRange range, int shiftMax) {
     List<Run> runs = new ArrayList<>();
     tree.roots().forEach(root -> add(root, range, shiftMax, runs));
-    return new RunChoice(runs, runs.stream().mapToInt(run -> run.header.shift()).max().orElse(0));
+    return new RunChoice(
+        runs, runs.stream().mapToInt(run -> run.header.shift()).max().orElse(0), Long.MAX_VALUE);
   }
 
   private static void add(Run run, TimeRange range, int shiftMax, List<Run> runs) {

@@ -3,10 +3,12 @@ package io.heliograph.storage.sample;
 import com.google.common.collect.MapMaker;
 import com.google.common.math.LongMath;
 import io.heliograph.storage.budget.SearchBudget;
+import io.heliograph.storage.estimate.SampledRows;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.partition.PartitionReader;
+import io.heliograph.storage.rollup.Coverage;
 import io.heliograph.storage.search.SampledPages;
 import io.heliograph.storage.search.ScannedPage;
 import io.heliograph.storage.search.SearchSnapshot;
@@ -84,7 +86,7 @@ public final class Sample implements AutoCloseable {
         all.partitions().stream()
             .filter(each ->
                 wider.meets(each.state().minTimeUnixNanos(), each.state().maxTimeUnixNanos())
-                    && runs.tree().endOffset(each.directory()) != RunTree.WHOLE)
+                    && runs.tree().endOffset(each.directory()) != Coverage.WHOLE)
             .toList();
     return all.sampled(
         new SampledPages(
@@ -113,7 +115,7 @@ public final class Sample implements AutoCloseable {
    * @param rows the number with which it was opened
    */
   public boolean isBounded(long rows) {
-    return !isExact() && sampledRows() <= 8 * rows;
+    return !isExact() && size().sampledRows() <= 8 * rows;
   }
 
   /**
@@ -152,19 +154,22 @@ public final class Sample implements AutoCloseable {
     return isExact() ? 1 : traces.orElseThrow().weight(traceUnit);
   }
 
+  /** About the number of written rows in the range, also those that a scope hides. No matches. */
+  public SampledRows size() {
+    return new SampledRows(
+        (uncoveredRows >> uncoveredShift) + runs.sampledRows(),
+        uncoveredRows + runs.representedRows(),
+        0,
+        weightMax(),
+        1,
+        Math.min(
+            runs.denserRows(),
+            uncoveredShift == 0 ? Long.MAX_VALUE : ((2 * uncoveredRows) >> uncoveredShift) + 1));
+  }
+
   /** The greatest weight that a row can have, also one that the sample lacks. */
   public long weightMax() {
     return Inclusion.weight(0, Math.max(runs.shift(), uncoveredShift));
-  }
-
-  /** About the number of written rows of the range in the view, also those that a scope hides. */
-  public long sampledRows() {
-    return (uncoveredRows >> uncoveredShift) + runs.sampledRows();
-  }
-
-  /** About the number of rows that the {@link #sampledRows} represent. */
-  public long representedRows() {
-    return uncoveredRows + runs.representedRows();
   }
 
   @Override

@@ -1,0 +1,28 @@
+package io.heliograph.storage.estimate;
+
+import io.heliograph.storage.budget.Truncation;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The result of one read of an {@link Estimation}.
+ *
+ * @param truncation present if a limit stopped the read
+ * @param sample {@link SampledRows#NONE} if it did not read the stored sample
+ */
+public record Read<T>(
+    T value, List<String> warnings, Optional<Truncation> truncation, SampledRows sample) {
+
+  public Read(T value, List<String> warnings, Optional<Truncation> truncation) {
+    this(value, warnings, truncation, SampledRows.NONE);
+  }
+
+  public Read(T value, List<String> warnings, SampledRows sample) {
+    this(value, warnings, Truncation.of(warnings), sample);
+  }
+
+  /** False also for the sample of a small tenant, which has all rows. */
+  boolean isEstimate() {
+    return sample.sampledRows() < sample.representedRows();
+  }
+}
