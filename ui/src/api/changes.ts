@@ -64,6 +64,7 @@ export interface Changes {
   readonly before: SpanFigures;
   readonly operations: readonly OperationChange[];
   readonly slowest: readonly TraceSummary[];
+  readonly slowestTitle: string;
   readonly failed: readonly TraceSummary[];
   readonly patterns: readonly PatternChange[];
   readonly series: readonly SeriesChange[];
@@ -92,7 +93,7 @@ export async function getExampleTraces(
   range: ResolvedRange,
   limit: number,
   signal?: AbortSignal,
-): Promise<Pick<Changes, "slowest" | "failed">> {
+): Promise<Pick<Changes, "slowest" | "slowestTitle" | "failed">> {
   const body: GetChangesRequestJson = { range: timeRangeJson(range), limit, onlyTraces: true };
   return readTraces(await http.call("CorrelationService/GetChanges", body, signal));
 }
@@ -100,7 +101,8 @@ export async function getExampleTraces(
 function readTraces(json: GetChangesResponseJson) {
   return {
     slowest: (json.slowestTraces ?? []).map(readSummary),
-    failed: (json.failedTraces ?? []).map(readSummary),
+ slowestTitle: json.slowestTracesSampled ? "Slowest traces of a sample" : "Slowest traces",
+ failed: (json.failedTraces ?? []).map(readSummary),
   };
 }
 

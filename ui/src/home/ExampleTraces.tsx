@@ -29,7 +29,7 @@ export function ExampleTraces({ shared }: ExampleTracesProps) {
   return (
     <>
       <TitledTraces title="Failed traces" traces={data.failed} shared={shared} />
-      <TitledTraces title="Slowest traces" traces={data.slowest} shared={shared} />
+      <TitledTraces title={data.slowestTitle} traces={data.slowest} shared={shared} />
     </>
   );
 }

@@ -1,5 +1,6 @@
 import { Link } from "@tanstack/react-router";
 import type { Changes, PatternChange } from "../api/changes";
+import { useCoverage } from "../app/pageStatus";
 import type { SharedSearch } from "../app/search";
 import { IfComplete } from "../controls/partial";
 import { plainText, withoutColours } from "../controls/plainText";
@@ -24,6 +25,8 @@ export function patternsTitle(changes: Changes | undefined): string {
 /** New or more frequent log patterns. Each links to its records. */
 export function PatternChanges({ patterns, service, shared }: PatternChangesProps) {
   const { formatShort, ifComplete } = useFigures();
+ // A sample of the baseline can lack a pattern that was rare.
+ const absent = useCoverage().isEstimate ? "new or rare" : "new";
   if (patterns.length === 0) {
     return (
       <p className="text3">
@@ -51,8 +54,7 @@ export function PatternChanges({ patterns, service, shared }: PatternChangesProp
                 one.countBefore === undefined
                   ? ""
                   : one.countBefore === 0
-                    ? "new"
-                    : `×${(one.count / one.countBefore).toFixed(one.count / one.countBefore < 10 ? 1 : 0)}`,
+                    ? absent : `×${(one.count / one.countBefore).toFixed(one.count / one.countBefore < 10 ? 1 : 0)}`,
               )}
             </span>
           </Link>

@@ -83,7 +83,7 @@ export function ServiceSide({ service, changes, deploys, version, shared }: Serv
       )}
       {changes.data && (
         <TraceLines
-          title="Slowest traces"
+          title={changes.data.slowestTitle}
           traces={changes.data.slowest}
           shared={shared}
           empty="None in this range."

@@ -88,6 +88,7 @@ import io.heliograph.tracestore.search.StepScan;
 import io.heliograph.tracestore.search.StepScanner;
 import io.heliograph.tracestore.search.TraceIdRollup;
 import io.heliograph.tracestore.search.TraceJoin;
+import io.heliograph.tracestore.search.TraceOrder;
 import io.heliograph.tracestore.search.TraceSearch;
 import io.heliograph.tracestore.search.TraceSearchResult;
 import io.heliograph.tracestore.search.TraceSearcher;
@@ -159,7 +160,8 @@ public final class TraceStore implements AutoCloseable {
     FrozenRollups frozen = new FrozenRollups(directory);
     ServiceRollups services = new ServiceRollups(directory, frozen, known, environment.clock());
     StoredSamples samples =
-        new StoredSamples(directory, config.pages().sampleRows(), SpanSampler.INSTANCE);
+        new StoredSamples(
+            directory, config.pages().sampleRows(), SpanSampler.INSTANCE);
     Rollups rollups =
         new Rollups(
             consumer.store(),
@@ -356,7 +358,12 @@ public final class TraceStore implements AutoCloseable {
    */
   public TraceSearchResult slowest(
       TenantScope scope, TimeRange range, Filter filter, int limit, SearchBudget budget) {
-    return read(scope, range, budget, reads -> SlowestTraces.find(reads, range, filter, limit));
+    TraceSearch search = new TraceSearch(range, filter, TraceOrder.DURATION, limit, "");
+    return read(
+        scope,
+        range,
+        budget.branch(),
+        reads -> SlowestTraces.find(reads, storedSamples, scope.tenant(), search));
   }
 
   /**

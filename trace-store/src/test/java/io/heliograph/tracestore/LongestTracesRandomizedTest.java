@@ -109,6 +109,24 @@ class LongestTracesRandomizedTest {
 
     assertThat(result.traces()).isEqualTo(reference.search(longest()).subList(0, 5));
     assertThat(result.outcome().statistics().pagesDecoded()).isLessThan(250);
+    assertThat(result.isSampled()).isFalse();
+  }
+
+  @Test
+  @Tag("slow")
+  void slowest_amidLongerTracesOfOthers_readsALimitedNumberOfPages_andSaysSo() {
+    for (int page = 0; page < 400; page++) {
+      sendTraces(SHOP, PAGE_SPANS / 2);
+      send("bank", List.of(span(1_000_000 + page, TestSpans.BASE, 5_000 * MILLI)));
+      store.checkpoint();
+    }
+
+    TraceSearchResult result = searchSlowest();
+
+    assertThat(result.isSampled()).isTrue();
+    assertThat(result.outcome().warnings()).isEmpty();
+    assertThat(result.traces()).hasSize(5);
+    assertThat(result.outcome().statistics().pagesDecoded()).isLessThan(380);
   }
 
   @Test

@@ -11,6 +11,7 @@ import io.heliograph.storage.search.TimeRange;
 import io.heliograph.storage.thinning.TraceSet;
 import io.heliograph.tracestore.SampledStore.Found;
 import io.heliograph.tracestore.search.SpanScan;
+import io.heliograph.tracestore.search.TraceSearchResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -109,6 +110,27 @@ class SpanSampleTest {
     int reads = spans.thinned.objects.reads();
     assertThat(check(DENSEST).isExact()).isFalse();
     assertThat(spans.check(seconds(30, 90), DENSEST, Sample.Unit.TRACES).isExact()).isFalse();
+    assertThat(spans.thinned.objects.reads()).isEqualTo(reads);
+  }
+
+  @Test
+  @Tag("slow")
+  void slowestTraces_ofEvictedPartitions_comeFromTheSample() throws IOException {
+    fill(2);
+    spans.thinned.evictAll();
+    int reads = spans.thinned.objects.reads();
+
+    TraceSearchResult found =
+        store.read(budget ->
+            store
+                .store()
+                .slowest(TenantScope.all(TestStore.TENANT), TimeRange.ALL, Filter.ALL, 5, budget));
+
+    assertThat(found.isSampled()).isTrue();
+    assertThat(found.outcome().warnings()).isEmpty();
+    assertThat(found.traces())
+        .hasSize(5)
+        .allMatch(trace -> trace.endUnixNanos() - trace.startUnixNanos() > 800_000_000);
     assertThat(spans.thinned.objects.reads()).isEqualTo(reads);
   }
 

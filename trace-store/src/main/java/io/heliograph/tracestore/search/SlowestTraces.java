@@ -1,23 +1,34 @@
 package io.heliograph.tracestore.search;
 
-import io.heliograph.storage.filter.Filter;
-import io.heliograph.storage.index.Candidates;
+import io.heliograph.storage.budget.Attempt;
+import io.heliograph.storage.budget.SearchBudget;
+import io.heliograph.storage.estimate.Estimation;
+import io.heliograph.storage.estimate.Read;
+import io.heliograph.storage.estimate.SampledRows;
+import io.heliograph.storage.index.PageRange;
 import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.paging.TopRows;
+import io.heliograph.storage.sample.Sample;
+import io.heliograph.storage.sample.StoredSamples;
 import io.heliograph.storage.search.PageScan;
 import io.heliograph.storage.search.ScanOrder;
 import io.heliograph.storage.search.ScannedPage;
-import io.heliograph.storage.search.TimeRange;
+import io.heliograph.storage.search.SearchSnapshot;
 import io.heliograph.tracestore.page.SpanPage.RowRange;
+import io.heliograph.tracestore.read.ReadOutcome;
 import io.heliograph.tracestore.read.TraceReads;
 import io.heliograph.tracestore.search.MatchedRows.MatchedPage;
 import io.heliograph.tracestore.span.SpanFields;
 import io.heliograph.tracestore.span.TraceId;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -25,12 +36,14 @@ import java.util.stream.Stream;
  * pages. Confined to the searching thread, except for {@link #longest}.
  *
  * <p>Nearly every trace lies in one page, and for the others the root's page usually gives the
- * duration. The approximate ranking therefore reads no page outside the range, and keeps only the
- * few longest traces regardless of data volume. {@link LongestTraces} is exact, but needs the
- * traces of all pages if many match.
+ * duration. The ranking therefore reads the newest pages, and then those with the longest spans,
+ * until no other page has a span as long as those of the leading traces. A rare trace of short
+ * spans that are far apart can be missed. {@link LongestTraces} is exact, but reads all pages.
  *
- * <p>After the newest pages, the index excludes those without a long span. A rare trace of short
- * spans that are far apart can therefore be missed.
+ * <p>The index knows only the longest span of all services in a page. If a service's slowest traces
+ * take 2 s, and most of 13,000 pages have a longer span of another one, nothing is excluded. So at
+ * most 256 pages are read, and the result then says that it is sampled. If the pages are too many
+ * to list, evicted or slow to read, the stored sample replaces them.
  */
 public final class SlowestTraces {
 
@@ -44,6 +57,13 @@ public final class SlowestTraces {
 
   /** Number of pages that are read regardless of their span durations. */
   private static final int NEWEST_PAGES = 64;
+
+  private static final int BATCH_PAGES = 32;
+  private static final int READ_PAGES_MAX = 256;
+  private static final int LISTED_PAGES_MAX = 32_768;
+
+  /** With fewer matching traces in the sample, the pages of all of them are few enough to read. */
+  private static final Estimation.Plan PLAN = new Estimation.Plan(500_000, /* usable= */ 100);
 
   /** A trace with its duration in one page. */
   private record Leader(TraceHit hit, long longestSpanNanos) {
@@ -64,67 +84,123 @@ public final class SlowestTraces {
     }
   }
 
+  private final TraceReads reads;
+  private final TraceSearch search;
   private final MatchedRows rows;
   private final int wanted;
+  private final LongAdder matches = new LongAdder();
+  private boolean isSampled;
 
   /** The longest traces found so far, longest first. */
   private List<Leader> leaders = List.of();
 
-  private SlowestTraces(MatchedRows rows, int wanted) {
-    this.rows = rows;
-    this.wanted = wanted;
+  private SlowestTraces(TraceReads all, SearchSnapshot snapshot, TraceSearch search) {
+    this.reads = new TraceReads(snapshot, all.budget(), all.sources());
+    this.search = search;
+    this.rows = new MatchedRows(reads, search.filter(), search.range());
+    this.wanted = MEASURED * search.limit();
+    this.isSampled = snapshot.isSample();
   }
 
   /**
    * Finds the traces, longest first.
    *
-   * @param range the range in which a matching span must start
+   * @param all has a budget on which no other read runs
    * @throws IllegalArgumentException if the filter is malformed
    */
   public static TraceSearchResult find(
-      TraceReads reads, TimeRange range, Filter filter, int limit) {
-    TraceSearch search = new TraceSearch(range, filter, TraceOrder.DURATION, limit, "");
-    MatchedRows rows = new MatchedRows(reads, filter, range);
-    TraceSummaries summaries = new TraceSummaries(reads, rows, search);
-    TraceRanking exact = new TraceRanking(summaries, Optional.empty(), limit);
-    List<TraceHit> hits =
-        new LongestTraces(reads, rows, exact).findIfFewMatch()
-            ? exact.hits()
-            : new SlowestTraces(rows, MEASURED * limit).candidates(reads);
-    List<TraceSummary> traces =
-        summaries.of(hits).stream().sorted(LONGEST_FIRST).limit(limit).toList();
-    return new TraceSearchResult(traces, "", reads.snapshot().applied(), reads.outcome());
+      TraceReads all, StoredSamples samples, String tenant, TraceSearch search) {
+    SearchBudget budget = all.budget();
+    Supplier<Read<TraceSearchResult>> pages =
+        () -> new SlowestTraces(all, all.snapshot(), search).read(SampledRows.NONE);
+    LongFunction<Optional<Read<TraceSearchResult>>> sampled =
+        rows -> {
+          try (Sample sample =
+              samples.open(
+                  tenant, all.snapshot(), search.range(), rows, Sample.Unit.TRACES, budget)) {
+            return sample.isExact()
+                ? Optional.empty()
+                : Optional.of(
+                    new SlowestTraces(all, sample.snapshot(), search).read(sample.size()));
+          }
+        };
+    return Estimation.QUICK
+        .finish(budget, pages, Read::warnings)
+        .map(Read::value)
+        .orElseGet(() -> Estimation.choose(budget, PLAN, pages, sampled, _ -> {}));
   }
 
-  private List<TraceHit> candidates(TraceReads reads) {
-    reads.run(() -> walk(reads));
+  private Read<TraceSearchResult> read(SampledRows sample) {
+    TraceSummaries summaries = new TraceSummaries(reads, rows, search);
+    TraceRanking exact = new TraceRanking(summaries, Optional.empty(), search.limit());
+    List<TraceHit> hits =
+        !isSampled && new LongestTraces(reads, rows, exact).findIfFewMatch()
+            ? exact.hits()
+            : candidates();
+    List<TraceSummary> traces =
+        summaries.of(hits).stream().sorted(LONGEST_FIRST).limit(search.limit()).toList();
+    ReadOutcome outcome = reads.outcome();
+    return new Read<>(
+        new TraceSearchResult(traces, "", reads.snapshot().applied(), outcome, isSampled),
+        outcome.warnings(),
+        sample.withMatches(matches.sum()));
+  }
+
+  private List<TraceHit> candidates() {
+    reads.run(this::walk);
     return leaders.stream().map(Leader::hit).toList();
   }
 
-  /** Batches double in size, so that the index is queried only a few times. */
-  private void walk(TraceReads reads) {
+  private void walk() {
     PageScan scan = rows.scan(ScanOrder.NEWEST_FIRST);
-    List<ScannedPage> pages = scan.rest();
-    int from = 0;
-    while (from < pages.size()) {
-      int to = Math.min(pages.size(), Math.max(NEWEST_PAGES, 2 * from));
-      List<ScannedPage> batch = withLongSpans(pages.subList(from, to));
+    List<ScannedPage> pages = list(scan);
+    int read = Math.min(pages.size(), NEWEST_PAGES);
+    reads.evaluateAll(scan.again(pages.subList(0, read)), this::longest, this::include);
+    pages
+        .subList(read, pages.size())
+        .sort(Comparator.comparingLong(SlowestTraces::longestSpanNanos).reversed());
+    while (read < pages.size() && mayLead(pages.get(read))) {
+      if (read >= READ_PAGES_MAX) {
+        isSampled = true;
+        return;
+      }
+      List<ScannedPage> batch =
+          pages.stream().skip(read).limit(BATCH_PAGES).filter(this::mayLead).toList();
       reads.evaluateAll(scan.again(batch), this::longest, this::include);
-      from = to;
+      read += batch.size();
     }
   }
 
-  /**
-   * The pages with a span at least as long as the longest span of some leader. If a leader consists
-   * of short spans that are far apart, few pages are excluded.
-   */
-  private List<ScannedPage> withLongSpans(List<ScannedPage> pages) {
-    if (leaders.size() < wanted) {
-      return pages;
+  /** Lists the newest pages. If there are more, the first attempt gives way to the sample. */
+  private List<ScannedPage> list(PageScan scan) {
+    List<ScannedPage> pages = new ArrayList<>();
+    for (var next = scan.next(); next.isPresent(); next = scan.next()) {
+      if (pages.size() == LISTED_PAGES_MAX) {
+        if (reads.budget().attemptLeft().filter(Attempt::isLocal).isPresent()) {
+          throw reads.budget().stopAttempt();
+        }
+        isSampled = true;
+        break;
+      }
+      pages.add(next.get());
     }
-    long nanos = leaders.stream().mapToLong(Leader::longestSpanNanos).min().orElseThrow();
-    Candidates longSpans = new Candidates.Range(SpanFields.DURATION_RANGE, nanos, Long.MAX_VALUE);
-    return pages.stream().filter(page -> page.canMatch(longSpans)).toList();
+    return pages;
+  }
+
+  /** Whether a page has a span at least as long as the longest span of some leader. */
+  private boolean mayLead(ScannedPage page) {
+    return leaders.size() < wanted
+        || leaders.stream().anyMatch(leader -> leader.longestSpanNanos() <= longestSpanNanos(page));
+  }
+
+  /** The greatest number if the page does not say. */
+  private static long longestSpanNanos(ScannedPage page) {
+    for (PageRange range : page.summary().ranges()) {
+      if (range.name().equals(SpanFields.DURATION_RANGE)) {
+        return range.max();
+      }
+    }
+    return Long.MAX_VALUE;
   }
 
   private void include(List<Leader> ofPage) {
@@ -143,6 +219,7 @@ public final class SlowestTraces {
     rows.evaluate(scanned)
         .ifPresent(page ->
             page.forEachTrace(trace -> {
+              matches.increment();
               var _ = best.offer(Leader.of(page, trace));
             }));
     return best.size() == 0 ? Optional.empty() : Optional.of(best.inOrder());

@@ -35,7 +35,10 @@ public final class ChangesView {
     view.printOperations();
     view.printPatterns();
     view.printSeries();
-    TraceListView.print("slowest traces", changes.getSlowestTracesList(), page);
+    TraceListView.print(
+        changes.getSlowestTracesSampled() ? "slowest traces of a sample" : "slowest traces",
+        changes.getSlowestTracesList(),
+        page);
     TraceListView.print("latest failed traces", changes.getFailedTracesList(), page);
   }
 
@@ -131,7 +134,8 @@ public final class ChangesView {
     if (changes.getLogBaselineIncomplete()) {
       return INCOMPLETE;
     }
-    return change.getBaselineCount() == 0 ? "new" : Long.toString(change.getBaselineCount());
+    String absent = changes.getStatistics().hasEstimate() ? "not sampled" : "new";
+    return change.getBaselineCount() == 0 ? absent : Long.toString(change.getBaselineCount());
   }
 
   private void printSeries() {

@@ -6,6 +6,7 @@ import io.heliograph.api.v1.GetChangesResponse;
 import io.heliograph.api.v1.SeriesChange;
 import io.heliograph.api.v1.TraceSummary;
 import io.heliograph.exceptions.ExceptionAttributes;
+import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.ParallelParts;
 import io.heliograph.query.call.ParallelParts.Found;
@@ -21,6 +22,7 @@ import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.catalogue.OperationSeries;
 import io.heliograph.tracestore.search.TraceOrder;
 import io.heliograph.tracestore.search.TraceSearch;
+import io.heliograph.tracestore.search.TraceSearchResult;
 import io.heliograph.wire.trace.SqlDriverStep;
 import java.util.ArrayList;
 import java.util.List;
@@ -115,7 +117,10 @@ public final class Changes {
           response(compared, operations, coverage, since, request.getWithHistograms())
               .setBaselineIncomplete(!isCovered);
       others.forEach(other -> other.addTo(response));
-      return response.setStatistics(parts.statistics(call.budget())).build();
+      boolean isEstimate = response.getStatistics().hasEstimate();
+      return response
+          .setStatistics(ApiConversions.sampledIf(isEstimate, parts.statistics(call.budget())))
+          .build();
     }
   }
 
@@ -197,11 +202,11 @@ public final class Changes {
   }
 
   private PendingPart beginTraces(ParallelParts parts, ChangeQuery query) {
-    Part<List<TraceSummary>> slowest =
-        parts.begin("slowest traces", List.of(), () -> slowest(query));
+    Part<GetChangesResponse> slowest =
+        parts.begin(
+            "slowest traces", GetChangesResponse.getDefaultInstance(), () -> slowest(query));
     Part<List<TraceSummary>> failed = parts.begin("failed traces", List.of(), () -> failed(query));
-    return response ->
-        response.addAllSlowestTraces(slowest.value()).addAllFailedTraces(failed.value());
+    return response -> response.mergeFrom(slowest.value()).addAllFailedTraces(failed.value());
   }
 
   private PendingPart beginPatterns(
@@ -215,7 +220,9 @@ public final class Changes {
         response
             .addAllPatterns(patterns.value().patterns())
             .setExamples(patterns.value().examples())
-            .setLogBaselineIncomplete(!patterns.value().hasBaseline());
+            .setLogBaselineIncomplete(!patterns.value().hasBaseline())
+            .setStatistics(
+                ApiConversions.sampledIf(patterns.value().isEstimate(), response.getStatistics()));
   }
 
   private PendingPart beginSeries(ParallelParts parts, ChangeQuery query) {
@@ -263,10 +270,17 @@ public final class Changes {
                 ranges.baselineLengths(), coverage, compared.limit(), since, withHistograms));
   }
 
-  private Found<List<TraceSummary>> slowest(ChangeQuery query) {
-    return TraceMessages.found(
+  private Found<GetChangesResponse> slowest(ChangeQuery query) {
+    TraceSearchResult result =
         traces.slowest(
-            query.call(), query.ranges().range(), query.scope().ofSpans(), query.limit()));
+            query.call(), query.ranges().range(), query.scope().ofSpans(), query.limit());
+    Found<List<TraceSummary>> found = TraceMessages.found(result);
+    return Found.of(
+        GetChangesResponse.newBuilder()
+            .addAllSlowestTraces(found.value())
+            .setSlowestTracesSampled(result.isSampled())
+            .build(),
+        found.warnings());
   }
 
   private Found<List<TraceSummary>> failed(ChangeQuery query) {

@@ -25,11 +25,13 @@ import java.util.List;
  *
  * @param examples the latest record of each pattern
  * @param hasBaseline whether log records cover the baseline
+ * @param isEstimate whether counts are from a sample
  */
-record PatternChanges(List<PatternChange> patterns, LogBatch examples, boolean hasBaseline) {
+record PatternChanges(
+    List<PatternChange> patterns, LogBatch examples, boolean hasBaseline, boolean isEstimate) {
 
   static final PatternChanges NONE =
-      new PatternChanges(List.of(), LogBatch.getDefaultInstance(), false);
+      new PatternChanges(List.of(), LogBatch.getDefaultInstance(), false, false);
 
   /** Logs are bursty, so a smaller factor is normal variation. */
   private static final double MIN_FACTOR = 1.5;
@@ -58,7 +60,8 @@ record PatternChanges(List<PatternChange> patterns, LogBatch examples, boolean h
         new PatternChanges(
             found.patterns().stream().map(pattern -> message(pattern, weight.get())).toList(),
             LogMessages.batch(found.examples()),
-            hasBaseline(logs, query, isCoveredBySpans)),
+            hasBaseline(logs, query, isCoveredBySpans),
+            found.sampledRecords() > 0 || found.statistics().sample().isPresent()),
         found.statistics().complete(),
         found.statistics().warnings());
   }

@@ -114,9 +114,13 @@ final class SearchCalls {
   static TraceSearchResult slowest(
       Shards shards, Call call, TimeRange range, Filter filter, int limit) {
     TraceSearch search = new TraceSearch(range, filter, TraceOrder.DURATION, limit, "");
-    TraceSearchResult merged =
-        SearchMerge.merge(
-            search, shards.all(call, SLOWEST, search).values(), LogEnds.NONE, call.budget());
-    return new TraceSearchResult(merged.traces(), "", LogEnds.NONE, merged.outcome());
+    List<TraceSearchResult> parts = shards.all(call, SLOWEST, search).values();
+    TraceSearchResult merged = SearchMerge.merge(search, parts, LogEnds.NONE, call.budget());
+    return new TraceSearchResult(
+        merged.traces(),
+        "",
+        LogEnds.NONE,
+        merged.outcome(),
+        parts.stream().anyMatch(TraceSearchResult::isSampled));
   }
 }
