@@ -100,7 +100,8 @@ public final class LogIndex implements AutoCloseable {
     this.config = config;
     this.environment = environment;
     this.storedSamples =
-        new StoredSamples(directory, config.pages().sampleRows(), RecordSampler.INSTANCE);
+        new StoredSamples(
+            directory, config.pages().sampleRows(), RecordSampler.INSTANCE, environment.clock());
     this.rollups =
         new Rollups(
             store,

@@ -161,7 +161,7 @@ public final class TraceStore implements AutoCloseable {
     ServiceRollups services = new ServiceRollups(directory, frozen, known, environment.clock());
     StoredSamples samples =
         new StoredSamples(
-            directory, config.pages().sampleRows(), SpanSampler.INSTANCE);
+            directory, config.pages().sampleRows(), SpanSampler.INSTANCE, environment.clock());
     Rollups rollups =
         new Rollups(
             consumer.store(),

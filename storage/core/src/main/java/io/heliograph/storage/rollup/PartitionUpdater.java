@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -85,6 +86,14 @@ public abstract class PartitionUpdater implements RollupUpdater {
   protected abstract boolean extend(TenantPages pages, List<PartitionPages> partitions)
       throws IOException;
 
+  /**
+   * Deletes stale files that are in none of the directories. Runs whenever a partition has changed
+   * or was dropped, before {@link #extend}.
+   *
+   * @param changed the partitions whose pages may differ from those of the last call
+   */
+  protected void deleteStale(TenantPages pages, Set<Path> changed) throws IOException {}
+
   /** Skips a partition until it changes. */
   protected void finish(PartitionReader partition) {
     behind.remove(partition.directory());
@@ -137,14 +146,20 @@ public abstract class PartitionUpdater implements RollupUpdater {
   /** Runs before any rollup is rebuilt, so that deleted text does not wait for a backlog. */
   private void deleteStale(Tenant tenant, TenantPages pages, List<RollupView<?>> views)
       throws IOException {
-    for (PartitionPages each : pages.partitions()) {
-      Optional<Revision> revision = Optional.of(Revision.of(each));
-      if (!revision.equals(tenant.checked.get(each.directory()))) {
-        check(each, views);
-        tenant.checked.put(each.directory(), revision);
-        if (each.partition().state().isClosed()) {
-          tenant.mergedIn = OptionalLong.empty();
-        }
+    List<PartitionPages> changed =
+        pages.partitions().stream()
+            .filter(each ->
+                !Optional.of(Revision.of(each)).equals(tenant.checked.get(each.directory())))
+            .toList();
+    if (!changed.isEmpty() || tenant.checked.size() > pages.partitions().size()) {
+      deleteStale(
+          pages, changed.stream().map(PartitionPages::directory).collect(Collectors.toSet()));
+    }
+    for (PartitionPages each : changed) {
+      check(each, views);
+      tenant.checked.put(each.directory(), Optional.of(Revision.of(each)));
+      if (each.partition().state().isClosed()) {
+        tenant.mergedIn = OptionalLong.empty();
       }
     }
     if (tenant.checked.size() > pages.partitions().size()) {
@@ -177,7 +192,7 @@ public abstract class PartitionUpdater implements RollupUpdater {
   private void check(PartitionPages partition, List<RollupView<?>> views) throws IOException {
     // Queries read its frozen rollups. One of the remaining rows would have low counts.
     boolean isThinned = partition.partition().isThinned();
-    boolean isFinished = true;
+    boolean isFinished = !views.isEmpty();
     for (RollupView<?> view : views) {
       if (isThinned || !view.isWhole(partition)) {
         isFinished = isThinned;

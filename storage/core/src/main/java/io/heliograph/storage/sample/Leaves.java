@@ -61,7 +61,7 @@ record Leaves(Sampler sampler, long rows, PendingSummaries<Selection> pending) {
   Optional<Run> writeNext(
       RunDirectory files, PartitionReader partition, List<Run> previous, List<PageAddress> pages)
       throws IOException {
-    Coverage coverage = previous.isEmpty() ? RunTree.NO_PAGES : previous.getLast().coverage();
+    Coverage coverage = RunTree.coverage(previous);
     long endOffset = coverage.endOffset();
     List<PageAddress> rest = pages.stream().filter(page -> page.offset() >= endOffset).toList();
     PartitionState state = partition.state();

@@ -5,7 +5,6 @@ import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.index.PageAddress;
 import io.heliograph.storage.page.ByteHash;
 import io.heliograph.storage.partition.format.PartitionState;
-import io.heliograph.storage.remote.RemoteReadException;
 import io.heliograph.storage.rollup.Coverage;
 import io.heliograph.storage.rollup.PartitionPages;
 import java.nio.file.Path;
@@ -28,8 +27,6 @@ import java.util.function.Predicate;
 record RunTree(List<Run> roots, Map<Path, List<Run>> leaves) {
 
   static final RunTree EMPTY = new RunTree(List.of(), Map.of());
-  static final Coverage NO_PAGES = new Coverage(0, 0, 0);
-  static final long WHOLE = Long.MAX_VALUE;
 
   RunTree {
     roots =
@@ -54,11 +51,14 @@ record RunTree(List<Run> roots, Map<Path, List<Run>> leaves) {
     return leaves.getOrDefault(partition, List.of());
   }
 
-  /** The offset below which a partition's pages are covered, or {@link #WHOLE}. */
+  /** The pages that the leaves of a partition cover together. */
+  static Coverage coverage(List<Run> leaves) {
+    return leaves.isEmpty() ? Coverage.NONE : leaves.getLast().coverage();
+  }
+
+  /** See {@link Coverage#endOfPages}. */
   long endOffset(Path partition) {
-    List<Run> chain = leavesOf(partition);
-    Coverage coverage = chain.isEmpty() ? NO_PAGES : chain.getLast().coverage();
-    return coverage.revision() != 0 ? WHOLE : coverage.endOffset();
+    return coverage(leavesOf(partition)).endOfPages();
   }
 
   List<Run> all() {
@@ -90,16 +90,16 @@ record RunTree(List<Run> roots, Map<Path, List<Run>> leaves) {
    * Returns the runs that are readable and match a tenant's partitions; this tree if all do. The
    * other children of a removed run become roots.
    *
-   * @param mayDownload whether to compare a partly covered, evicted partition. Otherwise its leaves
-   *     do not match
-   * @throws CorruptFileException if the object store is unavailable
+   * @param isUnchanged whether a partition's leaves are known to match it. Other leaves of an
+   *     evicted partition match only if they cover it whole, so nothing is downloaded
    */
-  RunTree matching(List<PartitionPages> partitions, boolean mayDownload, boolean hasUnreadable) {
+  RunTree matching(
+      List<PartitionPages> partitions, Predicate<Path> isUnchanged, boolean hasUnreadable) {
     Map<Path, List<Run>> kept = HashMap.newHashMap(leaves.size());
     Set<Run> stale = new HashSet<>();
     for (PartitionPages partition : partitions) {
       List<Run> chain = leavesOf(partition.directory());
-      int count = chain.isEmpty() ? 0 : countMatching(chain, partition, mayDownload);
+      int count = chain.isEmpty() ? 0 : countMatching(chain, partition, isUnchanged);
       if (count > 0) {
         kept.put(partition.directory(), count == chain.size() ? chain : chain.subList(0, count));
         stale.addAll(chain.subList(count, chain.size()));
@@ -129,43 +129,27 @@ record RunTree(List<Run> roots, Map<Path, List<Run>> leaves) {
     }
   }
 
-  private static int countMatching(List<Run> chain, PartitionPages partition, boolean mayDownload) {
+  private static int countMatching(
+      List<Run> chain, PartitionPages partition, Predicate<Path> isUnchanged) {
     PartitionState state = partition.partition().state();
-    int readable = 0;
-    while (readable < chain.size() && !chain.get(readable).isUnreadable) {
-      readable++;
+    int count = (int) chain.stream().takeWhile(leaf -> !leaf.isUnreadable).count();
+    if (count == chain.size()
+        && (isUnchanged.test(partition.directory())
+            || (state.isClosed() && coverage(chain).revision() == revision(state)))) {
+      return count;
     }
-    if (readable == chain.size()
-        && state.isClosed()
-        && chain.getLast().coverage().revision() == revision(state)) {
-      return readable;
-    }
-    if (partition.partition().isEvicted() && !mayDownload) {
+    if (partition.partition().isEvicted()) {
       return 0;
     }
     try {
-      return countPrefixes(chain.subList(0, readable), partition.pages(Candidates.ALL));
-    } catch (CorruptFileException e) {
-      if (RemoteReadException.isCauseOf(e)) {
-        throw e;
+      List<PageAddress> pages = partition.pages(Candidates.ALL);
+      while (count > 0 && !chain.get(count - 1).coverage().isPrefixOf(pages)) {
+        count--;
       }
+      return count;
+    } catch (CorruptFileException e) {
       // The scan that replaces the sample reports the corrupt index.
       return 0;
     }
-  }
-
-  private static int countPrefixes(List<Run> chain, List<PageAddress> pages) {
-    Coverage found = NO_PAGES;
-    int next = 0;
-    for (int count = 0; count < chain.size(); count++) {
-      Coverage expected = chain.get(count).coverage();
-      while (next < pages.size() && pages.get(next).offset() < expected.endOffset()) {
-        found = found.with(pages.get(next++));
-      }
-      if (!found.equals(expected)) {
-        return count;
-      }
-    }
-    return chain.size();
   }
 }

@@ -5,15 +5,19 @@ import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.stripe.NewPage;
 import io.heliograph.storage.file.FileLinks;
 import io.heliograph.storage.file.StorageUnavailableException;
+import io.heliograph.storage.rollup.PartitionPages;
+import io.heliograph.storage.rollup.PartitionUpdater;
 import io.heliograph.storage.rollup.PendingSummaries;
 import io.heliograph.storage.rollup.RollupDirectory;
-import io.heliograph.storage.rollup.RollupUpdater;
+import io.heliograph.storage.rollup.RollupView;
 import io.heliograph.storage.rollup.TenantPages;
 import io.heliograph.storage.search.SearchSnapshot;
 import io.heliograph.storage.search.TimeRange;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,7 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * The samples of a store's tenants. They are updated with its rollups. {@link #open} is
  * thread-safe.
  */
-public final class StoredSamples implements RollupUpdater {
+public final class StoredSamples extends PartitionUpdater {
 
   private final Path store;
   private final Path root;
@@ -33,7 +37,8 @@ public final class StoredSamples implements RollupUpdater {
    * @param store the store's directory
    * @param sampleRows see {@link io.heliograph.storage.engine.stripe.PageStoreConfig#sampleRows}
    */
-  public StoredSamples(Path store, long sampleRows, Sampler sampler) {
+  public StoredSamples(Path store, long sampleRows, Sampler sampler, InstantSource clock) {
+    super(List.of(), clock);
     this.store = store;
     this.root = RollupDirectory.beside(store, "-samples");
     this.leaves = new Leaves(sampler, sampleRows, new PendingSummaries<>());
@@ -77,6 +82,7 @@ public final class StoredSamples implements RollupUpdater {
 
   @Override
   public void retain(Set<String> names, Set<Path> partitions) throws IOException {
+    super.retain(names, partitions);
     leaves.pending().retain(partitions);
     tenants.keySet().retainAll(names);
     if (Files.isDirectory(root)) {
@@ -90,7 +96,28 @@ public final class StoredSamples implements RollupUpdater {
 
   @Override
   public boolean update(TenantPages pages) throws IOException {
-    return load(pages.tenant()).update(pages.partitions());
+    TenantSample sample = load(pages.tenant());
+    if (sample.hasUnreadable()) {
+      deleteStale(pages, Set.of());
+    }
+    boolean hasMore = super.update(pages);
+    return sample.merge() || hasMore || sample.hasUnreadable();
+  }
+
+  @Override
+  protected List<RollupView<?>> views(TenantPages pages) {
+    return List.of();
+  }
+
+  @Override
+  protected void deleteStale(TenantPages pages, Set<Path> changed) throws IOException {
+    load(pages.tenant()).deleteStale(pages.partitions(), changed).forEach(this::invalidate);
+  }
+
+  @Override
+  protected boolean extend(TenantPages pages, List<PartitionPages> behind) throws IOException {
+    return !behind.isEmpty()
+        && load(pages.tenant()).addLeaves(pages.partitions(), behind, this::finish);
   }
 
   /** After a restart, a query can arrive before the tenant's first update. */
@@ -106,8 +133,4 @@ public final class StoredSamples implements RollupUpdater {
           }
         });
   }
-
-  /** Nothing is kept only in memory, except selections that the pages can supply again. */
-  @Override
-  public void save() {}
 }
