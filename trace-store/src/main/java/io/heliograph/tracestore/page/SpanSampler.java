@@ -20,6 +20,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /** Samples spans by trace, and favours failed, slow, large and unusual traces. Stateless. */
 public final class SpanSampler implements Sampler {
@@ -29,6 +30,12 @@ public final class SpanSampler implements Sampler {
   private static final double FAILURE_SHARE = 1;
   private static final double DURATION_SHARE = 0.4;
   private static final double RARITY_SHARE = 0.4;
+
+  /**
+   * Failed requests have a share of their own, because a quarter of all traces can have some failed
+   * span. If a tenth of the roots fail, each gets the factor 30. In an outage, each gets 3.
+   */
+  private static final double FAILED_ROOT_SHARE = 3;
 
   /** A larger trace gets a boost even if it fills its page, where shares cannot favour it. */
   private static final double LARGE_SPANS = 64;
@@ -91,9 +98,11 @@ public final class SpanSampler implements Sampler {
     double[] failures = new double[sizes.length];
     double[] longest = new double[sizes.length];
     double[] rarity = new double[sizes.length];
+    boolean[] isFailed = new boolean[sizes.length];
     for (int trace = 0, row = 0; trace < sizes.length; trace++) {
       for (int end = row + sizes[trace]; row < end; row++) {
         failures[trace] += errors.contains(row) ? 1 : 0;
+        isFailed[trace] |= errors.contains(row) && page.isRoot(row);
         longest[trace] = Math.max(longest[trace], (double) durations[row]);
         rarity[trace] += 1.0 / serviceSpans[services[row]] + 1.0 / nameSpans[names[row]];
       }
@@ -102,9 +111,13 @@ public final class SpanSampler implements Sampler {
     importance.favour(FAILURE_SHARE, trace -> failures[trace] / Math.sqrt(sizes[trace]));
     importance.favour(DURATION_SHARE, trace -> longest[trace] / Math.sqrt(sizes[trace]));
     importance.favour(RARITY_SHARE, trace -> rarity[trace] / Math.sqrt(sizes[trace]));
+    double failedSpans =
+        IntStream.range(0, sizes.length).map(trace -> isFailed[trace] ? sizes[trace] : 0).sum();
     byte[] boosts = new byte[page.rowCount()];
     for (int trace = 0; trace < sizes.length; trace++) {
       importance.atLeast(trace, Math.min(LARGE_FACTOR_MAX, Math.sqrt(sizes[trace] / LARGE_SPANS)));
+      importance.atLeast(
+          trace, isFailed[trace] ? FAILED_ROOT_SHARE * page.rowCount() / failedSpans : 0);
       RowRange rows = traces.rows(trace);
       Arrays.fill(
           boosts, rows.from(), rows.to(), importance.boost(trace, Inclusion.TRACE_BOOST_MAX));
