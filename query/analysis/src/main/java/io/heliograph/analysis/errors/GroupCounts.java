@@ -37,7 +37,7 @@ record GroupCounts(
     FoundExceptions inRange = reads.sample(call, range, sources);
     Map<String, List<Occurrence>> occurrences =
         Occurrences.of(inRange.samples().values(), call.budget());
-    FoundExceptions history = reads.sightings(call, historyOf(range.startUnixNanos()));
+    FoundExceptions history = reads.sightings(call, historyOf(range.startUnixNanos()), range);
     List<Sighting> sightings =
         Stream.concat(inRange.sightings().stream(), history.sightings().stream()).toList();
     boolean isMixed =

@@ -27,7 +27,10 @@ public final class RollupPlan<H, T> {
   private final RangeSet<Long> cuts = TreeRangeSet.create();
   private final List<TimeSlice> estimated = new ArrayList<>();
 
-  /** Reads the widest usable slices that overlap a range and lie within the wanted times. */
+  /**
+   * Reads the widest usable slices that overlap a range and lie within the wanted times. The reader
+   * gets the newest first, as it gets partitions.
+   */
   RollupPlan(
       Rollup<H> rollup,
       Optional<PartitionReader> thinned,
@@ -45,7 +48,7 @@ public final class RollupPlan<H, T> {
       TimeRange range,
       RangeSet<Long> wanted,
       Function<TimeSlice, Optional<T>> reader) {
-    for (TimeSlice slice : level) {
+    for (TimeSlice slice : level.reversed()) {
       Range<Long> times = Range.closed(slice.firstUnixNanos(), slice.lastUnixNanos());
       if (!range.meets(slice.firstUnixNanos(), slice.lastUnixNanos())
           || !wanted.intersects(times)) {
@@ -84,7 +87,7 @@ public final class RollupPlan<H, T> {
   }
 
   public List<T> slices() {
-    return slices;
+    return slices.reversed();
   }
 
   /**
@@ -92,7 +95,7 @@ public final class RollupPlan<H, T> {
    * scanned instead, so the query must estimate from them and {@link #report} that.
    */
   public List<TimeSlice> estimated() {
-    return estimated;
+    return estimated.reversed();
   }
 
   /**

@@ -61,6 +61,12 @@ public record Fingerprint(
     return Hashing.farmHashFingerprint64().hashString(text, UTF_8).asLong();
   }
 
+  /** A query looks up the source of each batch of recordings, and the frames add little. */
+  @Override
+  public int hashCode() {
+    return id.hashCode();
+  }
+
   /** The group's IDs under the earlier versions of the rules, indexed by version. */
   public List<String> earlierIds() {
     return Stream.of(formerId, previousId).takeWhile(earlier -> !earlier.isEmpty()).toList();

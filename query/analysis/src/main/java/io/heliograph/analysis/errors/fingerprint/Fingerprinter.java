@@ -43,9 +43,16 @@ public final class Fingerprinter {
     static final Sites UNKNOWN = new Sites(CallSite.UNKNOWN, CallSite.UNKNOWN);
 
     static Sites of(StackTrace trace, String type, GroupingRules rules) {
+      CallSite site = CallSite.of(trace, type, rules);
+      boolean isSame =
+          trace.chain().stream()
+              .flatMap(thrown -> thrown.frames().stream())
+              .noneMatch(FrameNames::dependsOnVersion);
       return new Sites(
-          CallSite.of(trace, type, rules),
-          CallSite.of(trace, type, rules.inVersion(GroupingRules.PREVIOUS_VERSION)));
+          site,
+          isSame
+              ? site
+              : CallSite.of(trace, type, rules.inVersion(GroupingRules.PREVIOUS_VERSION)));
     }
   }
 

@@ -98,6 +98,11 @@ final class FrameNames {
 
   private FrameNames() {}
 
+  /** False if {@link #isGenerated} is the same in all versions of the rules. */
+  static boolean dependsOnVersion(Frame frame) {
+    return frame.function().contains("$$") || frame.function().startsWith("Container");
+  }
+
   /** Whether the frame is in generated code, which the application's author did not name. */
   static boolean isGenerated(Frame frame, GroupingRules rules) {
     String function = frame.function();

@@ -1,6 +1,9 @@
 package io.heliograph.analysis.errors.scan;
 
+import com.google.common.math.DoubleMath;
 import io.heliograph.storage.budget.SearchBudget;
+import java.math.RoundingMode;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,9 +17,14 @@ import java.util.TreeSet;
 final class ExceptionCollector {
 
   /** The size of all samples above which the capacity falls. It bounds the time of a query. */
-  private static final int TOTAL_MAX = 400_000;
+  static final int TOTAL_MAX = 400_000;
 
   private static final int CAPACITY_MIN = 100;
+
+  /**
+   * Allows for a sample that is smaller than expected, and so fits the capacity a level earlier.
+   */
+  private static final double CERTAIN_SHARE = 0.9;
 
   /** Estimated memory per source, with its message. */
   private static final int SIGHTING_BYTES = 1_000;
@@ -27,6 +35,7 @@ final class ExceptionCollector {
   private final SearchBudget budget;
   private final Map<GroupSource, Sighting> sightings = new HashMap<>();
   private final Map<String, GroupSampler> samplers = new HashMap<>();
+  private final Map<String, Integer> expectedLevels = new HashMap<>();
   private final TreeSet<String> warnings = new TreeSet<>();
   private int capacity = GroupSampler.EXCEPTIONS_MAX;
 
@@ -80,10 +89,35 @@ final class ExceptionCollector {
     }
   }
 
-  /** The level of a group's sample so far. It never falls. */
+  /**
+   * Raises the {@link #level}s to those that some numbers of exceptions will almost surely cause.
+   *
+   * @param counts by group, a lower bound of the exceptions that will be added
+   */
+  synchronized void expect(Map<String, Long> counts) {
+    long[] least =
+        counts.values().stream().mapToLong(count -> (long) (CERTAIN_SHARE * count)).toArray();
+    int limit = capacity;
+    while (limit / 2 >= CAPACITY_MIN && total(least, limit) > TOTAL_MAX) {
+      limit /= 2;
+    }
+    for (Map.Entry<String, Long> group : counts.entrySet()) {
+      double excess = CERTAIN_SHARE * group.getValue() / limit;
+      if (excess > 1) {
+        expectedLevels.merge(
+            group.getKey(), DoubleMath.log2(excess, RoundingMode.CEILING), Math::max);
+      }
+    }
+  }
+
+  private static long total(long[] counts, int capacity) {
+    return Arrays.stream(counts).map(count -> Math.min(count, capacity)).sum();
+  }
+
+  /** The level at which a group still needs recordings. It never falls. */
   synchronized int level(String groupId) {
     GroupSampler sampler = samplers.get(groupId);
-    return sampler == null ? 0 : sampler.level();
+    return Math.max(sampler == null ? 0 : sampler.level(), expectedLevels.getOrDefault(groupId, 0));
   }
 
   synchronized void warn(Iterable<String> more) {

@@ -87,12 +87,17 @@ public final class ExceptionReads {
 
   /** Finds the sightings of all sources in a range, and samples the recordings of some. */
   public FoundExceptions sample(Call call, TimeRange range, SourceFilter sources) {
-    return scanAll(call, range, Optional.of(sources));
+    return scanAll(call, range, Optional.of(sources), Optional.empty());
   }
 
   /** Finds the sightings of all sources in a range. Reads unsummarized pages for a limited time. */
   public FoundExceptions sightings(Call call, TimeRange range) {
-    return scanAll(call, range, Optional.empty());
+    return scanAll(call, range, Optional.empty(), Optional.empty());
+  }
+
+  /** The same, but it may omit the sightings in a range that {@link #sample} has read. */
+  public FoundExceptions sightings(Call call, TimeRange range, TimeRange known) {
+    return scanAll(call, range, Optional.empty(), Optional.of(known));
   }
 
   /** The stack trace of a sighting's last exception; empty if it has none. */
@@ -115,9 +120,10 @@ public final class ExceptionReads {
   }
 
   /* All shards must group alike, so earlier rules apply until the last one is upgraded. */
-  private FoundExceptions scanAll(Call call, TimeRange range, Optional<SourceFilter> sampled) {
+  private FoundExceptions scanAll(
+      Call call, TimeRange range, Optional<SourceFilter> sampled, Optional<TimeRange> known) {
     IntFunction<ExceptionScan.Request> request =
-        version -> new ExceptionScan.Request(range, sampled, rulesOf(call, version));
+        version -> new ExceptionScan.Request(range, sampled, rulesOf(call, version), known);
     FoundExceptions found =
         shards
             .allIfKnown(call, SCANS.get(CURRENT_VERSION), request.apply(CURRENT_VERSION))
@@ -159,7 +165,7 @@ public final class ExceptionReads {
         (store, reader) -> {
           GroupedVariants variants =
               new ExceptionScan(store, new Grouping(request.rules()), reader, budget, collector)
-                  .variants(request.range(), budget.timeLeft());
+                  .variants(request.range(), Optional.empty(), budget.timeLeft());
           search.search(store, reader.snapshot(), variants, budget);
         };
     collector.warn(readStore(SpanExceptions.INSTANCE, shard, call, read));

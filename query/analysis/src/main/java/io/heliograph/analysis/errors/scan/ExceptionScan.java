@@ -29,8 +29,13 @@ final class ExceptionScan {
   /**
    * @param sampled the sources whose recordings are wanted; empty for sightings alone
    * @param rules see {@link Grouping#rules}
+   * @param known a range whose sightings may be omitted, because the caller has them
    */
-  record Request(TimeRange range, Optional<SourceFilter> sampled, Optional<GroupingRules> rules) {}
+  record Request(
+      TimeRange range,
+      Optional<SourceFilter> sampled,
+      Optional<GroupingRules> rules,
+      Optional<TimeRange> known) {}
 
   private final ExceptionStore store;
   private final Grouping grouping;
@@ -53,7 +58,10 @@ final class ExceptionScan {
 
   void run(Request request) {
     GroupedVariants variants =
-        variants(request.range, request.sampled.isPresent() ? budget.timeLeft() : HISTORY_TIME);
+        variants(
+            request.range,
+            request.known,
+            request.sampled.isPresent() ? budget.timeLeft() : HISTORY_TIME);
     request.sampled.ifPresent(sources -> sample(request.range, sources, variants));
   }
 
@@ -62,12 +70,12 @@ final class ExceptionScan {
    *
    * @param timeLimit for reading pages
    */
-  GroupedVariants variants(TimeRange range, Duration timeLimit) {
+  GroupedVariants variants(TimeRange range, Optional<TimeRange> known, Duration timeLimit) {
     GroupedVariants variants =
         new GroupedVariants(store, reader.snapshot().scope(), grouping, budget, collector::add);
     TimeRange rowRange = store.rowRange(range);
     ParallelPageEvaluator<List<Grouping.Row>> pages =
-        scan(variants.addStored(reader, rowRange), rowRange);
+        scan(variants.addStored(reader, rowRange, known.map(store::rowRange)), rowRange);
     Duration stopAt = budget.timeLeft().minus(timeLimit);
     for (var rows = pages.next(); rows.isPresent(); rows = pages.next()) {
       rows.get().forEach(variants::add);

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Reads the variants of one store in a time range, and finds their groups. Confined to the reading
@@ -54,10 +55,23 @@ final class GroupedVariants {
     this.pending = kind.newSummary();
   }
 
-  /** Adds the stored hours that overlap a range of row times, and returns the rest to scan. */
-  RestOfPages addStored(RollupReader reader, TimeRange rowRange) {
+  /**
+   * Adds the stored hours that overlap a range of row times, and returns the rest to scan.
+   *
+   * @param skipped the row times within which slices need not be read
+   */
+  RestOfPages addStored(RollupReader reader, TimeRange rowRange, Optional<TimeRange> skipped) {
+    Function<TimeSlice, Optional<TimeSlice>> read =
+        slice ->
+            skipped
+                    .filter(times ->
+                        times.contains(slice.firstUnixNanos())
+                            && times.contains(slice.lastUnixNanos()))
+                    .isPresent()
+                ? Optional.of(slice)
+                : read(slice);
     try {
-      return reader.select(kind, rowRange, kind.pages(), this::read, this::read, _ -> {});
+      return reader.select(kind, rowRange, kind.pages(), read, read, _ -> {});
     } finally {
       groupPending();
     }

@@ -1,13 +1,20 @@
 package io.heliograph.analysis.errors.scan;
 
+import com.google.common.collect.Maps;
 import io.heliograph.storage.encoding.ByteInput;
+import io.heliograph.storage.estimate.SampledSum;
 import io.heliograph.storage.rollup.RestOfPages;
 import io.heliograph.storage.rollup.RollupReader;
 import io.heliograph.storage.rollup.TimeSlice;
 import io.heliograph.storage.search.TimeRange;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 
 /**
@@ -19,8 +26,14 @@ import java.util.function.LongFunction;
 record StoredRecordings(
     TimeRange range, LongFunction<Optional<GroupSource>> sources, ExceptionCollector collector) {
 
+  /** {@link #count} decodes one in 2^this of the stored recordings. */
+  private static final int COUNT_LEVELS = 4;
+
   /** Returns the pages and rows that are left to scan. */
   RestOfPages addAll(ExceptionStore store, RollupReader reader) {
+    if (reader.snapshot().storageTotals().rows() > ExceptionCollector.TOTAL_MAX) {
+      collector.expect(count(store, reader));
+    }
     return reader.select(
         new RecordingRollup(store),
         store.rowRange(range),
@@ -30,15 +43,63 @@ record StoredRecordings(
         this::add);
   }
 
+  /**
+   * Returns lower bounds for the numbers of exceptions by group, from the widest slices.
+   *
+   * <p>Without them, a collector learns only gradually that its samples must be sparse. Of a day
+   * with 2 million exceptions, it would read the first hours minute by minute, and then drop most.
+   */
+  private Map<String, Long> count(ExceptionStore store, RollupReader reader) {
+    Map<String, SampledSum> counts = new HashMap<>();
+    Function<TimeSlice, Optional<ByteInput>> ifWithin =
+        slice ->
+            isWithin(outline(slice).times())
+                ? details(slice)
+                : Optional.of(new ByteInput(new byte[0]));
+    var _ =
+        reader.select(
+            new RecordingRollup(store),
+            store.rowRange(range),
+            store.pages(),
+            ifWithin,
+            ifWithin,
+            details -> count(details, counts));
+    return Maps.transformValues(counts, sum -> (long) sum.estimate(0).lower());
+  }
+
+  private void count(ByteInput details, Map<String, SampledSum> counts) {
+    Set<Recording.Key> seen = new HashSet<>();
+    RecordingRollup.forEachVariant(
+        details,
+        (stored, encoded) -> {
+          int level = stored.level() + COUNT_LEVELS;
+          VariantSample.decodeRecordings(
+              encoded,
+              level,
+              recording ->
+                  sources
+                      .apply(stored.variantId())
+                      .filter(_ -> seen.add(recording.key()))
+                      .map(
+                          source -> counts.computeIfAbsent(source.groupId(), _ -> new SampledSum()))
+                      .ifPresent(sum -> sum.add(sum.units(), Math.scalb(1.0, level), 1)));
+        });
+  }
+
+  private static RecordingRollup.Outline outline(TimeSlice slice) {
+    return RecordingRollup.Outline.decode(slice.tables().getFirst().input());
+  }
+
+  private boolean isWithin(TimeRange times) {
+    return range.contains(times.startUnixNanos()) && range.contains(times.lastUnixNanos());
+  }
+
   private Optional<ByteInput> read(TimeSlice slice) {
-    RecordingRollup.Outline outline =
-        RecordingRollup.Outline.decode(slice.tables().getFirst().input());
-    long first = outline.times().startUnixNanos();
-    long last = outline.times().lastUnixNanos();
-    if (!range.meets(first, last)) {
+    RecordingRollup.Outline outline = outline(slice);
+    if (!range.meets(outline.times().startUnixNanos(), outline.times().lastUnixNanos())) {
       return Optional.of(new ByteInput(new byte[0]));
     }
-    boolean isWhole = range.contains(first) && range.contains(last);
+    boolean isWhole = isWithin(outline.times());
     return outline.sampled().stream().allMatch(levels -> hasEnough(levels, isWhole))
         ? details(slice)
         : Optional.empty();

@@ -7,6 +7,7 @@ import com.google.common.collect.Maps;
 import io.heliograph.analysis.errors.fingerprint.Fingerprint;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -37,6 +38,20 @@ class ExceptionCollectorTest {
     assertThat(sizes(whole).get("rare")).isEqualTo(List.of(0, 50));
     assertThat(frequent.getFirst()).isEqualTo(1);
     assertThat(frequent.getLast()).isCloseTo(FREQUENT_COUNT / 2, withPercentage(4));
+  }
+
+  @Test
+  void expectedCounts_giveTheFinalLevelsInAdvance() {
+    Map<String, Long> counts = new HashMap<>(Map.of("rare", 50L));
+    IntStream.range(0, FREQUENT_GROUPS)
+        .forEach(group -> counts.put(Integer.toString(group), (long) FREQUENT_COUNT));
+    ExceptionCollector collector = new ExceptionCollector(budget);
+
+    collector.expect(counts);
+
+    collect(0, 1)
+        .samples()
+        .forEach((id, sample) -> assertThat(collector.level(id)).as(id).isEqualTo(sample.level()));
   }
 
   /** Collects one of several equal parts of all recordings. */
