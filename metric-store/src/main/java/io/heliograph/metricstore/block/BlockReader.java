@@ -1,6 +1,7 @@
 package io.heliograph.metricstore.block;
 
 import io.heliograph.metricstore.block.BlockLayout.Section;
+import io.heliograph.metricstore.codec.VectorDecoder;
 import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.Checksum;
 import io.heliograph.storage.encoding.Decoding;
@@ -228,6 +229,15 @@ public final class BlockReader {
       exemplarRows = loaded.seriesRows();
     }
     return loaded;
+  }
+
+  /** Decodes less than {@link #exemplarIndex}, and keeps nothing in memory. */
+  ExemplarIndex.Places exemplarPlaces() {
+    return summary.exemplarCount() == 0
+        ? new ExemplarIndex.Places(new long[0], new int[0])
+        : decode(
+            ends.offset(Section.EXEMPLARS),
+            () -> ExemplarIndex.Places.decode(new VectorDecoder(), section(Section.EXEMPLARS)));
   }
 
   /** False if a series' row is known to have no exemplars. */

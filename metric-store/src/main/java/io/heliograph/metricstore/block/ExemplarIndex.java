@@ -21,15 +21,26 @@ public final class ExemplarIndex {
   private final long[] traceLows;
   private final int[] byTrace;
 
+  /** The first columns of an index: the offsets of its pages, and the row of each exemplar. */
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  record Places(long[] pageOffsets, int[] rows) {
+    static Places decode(VectorDecoder decoder, ByteInput in) {
+      return new Places(
+          VectorColumns.decode(decoder, in, in.size()),
+          VectorColumns.decodeInts(decoder, in, in.size()));
+    }
+  }
+
   /**
    * @param withTraces whether to load trace IDs and exemplar timestamps, which account for half of
    *     the memory
    */
   ExemplarIndex(ByteInput in, boolean withTraces) {
     VectorDecoder decoder = new VectorDecoder();
-    pageOffsets = VectorColumns.decode(decoder, in, in.size());
-    int count = in.size();
-    rows = VectorColumns.decodeInts(decoder, in, count);
+    Places places = Places.decode(decoder, in);
+    pageOffsets = places.pageOffsets;
+    rows = places.rows;
+    int count = rows.length;
     pointTimes = VectorColumns.decode(decoder, in, count);
     long[] ownTimes = VectorColumns.decode(decoder, in, count);
     pages = VectorColumns.decodeInts(decoder, in, count);

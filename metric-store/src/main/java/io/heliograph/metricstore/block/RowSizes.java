@@ -31,13 +31,10 @@ public final class RowSizes {
   public static double[] of(PointScan scan) {
     BlockReader block = scan.block();
     long pagesEnd = block.summary().sizeBytes() - block.sectionBytes();
-    int exemplars = block.summary().exemplarCount();
-    long[] exemplarPages = exemplars == 0 ? new long[0] : block.exemplarIndex().pageOffsets;
-    RowSizes rows = new RowSizes(scan.index(), exemplarPages, pagesEnd);
+    ExemplarIndex.Places exemplars = block.exemplarPlaces();
+    RowSizes rows = new RowSizes(scan.index(), exemplars.pageOffsets(), pagesEnd);
     rows.addChunks();
-    if (exemplars > 0) {
-      rows.addExemplars(block.exemplarIndex(), exemplars);
-    }
+    rows.addExemplars(exemplars);
     double[] sizes = rows.sizes;
     double unit = pagesEnd / Arrays.stream(sizes).sum();
     Arrays.setAll(sizes, row -> unit * sizes[row] + (double) block.sectionBytes() / sizes.length);
@@ -58,10 +55,10 @@ public final class RowSizes {
     }
   }
 
-  private void addExemplars(ExemplarIndex exemplars, int count) {
-    long bytes = LongStream.of(exemplars.pageOffsets).map(page -> frameEnd(page) - page).sum();
-    for (int exemplar = 0; exemplar < count; exemplar++) {
-      sizes[exemplars.row(exemplar)] += (double) bytes / count;
+  private void addExemplars(ExemplarIndex.Places exemplars) {
+    long bytes = LongStream.of(exemplars.pageOffsets()).map(page -> frameEnd(page) - page).sum();
+    for (int row : exemplars.rows()) {
+      sizes[row] += (double) bytes / exemplars.rows().length;
     }
   }
 

@@ -11,6 +11,7 @@ import io.heliograph.api.v1.TenantUsage;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
+import io.heliograph.query.call.ParallelParts;
 import io.heliograph.query.call.QueryRateLimiter;
 import io.heliograph.query.records.Logs;
 import io.heliograph.query.shard.Shards;
@@ -56,10 +57,17 @@ public final class UsageReports {
         new StoredUsage(ApiErrors.limit("limit", request.getLimit(), DEFAULT_ENTRIES, MAX_ENTRIES));
     String tenant = call.tenant();
     SearchBudget budget = call.budget();
-    ShardUsage.InRange usage = ShardUsage.inRange(shards, call, range);
     SpanChoice allSpans = SpanChoice.of(Optional.empty(), Optional.empty());
-    stored.addTraces(usage.traces(), orNone(() -> operations(call, allSpans, range)));
-    stored.addLogs(usage.logs(), orNone(() -> new Logs(shards).allPatterns(call, range)));
+    ShardUsage.InRange usage =
+        ParallelParts.both(
+            budget,
+            () -> ShardUsage.inRange(shards, call, range),
+            () -> orNone(() -> new Logs(shards).allPatterns(call, range)),
+            (found, patterns) -> {
+              stored.addTraces(found.traces(), orNone(() -> operations(call, allSpans, range)));
+              stored.addLogs(found.logs(), patterns);
+              return found;
+            });
     stored.add(usage.metrics());
     return stored
         .finish()

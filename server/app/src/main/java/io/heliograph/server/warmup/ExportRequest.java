@@ -4,6 +4,7 @@ import io.heliograph.wire.OtlpTag;
 import io.heliograph.wire.OtlpTag.AnyValue;
 import io.heliograph.wire.WireWriter;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.function.IntConsumer;
 
 /** Writes an OTLP export request of a synthetic fleet of pods. Confined to one thread. */
@@ -90,14 +91,20 @@ final class ExportRequest {
   }
 
   /** Writes the attributes of an exception. */
-  void exception(int tag, int kind) {
-    String type = "shop.Step" + kind + "Exception";
+  void exception(int tag, SplittableRandom random) {
+    // A stack trace is parsed only once, so the parser needs many different ones.
+    int kind = random.nextInt(1 + random.nextInt(600));
+    String type = "shop.Step" + kind % 6 + "Exception";
+    StringBuilder stack = new StringBuilder(type + ": failed");
+    for (int frame = 0; frame < 10; frame++) {
+      stack.append("\n\tat shop.Cart%d.add%d(Cart.java:12)".formatted(frame, kind));
+    }
     attribute(tag, "exception.type", type);
     attribute(tag, "exception.message", "step " + kind + " failed");
     attribute(
         tag,
         "exception.stacktrace",
-        type + ": failed\n\tat shop.Cart.add(Cart.java:12)\n\tat shop.Main.run(Main.java:34)");
+        stack + "\n\tat java.base/java.lang.Thread.run(Thread.java:34)");
   }
 
   private WireWriter beginValue(int tag, String key) {

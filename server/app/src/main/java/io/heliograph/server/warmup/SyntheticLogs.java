@@ -120,7 +120,7 @@ final class SyntheticLogs {
       request.attribute(tag, "cached", random.nextBoolean());
     }
     if (level == ERROR && random.nextInt(4) == 0) {
-      request.exception(tag, random.nextInt(6));
+      request.exception(tag, random);
     }
   }
 }

@@ -149,7 +149,7 @@ final class SyntheticSpans {
     out.begin(Span.EVENTS)
         .fixed64(OtlpTag.Event.TIME_UNIX_NANO, call.time().endUnixNanos())
         .string(OtlpTag.Event.NAME, "exception");
-    request.exception(OtlpTag.Event.ATTRIBUTES, random.nextInt(6));
+    request.exception(OtlpTag.Event.ATTRIBUTES, random);
     out.end();
     out.begin(Span.STATUS).varint(OtlpTag.Status.CODE, STATUS_ERROR).end();
   }

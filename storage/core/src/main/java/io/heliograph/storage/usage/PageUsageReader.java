@@ -31,13 +31,13 @@ import java.util.function.Consumer;
 public final class PageUsageReader {
 
   /** Keeps the query under a second, and a 10% share accurate to a few per cent of its value. */
-  public static final int SAMPLED_PAGES = 400;
+  public static final int SAMPLED_PAGES = 200;
 
   /** The maximum number of evicted pages in the sample, because each needs a request. */
   private static final int SAMPLED_EVICTED_PAGES = 16;
 
-  /** Pages are measured until they have this many rows or decoded bytes. */
-  private static final int MEASURED_ROWS = 200_000;
+  /** Pages are measured up to this many rows, which allow for one of each cluster, or bytes. */
+  private static final int MEASURED_ROWS = 75_000;
 
   private static final long MEASURED_RAW_BYTES = 64L << 20;
 
@@ -154,7 +154,9 @@ public final class PageUsageReader {
   }
 
   private RowCounts tally(ScannedPage scanned, PageReader page) {
-    return naming.tally(page, range, range.covers(scanned.summary()));
+    boolean isWhole = range.covers(scanned.summary());
+    RowCounts indexed = isWhole ? scanned.tally() : RowCounts.NONE;
+    return indexed.rowCount() > 0 ? indexed : naming.tally(page, range, isWhole);
   }
 
   private void sample(ScannedPage scanned) {
