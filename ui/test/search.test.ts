@@ -116,7 +116,7 @@ describe.skipIf(!hasChromium)("search and services", () => {
     await query().fill("{ kind = server } | rate() by (name)");
     await page.keyboard.press("Escape");
     await page.keyboard.press("Enter");
-    await page.getByRole("region", { name: "Series" }).getByText("name=NewOrderSingle").waitFor();
+    await page.getByRole("region", { name: "Series" }).getByText("NewOrderSingle").waitFor();
   });
 
   test("spans are grouped by any attribute, a group is explained, filtered for and out", async () => {

@@ -101,8 +101,8 @@ export async function getExampleTraces(
 function readTraces(json: GetChangesResponseJson) {
   return {
     slowest: (json.slowestTraces ?? []).map(readSummary),
- slowestTitle: json.slowestTracesSampled ? "Slowest traces of a sample" : "Slowest traces",
- failed: (json.failedTraces ?? []).map(readSummary),
+    slowestTitle: json.slowestTracesSampled ? "Slowest traces of a sample" : "Slowest traces",
+    failed: (json.failedTraces ?? []).map(readSummary),
   };
 }
 

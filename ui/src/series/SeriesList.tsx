@@ -19,6 +19,8 @@ const COLUMNS: readonly (readonly [Column, string])[] = [
   ["max", "Max"],
 ];
 
+const EXACT_DIGITS = 9;
+
 interface SeriesListProps {
   readonly set: SeriesSet;
   readonly names: readonly string[];
@@ -50,6 +52,8 @@ export function SeriesList({ set, names, units, choice }: SeriesListProps) {
       column,
       isAscending: before.column === column ? !before.isAscending : column === "name",
     }));
+  // Exact percentiles are asked for to see their last digits.
+  const precision = set.frame.percentileError === 0 ? EXACT_DIGITS : undefined;
   const Arrow = order.isAscending ? ChevronUp : ChevronDown;
   const head = (column: Column | "name", name: string) => (
     <button
@@ -109,7 +113,7 @@ export function SeriesList({ set, names, units, choice }: SeriesListProps) {
                   <Figure
                     value={set[column][index]}
                     interval={intervalOf(set, index, column)}
-                    format={(value) => formatQuantity(value, units[index])}
+                    format={(value) => formatQuantity(value, units[index], precision)}
                     isCount={false}
                   />
                 </span>

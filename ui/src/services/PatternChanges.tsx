@@ -25,8 +25,8 @@ export function patternsTitle(changes: Changes | undefined): string {
 /** New or more frequent log patterns. Each links to its records. */
 export function PatternChanges({ patterns, service, shared }: PatternChangesProps) {
   const { formatShort, ifComplete } = useFigures();
- // A sample of the baseline can lack a pattern that was rare.
- const absent = useCoverage().isEstimate ? "new or rare" : "new";
+  // A sample of the baseline can lack a pattern that was rare.
+  const absent = useCoverage().isEstimate ? "new or rare" : "new";
   if (patterns.length === 0) {
     return (
       <p className="text3">
@@ -54,7 +54,8 @@ export function PatternChanges({ patterns, service, shared }: PatternChangesProp
                 one.countBefore === undefined
                   ? ""
                   : one.countBefore === 0
-                    ? absent : `×${(one.count / one.countBefore).toFixed(one.count / one.countBefore < 10 ? 1 : 0)}`,
+                    ? absent
+                    : `×${(one.count / one.countBefore).toFixed(one.count / one.countBefore < 10 ? 1 : 0)}`,
               )}
             </span>
           </Link>

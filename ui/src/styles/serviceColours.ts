@@ -85,19 +85,6 @@ export function coloursOf(
 
 const SERVICE_KEYS = ["service", "service_name", "service.name", "resource.service.name", "job"];
 
-/**
- * The palette index of a series: its service's if the series differ only by service, else its own.
- *
- * @param labels without the metric's name
- */
-export function seriesPlace(
-  labels: readonly { readonly key: string; readonly text: string }[],
-  place: number,
-): number {
-  const service = labels.length === 1 ? serviceOf({ [labels[0].key]: labels[0].text }) : undefined;
-  return service === undefined ? place : colourPlace(service);
-}
-
 /** The service that a series belongs to. A job name may be prefixed with the service's namespace. */
 export function serviceOf(labels: Readonly<Record<string, string>>): string | undefined {
   return SERVICE_KEYS.map((key) => labels[key])

@@ -1,8 +1,6 @@
-import { countInterval, intervalAt, type Interval } from "../api/intervals";
-import type { SpanSeries } from "../api/spanSeries";
+import { countInterval, type Interval } from "../api/intervals";
 import { drawInterval } from "../styles/canvas";
 import type { Palette } from "../styles/palette";
-import { seriesPlace } from "../styles/serviceColours";
 import type { UnixNanos } from "../time/units";
 import { bucketStart, type Heat } from "./heat";
 import type { PlotScale } from "./plotScale";
@@ -182,10 +180,9 @@ function band(
   colour: string,
   [left, right]: readonly number[],
   interval: Interval | undefined,
-  factor = 1,
 ): void {
   if (interval?.every(Number.isFinite)) {
-    const [bottom, top] = interval.map((value) => scale.y(value * factor));
+    const [bottom, top] = interval.map((value) => scale.y(value));
     drawInterval(context, colour, left, right - left, top, bottom);
   }
 }
@@ -331,31 +328,4 @@ export function drawMarkers(
     context.lineTo(x, scale.bottom - 6);
     context.fill();
   }
-}
-
-/** Draws series in the service colours. A sample's timestamp is the end of its step. */
-export function drawSeries(
-  context: CanvasRenderingContext2D,
-  series: readonly SpanSeries[],
-  factor: number,
-  scale: PlotScale,
-  palette: Palette,
-  stepNanos: number,
-): void {
-  context.lineWidth = 1.5;
-  context.lineJoin = "round";
-  const halfStep =
-    ((scale.right - scale.left) * stepNanos) / Number(scale.range.end - scale.range.start) / 2;
-  series.forEach(({ labels, times, values, confidence }, index) => {
-    const colour = palette.services[seriesPlace(labels, index) % palette.services.length];
-    times.forEach((time, k) => {
-      const interval = intervalAt(confidence, k);
-      const edges = [scale.x(time) - halfStep, scale.x(time) + halfStep];
-      band(context, scale, colour, edges, interval, factor);
-    });
-    context.strokeStyle = colour;
-    context.beginPath();
-    times.forEach((time, k) => context.lineTo(scale.x(time), scale.y(values[k] * factor)));
-    context.stroke();
-  });
 }

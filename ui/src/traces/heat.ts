@@ -1,4 +1,5 @@
 import { intervalAt, marginOf, type Interval, type Tally } from "../api/intervals";
+import type { TimeGrid } from "../api/queried";
 import type { SpanSeries, SpanSeriesResult } from "../api/spanSeries";
 import { hasIntervals, tokensOf } from "../query/traceqlTokens";
 import type { ResolvedRange } from "../time/range";
@@ -34,6 +35,17 @@ export function wholeSteps(range: ResolvedRange): ResolvedRange {
   return {
     start: unixNanos((range.start / step) * step),
     end: unixNanos(((range.end + step - 1n) / step) * step),
+  };
+}
+
+/** The ends of those steps. */
+export function heatGrid(range: ResolvedRange): TimeGrid {
+  const { start, end } = wholeSteps(range);
+  const stepNanos = heatStep(range);
+  return {
+    start: unixNanos(start + BigInt(stepNanos)),
+    stepNanos,
+    steps: Math.max(1, Number(end - start) / stepNanos),
   };
 }
 

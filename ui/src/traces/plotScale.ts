@@ -18,7 +18,7 @@ export interface Values {
   readonly low: number;
   readonly high: number;
   readonly axis: ValueAxis;
-  readonly unit: "duration" | "rate" | "share" | "number";
+  readonly unit: "duration" | "rate" | "share";
 }
 
 interface Mark<T> {
@@ -115,5 +115,4 @@ const LABELS: Readonly<Record<Values["unit"], (value: number) => string>> = {
   duration: (value) => formatDuration(value).replace(/\.0+(?= )/, ""),
   rate: (value) => `${numberLabel(value)}/s`,
   share: (value) => `${Number((100 * value).toPrecision(3))} %`,
-  number: numberLabel,
 };

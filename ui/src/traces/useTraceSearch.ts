@@ -1,5 +1,6 @@
 import { keepPreviousData, useInfiniteQuery, useQuery } from "@tanstack/react-query";
 import { coverageOfResult, report, tracked } from "../api/completeness";
+import { querySpanMetrics } from "../api/spanMetrics";
 import { querySpanSeries } from "../api/spanSeries";
 import { searchTraces, type TraceOrder } from "../api/traces";
 import { ESTIMATED } from "../app/queries";
@@ -10,7 +11,7 @@ import { spanset } from "../query/traceql";
 import { deploysOf, VERSIONS_QUERY } from "./deploys";
 import type { ResolvedRange } from "../time/range";
 import { unixNanos, type UnixNanos } from "../time/units";
-import { Heat, heatQuery, heatStep } from "./heat";
+import { Heat, heatGrid, heatQuery, heatStep } from "./heat";
 import type { ListRequest, Spans } from "./traceView";
 
 const PAGE_SIZE = 200;
@@ -74,9 +75,10 @@ export function useSpanSeries(query: string, enabled: boolean) {
   const { http, range, key } = useSession();
   return useQuery({
     queryKey: ["span series", query, ...key],
-    queryFn: ({ signal }) =>
-      querySpanSeries(http, { query, range, stepNanos: heatStep(range) }, signal),
+    queryFn: ({ signal }) => querySpanMetrics(http, query, heatGrid(range), signal),
     enabled,
+    // Typed arrays are not plain objects.
+    structuralSharing: false,
     meta: ESTIMATED,
     placeholderData: keepPreviousData,
   });
