@@ -87,8 +87,12 @@ final class Archived implements AutoCloseable {
   }
 
   static TraceStore openSpans(Path directory, RemoteObjects remote) {
+    PageStoreConfig pages = TraceStoreConfig.DEFAULT.pages();
+    return openSpans(directory, remote, pages.keeping(RETENTION, pages.maxTenants()));
+  }
+
+  static TraceStore openSpans(Path directory, RemoteObjects remote, PageStoreConfig pages) {
     TraceStoreConfig defaults = TraceStoreConfig.DEFAULT;
-    PageStoreConfig pages = defaults.pages().keeping(RETENTION, defaults.pages().maxTenants());
     TraceStoreConfig config =
         new TraceStoreConfig(defaults.quietTime(), defaults.pageSpans(), pages);
     return TraceStore.open(config, directory, environment().reading(remote));

@@ -24,7 +24,6 @@ import io.heliograph.query.detection.Detection;
 import io.heliograph.query.document.DocumentChanges;
 import io.heliograph.query.document.SecretCipher;
 import io.heliograph.query.usage.TenantAccounts;
-import io.heliograph.storage.LogEnds;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.stripe.PageStoreConfig;
 import io.heliograph.storage.remote.RemoteObjects;
@@ -78,7 +77,7 @@ final class ArchivedApi implements AutoCloseable {
                 new Estimator.Config(Duration.ofSeconds(1), Estimator.Config.SAMPLE_ROWS)),
             new QueryService.Stores(traces, logs, metrics, documents),
             new QueryService.ServerView(
-                new CaughtUp(),
+                unused(ReadWatermark.class),
                 unused(IngestFeed.class),
                 _ -> GetStatusResponse.getDefaultInstance(),
                 unused(DocumentChanges.class),
@@ -94,12 +93,7 @@ final class ArchivedApi implements AutoCloseable {
   }
 
   static TraceStore openSpans(Path directory, RemoteObjects remote) {
-    TraceStoreConfig defaults = TraceStoreConfig.DEFAULT;
-    return TraceStore.open(
-        new TraceStoreConfig(
-            defaults.quietTime(), defaults.pageSpans(), ofMinutes(defaults.pages())),
-        directory,
-        Archived.environment().reading(remote));
+    return Archived.openSpans(directory, remote, ofMinutes(TraceStoreConfig.DEFAULT.pages()));
   }
 
   static LogIndex openLogs(Path directory, RemoteObjects remote) {
@@ -124,55 +118,17 @@ final class ArchivedApi implements AutoCloseable {
         SAMPLE_ROWS);
   }
 
-  /** A part of the server that no measured query needs, except for an empty list of deploys. */
+  /** A part of the server that no measured query needs: there are no deploys, and no store lags. */
   private static <T> T unused(Class<T> type) {
     return Reflection.newProxy(
         type,
-        (_, method, _) -> {
-          if (method.getName().equals("deploys")) {
-            return List.of();
-          }
-          throw new UnsupportedOperationException(method.toString());
-        });
-  }
-
-  /** Nothing is ingested. */
-  private static final class CaughtUp implements ReadWatermark {
-
-    @Override
-    public LogEnds acknowledged() {
-      return new LogEnds(List.of());
-    }
-
-    @Override
-    public List<StoreProgress> stores() {
-      return List.of();
-    }
-
-    @Override
-    public ReadWatermark of(String store) {
-      return this;
-    }
-
-    @Override
-    public Map<String, String> behind() {
-      return Map.of();
-    }
-
-    @Override
-    public boolean awaitApplied(Duration timeout) {
-      return true;
-    }
-
-    @Override
-    public boolean awaitApplied(LogEnds ends, Duration timeout) {
-      return true;
-    }
-
-    @Override
-    public boolean flush(Duration timeout) {
-      return true;
-    }
+        (proxy, method, _) ->
+            switch (method.getName()) {
+              case "deploys" -> List.of();
+              case "behind" -> Map.of();
+              case "of" -> proxy;
+              default -> throw new UnsupportedOperationException(method.toString());
+            });
   }
 
   TraceStore traces() {
