@@ -14,6 +14,7 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -22,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A Java service of the lab. It has no telemetry code: system.py starts it with the Java agent. */
 final class Service {
@@ -71,11 +73,18 @@ final class Service {
 
   private void handle(HttpExchange exchange, String route, List<String> steps) throws IOException {
     int status = 200;
+    String customer = Objects.toString(exchange.getRequestHeaders().getFirst("customer"), "");
     try {
+      if (affects(customer, "share_errors")) {
+        throw new IOException("no contract");
+      }
+      if (affects(customer, "share_slow")) {
+        sleep(1_000);
+      }
       for (String step : steps) {
         String[] words = step.split(" ", 3);
         switch (words[0]) {
-          case "call" -> call(words[1], words[2]);
+          case "call" -> call(words[1], words[2], customer);
           case "sql" -> sql(words[1], words[2]);
           case "publish" -> channel.basicPublish("", words[1], null, new byte[64]);
           case "spool" ->
@@ -94,7 +103,7 @@ final class Service {
     }
   }
 
-  private void call(String host, String route) throws IOException {
+  private void call(String host, String route, String customer) throws IOException {
     boolean isStorm = has("retry_storm");
     for (int remaining = isStorm ? 7 : 0; ; remaining--) {
       URI uri = URI.create("http://" + host + ":" + port(host) + route);
@@ -102,6 +111,7 @@ final class Service {
       request.setConnectTimeout(3_000);
       request.setReadTimeout(isStorm ? 2 : 3_000);
       request.setRequestProperty("authorization", has("expired_credential") ? "expired" : "valid");
+      request.setRequestProperty("customer", customer);
       try {
         request.getInputStream().close();
         return;
@@ -152,6 +162,10 @@ final class Service {
 
   private boolean has(String fault) {
     return Files.exists(home.resolve(fault));
+  }
+
+  private boolean affects(String customer, String fault) {
+    return Stream.of(customer.split(" ")).anyMatch(value -> has(fault + "-" + value));
   }
 
   private static void sleep(long millis) {

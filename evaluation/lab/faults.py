@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from functools import partial
 
 from system import System
-from topology import CACHE, DATABASES, PROVIDERS, SERVICES, TABLES
+from topology import CACHE, CUSTOMERS, DATABASES, PROVIDERS, SERVICES, TABLES
 
 
 @dataclass(frozen=True)
@@ -21,6 +21,8 @@ class Change:
     apply: Callable[[System], AbstractContextManager[None]]
     is_noticeable: bool = True
     """Whether users would notice: errors, a much higher latency, or messages that wait."""
+    shared_value: str = ""
+    """The attribute value that the affected requests share, if only some are affected."""
 
 
 @contextmanager
@@ -287,6 +289,31 @@ def choose_faults(rng: random.Random) -> list[Change]:
                 partial(both, first=first, second=second),
             )
         )
+    rng.shuffle(faults)
+    return faults
+
+
+def choose_small_shares(rng: random.Random) -> list[Change]:
+    """For each share from 2 to 10 %, one value whose requests fail and one whose are slow."""
+    faults = []
+    for kind, effect in [("share_errors", "fail"), ("share_slow", "take 1 s longer")]:
+        for percent in [2, 3, 4, 5, 6, 8, 10]:
+            key, shares = rng.choice(list(CUSTOMERS.items()))
+            value = next(value for value, share in shares.items() if share == percent)
+            # The other provider is behind a cache, so its share would be another.
+            target = rng.choice([*SERVERS, "api.customs.test"])
+            fault = f"{kind}-{value}"
+            faults.append(
+                Change(
+                    kind,
+                    target,
+                    f"In {target}, the {percent} % of requests with {key} = {value} {effect}",
+                    partial(provider_fault, host=target, fault=fault)
+                    if target in PROVIDERS
+                    else partial(switch, name=target, fault=fault),
+                    shared_value=value,
+                )
+            )
     rng.shuffle(faults)
     return faults
 

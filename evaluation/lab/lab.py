@@ -15,10 +15,9 @@ from functools import partial
 from glob import glob
 from pathlib import Path
 
-from faults import Change, choose_controls, choose_faults
+from faults import Change, choose_controls, choose_faults, choose_small_shares
 from system import SOURCES, System, start_broker, stop_all
 
-COPIES = ["a", "b", "c"]
 COLUMNS = [
     "id",
     "kind",
@@ -31,6 +30,7 @@ COLUMNS = [
     "label_source",
     "description",
     "noticeable",
+    "shared_value",
 ]
 
 
@@ -91,6 +91,7 @@ def record(system: System, changes: list[Change], seconds: int, pause: int) -> N
                     "injected",
                     change.description,
                     str(change.is_noticeable).lower(),
+                    change.shared_value,
                 ]
             )
             print(
@@ -112,6 +113,9 @@ def main() -> None:
     parser.add_argument(
         "--smoke", action="store_true", help="run each kind of fault once, for a few seconds"
     )
+    parser.add_argument(
+        "--small-shares", action="store_true", help="inject faults into 2 to 10 %% of the requests"
+    )
     options = parser.parse_args()
     output, tools = options.output.resolve(), options.tools.resolve()
     if output.exists():
@@ -123,19 +127,23 @@ def main() -> None:
     install(tools)
 
     rng = random.Random(options.seed)
-    faults = choose_faults(rng)
+    # A small share needs more requests to show: twice the load, for three times as long.
+    copies, load, seconds, pause, control_count = (
+        (["a", "b"], 2, 240, 32, 3) if options.small_shares else (["a", "b", "c"], 1, 75, 40, 7)
+    )
+    faults = choose_small_shares(rng) if options.small_shares else choose_faults(rng)
     if options.smoke:
         faults = list({fault.kind: fault for fault in faults}.values())
+        seconds, pause, control_count = 8, 4, 0
     schedules = [
-        ([] if options.smoke else choose_controls(rng)) + faults[i :: len(COPIES)]
-        for i in range(len(COPIES))
+        choose_controls(rng)[:control_count] + faults[i :: len(copies)] for i in range(len(copies))
     ]
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     try:
-        broker = start_broker(output / "broker", COPIES)
-        threads = ThreadPoolExecutor(len(COPIES))
-        systems = list(threads.map(lambda copy: System(output / copy, tools, broker), COPIES))
-        run = partial(record, seconds=8 if options.smoke else 75, pause=4 if options.smoke else 40)
+        broker = start_broker(output / "broker", copies)
+        threads = ThreadPoolExecutor(len(copies))
+        systems = list(threads.map(lambda copy: System(output / copy, tools, broker, load), copies))
+        run = partial(record, seconds=seconds, pause=pause)
         list(threads.map(run, systems, schedules))
     except BaseException:  # noqa: BLE001 - also an interrupt must stop the processes
         traceback.print_exc()

@@ -42,6 +42,11 @@ class Provider(Server):
             return 401
         if self.fault == "rate_limit" and random.random() < 0.6:
             return 429
+        fault, _, value = self.fault.partition("-")
+        if value in request.headers.get("customer", "").split():
+            if fault == "share_errors":
+                return 500
+            time.sleep(1)
         time.sleep(random.lognormvariate(0, 0.3) * (0.9 if self.fault == "slow_provider" else 0.03))
         return 200
 

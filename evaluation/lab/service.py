@@ -1,4 +1,4 @@
-"""A Python service of the lab. It has no telemetry code and runs under opentelemetry-instrument."""
+"""A Python service of the lab. It creates no spans and runs under opentelemetry-instrument."""
 
 # The linter runs without the service's libraries.
 # mypy: disable-error-code="import-not-found,import-untyped"
@@ -20,7 +20,8 @@ import pika
 import psycopg2
 import redis
 import requests
-from topology import BROKER, CACHE, ROWS, SERVICES
+from opentelemetry import trace
+from topology import BROKER, CACHE, CUSTOMERS, ROWS, SERVICES
 from werkzeug.serving import make_server
 
 NAME = os.environ["OTEL_SERVICE_NAME"]
@@ -43,6 +44,14 @@ def has(fault: str) -> bool:
     return (HOME / fault).exists()
 
 
+def customer() -> str:
+    return str(flask.request.headers.get("customer", "")) if flask.has_request_context() else ""
+
+
+def affects_customer(fault: str) -> bool:
+    return any(has(f"{fault}-{value}") for value in customer().split())
+
+
 def new_pool() -> queue.LifoQueue[Any]:
     pool: queue.LifoQueue[Any] = queue.LifoQueue()
     for _ in range(POOL_SIZE):
@@ -59,7 +68,8 @@ def call(host: str, route: str) -> None:
         try:
             token = "expired" if has("expired_credential") else "valid"
             url = f"http://{host}:{random.choice(PORTS[host])}{route}"
-            http.get(url, headers={"authorization": token}, timeout=timeout).raise_for_status()
+            headers = {"authorization": token, "customer": customer()}
+            http.get(url, headers=headers, timeout=timeout).raise_for_status()
             return
         except requests.RequestException:
             if not remaining:
@@ -119,7 +129,15 @@ STEPS: dict[str, Any] = {"call": call, "sql": sql, "cached": cached, "spool": sp
 
 
 def handle(route: str) -> int:
+    if NAME == "portal":
+        trace.get_current_span().set_attributes(
+            dict(zip(CUSTOMERS, customer().split(), strict=True))
+        )
     try:
+        if affects_customer("share_errors"):
+            raise LookupError("no contract")
+        if affects_customer("share_slow"):
+            time.sleep(1)
         if DEFECT == "exception" and random.random() < 0.4:
             raise KeyError("postal_code")
         for step in SERVICE.routes[route]:

@@ -15,18 +15,30 @@ from http.client import HTTPConnection, HTTPException
 from pathlib import Path
 
 from mocks import Provider, Recorder
-from topology import BROKER, CACHE, DATABASES, LOAD, PROVIDERS, QUEUES, ROWS, SERVICES, TABLES
+from topology import (
+    BROKER,
+    CACHE,
+    CUSTOMERS,
+    DATABASES,
+    LOAD,
+    PROVIDERS,
+    QUEUES,
+    ROWS,
+    SERVICES,
+    TABLES,
+)
 
 SOURCES = Path(__file__).parent
 Process = subprocess.Popen[bytes]
 processes: list[Process] = []
 ports_in_use: set[int] = set()
+PORTS = range(*map(int, os.environ.get("LAB_PORT_RANGE", "12000-30000").split("-")))
 
 
 def free_port() -> int:
     """A port below the ephemeral range, so that no client takes it while its server is down."""
     while True:
-        port = random.randrange(12_000, 30_000)
+        port = random.choice(PORTS)
         with suppress(OSError), socket.create_server(("127.0.0.1", port)):
             if port not in ports_in_use:
                 ports_in_use.add(port)
@@ -191,7 +203,7 @@ class Database:
 class System:
     """One copy of the system, with its own recording."""
 
-    def __init__(self, home: Path, tools: Path, broker_port: int) -> None:
+    def __init__(self, home: Path, tools: Path, broker_port: int, load: float) -> None:
         self.home, self.tools, self.work = home, tools, home / "work"
         self.work.mkdir(parents=True)
         self.recorder = Recorder(home / "recording.bin")
@@ -227,7 +239,8 @@ class System:
             for replica in range(service.replicas)
         }
         self.load_factor = 1.0
-        for entry in LOAD:
+        for name, route, rate in LOAD:
+            entry = (name, route, rate * load)
             threading.Thread(target=self.send_load, args=entry, daemon=True).start()
 
     def instance_home(self, name: str, replica: int) -> Path:
@@ -302,8 +315,13 @@ class System:
 
         def request() -> None:
             connection = HTTPConnection("127.0.0.1", self.ports[name][0], timeout=10)
+            values = [
+                random.choices(list(shares), list(shares.values()))[0]
+                for shares in CUSTOMERS.values()
+                if name == "portal"
+            ]
             with suppress(OSError, HTTPException):
-                connection.request("GET", route)
+                connection.request("GET", route, headers={"customer": " ".join(values)})
                 connection.getresponse().read()
             connection.close()
 

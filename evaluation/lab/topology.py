@@ -93,3 +93,17 @@ LOAD = [
     ("tracking", "/scans", 0.7),
 ]
 """Service, route and requests per second."""
+
+CUSTOMERS = {
+    "account.id": {
+        f"acct-{number:03}": percent
+        for number, percent in enumerate([2, 3, 4, 5, 6, 8, 10, *[1] * 62], 101)
+    },
+    "destination.country": dict(
+        zip("NZ PT IE AT SE NL FR DE US".split(), [2, 3, 4, 5, 6, 8, 10, 30, 32], strict=True)
+    ),
+}
+"""For each attribute, the percentage of the portal's requests with each value.
+
+The values travel in the header `customer`. Only the portal's server span records them.
+"""

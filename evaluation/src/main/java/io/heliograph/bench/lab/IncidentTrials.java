@@ -63,6 +63,10 @@ final class IncidentTrials {
       return incident.map(one -> opened(one) - trial.start + SCORING_SECONDS);
     }
 
+    boolean namesSharedValue() {
+      return incident.filter(one -> trial.fault.isNamedIn(one.getCause())).isPresent();
+    }
+
     boolean hasStrongCause(boolean isRight) {
       return incident
           .map(Incident::getRootCause)
@@ -95,11 +99,13 @@ final class IncidentTrials {
     Piece history = new Piece(original.start(), faults.getFirst().start() - LEAD_SECONDS);
     Recording recording = new LatencyDrift(drift, history.to).applyTo(original);
     for (Label fault : faults) {
+      long deadline =
+          fault.isSmallShare() ? fault.end() : fault.start() + DELAY_SECONDS_MAX - SCORING_SECONDS;
       long end =
           faults.stream()
               .mapToLong(Label::start)
               .filter(next -> next > fault.start())
-              .reduce(fault.start() + DELAY_SECONDS_MAX - SCORING_SECONDS, Math::min);
+              .reduce(deadline, Math::min);
       Tenant tenant =
           send(recording, List.of(history, new Piece(fault.start() - LEAD_SECONDS, end)));
       trials.add(new Trial(fault, tenant, tenant.end - (end - fault.start())));
@@ -165,7 +171,7 @@ final class IncidentTrials {
         "Incidents after 15 healthy minutes",
         figures(groups),
         List.of(
-            "Targets, of the faults that users would notice: 80 % get an incident within 2 minutes that shows the right cause with strong evidence, and at most 5 % a wrong one.",
+            "Targets, of the faults that users would notice: 80 % get an incident within 2 minutes that shows the right cause with strong evidence, and at most 5 % a wrong one. Of the faults in a small share of requests, 80 % get an incident that names the shared value.",
             "Added latency drift: a factor of " + drift + ".",
             "Each fault is replayed to a new tenant, after the healthy start of its recording. A delay includes the 10 s that the server waits for late spans.",
             "False incidents in %d healthy minutes that were replayed after the same history: %d%s."
@@ -185,7 +191,13 @@ final class IncidentTrials {
               .sorted()
               .toArray();
       figures.add(Figure.of("injected", group, all.size(), "faults"));
-      figures.add(Figure.of("incident within 2 minutes", group, found.length, "faults"));
+      boolean isSmallShare = all.stream().anyMatch(one -> one.trial.fault.isSmallShare());
+      String detected = isSmallShare ? "incident during the fault" : "incident within 2 minutes";
+      figures.add(Figure.of(detected, group, found.length, "faults"));
+      if (isSmallShare) {
+        double named = (double) all.stream().filter(Outcome::namesSharedValue).count();
+        figures.add(Figure.of("shared value named", group, named, "faults"));
+      }
       for (boolean isRight : List.of(true, false)) {
         figures.add(
             Figure.of(
@@ -196,7 +208,7 @@ final class IncidentTrials {
       }
       if (group.equals(NOTICEABLE) && found.length > 0) {
         double median = (double) found[found.length / 2];
-        figures.add(Figure.of("incident within 2 minutes", group + ": median delay", median, "s"));
+        figures.add(Figure.of(detected, group + ": median delay", median, "s"));
       }
     });
     return figures;

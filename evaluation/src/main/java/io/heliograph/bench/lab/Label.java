@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param acceptedCauses alternatives are separated by {@code ;} and simultaneous faults by {@code
  *     +}; empty for a healthy range
  * @param noticeable whether users would notice the fault; null if the file does not say
+ * @param sharedValue the attribute value of the affected requests; null or empty if all are
+ *     affected
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 record Label(
@@ -23,7 +25,18 @@ record Label(
     @JsonProperty(value = "baseline_start", required = true) long baselineStart,
     @JsonProperty(value = "baseline_end", required = true) long baselineEnd,
     @JsonProperty(value = "accepted_causes", required = true) String acceptedCauses,
-    @JsonProperty("noticeable") @Nullable Boolean noticeable) {
+    @JsonProperty("noticeable") @Nullable Boolean noticeable,
+    @JsonProperty("shared_value") @Nullable String sharedValue) {
+
+  boolean isSmallShare() {
+    return sharedValue != null && !sharedValue.isEmpty();
+  }
+
+  /** Whether a sentence of cause has the shared value, such as {@code account.id = "a7"}. */
+  boolean isNamedIn(String cause) {
+    return isSmallShare() && cause.contains(" = \"" + sharedValue + '"');
+  }
+
   boolean isNoticeable() {
     return noticeable == null || noticeable;
   }

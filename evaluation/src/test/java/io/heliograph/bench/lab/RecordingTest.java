@@ -26,7 +26,8 @@ class RecordingTest {
         .extracting(Recording.Request::signal)
         .containsExactly(Signal.LOGS);
     assertThat(recording.labels())
-        .containsExactly(new Label("a-01", "two_faults", 40, 115, 10, 39, "db+api;rates", true));
+        .containsExactly(
+            new Label("a-01", "two_faults", 40, 115, 10, 39, "db+api;rates", true, null));
   }
 
   @Test
