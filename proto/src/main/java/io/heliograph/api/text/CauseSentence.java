@@ -91,8 +91,20 @@ public record CauseSentence(String text, Optional<TimeRange> range) {
     }
     Suspect first = cause.getSuspects(0);
     return cause.getWeak()
-        ? "There is no clear root cause: weak evidence points to " + first.getService()
+        ? "There is no clear root cause: weak evidence points to "
+            + first.getService()
+            + lead(cause)
         : "The likely root cause is " + explained(first);
+  }
+
+  /** The attribute value that the affected spans of a weak suspect share; empty if none do. */
+  private static String lead(RootCause cause) {
+    return cause.getSuspectsList().stream()
+        .flatMap(suspect -> suspect.getDetailsList().stream())
+        .filter(detail -> detail.getKind() == Evidence.Kind.KIND_CONCENTRATION)
+        .findFirst()
+        .map(detail -> "; in " + detail.getService() + ", " + detail.getText())
+        .orElse("");
   }
 
   /** A suspect that a release stored has neither the change nor the name of a new version. */

@@ -65,6 +65,9 @@ final class CauseStory {
     String name = "handle";
     String version = "1.0";
 
+    /** An attribute of the server span, unless it is empty. */
+    String account = "";
+
     double selfFactor = 1;
 
     /** Applies to the calls that the service receives and makes. */
@@ -190,6 +193,9 @@ final class CauseStory {
   private boolean serve(Request request, ByteString parent) {
     Span.Builder span = start(request.name, SpanKind.SPAN_KIND_SERVER, parent);
     span.addAttributes(text("venue", request.venue));
+    if (!request.account.isEmpty()) {
+      span.addAttributes(text("account.id", request.account));
+    }
     request.logs.forEach(body -> log(request, span, body));
     for (String step : request.steps) {
       end(request, start(step, SpanKind.SPAN_KIND_INTERNAL, span.getSpanId()), true);

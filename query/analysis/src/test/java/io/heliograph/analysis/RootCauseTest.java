@@ -29,6 +29,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -174,6 +175,37 @@ class RootCauseTest {
     assertThat(culprit("risk", Kind.KIND_FAILURE).getEvidence())
         .contains("\"NoLimitException: refused by XLON\"")
         .endsWith("100 % of the affected spans have venue = \"XLON\", against 0 % of the others.");
+  }
+
+  /** Only the gateway records the account. One of its {@code accounts} has a fault in ledger. */
+  private void injectForOneAccount(int accounts, Consumer<CauseStory.Request> fault) {
+    AtomicInteger count = new AtomicInteger();
+    story.inject(
+        in(
+            "gateway",
+            gateway -> {
+              gateway.account = "a" + count.getAndIncrement() % accounts;
+              if (gateway.account.equals("a7")) {
+                fault.accept(gateway.calls.getFirst().calls.getLast());
+              }
+            }));
+  }
+
+  @Test
+  void valueThatOnlyTheFirstServiceRecords_locatesASlowDatabase() {
+    injectForOneAccount(8, ledger -> ledger.calls.getFirst().selfFactor = 500);
+
+    assertThat(culprit("postgresql", Kind.KIND_CALL_TIME).getChange())
+        .endsWith("mostly where account.id = \"a7\"");
+  }
+
+  @Test
+  void fewFailures_areWeakEvidence_butTheirSharedValueIsNamed() {
+    injectForOneAccount(32, ledger -> ledger.exception = "NoContractException");
+
+    assertThat(find().getSummary())
+        .startsWith("There is no clear root cause: weak evidence points to ")
+        .contains("100 % of the affected spans have account.id = \"a7\", against 0 %");
   }
 
   @Test

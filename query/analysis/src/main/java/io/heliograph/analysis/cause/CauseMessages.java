@@ -70,7 +70,7 @@ final class CauseMessages {
         .clues()
         .forEach(clue ->
             suspect.addDetails(clue.evidence().toBuilder().setStrength(rounded(clue.strength()))));
-    Optional<Concentration> concentration = account.ofSpans().filter(_ -> !isWeak).flatMap(locator);
+    Optional<Concentration> concentration = account.ofSpans().flatMap(locator);
     int spanClueIndex = account.ofSpans().map(account.clues()::indexOf).orElse(0);
     concentration.ifPresent(found -> suspect.addDetails(spanClueIndex + 1, found.evidence()));
     Optional<Concentration> leading =

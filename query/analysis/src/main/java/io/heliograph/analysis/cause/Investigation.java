@@ -1,7 +1,5 @@
 package io.heliograph.analysis.cause;
 
-import com.google.common.collect.Iterables;
-import com.google.common.collect.Sets;
 import io.heliograph.analysis.cause.evidence.Affected;
 import io.heliograph.analysis.cause.evidence.Clue;
 import io.heliograph.analysis.cause.evidence.Clues;
@@ -148,9 +146,7 @@ final class Investigation {
     Affected affected = clue.affected();
     return affected.others().isEmpty()
         ? Optional.empty()
-        : Concentration.of(
-            clue,
-            attributes(Sets.newHashSet(Iterables.concat(affected.spans(), affected.others()))));
+        : Concentration.of(clue, attributes(affected.withRequests()));
   }
 
   private Map<SpanKey, Set<Attribute>> attributes(Set<SpanKey> spans) {

@@ -1,5 +1,6 @@
 package io.heliograph.analysis.cause;
 
+import com.google.common.collect.Iterables;
 import io.heliograph.analysis.cause.Investigation.Findings;
 import io.heliograph.analysis.cause.evidence.Confidence;
 import io.heliograph.analysis.cause.evidence.Ranking.Ranked;
@@ -24,7 +25,9 @@ import io.heliograph.query.series.Metrics;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.query.spans.Traces;
 import io.heliograph.storage.TenantScope;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Runs root-cause analyses. Thread-safe. */
 public final class RootCauses {
@@ -125,16 +128,7 @@ public final class RootCauses {
     try (ParallelParts parts = new ParallelParts(call.budget()::fork)) {
       Investigation investigation = new Investigation(sources, call, parts, query);
       Findings findings = investigation.run();
-      List<Ranked> ranking = findings.ranking();
-      List<Suspect> suspects =
-          ranking.stream()
-              .limit(limit)
-              .map(ranked ->
-                  CauseMessages.suspect(
-                      ranked,
-                      Confidence.of(ranked, ranking.getFirst(), findings.shared().isPresent()),
-                      investigation::concentration))
-              .toList();
+      List<Suspect> suspects = suspects(investigation, findings, limit);
       QueryStatistics statistics = merged(changes.getStatistics(), parts.statistics(call.budget()));
       RootCause cause = CauseMessages.rootCause(query, findings, suspects);
       // The samplers report to the call, whose warnings are not in the statistics yet.
@@ -145,6 +139,29 @@ public final class RootCauses {
           .setStatistics(statistics)
           .build();
     }
+  }
+
+  /**
+   * Locating a change reads spans again, so it is done for strong evidence. But a few failures are
+   * always weak evidence, and the value that they share is then the only lead.
+   */
+  private static List<Suspect> suspects(Investigation investigation, Findings findings, int limit) {
+    List<Ranked> ranking = findings.ranking();
+    List<Suspect> suspects = new ArrayList<>();
+    for (Ranked ranked : Iterables.limit(ranking, limit)) {
+      double confidence = Confidence.of(ranked, ranking.getFirst(), findings.shared().isPresent());
+      boolean needsLead =
+          suspects.size() < DEFAULT_SUSPECTS && suspects.stream().allMatch(Suspect::getWeak);
+      suspects.add(
+          CauseMessages.suspect(
+              ranked,
+              confidence,
+              clue ->
+                  !Confidence.isWeak(confidence) || (needsLead && clue.affected().isSmallShare())
+                      ? investigation.concentration(clue)
+                      : Optional.empty()));
+    }
+    return suspects;
   }
 
   /** Marks a result that rests on partial data, also in its summary. */

@@ -5,6 +5,7 @@ import io.heliograph.api.v1.Evidence;
 import io.heliograph.tracestore.red.GraphNode;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /**
@@ -115,7 +116,7 @@ public record Clue(
         strength,
         explained,
         explanation.change(),
-        new Affected(affected.spans(), List.of()),
+        new Affected(affected.spans(), List.of(), Map.of()),
         addedSeconds);
   }
 

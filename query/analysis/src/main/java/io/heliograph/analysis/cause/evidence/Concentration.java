@@ -12,9 +12,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** The instance, host, version or other attribute value in which a change is concentrated. */
+/**
+ * The instance, host, version or other attribute value in which a change is concentrated.
+ *
+ * <p>The span that shows a change often lacks the value that explains it. If only the gateway
+ * records {@code account.id}, the failed calls of one account to a provider all look like the other
+ * calls. A span therefore also has the attributes of the requests that it is part of.
+ */
 public record Concentration(Attribute attribute, Evidence evidence) {
 
   /** These attributes report a failure; they do not locate it. */
@@ -23,6 +32,9 @@ public record Concentration(Attribute attribute, Evidence evidence) {
 
   /** The value must be this much more common among the affected spans than among the others. */
   private static final double SHARE_DIFFERENCE_MIN = 0.4;
+
+  /** Fewer spans often share a value by chance, such as the port of one connection. */
+  private static final int SPANS_MIN = 3;
 
   /** Many attributes of an instance split the spans in the same way. Users know these best. */
   private static final List<String> PREFERRED =
@@ -42,13 +54,38 @@ public record Concentration(Attribute attribute, Evidence evidence) {
           .thenComparing(candidate -> candidate.attribute.isResource());
 
   /**
-   * @param attributes the attributes of the clue's affected and other spans
+   * @param attributes the attributes of the clue's {@linkplain Affected#withRequests spans}
    */
   public static Optional<Concentration> of(Clue clue, Map<SpanKey, Set<Attribute>> attributes) {
     Affected affected = clue.affected();
+    Function<SpanKey, Set<Attribute>> own = span -> attributes.getOrDefault(span, Set.of());
+    // The resource of a caller does not describe the request.
+    Function<SpanKey, Set<Attribute>> inherited =
+        span ->
+            affected.requests().getOrDefault(span, List.of()).stream()
+                .flatMap(request -> own.apply(request).stream())
+                .filter(attribute -> !attribute.isResource())
+                .collect(Collectors.toSet());
+    return Stream.of(own, inherited)
+        .flatMap(source -> best(affected, source).stream())
+        .reduce((first, second) -> second.difference() > first.difference() ? second : first)
+        .map(best ->
+            new Concentration(
+                best.attribute,
+                clue.evidence().toBuilder()
+                    .setKind(Evidence.Kind.KIND_CONCENTRATION)
+                    .clearLogPattern()
+                    .clearMessage()
+                    .setText(text(best))
+                    .build()));
+  }
+
+  private static Optional<Candidate> best(
+      Affected affected, Function<SpanKey, Set<Attribute>> attributes) {
     Multiset<Attribute> inside = counts(affected.spans(), attributes);
     Multiset<Attribute> outside = counts(affected.others(), attributes);
     return inside.elementSet().stream()
+        .filter(attribute -> inside.count(attribute) >= SPANS_MIN)
         .filter(attribute -> !OUTCOME.matcher(attribute.key()).find())
         .map(attribute ->
             new Candidate(
@@ -59,16 +96,7 @@ public record Concentration(Attribute attribute, Evidence evidence) {
         .filter(candidate -> candidate.difference() >= SHARE_DIFFERENCE_MIN)
         .filter(
             candidate -> Clue.strength(candidate.shift.deviations(inside.elementSet().size())) > 0)
-        .max(ORDER)
-        .map(best ->
-            new Concentration(
-                best.attribute,
-                clue.evidence().toBuilder()
-                    .setKind(Evidence.Kind.KIND_CONCENTRATION)
-                    .clearLogPattern()
-                    .clearMessage()
-                    .setText(text(best))
-                    .build()));
+        .max(ORDER);
   }
 
   /** Adds the location to a short clause, unless that has it. The subject names a version. */
@@ -82,9 +110,9 @@ public record Concentration(Attribute attribute, Evidence evidence) {
   }
 
   private static Multiset<Attribute> counts(
-      List<SpanKey> spans, Map<SpanKey, Set<Attribute>> attributes) {
+      List<SpanKey> spans, Function<SpanKey, Set<Attribute>> attributes) {
     Multiset<Attribute> counts = HashMultiset.create();
-    spans.forEach(span -> counts.addAll(attributes.getOrDefault(span, Set.of())));
+    spans.forEach(span -> counts.addAll(attributes.apply(span)));
     return counts;
   }
 

@@ -45,6 +45,7 @@ final class SpanNode {
   private boolean isOverdue;
 
   private @Nullable SpanNode callee;
+  private @Nullable SpanNode parent;
 
   private SpanNode(TraceId trace, int traceNumber, SampledSpan span) {
     this.traceNumber = traceNumber;
@@ -72,6 +73,7 @@ final class SpanNode {
 
   private void adopt(SpanNode child) {
     children.add(child);
+    child.parent = this;
     int kind = child.type().kind();
     child.isEntry =
         kind == SpanParents.SERVER || kind == CONSUMER || !child.service().equals(service());
@@ -89,6 +91,19 @@ final class SpanNode {
 
   SpanKey key() {
     return new SpanKey(trace, span.id(), type().kind());
+  }
+
+  /** The nearest and the outermost span above this one that start a request; none for a root. */
+  List<SpanKey> enclosingRequests() {
+    List<SpanNode> entries = new ArrayList<>();
+    for (SpanNode above = parent; above != null; above = above.parent) {
+      if (above.isEntry) {
+        entries.add(above);
+      }
+    }
+    return entries.isEmpty()
+        ? List.of()
+        : List.of(entries.getFirst().key(), entries.getLast().key());
   }
 
   OperationName operation() {
