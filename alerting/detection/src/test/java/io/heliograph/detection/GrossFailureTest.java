@@ -59,6 +59,19 @@ class GrossFailureTest {
     assertThat(detector.incidents()).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({"1", "30"})
+  void lastingSlowdown_doesNotBecomeTheBaseline_untilItIsAccepted(int historyHours) {
+    traffic.feed(detector, historyHours * HOUR);
+
+    assertThat(buy(new Change(1, 0, 3), 60 * HOUR)).hasSize(1);
+    assertThat(detector.incidents().getFirst().worst().orElseThrow().isAnomalous()).isTrue();
+
+    detector.decide(new Decision.Expected(traffic.unixSeconds(), "shop"));
+    traffic.feed(detector, 7 * MINUTE);
+    assertThat(detector.incidents()).isEmpty();
+  }
+
   @Test
   void earlierDrift_movesNeitherTheStartNorTheFigure() {
     traffic.feed(detector, 10 * MINUTE);
@@ -284,7 +297,7 @@ class GrossFailureTest {
     traffic.feed(detector, 6 * MINUTE);
     assertThat(shop().alertsFromUnixSeconds()).isZero();
     assertThat(shop().trainingEndUnixSeconds()).isEqualTo(Traffic.MONDAY + 86_400);
-    assertThat(shop().smallestErrorShare()).isBetween(0.05, 0.06);
+    assertThat(shop().smallestErrorShare()).isBetween(0.015, 0.025);
     assertThat(shop().smallestSlowdown()).isBetween(2.4, 2.5);
 
     traffic.feed(detector, 24 * HOUR);

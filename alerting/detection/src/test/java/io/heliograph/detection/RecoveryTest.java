@@ -176,9 +176,9 @@ class RecoveryTest {
   @Test
   void serviceInTraining_joinsAnIncidentOfItsCallee_butOpensNoneForFewErrors() {
     traffic.with("batch", "run", 50).with("mail", "send", 50).calling("batch", "payment");
-    traffic.feed(detector, 10 * MINUTE);
-    traffic.change("batch", "run", new Change(1, 0.03, 1));
-    traffic.change("mail", "send", new Change(1, 0.03, 1));
+    traffic.feed(detector, 60 * MINUTE);
+    traffic.change("batch", "run", new Change(1, 0.012, 1));
+    traffic.change("mail", "send", new Change(1, 0.012, 1));
     assertThat(traffic.feed(detector, MINUTE)).isEmpty();
 
     payment(new Change(1, 0.2, 1), 30 * MINUTE);

@@ -89,6 +89,15 @@ class SignalsTest {
   }
 
   @Test
+  void slowdownOfAFewMicroseconds_isTooSmallToMatter_alsoDuringAnIncident() {
+    train(_ -> List.of(calls(DATABASE, 500, 0, 6.5)));
+    assertThat(feed(30, _ -> List.of(orders(500, 0, 1.3), calls(DATABASE, 500, 0, 7.4)))).isEmpty();
+
+    feed(30, _ -> List.of(orders(500, 0, 1.3), calls(DATABASE, 500, 100, 11)));
+    assertThat(onlyFinding().signal()).isEqualTo(DetectionSignal.ERRORS);
+  }
+
+  @Test
   void smallSteadyRiseOfTheMean_isDetected_onlyWithoutHistograms() {
     train(_ -> List.of(calls(ORDER, 500, 0, 1)));
     assertThat(feed(30, _ -> List.of(calls(ORDER, 500, 0, 1.055)))).isNotEmpty();

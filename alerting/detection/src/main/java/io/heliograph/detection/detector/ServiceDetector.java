@@ -179,8 +179,8 @@ final class ServiceDetector {
   }
 
   /**
-   * Returns the evidence of the monitors in training. It is not logged, because calibration adjusts
-   * the thresholds of trained models.
+   * Returns the evidence of gross failures and small shares. It is not logged, because calibration
+   * adjusts the thresholds of trained models.
    */
   private double scoreGrossFailures(
       Iterable<? extends Monitor> scored, TenantStep tenant, DetectorSettings settings) {
@@ -190,7 +190,8 @@ final class ServiceDetector {
     double strongest = 0;
     for (Monitor monitor : scored) {
       if (monitor instanceof OperationModel operation) {
-        operation.scoreGrossFailures(unixSeconds, settings, areProducersSteady);
+        operation.scoreGrossFailures(
+            unixSeconds, isStarting(unixSeconds), settings, areProducersSteady);
       } else if (monitor instanceof ErrorPatternModel pattern) {
         pattern.scoreGrossFailures(models.patternAgeSeconds(unixSeconds), currentCalls, settings);
         // Only a symptom of an open alert: on its first day, a daily job looks the same.

@@ -8,6 +8,9 @@ final class DurationModel extends WindowedModel {
   /** The default minimum change in log units: about 10%, whatever the duration. */
   static final double SMALLEST_RISE = 0.10;
 
+  /** A slowdown by this many milliseconds matters, even if it is a small factor. */
+  private static final double NOTICEABLE_MILLIS = 1;
+
   /** The minimum effective number of calls in a window. */
   private static final double CALLS_MIN = 8;
 
@@ -40,6 +43,9 @@ final class DurationModel extends WindowedModel {
   private int steps;
   private double smallestRise = SMALLEST_RISE;
 
+  /** The minimum change of a window. Not serialized: it is read only during its step. */
+  private double smallestWindowRise;
+
   /**
    * The expectation for one step, in log units.
    *
@@ -47,8 +53,14 @@ final class DurationModel extends WindowedModel {
    * @param toleratedFall an additional decrease that is ignored; {@code toleratedRise} is the same
    *     for an increase
    * @param smallestRise the minimum change
+   * @param fastFactor the minimum factor of a slowdown by less than a millisecond
    */
-  record Forecast(double offset, double toleratedFall, double toleratedRise, double smallestRise) {
+  record Forecast(
+      double offset,
+      double toleratedFall,
+      double toleratedRise,
+      double smallestRise,
+      double fastFactor) {
 
     /** The part of a difference from the level that is not tolerated. */
     double beyond(double difference) {
@@ -68,6 +80,27 @@ final class DurationModel extends WindowedModel {
   /** The mean log duration, without the expected offset. */
   double level() {
     return hours.level();
+  }
+
+  /**
+   * At high traffic, 148 µs instead of 131 µs is significant, but nobody notices it. A slowdown
+   * must therefore also add a millisecond, unless it reaches the forecast's factor.
+   */
+  private double noticeableRise(Forecast forecast) {
+    double millis = StrictMath.exp(level() + forecast.offset());
+    return StrictMath.log(Math.min(forecast.fastFactor(), 1 + NOTICEABLE_MILLIS / millis));
+  }
+
+  @Override
+  long majorSteps() {
+    Observation anomaly = episode().sinceOnset();
+    // The episode outlasts its anomaly, and a change that a user has accepted.
+    boolean continues = lastStep().calls() == 0 || excessPerCall(lastStep()) > 0;
+    return continues
+            && deviations >= OperationModel.FAULTY
+            && excessPerCall(anomaly) >= START_SLOWDOWN
+        ? anomaly.steps()
+        : 0;
   }
 
   /** The number of steps that the model was trained on, up to {@link #SETTLED_STEPS}. */
@@ -146,7 +179,8 @@ final class DurationModel extends WindowedModel {
    */
   void step(double calls, double sumLogMillis, Forecast forecast, double stepDeviations) {
 
-    smallestRise = forecast.smallestRise();
+    smallestWindowRise = forecast.smallestRise();
+    smallestRise = Math.max(smallestWindowRise, noticeableRise(forecast));
     if (calls == 0) {
       observe(new Observation(1, 0, 0, 0), 0);
       hours.idle();
@@ -165,7 +199,7 @@ final class DurationModel extends WindowedModel {
   }
 
   private void learn(double spans, double value, Forecast forecast, double stepDeviations) {
-    boolean trains = !isGross();
+    boolean trains = trains();
     steps = Math.min(SETTLED_STEPS, steps + (trains ? 1 : 0));
     if (lastCalls > 0 && trains) {
       double seen = square(value - lastMean) / (1 / spans + 1 / lastCalls);
@@ -231,8 +265,11 @@ final class DurationModel extends WindowedModel {
 
   @Override
   boolean isReportable(Window window) {
+    // A window reaches the size of a sudden slowdown only after a minute.
+    double rise = window.all() / window.expected();
     return square(window.expected()) / window.size() >= CALLS_MIN
-        && window.all() > smallestRise * window.expected();
+        && rise > smallestWindowRise
+        && Math.max(rise, excessPerCall(episode().sinceOnset())) > smallestRise;
   }
 
   @Override

@@ -32,6 +32,12 @@ sealed class ErrorModel extends WindowedModel permits TailModel {
   private static final double CALL_WEIGHT_MAX = 2.4;
 
   private final SpanWeight weight;
+  private final SparseRun run = new SparseRun();
+
+  /** Whether the run counts as a gross failure. */
+  private boolean reportsRun;
+
+  private boolean hasShortHistory;
 
   /** The baseline counts. The prior is one error in 200 calls. */
   private double baselineErrors;
@@ -101,15 +107,59 @@ sealed class ErrorModel extends WindowedModel permits TailModel {
 
   @Override
   final void resetBaseline() {
-    if (episode().calls() > 0) {
-      restart(episode().seen() / episode().calls());
+    Observation anomaly = episode().observed();
+    if (run.isSuspect() && run.observed().steps() > anomaly.steps()) {
+      anomaly = run.observed();
+    }
+    if (anomaly.calls() > 0) {
+      restart(anomaly.seen() / anomaly.calls());
     }
   }
 
   /** Resets the baseline to the given ratio. */
   final void restart(double share) {
     baselineErrors = share * (baselineCalls + 200);
+    run.restart(baselineCalls, share);
     resetScore();
+  }
+
+  /** Gives the next {@link #restart} the weight of at least this many calls. */
+  final void assumeHistory(double historyCalls) {
+    baselineCalls = Math.max(baselineCalls, historyCalls);
+  }
+
+  final SparseRun run() {
+    return run;
+  }
+
+  final void reportRun(boolean isReported, boolean isInTraining) {
+    reportsRun = isReported;
+    hasShortHistory = isInTraining;
+  }
+
+  @Override
+  final boolean hasShortHistory() {
+    return hasShortHistory || grossEvidence >= 1;
+  }
+
+  @Override
+  public final double grossEvidence() {
+    return Math.max(grossEvidence, reportsRun ? run.evidence(weight.weight()) : 0);
+  }
+
+  @Override
+  final long majorSteps() {
+    return run.evidence(weight.weight()) >= 1 ? run.observed().steps() : 0;
+  }
+
+  /** If failures are rare, the episode has only the latest of them. */
+  @Override
+  final Observation sinceOnset() {
+    Observation latest = super.sinceOnset();
+    double earlier = run.observed().seen() - latest.seen();
+    return run.isSuspect() && earlier >= Math.max(2 * weight.weight(), run.observed().seen() / 4)
+        ? run.observed()
+        : latest;
   }
 
   @Override
@@ -135,6 +185,8 @@ sealed class ErrorModel extends WindowedModel permits TailModel {
     double stepVariance = callsPerSpan * expectedNow;
     double spread = Math.sqrt(callsPerSpan * (expectedNow + 0.1) + square(drift() * expectedNow));
     observe(new Observation(1, stepCalls, errors, expectedNow), (errors - expectedNow) / spread);
+    run.step(lastStep(), callsPerSpan);
+    boolean trains = trains();
     double cappedErrors = errors;
     if (errors > callsPerSpan && errors > expectedNow) {
       double cap = maxStepErrors(expectedNow, stepVariance, stepDeviations);
@@ -150,12 +202,12 @@ sealed class ErrorModel extends WindowedModel permits TailModel {
           Math.max(
               decay * decay * chance[i] + stepVariance,
               callsPerSpan * expected[i] / CALL_WEIGHT_MAX);
-      if (expected[i] > 0 && learnsDrift() && !isGross()) {
+      if (expected[i] > 0 && learnsDrift() && trains) {
         learnDrift(i);
       }
     }
     scoreWindows();
-    if (isGross()) {
+    if (!trains) {
       return;
     }
     double maxLearnedErrors = expectedNow + 3 * Math.sqrt(stepVariance) + callsPerSpan;
@@ -280,6 +332,13 @@ sealed class ErrorModel extends WindowedModel permits TailModel {
       expected[i] = state.of(expected[i]);
       chance[i] = state.of(chance[i]);
       drift[i].transfer(state);
+    }
+    if (state.hasSparseRuns()) {
+      run.transfer(state);
+      reportsRun = state.of(reportsRun);
+      hasShortHistory = state.of(hasShortHistory);
+    } else {
+      run.restart(baselineCalls, baselineShare());
     }
   }
 }

@@ -46,13 +46,19 @@ final class GrossFailures {
   private final TrafficModel traffic;
   private final ErrorModel errors;
   private final DurationModel duration;
+  private final TailModel tail;
   private final GrossRun stalled;
   private final GrossRun failing;
   private final GrossRun slow;
   private final List<GrossRun> runs;
 
   GrossFailures(
-      Operation operation, TrafficModel traffic, ErrorModel errors, DurationModel duration) {
+      Operation operation,
+      TrafficModel traffic,
+      ErrorModel errors,
+      DurationModel duration,
+      TailModel tail) {
+    this.tail = tail;
     this.operation = operation;
     this.traffic = traffic;
     this.errors = errors;
@@ -70,7 +76,11 @@ final class GrossFailures {
   }
 
   /** See {@link OperationModel#scoreGrossFailures}. */
-  void step(long ageSeconds, DetectorSettings settings, DoublePredicate areProducersSteady) {
+  void step(
+      long ageSeconds,
+      boolean isStarting,
+      DetectorSettings settings,
+      DoublePredicate areProducersSteady) {
     duration.discardWarmUp();
     double minErrors = minErrorRise(ageSeconds, settings);
     double minSlowdown = minSlowdown(ageSeconds, settings);
@@ -87,6 +97,31 @@ final class GrossFailures {
     double tolerance = hasUnfamiliarLoad(slow.observed(), ageSeconds) ? 2 : 1;
     duration.grossEvidence = slow.evidence(tolerance * minSlowdown, threshold, SignalModel.BAND);
     scoreStall(threshold, areProducersSteady);
+    tolerate(errors, isStarting);
+    tolerate(tail, isStarting || hasUnfamiliarLoad(tail.run().observed(), ageSeconds));
+    errors.reportRun(true, true);
+    tail.reportRun(true, true);
+  }
+
+  /**
+   * After training, only rare failures still need a run. The scores would learn the first of them
+   * as drift, because an operation that never fails has nothing else to measure its drift by.
+   */
+  void stepTrained(boolean isStarting) {
+    clear();
+    tolerate(errors, isStarting);
+    errors.reportRun(errors.run().isOfRareFailures(), false);
+    tail.reportRun(false, false);
+  }
+
+  /**
+   * @param isTolerated whether a deploy or the load explains a few failed or slow calls. Neither
+   *     ends a fault that was reported before
+   */
+  private static void tolerate(ErrorModel model, boolean isTolerated) {
+    if (isTolerated && !model.isGross()) {
+      model.run().end();
+    }
   }
 
   /** The producers are checked once per run, because their baselines soon follow their traffic. */

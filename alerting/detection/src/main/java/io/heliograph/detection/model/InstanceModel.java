@@ -50,7 +50,8 @@ final class InstanceModel extends Monitor {
     weight.step(calls);
     errors.step((double) calls, (double) failed, 2 * othersShare, step.stepDeviations());
     DurationModel.Forecast forecast =
-        new DurationModel.Forecast(peers.logMillis(), 0, 0, SMALLEST_RISE);
+        new DurationModel.Forecast(
+            peers.logMillis(), 0, 0, SMALLEST_RISE, OperationModel.FAST_SLOWDOWN);
     duration.step((double) calls, sumLogMillis, forecast, step.stepDeviations());
   }
 

@@ -28,6 +28,11 @@ public final class OperationModel extends Monitor {
   /** The time in the network is often a small part of a call, so it must double. */
   private static final double SMALLEST_NETWORK_RISE = StrictMath.log(2);
 
+  /** The factors from which a slowdown of less than a millisecond matters. */
+  static final double FAST_SLOWDOWN = 1.5;
+
+  private static final double FAST_CALL_SLOWDOWN = 2;
+
   private final Operation.Role role;
   private final SpanWeight weight = new SpanWeight();
   private final Season season = new Season();
@@ -41,7 +46,7 @@ public final class OperationModel extends Monitor {
   public OperationModel(Operation operation, long firstUnixSeconds) {
     super(operation, firstUnixSeconds);
     role = operation.role();
-    gross = new GrossFailures(operation, traffic, errors, duration);
+    gross = new GrossFailures(operation, traffic, errors, duration, tail);
     signals =
         switch (role) {
           case CALL -> List.of(errors, duration);
@@ -87,11 +92,14 @@ public final class OperationModel extends Monitor {
     }
     errors.step((double) calls, (double) failed, 0, maxStepDeviations);
     duration.step(
-        (double) calls, sumLogMillis, season.forecast(smallestRise(step)), maxStepDeviations);
+        (double) calls,
+        sumLogMillis,
+        season.forecast(smallestRise(step), fastFactor()),
+        maxStepDeviations);
     boolean isFaulty =
         Math.max(traffic.deviations(), Math.max(duration.deviations(), tail.deviations()))
             >= FAULTY;
-    season.count(calls, sumLogMillis, tail.lastStep().seen(), isFaulty);
+    season.count(calls, duration.seasonalValue(), tail.seasonalValue(), isFaulty);
   }
 
   /** Passes over a step without calls, which is neither scored nor learned. */
@@ -100,17 +108,21 @@ public final class OperationModel extends Monitor {
   }
 
   /**
-   * Checks the step that was just scored or skipped for gross failures, until training ends.
+   * Checks the step that was just scored or skipped for gross failures and small shares.
    *
+   * @param isStarting whether the service has just been deployed
    * @param areProducersSteady whether messages are still sent to a consumer with the given baseline
    *     calls per step
    */
   public void scoreGrossFailures(
-      long unixSeconds, DetectorSettings settings, DoublePredicate areProducersSteady) {
+      long unixSeconds,
+      boolean isStarting,
+      DetectorSettings settings,
+      DoublePredicate areProducersSteady) {
     if (role == Operation.Role.NETWORK || isTrained(unixSeconds, settings.learningSeconds())) {
-      gross.clear();
+      gross.stepTrained(isStarting);
     } else {
-      gross.step(unixSeconds - firstUnixSeconds(), settings, areProducersSteady);
+      gross.step(unixSeconds - firstUnixSeconds(), isStarting, settings, areProducersSteady);
     }
   }
 
@@ -123,6 +135,14 @@ public final class OperationModel extends Monitor {
   public void resetBaseline() {
     super.resetBaseline();
     gross.clear();
+  }
+
+  /** Without histograms, a small rise of the mean is the only sign of a few very slow calls. */
+  private double fastFactor() {
+    if (role != Operation.Role.SPANS) {
+      return FAST_CALL_SLOWDOWN;
+    }
+    return tail.steps() == 0 ? 1 : FAST_SLOWDOWN;
   }
 
   private double smallestRise(ServiceStep step) {
@@ -183,7 +203,11 @@ public final class OperationModel extends Monitor {
       return smallest;
     }
     double limit = thresholdDeviations / settings.aloneDeviations();
-    double rise = limit * gross.minErrorRise(unixSeconds - firstUnixSeconds(), settings);
+    double rise =
+        limit
+            * Math.min(
+                SparseRun.minRise(errors.baselineShare()),
+                gross.minErrorRise(unixSeconds - firstUnixSeconds(), settings));
     return Math.clamp(errors.baselineShare() + rise, smallest, 1);
   }
 

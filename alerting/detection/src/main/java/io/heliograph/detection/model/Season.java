@@ -178,15 +178,16 @@ final class Season {
   }
 
   /** At an edge, all nearby durations are normal, because a job may run a little early or late. */
-  DurationModel.Forecast forecast(double smallestRise) {
+  DurationModel.Forecast forecast(double smallestRise, double fastFactor) {
     double offset = isKnown ? baselineDuration : 0;
     return hasDurationEdge()
         ? new DurationModel.Forecast(
             offset,
             Math.max(0, offset - lowestDuration),
             Math.max(0, highestDuration - offset),
-            smallestRise)
-        : new DurationModel.Forecast(offset, 0, 0, smallestRise);
+            smallestRise,
+            fastFactor)
+        : new DurationModel.Forecast(offset, 0, 0, smallestRise, fastFactor);
   }
 
   /** The highest fraction of slow calls in this slot and its neighbours. */

@@ -8,6 +8,12 @@ public abstract sealed class SignalModel permits WindowedModel, SurgeModel, Clim
   /** The half-width of the 95% range, in standard deviations. */
   static final double BAND = 2;
 
+  /** A major anomaly stops training after an hour, before the baseline has absorbed it. */
+  private static final int HOLD_STEPS = 360;
+
+  /** An anomaly that lasts for twelve hours is no daily event, such as a nightly job. */
+  private static final int SEASONAL_STEPS_MAX = 12 * 360;
+
   private final Episode episode = new Episode();
 
   /** The last scored step. Not serialized: it is read only during that step. */
@@ -30,17 +36,34 @@ public abstract sealed class SignalModel permits WindowedModel, SurgeModel, Clim
     return deviations;
   }
 
-  /** The evidence for a gross failure during training; 1 is the default alert threshold. */
-  public final double grossEvidence() {
+  /** The evidence for a gross failure or a {@link SparseRun}; 1 is the default alert threshold. */
+  public double grossEvidence() {
     return grossEvidence;
   }
 
-  /**
-   * Whether a gross failure is ongoing. The model does not train meanwhile, because a short history
-   * would absorb the failure within minutes.
-   */
+  /** Whether a gross failure is ongoing. */
   public final boolean isGross() {
-    return grossEvidence >= 1;
+    return grossEvidence() >= 1;
+  }
+
+  /** The number of steps for which an anomaly has been too large to be drift; 0 if none is. */
+  long majorSteps() {
+    return 0;
+  }
+
+  /** Whether the baseline may learn the last step. A fault does not become normal by lasting. */
+  final boolean trains() {
+    return !(isGross() && hasShortHistory()) && majorSteps() < HOLD_STEPS;
+  }
+
+  /** Whether a gross failure would enter the baseline within minutes. */
+  boolean hasShortHistory() {
+    return true;
+  }
+
+  /** The value of the last step for the seasonal baseline, which must not learn a fault either. */
+  final double seasonalValue() {
+    return isGross() || majorSteps() >= SEASONAL_STEPS_MAX ? lastStep.baseline() : lastStep.seen();
   }
 
   /** Resets the score after an anomaly has ended, which would otherwise stay high for hours. */
@@ -87,9 +110,9 @@ public abstract sealed class SignalModel permits WindowedModel, SurgeModel, Clim
   /**
    * The steps since the ongoing anomaly began, without an earlier drift. At least the last step.
    */
-  final Observation sinceOnset() {
+  Observation sinceOnset() {
     Observation steps = episode.sinceOnset();
-    if (isGross() && (exposure(steps) <= 0 || grossSteps.steps() < steps.steps())) {
+    if (grossEvidence >= 1 && (exposure(steps) <= 0 || grossSteps.steps() < steps.steps())) {
       steps = grossSteps;
     }
     return exposure(steps) > 0 ? steps : lastStep;

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class State {
 
   /** Increment when the content changes, or when the same steps would train a different model. */
-  public static final int VERSION = 6;
+  public static final int VERSION = 7;
 
   private final @Nullable ByteArrayDataOutput out;
   private final ByteArrayDataInput in;
@@ -65,6 +65,11 @@ public final class State {
   /** Whether the state has the onsets and pauses of anomalies, and gross surges (version 6+). */
   public boolean hasOnsets() {
     return version >= 6;
+  }
+
+  /** Whether the state has the {@link SparseRun} of errors and slow calls (version 7+). */
+  boolean hasSparseRuns() {
+    return version >= 7;
   }
 
   public long of(long value) {

@@ -24,6 +24,9 @@ public final class Symptom {
   /** With fewer calls in a minute, the current value covers more steps, up to five minutes. */
   private static final int WINDOW_CALLS = 100;
 
+  /** It also covers five expected failures, or else 2% would often look like none. */
+  private static final int WINDOW_FAILURES = 5;
+
   private static final int WINDOW_STEPS_MAX = 30;
 
   /** The deviations from the baseline at which steps are anomalous, whatever the earlier level. */
@@ -126,9 +129,10 @@ public final class Symptom {
     }
   }
 
-  private static boolean isEnough(SignalModel model, Observation latest) {
+  private boolean isEnough(SignalModel model, Observation latest) {
+    double callsMin = Math.max(WINDOW_CALLS, WINDOW_FAILURES / level);
     return latest.steps() >= WINDOW_STEPS_MAX
-        || (latest.steps() >= MINUTE_STEPS && model.exposure(latest) >= WINDOW_CALLS);
+        || (latest.steps() >= MINUTE_STEPS && model.exposure(latest) >= callsMin);
   }
 
   private Observation current() {

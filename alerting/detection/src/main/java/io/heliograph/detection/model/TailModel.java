@@ -5,6 +5,7 @@ import static io.heliograph.detection.DurationCounts.LAST;
 
 import io.heliograph.detection.DetectionSignal;
 import io.heliograph.detection.DurationCounts;
+import java.util.Arrays;
 
 /**
  * Detects a rise in tail latency. It learns an operation's p99, and scores slow calls, which take
@@ -17,10 +18,15 @@ final class TailModel extends ErrorModel {
   private static final double TAIL = 0.01;
 
   /** The calls needed to estimate a p99. */
-  private static final double CALLS_MIN = 500;
+  private static final double CALLS_MIN = 300;
 
   /** The bound is reviewed once per hour. */
   private static final int REVIEW_STEPS = 360;
+
+  /** The first bound is set after 14 minutes, from the calls after a warm-up of two minutes. */
+  private static final int FIRST_REVIEW_STEPS = 84;
+
+  private static final int WARM_UP_STEPS = 12;
 
   private static final double REVIEW_DECAY = StrictMath.pow(Decay.DAY, REVIEW_STEPS);
 
@@ -79,25 +85,28 @@ final class TailModel extends ErrorModel {
           seasonShare,
           STEP_FACTOR * stepDeviations);
     }
-    for (int bucket = durations.first(); bucket < durations.end(); bucket++) {
-      buckets[bucket - FIRST] += (double) durations.count(bucket);
+    if (++steps > WARM_UP_STEPS && trains()) {
+      for (int bucket = durations.first(); bucket < durations.end(); bucket++) {
+        buckets[bucket - FIRST] += (double) durations.count(bucket);
+      }
     }
-    if (++steps % REVIEW_STEPS == 0) {
+    if (steps % REVIEW_STEPS == 0) {
+      review();
+      Arrays.setAll(buckets, i -> REVIEW_DECAY * buckets[i]);
+    } else if (slowBucket == UNKNOWN && steps >= FIRST_REVIEW_STEPS) {
       review();
     }
   }
 
   private void review() {
     double calls = callsFrom(FIRST);
-    if (calls >= CALLS_MIN && deviations < OperationModel.FAULTY) {
+    if (calls >= CALLS_MIN && deviations < OperationModel.FAULTY && !run().isSuspect()) {
       double p99 = log2P99(calls);
       if (slowBucket - p99 < DISTANCE_MIN || slowBucket - p99 > DISTANCE_MAX) {
         slowBucket = (int) Math.ceil(p99 + NEW_DISTANCE);
+        assumeHistory(calls);
         restart(callsFrom(slowBucket) / calls);
       }
-    }
-    for (int i = 0; i < buckets.length; i++) {
-      buckets[i] *= REVIEW_DECAY;
     }
   }
 

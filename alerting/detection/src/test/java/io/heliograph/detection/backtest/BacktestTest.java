@@ -75,7 +75,11 @@ class BacktestTest {
           parts.stream()
               .map(part ->
                   new Step.Counts(
-                      part, 300, 0, 8 * random.nextGaussian(), DurationCounts.of(-11, 200, 100)))
+                      part,
+                      300,
+                      0,
+                      300 * Math.log(32) + 8 * random.nextGaussian(),
+                      DurationCounts.of(-6, 200, 100)))
               .toList();
       backtest.step(Step.empty(now).with(counts, usages));
     }

@@ -13,7 +13,7 @@ class DurationModelTest {
 
   private static final DetectorSettings SETTINGS = DetectorSettings.STANDARD;
   private static final DurationModel.Forecast FORECAST =
-      new DurationModel.Forecast(0, 0, 0, DurationModel.SMALLEST_RISE);
+      new DurationModel.Forecast(0, 0, 0, DurationModel.SMALLEST_RISE, 1);
 
   private final DurationModel model = new DurationModel(new SpanWeight());
   private final SplittableRandom random = new SplittableRandom(1);
