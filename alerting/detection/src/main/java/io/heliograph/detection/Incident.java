@@ -28,6 +28,10 @@ public record Incident(
     return alerts.getFirst().service();
   }
 
+  public Incident with(List<ServiceAlert> others) {
+    return new Incident(id, startUnixSeconds, openedUnixSeconds, closedUnixSeconds, others);
+  }
+
   public boolean isOpen() {
     return closedUnixSeconds == 0;
   }

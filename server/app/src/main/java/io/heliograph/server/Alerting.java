@@ -9,6 +9,7 @@ import io.heliograph.alertingruntime.detection.incident.AlertIncidentNotifier;
 import io.heliograph.alertingruntime.detection.incident.ClusterRole;
 import io.heliograph.alertingruntime.detection.incident.IncidentNotifier;
 import io.heliograph.alertingruntime.detection.incident.IncidentWatch;
+import io.heliograph.alertingruntime.detection.incident.StateIncidents;
 import io.heliograph.alertingruntime.detection.step.SpanMetricSteps;
 import io.heliograph.alertingruntime.errors.ErrorAlerts;
 import io.heliograph.alertingruntime.incident.IncidentCauses;
@@ -16,6 +17,7 @@ import io.heliograph.alertingruntime.incident.Incidents;
 import io.heliograph.alertingruntime.incident.RuleIncidents;
 import io.heliograph.alertingruntime.incident.SharedRuleIncidents;
 import io.heliograph.alertingruntime.incident.StoredCauses;
+import io.heliograph.alertingruntime.leader.LeaderChecks;
 import io.heliograph.alertingruntime.rules.Deployment;
 import io.heliograph.alertingruntime.rules.LogOutage;
 import io.heliograph.alertingruntime.rules.ReceiptDocuments;
@@ -24,6 +26,7 @@ import io.heliograph.alertingruntime.rules.ServerRules;
 import io.heliograph.alertingruntime.rules.TenantCauses;
 import io.heliograph.alertingruntime.rules.TenantReceivers;
 import io.heliograph.analysis.errors.ErrorDocuments;
+import io.heliograph.analysis.state.WorkStates;
 import io.heliograph.cluster.Lease;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.query.QueryService;
@@ -43,8 +46,10 @@ import io.heliograph.server.storage.DataDirectory;
 import io.heliograph.server.storage.Storage;
 import io.heliograph.storage.LogEnds;
 import io.opentelemetry.api.metrics.Meter;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -59,6 +64,8 @@ record Alerting(
     AlertTester tester,
     DetectionQueries detectionQueries,
     DocumentChanges documents) {
+
+  private static final Duration INDEXING_WAIT = Duration.ofSeconds(5);
 
   /**
    * The dependencies of alerting. They must stay open until alerting is closed.
@@ -149,14 +156,12 @@ record Alerting(
             clock);
     ServerRules rules = open.add(openRules(config, ruleDependencies));
     rules.register(meter);
+    LeaderChecks.Leader leader =
+        new LeaderChecks.Leader(dependencies::leadsWithAllStores, config.limits(), clock);
     ErrorAlerts errors =
         open.add(
             ErrorAlerts.start(
-                dependencies.shards(),
-                new ErrorDocuments(storage.documents(), leased),
-                dependencies::leadsWithAllStores,
-                config.limits(),
-                clock));
+                dependencies.shards(), new ErrorDocuments(storage.documents(), leased), leader));
     rules.everySecond(() -> errors.forEachNotice(rules::notifyError));
     IncidentNotifier notifier = notifier(dependencies, rules, incidents);
     ClusterRole clusterRole = new ClusterRole(dependencies.isShared(), lease::epoch, leased);
@@ -165,11 +170,40 @@ record Alerting(
             ? Optional.of(open.add(detection(dependencies, leaderIncidents, notifier, clusterRole)))
             : Optional.empty();
     detection.ifPresent(running -> running.register(meter));
-    return new Alerting(
-        rules,
-        rules.tester(),
-        new DetectionQueries(incidents, notifier, clock, () -> detection),
-        receivers.checkedChanges());
+    DetectionQueries queries = new DetectionQueries(incidents, notifier, clock, () -> detection);
+    if (detection.isPresent()) {
+      WorkStates states =
+          new WorkStates(dependencies.shards(), storage.documents(), leased, queries);
+      var _ =
+          open.add(
+              watchStates(
+                  states,
+                  new StateIncidents(leaderIncidents, notifier),
+                  detection.get(),
+                  ruleDependencies.watermark(),
+                  leader));
+    }
+    return new Alerting(rules, rules.tester(), queries, receivers.checkedChanges());
+  }
+
+  /** Spans that wait for indexing must not look like silence, so a lag skips the check. */
+  private static LeaderChecks watchStates(
+      WorkStates states,
+      StateIncidents incidents,
+      ServerDetection detection,
+      DataWatermark watermark,
+      LeaderChecks.Leader leader) {
+    return LeaderChecks.start(
+        "state-watch",
+        StateIncidents.INTERVAL,
+        leader,
+        detection::tenantNames,
+        (call, now) -> {
+          if (watermark.mark(Language.TRACEQL).awaitApplied(INDEXING_WAIT)) {
+            Set<String> trained = detection.trainedServices(call.tenant());
+            incidents.check(call.tenant(), states.abnormal(call, now), trained::contains, now);
+          }
+        });
   }
 
   private static ServerRules openRules(

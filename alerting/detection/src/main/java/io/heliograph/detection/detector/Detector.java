@@ -5,6 +5,7 @@ import io.heliograph.detection.DetectorSettings;
 import io.heliograph.detection.Finding;
 import io.heliograph.detection.Incident;
 import io.heliograph.detection.ModelDrift;
+import io.heliograph.detection.Operation;
 import io.heliograph.detection.Problem;
 import io.heliograph.detection.ServiceAlert;
 import io.heliograph.detection.ServiceHealth;
@@ -13,6 +14,7 @@ import io.heliograph.detection.Step;
 import io.heliograph.detection.calendar.BusinessCalendar;
 import io.heliograph.detection.calendar.CalendarHistory;
 import io.heliograph.detection.calendar.LocalStep;
+import io.heliograph.detection.model.Monitor;
 import io.heliograph.detection.model.State;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -370,6 +372,12 @@ public final class Detector {
         .map(service -> service.health(unixSeconds, settings.of(service.name())))
         .sorted(Comparator.comparingDouble(ServiceHealth::callsPerSecond).reversed())
         .toList();
+  }
+
+  /** The operations of a service that have a baseline. */
+  public List<Operation> operations(String service) {
+    ServiceDetector known = services.find(service);
+    return known == null ? List.of() : known.operations().stream().map(Monitor::operation).toList();
   }
 
   /** The number of operations in the last step that were dropped because of the operation limit. */

@@ -13,6 +13,9 @@ import io.heliograph.alertingruntime.detection.scoring.TenantDetection;
 import io.heliograph.alertingruntime.detection.step.SpanMetricSteps;
 import io.heliograph.alertingruntime.detection.step.StoredSteps;
 import io.heliograph.alertingruntime.incident.Incidents;
+import io.heliograph.analysis.state.Corrections;
+import io.heliograph.detection.ServiceHealth;
+import io.heliograph.detection.detector.Detector;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.query.document.DocumentChanges;
 import io.heliograph.query.series.Metrics;
@@ -35,6 +38,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -187,10 +191,25 @@ public final class ServerDetection implements AutoCloseable {
             decisions,
             models,
             calendars,
+            new Corrections(dependencies.documents, dependencies.changes),
             new IncidentWriter(
                 tenant, dependencies.incidents, dependencies.notifier, dependencies.role),
             dependencies.role,
             dependencies.clock));
+  }
+
+  /** The tenants that have sent spans. */
+  public Iterable<String> tenantNames() {
+    return tenants.keySet();
+  }
+
+  /** The services that have a daily pattern. */
+  public Set<String> trainedServices(String tenant) {
+    return of(tenant).stream()
+        .flatMap(detection -> detection.read(Detector::health).stream())
+        .filter(service -> service.trainingEndUnixSeconds() == 0)
+        .map(ServiceHealth::service)
+        .collect(Collectors.toSet());
   }
 
   /** Registers its metrics. */

@@ -12,6 +12,7 @@ import io.heliograph.api.v1.ModelTrial;
 import io.heliograph.detection.ServiceHealth;
 import io.heliograph.detection.ServiceSettings;
 import io.heliograph.detection.detector.Detector;
+import io.heliograph.query.detection.IncidentStates;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -60,7 +61,7 @@ final class ShadowScores {
     List<Labelled> labels = all.stream().map(ShadowScores::labelled).toList();
     List<Shadow.Found> notified =
         all.stream()
-            .filter(incident -> !incident.hasRule())
+            .filter(IncidentStates::isOfDetector)
             .filter(incident -> incident.getOpenedUnixNano() >= model.unixSeconds() * NANOS)
             .map(ShadowScores::found)
             .toList();

@@ -6,6 +6,8 @@ import io.heliograph.alertingruntime.detection.scoring.Detectors;
 import io.heliograph.alertingruntime.detection.step.SpanMetricSteps;
 import io.heliograph.alertingruntime.incident.Incidents;
 import io.heliograph.api.v1.Incident;
+import io.heliograph.api.v1.StateCorrection;
+import io.heliograph.api.v1.StateCorrections;
 import io.heliograph.documentstore.ChangeResult;
 import io.heliograph.documentstore.DocumentChange;
 import io.heliograph.documentstore.DocumentStore;
@@ -14,6 +16,7 @@ import io.heliograph.ingestlog.LogEntry;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.metricstore.MetricStore;
 import io.heliograph.metricstore.MetricStoreConfig;
+import io.heliograph.query.document.MessageDocuments;
 import io.heliograph.query.series.Metrics;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.storage.LogPosition;
@@ -165,6 +168,19 @@ final class DetectionFixture implements IncidentNotifier, SpanMetricSteps, AutoC
                 "lost",
                 fromUnixSeconds * NANOS,
                 toUnixSeconds * NANOS));
+  }
+
+  /** Stores a user's correction of an operation of the service {@code shop}. */
+  void correct(String operation, String treatment) throws InterruptedException {
+    StateCorrections.Builder all = StateCorrections.newBuilder();
+    all.addCorrectionsBuilder()
+        .setService("shop")
+        .setOperation(operation)
+        .setTreatment(StateCorrection.Treatment.valueOf("TREATMENT_" + treatment));
+    var _ =
+        new MessageDocuments<>(
+                "state-settings", StateCorrections.getDefaultInstance(), documents, this::change)
+            .change(TENANT, "corrections", "", _ -> all.build());
   }
 
   /** Scores all that there is. */

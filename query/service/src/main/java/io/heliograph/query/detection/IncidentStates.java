@@ -18,6 +18,9 @@ import java.util.stream.Stream;
 /** Decides whether an incident lasts, and which services it concerns. Thread-safe. */
 public final class IncidentStates {
 
+  /** Begins the ID of an incident that a service's lasting state has opened. */
+  public static final String STATE_ID_PREFIX = "state-";
+
   /** Incidents are listed without a query slot, so the checks must be brief. */
   private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(3);
 
@@ -91,6 +94,18 @@ public final class IncidentStates {
 
   /** The deployment environment to which an incident is limited. */
   public static Optional<String> environment(Incident incident) {
-    return AlertServices.environment(incident.getRule());
+    return incident.getEnvironment().isEmpty()
+        ? AlertServices.environment(incident.getRule())
+        : Optional.of(incident.getEnvironment());
+  }
+
+  /** Whether a service's lasting state has opened an incident. */
+  public static boolean isOfState(Incident incident) {
+    return incident.getId().startsWith(STATE_ID_PREFIX);
+  }
+
+  /** Whether the detector's scores have opened an incident, rather than a rule or a state. */
+  public static boolean isOfDetector(Incident incident) {
+    return !incident.hasRule() && !isOfState(incident);
   }
 }

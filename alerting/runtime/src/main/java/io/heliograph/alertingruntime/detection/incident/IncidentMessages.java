@@ -112,7 +112,7 @@ public final class IncidentMessages {
         .build();
   }
 
-  private static SpanKind kind(String name) {
+  static SpanKind kind(String name) {
     return Arrays.stream(SpanKind.values())
         .filter(kind -> kind.name().equals(name))
         .findFirst()

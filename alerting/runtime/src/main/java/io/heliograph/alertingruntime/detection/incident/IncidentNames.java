@@ -2,6 +2,7 @@ package io.heliograph.alertingruntime.detection.incident;
 
 import io.heliograph.alertingruntime.incident.Incidents;
 import io.heliograph.api.v1.Incident;
+import io.heliograph.query.detection.IncidentStates;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -43,7 +44,9 @@ final class IncidentNames {
     }
     return incidents.stream(tenant)
         .filter(stored ->
-            !stored.hasRule() && !localIds.contains(stored.getId()) && isSame(stored, found))
+            IncidentStates.isOfDetector(stored)
+                && !localIds.contains(stored.getId())
+                && isSame(stored, found))
         .max(Comparator.comparingLong(Incident::getOpenedUnixNano).thenComparing(Incident::getId))
         .orElse(found)
         .getId();

@@ -3,6 +3,7 @@ package io.heliograph.alertingruntime.detection.incident;
 import com.google.common.base.CharMatcher;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.IncidentFinding;
+import io.heliograph.query.detection.IncidentStates;
 import io.opentelemetry.proto.trace.v1.Span.SpanKind;
 import java.time.Duration;
 import java.util.stream.Stream;
@@ -26,7 +27,8 @@ public final class IncidentTitle {
   private IncidentTitle() {}
 
   public static String of(Incident incident) {
-    if (incident.getWorstFinding() >= incident.getFindingsCount()) {
+    if (incident.getWorstFinding() >= incident.getFindingsCount()
+        || (IncidentStates.isOfState(incident) && !incident.getSummary().isEmpty())) {
       return shortened(incident.getSummary(), RULE_CODE_POINTS_MAX);
     }
     IncidentFinding worst = incident.getFindings(incident.getWorstFinding());

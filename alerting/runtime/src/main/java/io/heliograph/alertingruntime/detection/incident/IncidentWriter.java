@@ -8,12 +8,14 @@ import io.heliograph.alertingruntime.incident.Incidents;
 import io.heliograph.api.v1.GetIncidentResponse;
 import io.heliograph.detection.Incident;
 import io.heliograph.detection.ServiceAlert;
+import io.heliograph.query.detection.IncidentStates;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -63,11 +65,18 @@ public final class IncidentWriter {
    *
    * @param endUnixSeconds when the step ended
    */
-  public void enqueue(List<Incident> changed, long endUnixSeconds, ServiceVersions versions) {
+  public void enqueue(
+      List<Incident> changed, long endUnixSeconds, ServiceVersions versions, WorkFindings work) {
     for (Incident incident : changed) {
-      waiting
-          .computeIfAbsent(incident.id(), _ -> new ArrayList<>())
-          .add(update(incident, endUnixSeconds, versions));
+      Optional<Incident> shown = work.of(incident);
+      // An incident that was stored before a correction must still close.
+      if (shown.isPresent()
+          || waiting.containsKey(incident.id())
+          || incidents.find(tenant, incident.id()).isPresent()) {
+        waiting
+            .computeIfAbsent(incident.id(), _ -> new ArrayList<>())
+            .add(update(shown.orElse(incident), endUnixSeconds, versions));
+      }
     }
     changed.forEach(incident -> waitingSince.remove(incident.id()));
     markLocal(changed);
@@ -89,10 +98,11 @@ public final class IncidentWriter {
    *
    * @param endUnixSeconds when the last scored step ended
    */
-  public void refresh(List<Incident> open, long endUnixSeconds, ServiceVersions versions) {
+  public void refresh(
+      List<Incident> open, long endUnixSeconds, ServiceVersions versions, WorkFindings work) {
     if (clusterRole.isLeader()) {
       List<Incident> due = open.stream().filter(one -> isDue(one, endUnixSeconds)).toList();
-      enqueue(due, endUnixSeconds, versions);
+      enqueue(due, endUnixSeconds, versions, work);
     }
   }
 
@@ -181,12 +191,15 @@ public final class IncidentWriter {
 
   /** Resumes notifications for the incidents that were open before a restart. */
   public void resume() {
-    open().forEach(incident -> notifier.resume(tenant, incident));
+    incidents.stream(tenant)
+        .filter(incident -> !incident.hasRule() && incident.getClosedUnixNano() == 0)
+        .forEach(incident -> notifier.resume(tenant, incident));
   }
 
   private List<io.heliograph.api.v1.Incident> open() {
     return incidents.stream(tenant)
-        .filter(incident -> !incident.hasRule() && incident.getClosedUnixNano() == 0)
+        .filter(
+            incident -> IncidentStates.isOfDetector(incident) && incident.getClosedUnixNano() == 0)
         .toList();
   }
 

@@ -10,6 +10,7 @@ import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.IncidentAcknowledgement;
 import io.heliograph.api.v1.IncidentEvent;
 import io.heliograph.api.v1.IncidentFinding;
+import io.heliograph.query.detection.IncidentStates;
 import io.heliograph.storage.ServiceScope;
 import java.util.List;
 import java.util.Optional;
@@ -67,6 +68,14 @@ public final class ScopedIncidents {
       visible.setLabel(
           incident.getLabel().toBuilder()
               .setReason(isWhole ? incident.getLabel().getReason() : ""));
+    }
+    if (IncidentStates.isOfState(incident)) {
+      // Its summary describes only its one service.
+      return Optional.of(
+          visible
+              .setSummary(incident.getSummary())
+              .setEnvironment(incident.getEnvironment())
+              .build());
     }
     return Optional.of(
         isOfTeam

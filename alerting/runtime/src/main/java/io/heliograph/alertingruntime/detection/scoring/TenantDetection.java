@@ -6,6 +6,7 @@ import io.heliograph.alertingruntime.detection.decision.Model;
 import io.heliograph.alertingruntime.detection.decision.ModelDocuments;
 import io.heliograph.alertingruntime.detection.incident.ClusterRole;
 import io.heliograph.alertingruntime.detection.incident.IncidentWriter;
+import io.heliograph.alertingruntime.detection.incident.WorkFindings;
 import io.heliograph.alertingruntime.detection.scoring.StateFile.State;
 import io.heliograph.alertingruntime.detection.step.EntryOperations;
 import io.heliograph.alertingruntime.detection.step.SeenStep;
@@ -13,6 +14,7 @@ import io.heliograph.alertingruntime.detection.step.SpanMetricSteps;
 import io.heliograph.alertingruntime.detection.step.StepSlice;
 import io.heliograph.alertingruntime.detection.step.StoredSteps;
 import io.heliograph.alertingruntime.detection.step.VersionChange;
+import io.heliograph.analysis.state.Corrections;
 import io.heliograph.detection.Decision;
 import io.heliograph.detection.Step;
 import io.heliograph.detection.calendar.CalendarHistory;
@@ -64,6 +66,7 @@ public final class TenantDetection {
   private final Decisions decisions;
   private final ModelDocuments models;
   private final CalendarDocuments calendars;
+  private final Corrections corrections;
   private final IncidentWriter incidents;
   private final ClusterRole role;
   private final Path file;
@@ -96,6 +99,7 @@ public final class TenantDetection {
       Decisions decisions,
       ModelDocuments models,
       CalendarDocuments calendars,
+      Corrections corrections,
       IncidentWriter incidents,
       ClusterRole role,
       InstantSource clock) {}
@@ -110,6 +114,7 @@ public final class TenantDetection {
     this.decisions = parts.decisions;
     this.models = parts.models;
     this.calendars = parts.calendars;
+    this.corrections = parts.corrections;
     this.incidents = parts.incidents;
     this.role = parts.role;
     this.clock = parts.clock;
@@ -181,7 +186,7 @@ public final class TenantDetection {
       if (!isBehind) {
         Detector active = detectors.active();
         incidents.refresh(
-            active.incidents(), active.unixSeconds() + Step.SECONDS, entries.versions());
+            active.incidents(), active.unixSeconds() + Step.SECONDS, entries.versions(), work());
       }
       if ((!isBehind || isSavingDue()) && storeIncidents(end, isBehind) && isSavingDue()) {
         save();
@@ -262,7 +267,8 @@ public final class TenantDetection {
       incidents.enqueue(
           detectors.step(entries.step(seen), history, isSplit),
           seen.unixSeconds() + Step.SECONDS,
-          entries.versions());
+          entries.versions(),
+          work());
     }
     while (decided < due.size() && due.get(decided).unixSeconds() < endUnixSeconds) {
       detectors.decide(due.get(decided++));
@@ -273,6 +279,10 @@ public final class TenantDetection {
     shares.use(tenant, sizeBytes);
     shares.warnIfFull(tenant);
     steps.trim(shares.tenants(), sizeBytes);
+  }
+
+  private WorkFindings work() {
+    return new WorkFindings(corrections.all(tenant), detectors.active());
   }
 
   /** Adds the steps in which nothing was received, from the tenant's first step on. */

@@ -4,14 +4,15 @@ import io.heliograph.detection.Operation;
 import io.heliograph.detection.Step;
 import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.wire.trace.SpanWork;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
  * Selects the operations that a detector models: a service's entry operations (server and consumer
- * spans), or all operations of a service that has none. The other roles pass unchanged. Also
- * detects new versions. Confined to one thread.
+ * spans), or all operations of a service that has none besides probes. The other roles pass
+ * unchanged. Also detects new versions. Confined to one thread.
  */
 public final class EntryOperations {
 
@@ -24,8 +25,11 @@ public final class EntryOperations {
 
   public Step step(SeenStep seen) {
     for (Step.Counts counts : seen.counts()) {
-      if (ENTRY_KINDS.contains(counts.operation().kind())) {
-        servicesWithEntries.add(counts.operation().service());
+      Operation operation = counts.operation();
+      if (ENTRY_KINDS.contains(operation.kind())
+          && !servicesWithEntries.contains(operation.service())
+          && !SpanWork.isProbe(operation.name())) {
+        servicesWithEntries.add(operation.service());
       }
     }
     return new Step(

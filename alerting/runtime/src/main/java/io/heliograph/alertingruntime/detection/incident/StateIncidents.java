@@ -1,0 +1,256 @@
+package io.heliograph.alertingruntime.detection.incident;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.hash.Hashing;
+import io.heliograph.alertingruntime.detection.step.StoredSteps;
+import io.heliograph.alertingruntime.incident.Incidents;
+import io.heliograph.analysis.state.WorkStates;
+import io.heliograph.api.v1.DetectedSignal;
+import io.heliograph.api.v1.GetIncidentResponse;
+import io.heliograph.api.v1.Incident;
+import io.heliograph.api.v1.IncidentFinding;
+import io.heliograph.api.v1.IncidentLabel.Verdict;
+import io.heliograph.api.v1.StateFigures;
+import io.heliograph.api.v1.SubjectState;
+import io.heliograph.detection.detector.Detector;
+import io.heliograph.query.detection.IncidentStates;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Opens an incident for a service whose abnormal state lasts, if the detector has not. Thread-safe.
+ *
+ * <p>The detector compares steps of ten seconds with a baseline. An hourly job fills one step in
+ * 360, and a service that has failed since its first request has failure as its baseline. The
+ * states judge both, so they decide here too: a job that fails at 01:00, 02:00 and 03:00 is failing
+ * from its third run, and gets its incident with the next check.
+ *
+ * <p>The states know no daily pattern, and show changes that need not wake anybody. A state
+ * therefore notifies only if it is severe, and not where the detector knows better.
+ */
+public final class StateIncidents {
+
+  /** The time between two checks of a tenant. */
+  public static final Duration INTERVAL = Duration.ofMinutes(1);
+
+  /** Longer than a restart, and than the detector takes for a busy service. */
+  private static final long LASTING_NANOS = Duration.ofMinutes(5).toNanos();
+
+  /** Each update of the figures is a new version of the document. */
+  private static final long REFRESH_NANOS = Duration.ofMinutes(10).toNanos();
+
+  private static final long RENEWAL_NANOS = Duration.ofHours(1).toNanos();
+
+  /** Smaller error ratios are left to the detector, which knows how much they vary. */
+  private static final double ERROR_RATIO_MIN = 0.1;
+
+  /** From this rate, a trained detector judges latency and traffic by the time of day. */
+  private static final double BUSY_PER_SECOND = 0.1;
+
+  /** Bounds the documents and notifications of a tenant in which everything fails. */
+  private static final int OPEN_MAX = 100;
+
+  private final Incidents incidents;
+  private final IncidentNotifier notifier;
+
+  /**
+   * @param incidents writes through the leader's log
+   */
+  public StateIncidents(Incidents incidents, IncidentNotifier notifier) {
+    this.incidents = incidents;
+    this.notifier = notifier;
+  }
+
+  /**
+   * Opens, updates and closes the incidents of a tenant.
+   *
+   * @param states nothing changes unless they are complete
+   * @param isTrained whether the detector has a daily pattern for a service
+   */
+  public void check(
+      String tenant, WorkStates.Abnormal states, Predicate<String> isTrained, long unixNanos)
+      throws InterruptedException {
+    if (!states.isComplete()) {
+      return;
+    }
+    long now = unixNanos - unixNanos % StoredSteps.NANOS_PER_SECOND;
+    List<Incident> known = incidents.stream(tenant).toList();
+    List<Incident> open =
+        known.stream()
+            .filter(one -> IncidentStates.isOfState(one) && one.getClosedUnixNano() == 0)
+            .toList();
+    List<SubjectState> abnormal = new ArrayList<>();
+    for (SubjectState state : states.states()) {
+      Optional<Incident> accepting = known.stream().filter(one -> accepts(one, state)).findAny();
+      if (accepting.isPresent()) {
+        renew(tenant, accepting.get(), now);
+      } else {
+        abnormal.add(state);
+      }
+    }
+    for (Incident incident : open) {
+      Optional<SubjectState> state =
+          abnormal.stream().filter(one -> isAbout(incident, one)).findAny();
+      write(
+          tenant,
+          state.map(one -> continued(incident, one, now)).orElseGet(() -> ended(incident, now)),
+          now);
+    }
+    boolean areMostSilent = areMostSilent(states);
+    List<SubjectState> due =
+        abnormal.stream()
+            .filter(state -> now - state.getSinceUnixNano() >= LASTING_NANOS)
+            .filter(state -> isSevere(state, isTrained, areMostSilent))
+            .filter(state -> known.stream().noneMatch(one -> reports(one, state)))
+            .limit(Math.max(0, OPEN_MAX - open.size()))
+            .toList();
+    for (SubjectState state : due) {
+      write(tenant, opened(state, now), now);
+    }
+  }
+
+  private static DetectedSignal signal(SubjectState state) {
+    return switch (state.getState()) {
+      case STATE_FAILING -> DetectedSignal.DETECTED_SIGNAL_ERRORS;
+      case STATE_SLOW -> DetectedSignal.DETECTED_SIGNAL_DURATION;
+      default -> DetectedSignal.DETECTED_SIGNAL_TRAFFIC;
+    };
+  }
+
+  /** That is a market's close or an outage of the Collector, which the detector tells apart. */
+  private static boolean areMostSilent(WorkStates.Abnormal states) {
+    long silent = states.states().stream().filter(StateIncidents::isSilent).count();
+    return 2 * silent > states.activeCount();
+  }
+
+  private static boolean isSilent(SubjectState state) {
+    return state.getState() == SubjectState.State.STATE_SILENT;
+  }
+
+  private static boolean isSevere(
+      SubjectState state, Predicate<String> isTrained, boolean areMostSilent) {
+    boolean isBusy = state.getBaseline().getRequestsPerSecond() >= BUSY_PER_SECOND;
+    boolean hasPattern = isBusy && isTrained.test(state.getNode().getName());
+    boolean isScheduled = state.getPeriodNanos() > 0 && !isBusy;
+    return switch (state.getState()) {
+      case STATE_FAILING -> state.getCurrent().getErrorRatio() >= ERROR_RATIO_MIN;
+      case STATE_SILENT -> !hasPattern && (isScheduled || !areMostSilent);
+      default -> !hasPattern;
+    };
+  }
+
+  private static boolean isAbout(Incident incident, SubjectState state) {
+    return Incidents.services(incident).contains(state.getNode().getName())
+        && (!IncidentStates.isOfState(incident)
+            || incident.getEnvironment().equals(state.getEnvironment()));
+  }
+
+  private static boolean reports(Incident incident, SubjectState state) {
+    boolean isSilenceOfAll = isSilent(state) && Incidents.services(incident).contains("");
+    return incident.getClosedUnixNano() == 0 && (isSilenceOfAll || isAbout(incident, state));
+  }
+
+  /** A label lasts as long as the state that the user saw. */
+  private static boolean accepts(Incident incident, SubjectState state) {
+    Verdict verdict = incident.getLabel().getVerdict();
+    return (verdict == Verdict.VERDICT_EXPECTED || verdict == Verdict.VERDICT_NOISE)
+        && state.getSinceUnixNano() <= acceptedUntil(incident)
+        && isAbout(incident, state);
+  }
+
+  private static long acceptedUntil(Incident incident) {
+    return Math.max(incident.getLabel().getTimeUnixNano(), incident.getUpdatedUnixNano());
+  }
+
+  /** A state looks back only for hours, so its start would pass the time of the label. */
+  private void renew(String tenant, Incident accepting, long now) throws InterruptedException {
+    if (accepting.getClosedUnixNano() != 0 && now - acceptedUntil(accepting) >= RENEWAL_NANOS) {
+      var _ =
+          incidents.change(
+              tenant,
+              accepting.getId(),
+              "",
+              old ->
+                  old.toBuilder()
+                      .setIncident(old.getIncident().toBuilder().setUpdatedUnixNano(now))
+                      .build());
+    }
+  }
+
+  private static Incident opened(SubjectState state, long now) {
+    String subject = state.getNode().getName() + "\n" + state.getEnvironment() + "\n" + now;
+    String hash = Hashing.sha256().hashString(subject, UTF_8).toString();
+    Incident incident =
+        Incident.newBuilder()
+            .setId(IncidentStates.STATE_ID_PREFIX + hash.substring(0, 16))
+            .setEnvironment(state.getEnvironment())
+            .setStartUnixNano(state.getSinceUnixNano())
+            .setOpenedUnixNano(now)
+            .build();
+    return described(incident, state, now);
+  }
+
+  private static Incident continued(Incident incident, SubjectState state, long now) {
+    boolean isCurrent =
+        incident.getEndUnixNano() == 0
+            && incident.getFindings(0).getSignal() == signal(state)
+            && now - incident.getUpdatedUnixNano() < REFRESH_NANOS;
+    return isCurrent ? incident : described(incident, state, now);
+  }
+
+  private static Incident described(Incident incident, SubjectState state, long now) {
+    String service = state.getNode().getName();
+    String place = state.getEnvironment().isEmpty() ? "" : " in " + state.getEnvironment();
+    double usual = value(state, state.getBaseline());
+    StateFigures current = state.getCurrent();
+    long windowNanos = state.getWindow().getEndUnixNano() - state.getWindow().getStartUnixNano();
+    return incident.toBuilder()
+        .setSummary(service + place + ": " + state.getReason())
+        .setUpdatedUnixNano(now)
+        .clearEndUnixNano()
+        .clearFindings()
+        .addFindings(
+            IncidentFinding.newBuilder()
+                .setService(service)
+                .setSignal(signal(state))
+                .setSeen(value(state, current))
+                .setUsualLow(usual)
+                .setUsualHigh(usual)
+                .setCallCount(Math.round(current.getRequestsPerSecond() * windowNanos / 1e9))
+                .setStartUnixNano(incident.getStartUnixNano()))
+        .build();
+  }
+
+  private static double value(SubjectState state, StateFigures figures) {
+    return switch (state.getState()) {
+      case STATE_FAILING -> figures.getErrorRatio();
+      case STATE_SLOW -> figures.getP50Nanos() / 1e9;
+      default -> figures.getRequestsPerSecond();
+    };
+  }
+
+  /** As with the detector's incidents, a relapse within five minutes continues it. */
+  private static Incident ended(Incident incident, long now) {
+    Incident.Builder ended = incident.toBuilder();
+    if (incident.getEndUnixNano() == 0) {
+      ended.setEndUnixNano(now).setUpdatedUnixNano(now).getFindingsBuilder(0).setEndUnixNano(now);
+    } else if (now - incident.getEndUnixNano() >= Detector.RESOLVE_DELAY.toNanos()) {
+      ended.setClosedUnixNano(now).setUpdatedUnixNano(now);
+    }
+    return ended.build();
+  }
+
+  private void write(String tenant, Incident incident, long now) throws InterruptedException {
+    if (incident.getUpdatedUnixNano() == now) {
+      IncidentUpdate update =
+          new IncidentUpdate(incident, now / StoredSteps.NANOS_PER_SECOND, List.of());
+      String id = incident.getId();
+      GetIncidentResponse stored = incidents.change(tenant, id, "", old -> update.applyTo(old, id));
+      notifier.sendNotification(tenant, stored.getIncident());
+    }
+  }
+}

@@ -1,0 +1,235 @@
+package io.heliograph.alertingruntime.detection;
+
+import static io.heliograph.alertingruntime.detection.DetectionFixture.TENANT;
+import static io.heliograph.alertingruntime.detection.TwoServices.START;
+import static io.heliograph.api.v1.SubjectState.State.STATE_FAILING;
+import static io.heliograph.api.v1.SubjectState.State.STATE_SILENT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.heliograph.alertingruntime.detection.incident.IncidentTitle;
+import io.heliograph.alertingruntime.detection.incident.ScopedIncidents;
+import io.heliograph.alertingruntime.detection.incident.StateIncidents;
+import io.heliograph.analysis.state.WorkStates;
+import io.heliograph.api.v1.GetIncidentResponse;
+import io.heliograph.api.v1.Incident;
+import io.heliograph.api.v1.IncidentLabel;
+import io.heliograph.api.v1.SubjectState;
+import io.heliograph.detection.Operation;
+import io.heliograph.detection.Step;
+import io.heliograph.storage.ServiceScope;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Incidents follow the states, and their definition of a service's work. */
+class StateIncidentsTest {
+
+  private static final long SECOND = 1_000_000_000;
+  private static final long MINUTE = 60 * SECOND;
+
+  private DetectionFixture server;
+  private long now = START * SECOND;
+  private boolean isTrained;
+  private int activeCount = 10;
+
+  @BeforeEach
+  void open(@TempDir Path directory) {
+    server = new DetectionFixture(directory);
+  }
+
+  @AfterEach
+  void close() {
+    server.close();
+  }
+
+  /** A state that begins now. */
+  private SubjectState.Builder state(String service, SubjectState.State kind) {
+    SubjectState.Builder state =
+        SubjectState.newBuilder().setState(kind).setReason("3 runs failed").setSinceUnixNano(now);
+    state.getNodeBuilder().setName(service);
+    state.getCurrentBuilder().setErrorRatio(1);
+    return state;
+  }
+
+  private void check(int minutes, SubjectState.Builder... states) throws InterruptedException {
+    List<SubjectState> all = Stream.of(states).map(SubjectState.Builder::build).toList();
+    for (int i = 0; i < minutes; i++) {
+      check(new WorkStates.Abnormal(all, true, activeCount));
+    }
+  }
+
+  /** A new instance in each check, as after a restart or on a new leader. */
+  private void check(WorkStates.Abnormal states) throws InterruptedException {
+    now += MINUTE;
+    new StateIncidents(server.incidents, server).check(TENANT, states, _ -> isTrained, now);
+  }
+
+  private List<Incident> openIncidents() {
+    return server.incidents.stream(TENANT).filter(one -> one.getClosedUnixNano() == 0).toList();
+  }
+
+  @Test
+  void lastingState_isOneIncident_untilItHasBeenOverForFiveMinutes() throws Exception {
+    SubjectState.Builder failing = state("sync", STATE_FAILING);
+    check(4, failing);
+    assertThat(server.notified).isEmpty();
+
+    check(1, failing);
+    assertThat(server.notified).map(IncidentTitle::of).containsExactly("sync: 3 runs failed");
+    assertThat(server.notified.getFirst().getSeverity()).isEqualTo("critical");
+
+    check(3);
+    assertThat(openIncidents().getFirst().getEndUnixNano()).isPositive();
+    check(60, failing);
+    check(new WorkStates.Abnormal(List.of(), false, 0));
+    assertThat(openIncidents().getFirst().getEndUnixNano()).isZero();
+
+    check(6);
+    assertThat(server.notified.getLast().getClosedUnixNano()).isEqualTo(now);
+    assertThat(server.incidents.all(TENANT)).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    // State, error ratio, requests per second, trained, scheduled, active services, incidents
+    "STATE_FAILING, 0.5, 10, true, false, 10, 1",
+    "STATE_FAILING, 0.03, 10, true, false, 10, 0",
+    "STATE_SLOW, 0, 10, false, false, 10, 1",
+    "STATE_SLOW, 0, 0.01, true, false, 10, 1",
+    "STATE_SLOW, 0, 10, true, false, 10, 0",
+    "STATE_SILENT, 0, 10, false, false, 2, 1",
+    "STATE_SILENT, 0, 10, false, false, 1, 0",
+    "STATE_SILENT, 0, 10, true, false, 10, 0",
+    "STATE_SILENT, 0, 0.01, true, true, 1, 1"
+  })
+  void state_notifiesOnlyWhereTheDetectorDoesNotKnowBetter(
+      SubjectState.State kind,
+      double errorRatio,
+      double perSecond,
+      boolean trained,
+      boolean isScheduled,
+      int services,
+      int incidents)
+      throws Exception {
+    isTrained = trained;
+    activeCount = services;
+    SubjectState.Builder state = state("sync", kind).setPeriodNanos(isScheduled ? MINUTE : 0);
+    state.getCurrentBuilder().setErrorRatio(errorRatio);
+    state.getBaselineBuilder().setRequestsPerSecond(perSecond);
+
+    check(6, state);
+
+    assertThat(openIncidents()).hasSize(incidents);
+  }
+
+  @Test
+  void environments_haveTheirOwnIncidents_whichOnlyTheirTeamSees() throws Exception {
+    check(
+        6,
+        state("sync", STATE_FAILING).setEnvironment("staging"),
+        state("sync", STATE_SILENT).setEnvironment("production"));
+
+    assertThat(visible("sync"))
+        .containsExactlyInAnyOrder(
+            "sync in staging: 3 runs failed", "sync in production: 3 runs failed");
+    assertThat(visible("ledger")).isEmpty();
+  }
+
+  private List<String> visible(String service) {
+    return server.incidents.all(TENANT).stream()
+        .flatMap(one ->
+            ScopedIncidents.restrict(one, ServiceScope.of(List.of("team"), List.of(service)))
+                .stream())
+        .map(GetIncidentResponse::getIncident)
+        .map(IncidentTitle::of)
+        .toList();
+  }
+
+  @Test
+  void labelledState_staysQuiet_untilItBeginsAgain() throws Exception {
+    server.receive(new SpanSeries(), START + 360);
+    SubjectState.Builder failing = state("sync", STATE_FAILING);
+    check(6, failing);
+    IncidentLabel label =
+        IncidentLabel.newBuilder().setVerdict(IncidentLabel.Verdict.VERDICT_EXPECTED).build();
+    assertThat(server.queries.label(TENANT, openIncidents().getFirst().getId(), label)).isPresent();
+
+    for (int i = 0; i < 600; i++) {
+      // The start that a state reports is at most four hours old.
+      check(1, failing.setSinceUnixNano(Math.max(START * SECOND, now - 240 * MINUTE)));
+    }
+    assertThat(openIncidents()).isEmpty();
+    assertThat(server.incidents.all(TENANT)).hasSize(1);
+
+    check(10);
+    check(6, state("sync", STATE_FAILING));
+    assertThat(openIncidents()).hasSize(1);
+  }
+
+  @Test
+  void detector_keepsItsServices_andLeavesTheIncidentsOfStatesOpen() throws Exception {
+    TwoServices.receive(server, START, START + 1_200, 0);
+    TwoServices.receive(server, START + 1_200, START + 1_320, 0.3);
+    server.score();
+
+    check(6, state("ledger", STATE_FAILING), state("sync", STATE_FAILING));
+    server.restart(false);
+    TwoServices.receive(server, START + 1_320, START + 1_380, 0.3);
+    server.score();
+
+    assertThat(openIncidents())
+        .extracting(one -> one.getFindings(0).getService())
+        .containsExactlyInAnyOrder("ledger", "sync");
+    assertThat(server.resumed).hasSize(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    // The operation that fails or slows down, another of its service, and the expected findings
+    "GET /healthz, SERVER, true, GET /cart, SERVER, 0",
+    "GET /cart, SERVER, true, GET /healthz, SERVER, 1",
+    "Report.run, INTERNAL, true, GET /healthz, SERVER, 1",
+    "Cache.refresh, INTERNAL, true, Report.run, INTERNAL, 0",
+    "receive orders, CONSUMER, false, process orders, CONSUMER, 0",
+    "receive orders, CONSUMER, true, process orders, CONSUMER, 1",
+    "orders receive, CONSUMER, false, GET /healthz, SERVER, 1"
+  })
+  void detectedFault_isAnIncidentOnlyInTheWorkOfAService(
+      String name, String kind, boolean fails, String other, String otherKind, int findings)
+      throws Exception {
+    receiveFault(name, kind, fails, other, otherKind);
+
+    assertThat(openIncidents()).flatMap(Incident::getFindingsList).hasSize(findings);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"GET /healthz, WORK, 1", "GET /cart, IGNORED, 0"})
+  void correction_overridesTheName(String name, String treatment, int incidents) throws Exception {
+    server.correct(name, treatment);
+
+    receiveFault(name, "SERVER", true, "GET /other", "SERVER");
+
+    assertThat(openIncidents()).hasSize(incidents);
+  }
+
+  private void receiveFault(String name, String kind, boolean fails, String other, String otherKind)
+      throws InterruptedException {
+    SpanSeries series = new SpanSeries();
+    for (long at = START; at < START + 1_320; at += Step.SECONDS) {
+      boolean isFaulty = at >= START + 1_200;
+      long errors = isFaulty && fails ? 20 : 0;
+      double millis = isFaulty && !fails ? 20_000 : 20;
+      series
+          .spans(at, new Operation("shop", name, "SPAN_KIND_" + kind), 20 - errors, errors, millis)
+          .spans(at, new Operation("shop", other, "SPAN_KIND_" + otherKind), 20, 0, 20);
+    }
+    server.receive(series, START + 1_320);
+    server.score();
+  }
+}
