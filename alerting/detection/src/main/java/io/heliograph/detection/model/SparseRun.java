@@ -13,7 +13,7 @@ package io.heliograph.detection.model;
  * failure, so it reaches 12 with the sixth, after three minutes. In health, a single failure is
  * forgotten after 150 calls.
  */
-final class SparseRun {
+public final class SparseRun {
 
   /** The faulty share is this multiple of the healthy one, and at least the next constant. */
   private static final double FAULTY_FACTOR = 3;
@@ -62,7 +62,7 @@ final class SparseRun {
   private boolean wasFault;
 
   /** The least rise of the share that is reported: one percentage point, and a quadrupling. */
-  static double minRise(double baselineShare) {
+  public static double minRise(double baselineShare) {
     return Math.max(RISE_MIN, 3 * baselineShare);
   }
 

@@ -100,6 +100,8 @@ class StateIncidentsTest {
     // State, error ratio, requests per second, trained, scheduled, active services, incidents
     "STATE_FAILING, 0.5, 10, true, false, 10, 1",
     "STATE_FAILING, 0.03, 10, true, false, 10, 0",
+    "STATE_FAILING, 0.03, 10, false, false, 10, 1",
+    "STATE_FAILING, 0.005, 10, false, false, 10, 0",
     "STATE_SLOW, 0, 10, false, false, 10, 1",
     "STATE_SLOW, 0, 0.01, true, false, 10, 1",
     "STATE_SLOW, 0, 10, true, false, 10, 0",

@@ -14,6 +14,7 @@ import io.heliograph.api.v1.IncidentLabel.Verdict;
 import io.heliograph.api.v1.StateFigures;
 import io.heliograph.api.v1.SubjectState;
 import io.heliograph.detection.detector.Detector;
+import io.heliograph.detection.model.SparseRun;
 import io.heliograph.query.detection.IncidentStates;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,8 +46,8 @@ public final class StateIncidents {
 
   private static final long RENEWAL_NANOS = Duration.ofHours(1).toNanos();
 
-  /** Smaller error ratios are left to the detector, which knows how much they vary. */
-  private static final double ERROR_RATIO_MIN = 0.1;
+  /** Smaller error ratios are left to a trained detector, which knows how much they vary. */
+  private static final double CRITICAL_ERRORS = 0.1;
 
   /** From this rate, a trained detector judges latency and traffic by the time of day. */
   private static final double BUSY_PER_SECOND = 0.1;
@@ -135,9 +136,13 @@ public final class StateIncidents {
       SubjectState state, Predicate<String> isTrained, boolean areMostSilent) {
     boolean isBusy = state.getBaseline().getRequestsPerSecond() >= BUSY_PER_SECOND;
     boolean hasPattern = isBusy && isTrained.test(state.getNode().getName());
+    double errors = state.getCurrent().getErrorRatio();
+    double usualErrors = state.getBaseline().getErrorRatio();
     boolean isScheduled = state.getPeriodNanos() > 0 && !isBusy;
     return switch (state.getState()) {
-      case STATE_FAILING -> state.getCurrent().getErrorRatio() >= ERROR_RATIO_MIN;
+      case STATE_FAILING ->
+          errors >= CRITICAL_ERRORS
+              || (!hasPattern && errors - usualErrors >= SparseRun.minRise(usualErrors));
       case STATE_SILENT -> !hasPattern && (isScheduled || !areMostSilent);
       default -> !hasPattern;
     };
