@@ -145,25 +145,27 @@ public sealed interface RedRequest {
       Set<RedSums.Origin> origins = ConcurrentHashMap.newKeySet();
       Function<RedKey.Spans, Optional<RedKey>> groups =
           work.map(WorkSelection::groups).orElse(key -> Optional.of(group(key)));
-      Map<RedKey.Spans, Optional<RedKey>> known = new ConcurrentHashMap<>();
+      Function<RedKey, Optional<RedKey>> select =
+          key -> {
+            RedKey.Spans spans = (RedKey.Spans) key;
+            if (!allows(wanted, spans.service())) {
+              return Optional.empty();
+            }
+            origins.add(
+                new RedSums.Origin(spans.service(), spans.environment(), spans.namespace()));
+            return allows(environment, spans.environment())
+                ? groups.apply(spans)
+                : Optional.empty();
+          };
+      Map<RedKey, Optional<RedKey>> known = new ConcurrentHashMap<>();
       RedQuery<RedKey> query =
           new RedQuery<>(
               RedTable.SPANS,
               steps,
-              key -> {
-                RedKey.Spans spans = (RedKey.Spans) key;
-                if (!allows(wanted, spans.service())) {
-                  return Optional.empty();
-                }
-                origins.add(
-                    new RedSums.Origin(spans.service(), spans.environment(), spans.namespace()));
-                if (!allows(environment, spans.environment())) {
-                  return Optional.empty();
-                }
-                return known.size() < KNOWN_KEYS_MAX
-                    ? known.computeIfAbsent(spans, groups)
-                    : groups.apply(spans);
-              },
+              key ->
+                  known.size() < KNOWN_KEYS_MAX
+                      ? known.computeIfAbsent(key, select)
+                      : select.apply(key),
               filter.orElse(Filter.ALL),
               wanted.map(ByOperation::ofService).orElse(Candidates.ALL),
               key -> key.role() == SpanRole.UNKNOWN && jobs.contains(key.service()));

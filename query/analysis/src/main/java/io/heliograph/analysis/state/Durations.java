@@ -1,12 +1,18 @@
 package io.heliograph.analysis.state;
 
 import io.heliograph.tracestore.red.DurationBuckets;
-import java.util.Arrays;
+import java.util.stream.IntStream;
 
 /** A weighted histogram with {@link DurationBuckets}. Durations are nanoseconds. Immutable. */
 final class Durations {
 
   static final Durations NONE = new Durations(0, new double[0], 0);
+
+  /** By bucket, because each takes two powers to compute. */
+  private static final long[] NANOS =
+      IntStream.rangeClosed(DurationBuckets.MIN, DurationBuckets.of(Long.MAX_VALUE))
+          .mapToLong(DurationBuckets::nanos)
+          .toArray();
 
   private final int offset;
   private final double[] weights;
@@ -25,25 +31,24 @@ final class Durations {
     this.total = sum;
   }
 
-  Durations plus(Durations other) {
-    if (weights.length == 0 || other.weights.length == 0) {
-      Durations used = weights.length == 0 ? other : this;
-      return new Durations(used.offset, used.weights, zeros + other.zeros);
+  /** The sum of both, after multiplying the weights of each. */
+  Durations plus(double factor, Durations other, double otherFactor) {
+    int first =
+        weights.length == 0
+            ? other.offset
+            : other.weights.length == 0 ? offset : Math.min(offset, other.offset);
+    double[] sum = new double[Math.max(lengthFrom(first), other.lengthFrom(first))];
+    for (int i = 0; i < weights.length; i++) {
+      sum[offset - first + i] = factor * weights[i];
     }
-    int first = Math.min(offset, other.offset);
-    double[] sum =
-        new double[Math.max(offset + weights.length, other.offset + other.weights.length) - first];
-    System.arraycopy(weights, 0, sum, offset - first, weights.length);
     for (int i = 0; i < other.weights.length; i++) {
-      sum[other.offset - first + i] += other.weights[i];
+      sum[other.offset - first + i] += otherFactor * other.weights[i];
     }
-    return new Durations(first, sum, zeros + other.zeros);
+    return new Durations(first, sum, factor * zeros + otherFactor * other.zeros);
   }
 
-  Durations times(double factor) {
-    double[] scaled = new double[weights.length];
-    Arrays.setAll(scaled, i -> factor * weights[i]);
-    return new Durations(offset, scaled, factor * zeros);
+  private int lengthFrom(int bucket) {
+    return weights.length == 0 ? 0 : offset + weights.length - bucket;
   }
 
   /** The representative duration of a bucket; 0 if there are no spans. */
@@ -53,7 +58,7 @@ final class Durations {
     while (remaining > 0 && index < weights.length - 1) {
       remaining -= weights[++index];
     }
-    return index < 0 ? 0 : DurationBuckets.nanos(offset + index);
+    return index < 0 ? 0 : NANOS[offset + index - DurationBuckets.MIN];
   }
 
   /** The fraction of the spans in the buckets above that of a duration. */

@@ -97,13 +97,15 @@ final class Faults {
       }
     }
     if (first >= 0) {
-      while (pending < Math.min(first, window)) {
+      // The fault may have begun within the step before, which would then raise the threshold.
+      boolean isMixed = first > pending && share(first - 1, first - 1).ratio() > usual.ratio();
+      while (pending < Math.min(isMixed ? first - 1 : first, window)) {
         keep();
       }
       boolean isResumed = !all.isEmpty() && all.getLast().last == first - 1;
       all.add(new Fault(isResumed ? all.removeLast().first : first, last));
     }
-    while (first < 0 && pending <= last && pending < window && !isSuspect(last)) {
+    while (first < 0 && pending < Math.min(last, window) && !isSuspect(last)) {
       keep();
     }
   }
@@ -149,9 +151,7 @@ final class Faults {
                   MEMORY_SAMPLES_MIN / baseline.samples(),
                   (double) (MEMORY - nanos) / (double) Math.max(1, baseline.nanos())));
       long total = Math.round(kept * (double) baseline.nanos()) + nanos;
-      baseline =
-          new Requests(0, total, baseline.errors().times(kept), baseline.durations().times(kept))
-              .plus(step.balanced());
+      baseline = baseline.plus(kept, step, total);
       threshold = measure.threshold(baseline.durations());
       usual = measure.share(baseline, threshold);
     }

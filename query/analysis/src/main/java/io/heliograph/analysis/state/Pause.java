@@ -51,7 +51,9 @@ final class Pause {
             steps.get(first).start(), steps.getLast().end(), steps.subList(first, steps.size()));
     // Requests and messages can be regular by chance, or because a scheduler sends them.
     boolean mayBeSent =
-        before.samples() >= Requests.FEW / 2.0 && before.perSecond() * IDLE_MIN < 1.2e9;
+        kind != WorkKind.STREAMS
+            && before.samples() >= Requests.FEW
+            && before.perSecond() * IDLE_MIN < 1.2e9;
     this.interval = kind == WorkKind.RUNS || mayBeSent ? Schedule.interval(steps) : 0;
     this.usual = usualPause();
   }

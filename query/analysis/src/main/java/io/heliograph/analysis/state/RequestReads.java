@@ -33,6 +33,7 @@ import java.util.Set;
 final class RequestReads {
 
   private static final int SUBJECTS_MAX = 500;
+  private static final int HOUR_PAGES_MAX = 64;
   private static final Set<SpanWork> NO_WORK =
       Set.of(SpanWork.NONE, SpanWork.PROBE, SpanWork.EMPTY_POLL);
 
@@ -65,13 +66,17 @@ final class RequestReads {
    */
   Map<Subject, ServiceWork> services(Optional<String> service, Corrections.Of corrections) {
     Map<String, Set<SpanWork>> skipped = new HashMap<>();
-    for (Steps steps : List.of(timeline.recent, timeline.earlier, timeline.day)) {
+    List<Steps> periods = periods(service);
+    for (Steps steps : periods) {
       read(service, corrections, skipped, steps).forEach(one -> add(one, corrections));
       subjects.forEach((subject, work) -> {
         if (!skipped.containsKey(subject.node().name()) && work.hasWork()) {
           skipped.put(subject.node().name(), NO_WORK);
         }
       });
+    }
+    if (!periods.contains(timeline.day)) {
+      return listed();
     }
     Set<String> wanted = rareJobs(service, corrections);
     subjects.forEach((subject, work) -> {
@@ -91,6 +96,27 @@ final class RequestReads {
     return listed();
   }
 
+  /**
+   * Omits the day if its last hour has no rollups, as after an upgrade: a scan would take too long.
+   */
+  private List<Steps> periods(Optional<String> service) {
+    long end = timeline.day.range().endUnixNanos();
+    Steps hour = new Steps(new TimeRange(end - Timeline.HOUR, end), 0);
+    int before = budget.statistics().pagesDecoded();
+    var _ =
+        catalogue.serviceWork(
+            environment,
+            service,
+            new WorkSelection(Set.of(), Map.of("", EnumSet.allOf(SpanWork.class))),
+            hour);
+    if (budget.statistics().pagesDecoded() - before <= HOUR_PAGES_MAX) {
+      return List.of(timeline.recent, timeline.earlier, timeline.day);
+    }
+    String warning = "rollups are being rebuilt, so states lack older faults and rare jobs";
+    outcomes.add(new ReadOutcome(List.of(warning), budget.statistics(), Optional.empty()));
+    return List.of(timeline.recent, timeline.earlier);
+  }
+
   private static boolean needsWeek(List<RequestHistory> histories) {
     return histories.stream()
             .allMatch(one -> one.kind().isEvidence() && one.samples() < Requests.FEW)
@@ -105,12 +131,8 @@ final class RequestReads {
    * slices.
    */
   private Set<String> rareJobs(Optional<String> service, Corrections.Of corrections) {
-    long end = Math.ceilDiv(timeline.week.range().endUnixNanos(), Timeline.DAY) * Timeline.DAY;
-    Steps days =
-        new Steps(
-            new TimeRange(
-                end - 4 * Timeline.DAY, Math.min(end, timeline.day.range().endUnixNanos())),
-            0);
+    long end = timeline.week.range().endUnixNanos() / Timeline.DAY * Timeline.DAY;
+    Steps days = new Steps(new TimeRange(end - 3 * Timeline.DAY, end), 0);
     Set<String> services = new HashSet<>();
     for (WorkSeries one :
         read(
@@ -170,7 +192,7 @@ final class RequestReads {
     subjects
         .values()
         .removeIf(work ->
-            !work.hasSpansSince(timeline.earlier.range().startUnixNanos())
+            !work.hasSpansSince(timeline.end - 4 * Timeline.HOUR)
                 && work.histories().stream()
                     .allMatch(one ->
                         !one.kind().isEvidence() || (one.isIdle() && one.symptom().isEmpty())));
@@ -181,9 +203,7 @@ final class RequestReads {
   Map<Subject, ServiceWork> operations(Optional<String> service) {
     boolean listsAll = service.isPresent();
     for (Steps steps :
-        service.isPresent()
-            ? List.of(timeline.recent, timeline.earlier, timeline.day)
-            : List.of(timeline.recent, timeline.earlier)) {
+        service.isPresent() ? periods(service) : List.of(timeline.recent, timeline.earlier)) {
       OperationSeriesRequest request =
           new OperationSeriesRequest(SpanChoice.of(environment, service), steps, SUBJECTS_MAX);
       for (WorkSeries one : entries(catalogue.operationWork(request), steps)) {

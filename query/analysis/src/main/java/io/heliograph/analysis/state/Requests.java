@@ -29,21 +29,27 @@ record Requests(long start, long end, Share errors, Durations durations) {
 
   /** Adds up the steps of a period. */
   static Requests sum(long start, long end, List<Requests> steps) {
-    return steps.stream().map(Requests::balanced).reduce(none(start, end), Requests::plus);
+    return steps.stream().reduce(none(start, end), (sum, step) -> sum.plus(1, step, end));
   }
 
-  /** Keeps this period. */
+  /** Adds more spans of the same step. */
   Requests plus(Requests other) {
-    return new Requests(start, end, errors.plus(other.errors), durations.plus(other.durations));
+    return new Requests(
+        start, end, errors.plus(other.errors), durations.plus(1, other.durations, 1));
   }
 
   /**
-   * Limits a step's weight in percentiles, so that one large batch of fast requests does not
-   * decide.
+   * Adds a step to a part of these spans. The step's weight in percentiles is limited, so that one
+   * large batch of fast requests does not decide.
    */
-  Requests balanced() {
-    double weight = Math.min(samples(), (double) ENOUGH * nanos() / RequestHistory.MINUTE);
-    return new Requests(start, end, errors, durations.times(weight / count()));
+  Requests plus(double part, Requests step, long newEnd) {
+    double weight =
+        Math.min(step.samples(), (double) ENOUGH * step.nanos() / RequestHistory.MINUTE);
+    return new Requests(
+        start,
+        newEnd,
+        errors.times(part).plus(step.errors),
+        durations.plus(part, step.durations, weight / step.count()));
   }
 
   double count() {

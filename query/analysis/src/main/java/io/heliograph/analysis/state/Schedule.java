@@ -34,7 +34,8 @@ final class Schedule {
     boolean fits(double interval, double slack) {
       return Math.abs(distance() - interval * runs())
               <= Math.min(interval, width()) + 0.1 * distance() + slack
-          && (second.count() - 1) * interval <= 1.1 * (double) second.nanos() + slack;
+          && (second.count() - 1) * interval <= 1.1 * (double) second.nanos() + slack
+          && (second.count() + 1) * interval >= 0.95 * (double) second.nanos() - slack;
     }
   }
 
@@ -61,7 +62,8 @@ final class Schedule {
     // A longer gap is a missed run, a night or a weekend.
     List<Pair> usual =
         pairs.subList(first, end).stream().filter(one -> one.gap() <= 1.5 * median).toList();
-    if (usual.size() < Math.max(2, 0.7 * (end - first))) {
+    int longer = end - first - usual.size();
+    if (usual.size() < 2 || 2 * longer >= usual.size() || longer > Math.max(2, (end - first) / 7)) {
       return 0;
     }
     double interval =
@@ -71,6 +73,6 @@ final class Schedule {
     Durations durations = Requests.sum(0, 0, steps).durations();
     double slack = (double) (durations.quantile(0.9) - durations.quantile(0.1));
     long misfits = usual.stream().filter(one -> !one.fits(interval, slack)).count();
-    return misfits <= usual.size() / 10 ? Math.round(interval) : 0;
+    return misfits <= usual.size() / 20 ? Math.round(interval) : 0;
   }
 }

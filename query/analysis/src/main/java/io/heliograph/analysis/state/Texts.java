@@ -21,8 +21,11 @@ final class Texts {
         : value < 1e9 ? number(value / 1e6) + " ms" : number(value / 1e9) + " s";
   }
 
-  /** Whole minutes, or whole hours from three on. */
+  /** Whole seconds, minutes, or hours from three on. */
   static String period(long nanos) {
+    if (nanos < RequestHistory.MINUTE * 9 / 10) {
+      return Math.round((double) nanos / 1e9) + " s";
+    }
     long minutes = Math.round((double) nanos / RequestHistory.MINUTE);
     return minutes < 180 ? minutes + " min" : Math.round((double) minutes / 60) + " h";
   }

@@ -9,7 +9,6 @@ import io.heliograph.tracestore.red.DurationHistogram;
 import io.heliograph.tracestore.red.RedKey;
 import io.heliograph.tracestore.red.Steps;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -41,7 +40,7 @@ final class Timeline {
   /** 15 min in steps of a minute, and the seconds after {@link #end}. */
   final Steps recent;
 
-  /** The four to five hours before, in steps of 5 min. */
+  /** The three to four hours before, in steps of 5 min. */
   final Steps earlier;
 
   /** The day before those, in hours. */
@@ -56,7 +55,7 @@ final class Timeline {
     this.time = time;
     this.end = time - time % SLICE;
     long start = end - RequestHistory.RECENT;
-    long hour = start - start % HOUR - 4 * HOUR;
+    long hour = start - start % HOUR - 3 * HOUR;
     this.recent = new Steps(new TimeRange(start, time), MINUTE);
     this.earlier = new Steps(new TimeRange(hour, start), 5 * MINUTE);
     this.day = new Steps(new TimeRange(hour - DAY, hour), HOUR);
@@ -87,9 +86,15 @@ final class Timeline {
       long[] counts = histogram.counts();
       int shortBuckets = Math.clamp(FIRST_LONG_BUCKET - histogram.offset(), 0, counts.length);
       double[] shortCounts = new double[shortBuckets];
-      Arrays.setAll(shortCounts, i -> (double) counts[i]);
+      double longCount = 0;
+      for (int i = 0; i < counts.length; i++) {
+        if (i < shortBuckets) {
+          shortCounts[i] = (double) counts[i];
+        } else {
+          longCount += (double) counts[i];
+        }
+      }
       Share all = Requests.errorsOf(step.red());
-      double longCount = (double) Arrays.stream(counts, shortBuckets, counts.length).sum();
       double shortCount = Math.max(0, all.count() - longCount);
       double longErrors =
           failLast ? Math.min(all.bad(), longCount) : Math.max(0, all.bad() - shortCount);

@@ -14,6 +14,7 @@ import java.util.function.LongPredicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class StateDecisionTest {
 
@@ -41,13 +42,15 @@ class StateDecisionTest {
       for (int i = 0; i < v[0]; i++, end -= MINUTE) {
         if (v[1] > 0) {
           Durations durations =
-              bucket(v[3], 0.8).plus(bucket(1.5 * v[3], 0.18)).plus(bucket(2.5 * v[3], 0.02));
+              bucket(v[3], 0.8)
+                  .plus(1, bucket(1.5 * v[3], 0.18), 1)
+                  .plus(1, bucket(2.5 * v[3], 0.02), 1);
           steps.addFirst(
               new Requests(
                   end - MINUTE,
                   end,
                   Share.of(v[1] * v[4], v[1], v[2] / v[1]),
-                  (v[1] == 1 ? bucket(v[3], 1) : durations).times(v[1] * v[4])));
+                  Durations.NONE.plus(1, v[1] == 1 ? bucket(v[3], 1) : durations, v[1] * v[4])));
         }
       }
     }
@@ -142,6 +145,27 @@ class StateDecisionTest {
   void runs_decide_the_state(
       String name, String runs, String state, double minutesAgo, String reason) {
     check(WorkKind.RUNS, runs, state, minutesAgo, reason);
+  }
+
+  @ParameterizedTest
+  @ValueSource(doubles = {0, 0.1, 0.25, 0.45, 0.7})
+  void slowdown_that_began_within_an_old_step_stays_slow(double slowShare) {
+    List<Requests> hours = new ArrayList<>();
+    for (int ago = 9; ago > 0; ago--) {
+      double slow = 6_000 * (ago > 7 ? 0 : ago == 7 ? slowShare : 1);
+      long start = END - ago * Timeline.HOUR;
+      hours.add(
+          new Requests(
+              start,
+              start + Timeline.HOUR,
+              Share.of(6_000, 6_000, 0),
+              bucket(20, 6_000 - slow).plus(1, bucket(60, slow), 1)));
+    }
+    RequestHistory history =
+        new RequestHistory(
+            WorkKind.REQUESTS, "", hours, END, new Pause.Calendar(ZoneOffset.UTC, _ -> false));
+
+    assertThat(history.symptom().map(Symptom::state)).contains(State.STATE_SLOW);
   }
 
   @Test

@@ -82,6 +82,11 @@ class StateTimelineRandomizedTest {
     server.clock.advance(Duration.ofNanos(start - Telemetry.START_UNIX_NANOS));
     for (long time = start; time < start + SimulatedService.OBSERVED; time += MINUTE) {
       send(server, services, time == start ? 0 : time - MINUTE, time);
+      if (time == start) {
+        server.checkpoint();
+        server.tick();
+        AnalysisFixture.rollUp(server);
+      }
       server.server.detection.now = Instant.EPOCH.plusNanos(time);
       Map<String, SubjectState> states = new HashMap<>();
       server
