@@ -15,6 +15,22 @@ export interface Health extends SubjectState {
 export type HealthState = Health["state"];
 export type Subjects = "services" | "operations" | "dependencies";
 
+/** Without an operation, accepts the service's current state as its baseline. */
+export async function correctState(
+  http: HttpClient,
+  service: string,
+  operation?: { readonly name: string; readonly isWork: boolean },
+) {
+  const correction = operation
+    ? {
+        service,
+        operation: operation.name,
+        treatment: enumJson("TREATMENT_", operation.isWork ? "work" : "ignored"),
+      }
+    : { service, environment: http.environment };
+  await http.call("StateService/CorrectState", { correction });
+}
+
 /** The most urgent first. An empty `service` selects all. */
 export async function listStates(
   http: HttpClient,

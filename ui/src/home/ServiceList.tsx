@@ -4,7 +4,7 @@ import type { SharedSearch } from "../app/search";
 import { useSession } from "../app/session";
 import { plainText } from "../controls/plainText";
 import { useFigures } from "../controls/useFigures";
-import { healthText, stateText, windowText } from "../services/health";
+import { evidenceText, stateText, windowText } from "../services/health";
 import { HealthDot } from "../services/HealthDot";
 import { Trend } from "../services/Trend";
 import { useTrends } from "../services/useHealth";
@@ -68,7 +68,7 @@ export function ServiceList({ services, deploys, shared }: ServiceListProps) {
             <span>
               <HealthDot health={health} />
               <b className="medium cut">{plainText(service)}</b>
-              <small title={healthText(health)}>{noteOf(health)}</small>
+              <small title={evidenceText(health)}>{noteOf(health)}</small>
             </span>
             {figures.map(([of, text, tone]) => (
               <span key={of}>

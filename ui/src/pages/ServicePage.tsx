@@ -28,6 +28,7 @@ import { boxText, readBox } from "../traces/box";
 import { baselineName } from "../services/comparison";
 import { ComparisonPicker } from "../services/ComparisonPicker";
 import { deployLink } from "../services/deployLink";
+import { CorrectState } from "../services/CorrectState";
 import { HealthErrorStrip, HealthNote } from "../services/HealthNote";
 import { OperationTable } from "../services/OperationTable";
 import { ServiceCharts } from "../services/ServiceCharts";
@@ -186,6 +187,7 @@ function Overview() {
         ))}
         <HealthNote health={health} />
         <span className="grow" />
+        <CorrectState health={serviceHealth.data?.get(service)} operation={chosen} />
         <ComparisonPicker chosen={search.cmp} />
         <CreateAlert queries={alertQueries} />
         <Link

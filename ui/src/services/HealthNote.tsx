@@ -1,6 +1,6 @@
 import type { Health } from "../api/states";
 import { Strip } from "../controls/states";
-import { healthText, toneOf } from "./health";
+import { evidenceText, healthText, isAbnormal, toneOf } from "./health";
 import { HealthDot } from "./HealthDot";
 import type { HealthResult } from "./useHealth";
 import css from "./services.module.css";
@@ -12,10 +12,10 @@ export function HealthNote({ health }: { readonly health: Health | undefined }) 
       <span
         className={`${css.note} ${toneOf(health)}`}
         data-state={health.state}
-        title={healthText(health)}
+        title={evidenceText(health)}
       >
         <HealthDot health={health} />
-        <span className="cut">{healthText(health)}</span>
+        <span className="cut">{(isAbnormal(health) ? healthText : evidenceText)(health)}</span>
       </span>
     )
   );

@@ -65,7 +65,7 @@ export function ServiceLine({
           {row.isJob && (
             <small
               className="text3"
-              title="It has no server or consumer spans, so each root span counts as a request"
+              title="It has no requests or messages except probes, so its root spans count"
             >
               job
             </small>

@@ -30,6 +30,11 @@ export function healthText(health: Health): string {
   return stateText(health) + (isAbnormal(health) ? `: ${plainText(health.reason)}` : "");
 }
 
+/** The state with the work on which it rests, such as `normal (3 runs in the last 125 min)`. */
+export function evidenceText(health: Health): string {
+  return healthText(health) + (health.evidence && ` (${health.evidence})`);
+}
+
 /** Such as `last 1 min`. */
 export function windowText({ window }: Health): string {
   return `last ${formatStep(Number(window.end - window.start))}`;
