@@ -46,6 +46,22 @@ test("histograms become means", () => {
   expect(series.points.map((one) => one.value)).toEqual([2, 3]);
 });
 
+test("a recorded rate has float counts, and each point has its own mean", () => {
+  const flags = (1 << 30) | (1 << 29) | 1;
+  const [quarter, half] = [0x3fd0000000000000n, 0x3fe0000000000000n].map(String);
+  const [series] = read({
+    name: "h",
+    exponentialHistogram: {
+      aggregationTemporality: 2,
+      dataPoints: [
+        { timeUnixNano: at(1), count: half, sum: 1, flags },
+        { timeUnixNano: at(2), count: quarter, sum: 1, flags },
+      ],
+    },
+  });
+  expect(series.points.map((one) => one.value)).toEqual([2, 4]);
+});
+
 test("attributes part the points into series", () => {
   const point = (desk: string) => ({
     timeUnixNano: at(1),

@@ -87,7 +87,10 @@ function histogramSeries(
   }));
 }
 
-type HistogramPoint = Pick<HistogramDataPointJson, "attributes" | "timeUnixNano" | "count" | "sum">;
+type HistogramPoint = Pick<
+  HistogramDataPointJson,
+  "attributes" | "timeUnixNano" | "count" | "sum" | "flags"
+>;
 type AnyPoint = Pick<NumberDataPointJson, "attributes" | "timeUnixNano">;
 
 function byAttributes<P extends AnyPoint>(
@@ -124,10 +127,21 @@ function rates(points: readonly Point[]): Point[] {
   });
 }
 
+// The flags of Prometheus's native histograms; see HistogramFlags.java.
+const FLOAT_COUNTS = 1 << 30;
+const GAUGE = 1 << 29;
+
+function countOf(point: HistogramPoint | undefined): number {
+  return (Number(point?.flags ?? 0) & FLOAT_COUNTS) === 0
+    ? readCount(point?.count)
+    : new Float64Array(BigUint64Array.of(BigInt(point?.count ?? 0)).buffer)[0];
+}
+
 function means(points: readonly HistogramPoint[], cumulative: boolean): Point[] {
   return points.flatMap((point, index) => {
-    const before = cumulative && index > 0 ? points[index - 1] : undefined;
-    const count = readCount(point.count) - readCount(before?.count);
+    const isGauge = (Number(point.flags ?? 0) & GAUGE) !== 0;
+    const before = cumulative && !isGauge && index > 0 ? points[index - 1] : undefined;
+    const count = countOf(point) - countOf(before);
     const sum = Number(point.sum ?? 0) - Number(before?.sum ?? 0);
     return count > 0 ? [{ time: readTime(point.timeUnixNano), value: sum / count }] : [];
   });

@@ -1,6 +1,7 @@
 package io.heliograph.metricstore.series;
 
 import io.heliograph.metricstore.series.PointShape.Presence;
+import io.heliograph.wire.metric.HistogramFlags;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -72,6 +73,13 @@ public final class SeriesPoints {
     return flags[point];
   }
 
+  /** Whether the point has a recorded value, which may be a histogram with float counts. */
+  public boolean hasValue(int point) {
+    boolean isHistogram =
+        shape == PointShape.HISTOGRAM || shape == PointShape.EXPONENTIAL_HISTOGRAM;
+    return isHistogram ? HistogramFlags.hasValue(flags[point]) : (flags[point] & 1) == 0;
+  }
+
   /** The timestamps of all points. Only the first {@link #size()} elements are valid. */
   public long[] times() {
     return times;
@@ -118,7 +126,7 @@ public final class SeriesPoints {
     return isInt(point) ? (double) scalars[1][point] : Double.longBitsToDouble(scalars[1][point]);
   }
 
-  /** Histograms and summaries: the count, unsigned. */
+  /** Histograms and summaries: the count, unsigned; see also {@link HistogramFlags#count}. */
   public long count(int point) {
     return scalars[1][point];
   }

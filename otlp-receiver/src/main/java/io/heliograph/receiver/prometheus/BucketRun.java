@@ -6,6 +6,7 @@ import io.heliograph.wire.Longs;
 import io.heliograph.wire.WireCursor;
 import io.heliograph.wire.WireType;
 import io.heliograph.wire.validation.ItemValidator;
+import java.util.stream.IntStream;
 
 /**
  * The positive or negative buckets of a histogram. Converts the sparse spans of remote write to the
@@ -59,6 +60,13 @@ final class BucketRun {
     spans.add(length);
   }
 
+  /** Adds consecutive float counts, as one span. */
+  void add(SeriesRequest.Buckets buckets) {
+    spans.add(buckets.first());
+    spans.add(buckets.counts().length());
+    buckets.counts().forEach(counts::add);
+  }
+
   /** Adds a delta, or several packed ones. */
   void addDeltas(WireCursor field) throws DefectException {
     if (field.wireType() == WireType.VARINT) {
@@ -90,7 +98,7 @@ final class BucketRun {
   /**
    * Joins the spans into one dense array.
    *
-   * @param isFloat whether the buckets are counts, not deltas
+   * @param isFloat whether the buckets are counts, not deltas. They become the bits of doubles
    */
   void join(boolean isFloat) throws DefectException {
     int bucketCount = isFloat ? counts.size() : deltas.size();
@@ -104,7 +112,7 @@ final class BucketRun {
         throw new DefectException(SeriesDefect.BUCKETS_MISMATCH);
       }
       for (int i = 0; i < length; i++) {
-        count = isFloat ? wholeCount(counts.at(consumed)) : count + signed(deltas.at(consumed));
+        count = isFloat ? bitsOf(counts.at(consumed)) : count + signed(deltas.at(consumed));
         if (count < 0) {
           throw new DefectException(SeriesDefect.BUCKETS_MISMATCH);
         }
@@ -131,12 +139,28 @@ final class BucketRun {
     }
   }
 
-  /** Converts a count that was sent as a double, because OTLP supports only integer counts. */
-  static long wholeCount(double count) throws DefectException {
-    if (!(count >= 0 && count < LONG_OVERFLOW) || count != Math.rint(count)) {
-      throw new DefectException(SeriesDefect.FRACTIONAL_COUNT);
+  /** The bits of a float count, without the sign of -0 or NaN. Prometheus accepts NaN too. */
+  static long bitsOf(double count) throws DefectException {
+    if (count < 0) {
+      throw new DefectException(SeriesDefect.NEGATIVE_COUNT);
     }
-    return (long) count;
+    return Double.doubleToLongBits(Math.abs(count));
+  }
+
+  static boolean isWhole(double count) {
+    return count < LONG_OVERFLOW && count == Math.rint(count);
+  }
+
+  /** Whether all float counts are integers. */
+  boolean areWhole() {
+    return IntStream.range(0, counts.size()).allMatch(i -> isWhole(counts.at(i)));
+  }
+
+  /** Replaces the bits of joined float counts by integers. */
+  void makeWhole() {
+    for (int i = 0; i < joined.size(); i++) {
+      joined.array()[i] = (long) Double.longBitsToDouble(joined.at(i));
+    }
   }
 
   /** Decodes a ZigZag-encoded sint64. */

@@ -7,11 +7,13 @@ import io.heliograph.wire.OtlpTag;
 import io.heliograph.wire.WireCursor;
 import io.heliograph.wire.WireType;
 import io.heliograph.wire.WireWriter;
+import io.heliograph.wire.metric.HistogramFlags;
 import io.heliograph.wire.validation.ItemValidator;
 
 /**
  * Converts a native histogram from remote write to an OTLP data point: an exponential histogram, or
- * an explicit-bucket histogram if it has custom bounds.
+ * an explicit-bucket histogram if it has custom bounds. Fractional counts and gauges need {@link
+ * HistogramFlags}.
  *
  * <p>Validation follows the rules of Prometheus. Mutable and reused. Confined to one thread.
  */
@@ -19,6 +21,7 @@ final class NativeHistogram {
 
   private static final int CUSTOM_SCHEMA = -53;
   private static final int SCHEMA_MIN = -4;
+  private static final int GAUGE_HINT = 3;
 
   /** The range of a double's binary exponent. */
   private static final int EXPONENT_MIN = -1074;
@@ -33,6 +36,7 @@ final class NativeHistogram {
   private final Longs bounds = new Longs();
 
   private boolean isFloat;
+  private int flags;
   private long count;
   private double floatCount;
   private long sumBits;
@@ -55,11 +59,28 @@ final class NativeHistogram {
     }
   }
 
+  /** Takes a histogram that was computed, not received. */
+  void set(SeriesRequest.Histogram histogram) throws DefectException {
+    clear();
+    isFloat = true;
+    flags = histogram.isGauge() ? HistogramFlags.GAUGE : 0;
+    schema = histogram.schema();
+    histogram.customBounds().forEach(bound -> bounds.add(Double.doubleToRawLongBits(bound)));
+    floatCount = histogram.count();
+    sumBits = Double.doubleToLongBits(histogram.sum());
+    zeroThresholdBits = Double.doubleToRawLongBits(histogram.zeroThreshold());
+    floatZeroCount = histogram.zeroCount();
+    negative.add(histogram.negative());
+    positive.add(histogram.positive());
+    complete();
+  }
+
   private void clear() {
     negative.clear();
     positive.clear();
     bounds.clear();
     isFloat = false;
+    flags = 0;
     count = 0;
     floatCount = 0;
     sumBits = 0;
@@ -96,6 +117,7 @@ final class NativeHistogram {
           positive.addDeltas(cursor);
       case Histogram.POSITIVE_COUNTS, Histogram.POSITIVE_COUNTS_PACKED ->
           positive.addCounts(cursor);
+      case Histogram.RESET_HINT -> flags = cursor.varint() == GAUGE_HINT ? HistogramFlags.GAUGE : 0;
       case Histogram.TIMESTAMP -> unixMillis = cursor.varint();
       case Histogram.CUSTOM_VALUES, Histogram.CUSTOM_VALUES_PACKED -> addBounds();
       case Histogram.START_TIMESTAMP -> startUnixMillis = cursor.varint();
@@ -130,12 +152,11 @@ final class NativeHistogram {
   }
 
   private void complete() throws DefectException {
-    if (isFloat) {
-      count = BucketRun.wholeCount(floatCount);
-      zeroCount = BucketRun.wholeCount(floatZeroCount);
-    }
     negative.join(isFloat);
     positive.join(isFloat);
+    if (isFloat) {
+      completeFloats();
+    }
     if (isCustom()) {
       checkCustom();
     } else {
@@ -143,6 +164,25 @@ final class NativeHistogram {
     }
     if (!isFloat) {
       checkCount();
+    }
+  }
+
+  /**
+   * Whole counts become an ordinary point, which compresses better and which every reader knows.
+   */
+  private void completeFloats() throws DefectException {
+    count = BucketRun.bitsOf(floatCount);
+    zeroCount = BucketRun.bitsOf(floatZeroCount);
+    if (BucketRun.isWhole(floatCount)
+        && BucketRun.isWhole(floatZeroCount)
+        && negative.areWhole()
+        && positive.areWhole()) {
+      count = (long) floatCount;
+      zeroCount = (long) floatZeroCount;
+      negative.makeWhole();
+      positive.makeWhole();
+    } else {
+      flags |= HistogramFlags.FLOAT_COUNTS;
     }
   }
 
@@ -207,6 +247,7 @@ final class NativeHistogram {
       out.fixed64Value(isGiven ? positive.joined().at(i - (int) positive.first()) : 0);
     }
     out.end().packedFixed64(OtlpTag.HistogramPoint.EXPLICIT_BOUNDS_PACKED, bounds);
+    out.varintUnlessDefault(OtlpTag.HistogramPoint.FLAGS, flags);
   }
 
   /** Writes the value fields of an ExponentialHistogramDataPoint. */
@@ -218,6 +259,7 @@ final class NativeHistogram {
     writeBuckets(out, OtlpTag.ExponentialHistogramPoint.POSITIVE, positive);
     writeBuckets(out, OtlpTag.ExponentialHistogramPoint.NEGATIVE, negative);
     out.fixed64UnlessDefault(OtlpTag.ExponentialHistogramPoint.ZERO_THRESHOLD, zeroThresholdBits);
+    out.varintUnlessDefault(OtlpTag.ExponentialHistogramPoint.FLAGS, flags);
   }
 
   private static void writeBuckets(WireWriter out, int tag, BucketRun buckets) {

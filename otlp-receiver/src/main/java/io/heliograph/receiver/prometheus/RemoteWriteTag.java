@@ -113,6 +113,7 @@ final class RemoteWriteTag {
     static final int POSITIVE_DELTAS_PACKED = 12 << BITS | LENGTH_DELIMITED;
     static final int POSITIVE_COUNTS = 13 << BITS | FIXED64;
     static final int POSITIVE_COUNTS_PACKED = 13 << BITS | LENGTH_DELIMITED;
+    static final int RESET_HINT = 14 << BITS | VARINT;
     static final int TIMESTAMP = 15 << BITS | VARINT;
     static final int CUSTOM_VALUES = 16 << BITS | FIXED64;
     static final int CUSTOM_VALUES_PACKED = 16 << BITS | LENGTH_DELIMITED;

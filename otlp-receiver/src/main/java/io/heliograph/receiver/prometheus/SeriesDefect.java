@@ -9,7 +9,7 @@ enum SeriesDefect implements Defect {
   NO_METRIC_NAME("there is no metric name"),
   OUTSIDE_SCOPE("the job is outside the services of the token's teams"),
   TIME_OUT_OF_RANGE("the time is not between 1970 and 2262"),
-  FRACTIONAL_COUNT("a histogram has fractional counts, which OTLP cannot represent"),
+  NEGATIVE_COUNT("a histogram has a negative count"),
   UNKNOWN_SCHEMA("a histogram's schema is neither -53 nor from -4 to 20"),
   BUCKETS_MISMATCH("a histogram's spans, buckets and count are inconsistent"),
   BOUNDS_NOT_INCREASING("a histogram's custom values are not finite and increasing"),

@@ -1,10 +1,12 @@
 package io.heliograph.receiver.prometheus;
 
+import com.google.common.primitives.ImmutableDoubleArray;
 import io.heliograph.receiver.translation.DefectException;
 import io.heliograph.receiver.translation.LabelSet;
 import io.heliograph.receiver.translation.PushLabel;
 import io.heliograph.wire.WireWriter;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /**
@@ -13,6 +15,22 @@ import java.util.SortedMap;
  */
 public final class SeriesRequest {
 
+  /** A native histogram, with the schemas and bucket indexes of Prometheus. */
+  public record Histogram(
+      int schema,
+      ImmutableDoubleArray customBounds,
+      double zeroThreshold,
+      double zeroCount,
+      Buckets negative,
+      Buckets positive,
+      double count,
+      double sum,
+      boolean isGauge) {}
+
+  /** The counts of consecutive buckets. */
+  public record Buckets(int first, ImmutableDoubleArray counts) {}
+
+  private final NativeHistogram histogram = new NativeHistogram();
   private final WireWriter out = new WireWriter();
   private final SeriesWriter writer = new SeriesWriter(out);
   private final LabelSet series = new LabelSet();
@@ -25,6 +43,36 @@ public final class SeriesRequest {
    * @throws IllegalArgumentException if there is no name, or the time is not from 1970 to 2262
    */
   public SeriesRequest add(SortedMap<String, String> labels, long unixMillis, double value) {
+    writer.sample(begin(labels, unixMillis), Double.doubleToRawLongBits(value));
+    return this;
+  }
+
+  /**
+   * Adds a native histogram.
+   *
+   * @throws IllegalArgumentException also if it has a {@link #defect}
+   */
+  public SeriesRequest add(SortedMap<String, String> labels, long unixMillis, Histogram value) {
+    try {
+      histogram.set(value);
+    } catch (DefectException e) {
+      throw invalid(labels, unixMillis, e);
+    }
+    writer.histogram(begin(labels, unixMillis), histogram);
+    return this;
+  }
+
+  /** The reason why remote write would reject a histogram; empty if it is valid. */
+  public static Optional<String> defect(Histogram value) {
+    try {
+      new NativeHistogram().set(value);
+      return Optional.empty();
+    } catch (DefectException e) {
+      return Optional.of(e.defect().description());
+    }
+  }
+
+  private SampleTime begin(SortedMap<String, String> labels, long unixMillis) {
     try {
       series.clear();
       for (Map.Entry<String, String> entry : labels.entrySet()) {
@@ -35,12 +83,16 @@ public final class SeriesRequest {
       series.complete();
       SampleTime time = SampleTime.ofMillis(unixMillis, 0);
       writer.begin(series, MetricMetadata.UNKNOWN);
-      writer.sample(time, Double.doubleToRawLongBits(value));
+      return time;
     } catch (DefectException e) {
-      throw new IllegalArgumentException(
-          "invalid sample of " + labels + " at " + unixMillis + ": " + e.getMessage(), e);
+      throw invalid(labels, unixMillis, e);
     }
-    return this;
+  }
+
+  private static IllegalArgumentException invalid(
+      SortedMap<String, String> labels, long unixMillis, DefectException e) {
+    return new IllegalArgumentException(
+        "invalid sample of " + labels + " at " + unixMillis + ": " + e.getMessage(), e);
   }
 
   /** Hides the samples that follow from all teams but their owner, which is empty for no team. */

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -128,11 +129,59 @@ final class HistogramTranslationTest {
     assertThat(translated.tally().histograms()).isEqualTo(1);
   }
 
+  /** Any one count that no integer can hold changes the form of all. */
+  @ParameterizedTest
+  @ValueSource(doubles = {0.25, 1e-300, 1e19, Double.POSITIVE_INFINITY, Double.NaN})
+  void floatCounts_keepTheirBits_inAPointThatOtherReadersSkip(double odd) {
+    for (int place = 0; place < 4; place++) {
+      double[] counts = {6, 1, 2, 3};
+      counts[place] = odd;
+      ExponentialHistogramDataPoint point =
+          translate(
+                  new HistogramSample(
+                      TIME,
+                      0,
+                      true,
+                      0,
+                      counts[0],
+                      1,
+                      0,
+                      counts[1],
+                      counts(Map.of(0, counts[2])),
+                      counts(Map.of(1, counts[3])),
+                      List.of()))
+              .onlyMetric()
+              .getExponentialHistogram()
+              .getDataPoints(0);
+
+      assertThat(point.getFlags()).isEqualTo(0x4000_0001);
+      assertThat(
+              List.of(
+                  point.getCount(),
+                  point.getZeroCount(),
+                  point.getNegative().getBucketCounts(0),
+                  point.getPositive().getBucketCounts(0)))
+          .isEqualTo(DoubleStream.of(counts).mapToObj(Double::doubleToLongBits).toList());
+    }
+  }
+
+  @Test
+  void gaugeWithWholeCounts_isAnOrdinaryPoint_withAFlag() {
+    ExponentialHistogramDataPoint point =
+        translate(message -> message.number(2, 3).number(7, 3).varint(14, 3).varint(15, TIME))
+            .onlyMetric()
+            .getExponentialHistogram()
+            .getDataPoints(0);
+
+    assertThat(point.getFlags()).isEqualTo(0x2000_0000);
+    assertThat(point.getCount()).isEqualTo(3);
+  }
+
   static Stream<Arguments> badHistograms() {
     return Stream.of(
-        bad("fractional", one -> one.number(2, 1.5)),
-        bad("fractional", one -> one.number(2, -1)),
-        bad("fractional", one -> one.number(2, Double.NaN)),
+        bad("negative", one -> one.number(2, -1)),
+        bad("negative", one -> one.number(2, 1).number(7, -0.5)),
+        bad("negative", one -> one.number(2, 1).message(11, span(0, 1)).packed(13, -0.5)),
         bad("schema", one -> one.signed(4, -5)),
         // More observations than the buckets have.
         bad("inconsistent", one -> one.varint(1, 9)),

@@ -155,6 +155,15 @@ final class ServerClient implements AutoCloseable {
     return http.send(request(queryPort, path).build(), HttpResponse.BodyHandlers.ofString());
   }
 
+  /** Sends a Snappy-compressed message of remote write 1.0, and returns the status. */
+  int remoteWrite(byte[] body) throws IOException, InterruptedException {
+    HttpRequest.Builder request = request(queryPort, "/prometheus/api/v1/write");
+    return http.send(
+            request.POST(HttpRequest.BodyPublishers.ofByteArray(body)).build(),
+            HttpResponse.BodyHandlers.discarding())
+        .statusCode();
+  }
+
   HttpResponse<byte[]> getProtobuf(String path) throws IOException, InterruptedException {
     return http.send(
         request(queryPort, path).header("accept", "application/x-protobuf").build(),

@@ -2,12 +2,16 @@ package io.heliograph.alertingruntime.rules;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
+import com.google.common.primitives.ImmutableDoubleArray;
 import io.heliograph.alerting.evaluation.ResultWriter;
 import io.heliograph.alerting.evaluation.RuleSample;
 import io.heliograph.alerting.query.VectorSample;
 import io.heliograph.alerting.rulefile.TeamLabel;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.Signal;
+import io.heliograph.promql.histogram.BucketCounts;
+import io.heliograph.promql.histogram.CounterResetHint;
+import io.heliograph.promql.histogram.FloatHistogram;
 import io.heliograph.promql.series.Staleness;
 import io.heliograph.query.team.Teams;
 import io.heliograph.receiver.ingest.InternalRequests;
@@ -17,7 +21,9 @@ import io.heliograph.storage.UnixNanos;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /** Puts the results of a tenant's rules into the ingest log, like received data. Thread-safe. */
 final class RuleResults implements ResultWriter {
@@ -37,11 +43,12 @@ final class RuleResults implements ResultWriter {
     this.clock = clock;
   }
 
-  /** Rejects histograms: OTLP needs integer counts, which histograms of rates and averages lack. */
+  /** Like Prometheus, rejects a histogram with a negative count, which a subtraction can give. */
   @Override
   public Optional<String> defect(RuleSample sample) {
-    return sample.value() instanceof VectorSample.Value.HistogramValue
-        ? Optional.of("a histogram can't be recorded: " + sample.labels() + " (expected: a number)")
+    return sample.value() instanceof VectorSample.Value.HistogramValue(FloatHistogram histogram)
+        ? SeriesRequest.defect(stored(histogram))
+            .map(reason -> "cannot record " + sample.labels() + ": " + reason)
         : Optional.empty();
   }
 
@@ -49,10 +56,16 @@ final class RuleResults implements ResultWriter {
   public Optional<String> write(List<RuleSample> samples) {
     SeriesRequest request = new SeriesRequest();
     for (RuleSample sample : samples) {
-      if (sample.value() instanceof VectorSample.Value.FloatValue(double number)) {
-        request
-            .team(owner(sample, Staleness.isMarker(number)))
-            .add(new TreeMap<>(sample.labels().toMap()), sample.unixMillis(), number);
+      boolean isMarker =
+          sample.value() instanceof VectorSample.Value.FloatValue(double value)
+              && Staleness.isMarker(value);
+      request.team(owner(sample, isMarker));
+      SortedMap<String, String> labels = new TreeMap<>(sample.labels().toMap());
+      switch (sample.value()) {
+        case VectorSample.Value.FloatValue(double number) ->
+            request.add(labels, sample.unixMillis(), number);
+        case VectorSample.Value.HistogramValue(FloatHistogram histogram) ->
+            request.add(labels, sample.unixMillis(), stored(histogram));
       }
     }
     byte[] payload = request.build();
@@ -74,5 +87,25 @@ final class RuleResults implements ResultWriter {
             && recreated != 0
             && sample.unixMillis() < NANOSECONDS.toMillis(recreated) + RULES_END_MILLIS;
     return endsOldSeries ? "" : TeamDetails.of(team, recreated).seriesOwner(team);
+  }
+
+  private static SeriesRequest.Histogram stored(FloatHistogram histogram) {
+    return new SeriesRequest.Histogram(
+        histogram.schema().number(),
+        ImmutableDoubleArray.copyOf(histogram.schema().customBounds()),
+        histogram.zero().threshold(),
+        histogram.zero().count(),
+        stored(histogram.negative()),
+        stored(histogram.positive()),
+        histogram.count(),
+        histogram.sum(),
+        histogram.resetHint() == CounterResetHint.GAUGE);
+  }
+
+  private static SeriesRequest.Buckets stored(BucketCounts side) {
+    return new SeriesRequest.Buckets(
+        side.first(),
+        ImmutableDoubleArray.copyOf(
+            IntStream.range(side.first(), side.end()).mapToDouble(side::at)));
   }
 }

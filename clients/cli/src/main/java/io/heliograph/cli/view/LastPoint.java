@@ -1,6 +1,7 @@
 package io.heliograph.cli.view;
 
 import io.heliograph.cli.text.Formats;
+import io.heliograph.wire.metric.HistogramFlags;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.metrics.v1.ExponentialHistogramDataPoint;
 import io.opentelemetry.proto.metrics.v1.HistogramDataPoint;
@@ -45,7 +46,7 @@ record LastPoint(List<KeyValue> attributes, int pointCount, String value, long t
     return new LastPoint(
         last.getAttributesList(),
         count,
-        countAndSum(last.getCount(), last.getSum()),
+        countAndSum(last.getCount(), last.getSum(), last.getFlags()),
         last.getTimeUnixNano());
   }
 
@@ -53,7 +54,7 @@ record LastPoint(List<KeyValue> attributes, int pointCount, String value, long t
     return new LastPoint(
         last.getAttributesList(),
         count,
-        countAndSum(last.getCount(), last.getSum()),
+        countAndSum(last.getCount(), last.getSum(), last.getFlags()),
         last.getTimeUnixNano());
   }
 
@@ -61,11 +62,15 @@ record LastPoint(List<KeyValue> attributes, int pointCount, String value, long t
     return new LastPoint(
         last.getAttributesList(),
         count,
-        countAndSum(last.getCount(), last.getSum()),
+        countAndSum(last.getCount(), last.getSum(), last.getFlags()),
         last.getTimeUnixNano());
   }
 
-  private static String countAndSum(long count, double sum) {
-    return "count " + Long.toUnsignedString(count) + ", sum " + Formats.number(sum);
+  private static String countAndSum(long count, double sum, int flags) {
+    String text =
+        HistogramFlags.hasFloatCounts(flags)
+            ? Formats.number(HistogramFlags.count(count, flags))
+            : Long.toUnsignedString(count);
+    return "count " + text + ", sum " + Formats.number(sum);
   }
 }

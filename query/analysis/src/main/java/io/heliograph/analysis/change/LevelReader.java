@@ -7,6 +7,7 @@ import io.heliograph.metricstore.series.Metric;
 import io.heliograph.metricstore.series.PointSummary;
 import io.heliograph.metricstore.series.SeriesPoints;
 import io.heliograph.query.promql.HostCounters;
+import io.heliograph.wire.metric.HistogramFlags;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +19,6 @@ import java.util.Optional;
 final class LevelReader implements AutoCloseable {
 
   private static final int DELTA = 1;
-  private static final int NO_RECORDED_VALUE = 1;
   private static final double NANOS_PER_SECOND = 1e9;
 
   private final SeriesScan.Reader reader;
@@ -115,21 +115,23 @@ final class LevelReader implements AutoCloseable {
     double sum = 0;
     long last = 0;
     for (int i = 0; i < points.size(); i++) {
-      if ((points.flags(i) & NO_RECORDED_VALUE) == 0 && points.hasSum(i)) {
+      if (points.hasValue(i) && points.hasSum(i)) {
+        double next = HistogramFlags.count(points.count(i), points.flags(i));
         long time = points.timeUnixNanos(i);
         long begin = last == 0 ? begin(points.startUnixNanos(i), time) : last;
         boolean startsFromZero =
             isDelta
-                || points.count(i) < count
+                || HistogramFlags.isGauge(points.flags(i))
+                || next < count
                 || points.startUnixNanos(i) > begin
                 || (last == 0 && begin < time);
         sums.seen(time, time);
         if (startsFromZero) {
-          sums.add(time, points.sum(i), (double) points.count(i));
+          sums.add(time, points.sum(i), next);
         } else if (last > 0) {
-          sums.add(time, points.sum(i) - sum, points.count(i) - count);
+          sums.add(time, points.sum(i) - sum, next - count);
         }
-        count = points.count(i);
+        count = next;
         sum = points.sum(i);
         last = time;
       }

@@ -3,6 +3,7 @@ package io.heliograph.query.promql.sample;
 import io.heliograph.metricstore.series.Metric;
 import io.heliograph.metricstore.series.SeriesId;
 import io.heliograph.metricstore.series.SeriesPoints;
+import io.heliograph.promql.histogram.CounterResetHint;
 import io.heliograph.promql.histogram.FloatHistogram;
 import io.heliograph.promql.series.FloatSamples;
 import io.heliograph.promql.series.HistogramSamples;
@@ -61,7 +62,7 @@ public final class SampleCollector {
     for (int point = 0; point < points.size(); point++) {
       time = points.timeUnixNanos(point) / NANOS_PER_MILLI;
       start = points.startUnixNanos(point) / NANOS_PER_MILLI;
-      if ((points.flags(point) & NO_RECORDED_VALUE) != 0) {
+      if (!points.hasValue(point)) {
         add(Staleness.MARKER);
       } else {
         part.values().read(point, this);
@@ -121,7 +122,13 @@ public final class SampleCollector {
         histogramSamples(),
         List.of(),
         metric.isDelta(),
-        metric.isCounter() ? counters(labels) : List.of());
+        isCounter() ? counters(labels) : List.of());
+  }
+
+  /** A recorded rate is stored as a cumulative histogram, but its senders must not be summed. */
+  private boolean isCounter() {
+    return metric.isCounter()
+        && (histograms.isEmpty() || histograms.getLast().resetHint() != CounterResetHint.GAUGE);
   }
 
   /** Splits the samples by counter; empty if there is only one. */

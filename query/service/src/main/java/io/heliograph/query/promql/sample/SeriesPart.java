@@ -11,6 +11,7 @@ import io.heliograph.promql.histogram.CounterResetHint;
 import io.heliograph.promql.histogram.FloatHistogram;
 import io.heliograph.promql.histogram.ZeroBucket;
 import io.heliograph.syntax.GoNumbers;
+import io.heliograph.wire.metric.HistogramFlags;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -100,7 +101,7 @@ public record SeriesPart(String suffix, String label, String labelValue, Values 
   }
 
   private static void addCountAndSum(SeriesPoints points, List<SeriesPart> parts) {
-    parts.add(part("_count", (point, into) -> into.add(unsigned(points.count(point)))));
+    parts.add(part("_count", (point, into) -> into.add(count(points, point))));
     parts.add(
         part(
             "_sum",
@@ -111,8 +112,12 @@ public record SeriesPart(String suffix, String label, String labelValue, Values 
             }));
   }
 
-  private static double unsigned(long count) {
-    return count >= 0 ? count : (count >>> 1) * 2.0;
+  private static double count(SeriesPoints points, int point) {
+    return HistogramFlags.count(points.count(point), points.flags(point));
+  }
+
+  private static CounterResetHint hint(int flags) {
+    return HistogramFlags.isGauge(flags) ? CounterResetHint.GAUGE : CounterResetHint.UNKNOWN;
   }
 
   /** The bounds or quantiles of all points. */
@@ -135,14 +140,14 @@ public record SeriesPart(String suffix, String label, String labelValue, Values 
   /** Adds the number of observations up to a bound, if the point has that bound. */
   private static void upTo(double bound, SeriesPoints points, int point, SampleCollector into) {
     if (bound == Double.POSITIVE_INFINITY) {
-      into.add(unsigned(points.count(point)));
+      into.add(count(points, point));
       return;
     }
     long[] bounds = points.boundaryBits(point);
     long[] counts = points.bucketCounts(point);
     double sum = 0;
     for (int i = 0; i < Math.min(bounds.length, counts.length); i++) {
-      sum += unsigned(counts[i]);
+      sum += HistogramFlags.count(counts[i], points.flags(point));
       if (Double.longBitsToDouble(bounds[i]) == bound) {
         into.add(sum);
         return;
@@ -172,16 +177,16 @@ public record SeriesPart(String suffix, String label, String labelValue, Values 
         custom(finite),
         ZeroBucket.NONE,
         BucketCounts.NONE,
-        new BucketCounts(0, counts(points.bucketCounts(point))),
-        unsigned(points.count(point)),
+        new BucketCounts(0, counts(points.bucketCounts(point), points.flags(point))),
+        count(points, point),
         points.sum(point),
-        CounterResetHint.UNKNOWN);
+        hint(points.flags(point)));
   }
 
-  private static double[] counts(long[] counts) {
+  private static double[] counts(long[] counts, int flags) {
     double[] numbers = new double[counts.length];
     for (int i = 0; i < counts.length; i++) {
-      numbers[i] = unsigned(counts[i]);
+      numbers[i] = HistogramFlags.count(counts[i], flags);
     }
     return numbers;
   }
@@ -193,29 +198,31 @@ public record SeriesPart(String suffix, String label, String labelValue, Values 
       return;
     }
     int shift = Math.max(0, scale - SCALE_MAX);
+    int flags = points.flags(point);
     into.add(
         new FloatHistogram(
             BucketSchema.exponential(scale - shift),
-            new ZeroBucket(points.zeroThreshold(point), unsigned(points.zeroCount(point))),
-            merged(points.negativeOffset(point), points.negativeCounts(point), shift),
-            merged(points.positiveOffset(point), points.positiveCounts(point), shift),
-            unsigned(points.count(point)),
+            new ZeroBucket(
+                points.zeroThreshold(point), HistogramFlags.count(points.zeroCount(point), flags)),
+            merged(points.negativeOffset(point), points.negativeCounts(point), shift, flags),
+            merged(points.positiveOffset(point), points.positiveCounts(point), shift, flags),
+            count(points, point),
             points.sum(point),
-            CounterResetHint.UNKNOWN));
+            hint(flags)));
   }
 
   /**
    * Converts OTLP's buckets, indexed by their lower bound, to buckets indexed by the upper one,
    * merging {@code 2^shift} into each.
    */
-  private static BucketCounts merged(int offset, long[] counts, int shift) {
+  private static BucketCounts merged(int offset, long[] counts, int shift, int flags) {
     if (counts.length == 0) {
       return BucketCounts.NONE;
     }
     int first = offset >> shift;
     double[] merged = new double[((offset + counts.length - 1) >> shift) - first + 1];
     for (int i = 0; i < counts.length; i++) {
-      merged[((offset + i) >> shift) - first] += unsigned(counts[i]);
+      merged[((offset + i) >> shift) - first] += HistogramFlags.count(counts[i], flags);
     }
     return new BucketCounts(first + 1, merged);
   }
