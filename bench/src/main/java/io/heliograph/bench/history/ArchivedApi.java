@@ -1,7 +1,11 @@
 package io.heliograph.bench.history;
 
 import com.google.common.reflect.Reflection;
-import io.grpc.Channel;
+import com.google.protobuf.Message;
+import com.google.protobuf.util.JsonFormat;
+import io.grpc.CallOptions;
+import io.grpc.MethodDescriptor;
+import io.grpc.stub.ClientCalls;
 import io.heliograph.analysis.Analyses;
 import io.heliograph.api.v1.GetStatusResponse;
 import io.heliograph.documentstore.DocumentStore;
@@ -30,6 +34,7 @@ import io.heliograph.storage.remote.RemoteObjects;
 import io.heliograph.tracestore.TraceStore;
 import io.heliograph.tracestore.TraceStoreConfig;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -47,8 +52,8 @@ final class ArchivedApi implements AutoCloseable {
   private static final long SAMPLE_ROWS = 1 << 16;
 
   private final BlockCache cache;
-  private final TraceStore traces;
-  private final LogIndex logs;
+  final TraceStore traces;
+  final LogIndex logs;
   private final MetricStore metrics;
   private final DocumentStore documents;
   private final QueryService queries;
@@ -131,16 +136,12 @@ final class ArchivedApi implements AutoCloseable {
             });
   }
 
-  TraceStore traces() {
-    return traces;
-  }
-
-  LogIndex logs() {
-    return logs;
-  }
-
-  Channel channel() {
-    return queries.channel();
+  /** Calls a method of the query API with a request in JSON. */
+  <Q extends Message, R> R call(MethodDescriptor<Q, R> method, String json) throws IOException {
+    Message.Builder request = method.parseRequest(InputStream.nullInputStream()).toBuilder();
+    JsonFormat.parser().merge(json, request);
+    Q parsed = method.parseRequest(request.build().toByteString().newInput());
+    return ClientCalls.blockingUnaryCall(queries.channel(), method, CallOptions.DEFAULT, parsed);
   }
 
   @Override

@@ -23,12 +23,6 @@ public final class Ports {
 
   private Ports() {}
 
-  /** Waits until something listens on the port. */
-  public static void awaitListening(MeasuredProcess process, int port)
-      throws IOException, InterruptedException {
-    await(process, () -> isListening(port));
-  }
-
   /** Waits until {@code GET path} returns status 200. */
   public static void awaitOk(MeasuredProcess process, int port, String path)
       throws IOException, InterruptedException {
@@ -71,15 +65,6 @@ public final class Ports {
         throw new IOException("the process did not respond within " + timeout.toSeconds() + " s");
       }
       TimeUnit.MILLISECONDS.sleep(pollMillis);
-    }
-  }
-
-  private static boolean isListening(int port) {
-    try (Socket socket = new Socket()) {
-      socket.connect(address(port), TIMEOUT_MILLIS);
-      return true;
-    } catch (IOException e) {
-      return false;
     }
   }
 
