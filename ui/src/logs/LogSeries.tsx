@@ -1,7 +1,6 @@
 import { useMemo } from "react";
 import type { QueryResponseJson } from "../api/generated/heliograph/v1/metric_pb";
 import { readFrame } from "../api/queried";
-import { NoResults } from "../controls/partial";
 import { ListedChart } from "../series/ListedChart";
 import { seriesSetOf } from "../series/seriesSet";
 import type { ResolvedRange } from "../time/range";
@@ -19,13 +18,6 @@ export function LogSeries({ series, source, zoomTo }: LogSeriesProps) {
     () => seriesSetOf(readFrame(series, seriesGrid(source.range))),
     [series, source],
   );
-  if (set.names.length === 0) {
-    return (
-      <NoResults title="No series">
-        <p>The query returned no data for this time range.</p>
-      </NoResults>
-    );
-  }
   return (
     <ListedChart query={source.query} set={set} range={source.range} unit="" zoomTo={zoomTo} />
   );

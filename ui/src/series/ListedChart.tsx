@@ -1,4 +1,5 @@
 import { useMemo } from "react";
+import { NoResults } from "../controls/partial";
 import type { ResolvedRange } from "../time/range";
 import { SeriesList } from "./SeriesList";
 import type { SeriesSet } from "./seriesSet";
@@ -18,6 +19,13 @@ interface ListedChartProps {
 export function ListedChart({ query, set, range, unit, zoomTo }: ListedChartProps) {
   const units = useMemo(() => set.names.map(() => unit), [set, unit]);
   const choice = useSeriesChoice(set, set.names);
+  if (set.names.length === 0) {
+    return (
+      <NoResults title="No series">
+        <p>The query returned no data for this time range.</p>
+      </NoResults>
+    );
+  }
   return (
     <>
       <div className={css.listedChart}>

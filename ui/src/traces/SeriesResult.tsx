@@ -1,7 +1,6 @@
 import { useMemo } from "react";
 import { useSession } from "../app/session";
 import { Accuracy, ExactSwitch } from "../controls/Accuracy";
-import { NoResults } from "../controls/partial";
 import { Failure } from "../controls/states";
 import { useZoom } from "../dashboards/useZoom";
 import { hasPercentiles, isExact, withExact } from "../query/exactHint";
@@ -38,10 +37,6 @@ export default function SeriesResult({
       )}
       {result.error ? (
         <Failure what="The series could not be loaded" query={result} />
-      ) : set?.names.length === 0 ? (
-        <NoResults title="No series">
-          <p>No spans match this query in this time range.</p>
-        </NoResults>
       ) : (
         set && (
           <ListedChart

@@ -1,5 +1,5 @@
 import { intervalAt, marginOf, type Interval, type Tally } from "../api/intervals";
-import type { TimeGrid } from "../api/queried";
+import { gridOf, type TimeGrid } from "../api/queried";
 import type { SpanSeries, SpanSeriesResult } from "../api/spanSeries";
 import { hasIntervals, tokensOf } from "../query/traceqlTokens";
 import type { ResolvedRange } from "../time/range";
@@ -41,12 +41,7 @@ export function wholeSteps(range: ResolvedRange): ResolvedRange {
 /** The ends of those steps. */
 export function heatGrid(range: ResolvedRange): TimeGrid {
   const { start, end } = wholeSteps(range);
-  const stepNanos = heatStep(range);
-  return {
-    start: unixNanos(start + BigInt(stepNanos)),
-    stepNanos,
-    steps: Math.max(1, Number(end - start) / stepNanos),
-  };
+  return gridOf({ start: unixNanos(start + 1n), end }, heatStep(range));
 }
 
 /** The measured duration: that of each span, of a root span's whole trace, or of an interval. */
