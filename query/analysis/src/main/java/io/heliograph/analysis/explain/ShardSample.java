@@ -165,15 +165,14 @@ final class ShardSample<P extends ItemPage> implements AutoCloseable {
       RequestedSets request, List<Long> parts, long rows, long itemsMax, Counter empty) {
     List<StoredSets<P>> read =
         parts.stream().map(sets -> new StoredSets<>(open(request.only(sets), rows), sets)).toList();
-    List<String> problems =
-        read.stream().flatMap(sets -> sets.source().warnings().stream()).toList();
+    List<String> problems = read.stream().flatMap(sets -> sets.source.warnings().stream()).toList();
     boolean isUsed =
         Truncation.of(problems).isEmpty()
             && read.stream().mapToLong(StoredSets::items).sum() > itemsMax;
     stored = isUsed ? read : List.of();
     long matches = Math.min(matches(PackedCounts.SELECTION), matches(PackedCounts.BASELINE));
     return read.stream()
-        .map(sets -> sets.source().sample().orElseThrow().size())
+        .map(sets -> sets.source.sample().orElseThrow().size())
         .reduce(SampledRows::plus)
         .map(size -> new Read<>(empty, problems, size.withMatches(matches)));
   }

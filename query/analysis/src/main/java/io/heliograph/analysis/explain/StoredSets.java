@@ -26,7 +26,7 @@ final class StoredSets<P extends ItemPage>
     }
   }
 
-  private final ItemSource<P> source;
+  final ItemSource<P> source;
   private final long sets;
 
   private Size selection = Size.NONE;
@@ -73,10 +73,6 @@ final class StoredSets<P extends ItemPage>
   public void take(int scan, List<Size> page, double share) {
     selection = selection.plus(page.getFirst());
     baseline = baseline.plus(page.getLast());
-  }
-
-  ItemSource<P> source() {
-    return source;
   }
 
   long items() {

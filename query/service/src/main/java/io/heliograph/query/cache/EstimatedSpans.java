@@ -7,12 +7,15 @@ import io.heliograph.api.v1.QueryTraceMetricsRequest;
 import io.heliograph.api.v1.QueryTraceMetricsResponse;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.Call;
+import io.heliograph.query.logql.SampledStatistics;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.query.traceql.FromSample;
 import io.heliograph.query.traceql.TraceMetrics;
 import io.heliograph.query.traceql.TraceMetrics.Found;
 import io.heliograph.storage.budget.Truncation;
+import io.heliograph.storage.estimate.Estimation;
 import io.heliograph.storage.estimate.Read;
+import io.heliograph.storage.estimate.SampledRows;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.traceql.metrics.CoveredSeries;
 import io.heliograph.traceql.metrics.MetricSteps;
@@ -85,7 +88,9 @@ public final class EstimatedSpans {
               CoveredSeries.firstStep(query.expression(), steps, new Truncation(from)) - 1);
     }
     Estimate.Builder sample =
-        estimates.getFirst().message(call).toBuilder()
+        estimates
+            .getFirst()
+            .message(call)
             .setRefinable(estimates.stream().anyMatch(Outcome::isRefinable));
     // The outcomes of intervals are not estimated.
     QueryTraceMetricsResponse.Builder response =
@@ -187,9 +192,15 @@ public final class EstimatedSpans {
       Supplier<Listing<T>> all,
       LongFunction<Optional<FromSample<Listing<T>>>> sampled,
       BiFunction<List<T>, QueryStatistics, M> response) {
-    Call uncached = new Call(call.scope(), call.budget(), false, call.shards());
+    Estimation<Listing<T>, Listing<T>> reads =
+        new Estimation<>(
+            call.budget(),
+            () -> read(all.get(), SampledRows.NONE),
+            rows -> sampled.apply(rows).map(found -> read(found.value(), found.size())));
     Outcome<Listing<T>, Listing<T>> outcome =
-        estimator.run(uncached, accuracy, new Listed<>(range, all, sampled));
+        SampledStatistics.allowsEstimate(accuracy)
+            ? estimator.first(reads, range, () -> {})
+            : Outcome.of(reads, Optional.empty(), false);
     if (outcome.estimate().isPresent()) {
       return response.apply(
           outcome.estimate().get().value().entries(),
@@ -199,44 +210,8 @@ public final class EstimatedSpans {
     return response.apply(found.entries(), ApiConversions.statistics(found.outcome()));
   }
 
-  private record Listed<T>(
-      TimeRange range,
-      Supplier<Listing<T>> all,
-      LongFunction<Optional<FromSample<Listing<T>>>> sampled)
-      implements EstimableQuery<Listing<T>, Listing<T>> {
-
-    @Override
-    public Object key() {
-      return this;
-    }
-
-    @Override
-    public ChangedStore store() {
-      return ChangedStore.TRACES;
-    }
-
-    @Override
-    public Read<Listing<T>> exact() {
-      Listing<T> found = all.get();
-      return new Read<>(found, found.outcome().warnings(), found.outcome().truncation());
-    }
-
-    @Override
-    public Optional<Read<Listing<T>>> estimate(long rows) {
-      return sampled
-          .apply(rows)
-          .map(sample ->
-              new Read<>(
-                  sample.value(),
-                  sample.value().outcome().warnings(),
-                  sample
-                      .size()
-                      .withMatches(sample.value().entries().isEmpty() ? 0 : Long.MAX_VALUE)));
-    }
-
-    @Override
-    public long sizeBytes(Listing<T> estimate) {
-      return 0;
-    }
+  private static <T> Read<Listing<T>> read(Listing<T> found, SampledRows sample) {
+    SampledRows size = sample.withMatches(found.entries().isEmpty() ? 0 : Long.MAX_VALUE);
+    return new Read<>(found, found.outcome().warnings(), found.outcome().truncation(), size);
   }
 }

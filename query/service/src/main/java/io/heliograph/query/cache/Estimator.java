@@ -2,6 +2,7 @@ package io.heliograph.query.cache;
 
 import com.google.common.collect.Range;
 import com.google.common.collect.RangeSet;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.heliograph.api.v1.Accuracy;
 import io.heliograph.query.cache.CachedResults.Entry;
 import io.heliograph.query.call.ApiErrors;
@@ -10,9 +11,9 @@ import io.heliograph.storage.budget.Attempt;
 import io.heliograph.storage.budget.Truncation;
 import io.heliograph.storage.estimate.Estimation;
 import io.heliograph.storage.estimate.Read;
+import io.heliograph.storage.search.TimeRange;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Runs the {@link Estimation} of a request that allows an estimate, and refines its result.
@@ -53,11 +54,28 @@ public final class Estimator {
   <R, E> Outcome<R, E> run(Call call, Accuracy accuracy, EstimableQuery<R, E> query) {
     Run<R, E> run = new Run<>(call, query);
     return switch (accuracy) {
-      case ACCURACY_UNSPECIFIED -> run.withoutEstimate();
+      case ACCURACY_UNSPECIFIED -> Outcome.of(run.estimation, Optional.empty(), false);
       case ACCURACY_ESTIMATE -> run.first();
       case ACCURACY_REFINE -> run.refine();
       case UNRECOGNIZED -> throw ApiErrors.invalid("accuracy", "unknown value");
     };
+  }
+
+  /** The first response to a request, without any state. */
+  <R, E> Outcome<R, E> first(Estimation<R, E> estimation, TimeRange range, Runnable beforeSample) {
+    Duration rest = estimation.tryAtPace(config.exactTime, range);
+    if (!estimation.isExact()) {
+      beforeSample.run();
+      // The trial cannot see that the older part of a range has little data, or few matches.
+      estimation.estimate(plan(rest));
+    }
+    return Outcome.of(estimation, estimation.estimate(), false);
+  }
+
+  /** Any sample is usable, because a response marks the steps that it lacks as pending. */
+  private Estimation.Plan plan(Duration retry) {
+    return new Estimation.Plan(
+        config.sampleRows, config.sampleRows, 0, Estimation.RARE_MATCHES, retry);
   }
 
   /** One call. Confined to its thread. */
@@ -75,13 +93,8 @@ public final class Estimator {
     }
 
     Outcome<R, E> first() {
-      Duration rest = estimation.tryAtPace(config.exactTime, query.range());
-      if (estimation.isExact()) {
-        return withoutEstimate();
-      }
-      var _ = recall();
-      // The trial cannot see that the older part of a range has little data, or few matches.
-      return finish(sample(rest), !cache.isBypassed(call));
+      Outcome<R, E> outcome = Estimator.this.first(estimation, query.range(), this::recall);
+      return outcome.estimate().isEmpty() ? outcome : finish(outcome.estimate(), true);
     }
 
     Outcome<R, E> refine() {
@@ -94,17 +107,14 @@ public final class Estimator {
         round = round.multipliedBy(2);
         estimation.tryExact(new Attempt(round, false));
       }
-      if (estimation.isExact()) {
-        return withoutEstimate();
-      }
       // New items in the exact steps, as in a range that ends now, leave the estimate valid.
       Range<Long> estimated = Range.lessThan(Math.min(exactFrom(), query.range().endUnixNanos()));
       return finish(
           earlier
               .filter(it -> !it.changed.intersects(estimated))
               .flatMap(it -> it.state.estimate)
-              .or(() -> sample(Duration.ZERO)),
-          exactFrom() < reached && !cache.isBypassed(call));
+              .or(this::sample),
+          exactFrom() < reached);
     }
 
     /** Whether the last attempt was stopped by its own time, and not by a limit of the query. */
@@ -118,17 +128,11 @@ public final class Estimator {
               .allMatch(Attempt::isReason);
     }
 
-    /** Any sample is usable, because a response marks the steps that it lacks as pending. */
-    private Optional<Read<E>> sample(Duration retry) {
-      long rows = config.sampleRows;
-      estimation.estimate(new Estimation.Plan(rows, rows, 0, Estimation.RARE_MATCHES, retry));
-      return estimation
-          .estimate()
-          .map(found ->
-              new Read<>(
-                  found.value(),
-                  Stream.concat(found.warnings().stream(), estimation.warnings().stream()).toList(),
-                  found.sample()));
+    private Optional<Read<E>> sample() {
+      if (!estimation.isExact()) {
+        estimation.estimate(plan(Duration.ZERO));
+      }
+      return estimation.estimate();
     }
 
     private long exactFrom() {
@@ -136,20 +140,14 @@ public final class Estimator {
     }
 
     private Outcome<R, E> finish(Optional<Read<E>> estimate, boolean isRefinable) {
-      if (estimation.isExact() || estimate.isEmpty()) {
-        return withoutEstimate();
-      }
-      if (!cache.isBypassed(call)) {
-        remember(estimate.get());
-      }
-      return new Outcome<>(estimation.exact(), estimate, isRefinable);
-    }
-
-    Outcome<R, E> withoutEstimate() {
-      return new Outcome<>(Optional.of(estimation.finishExactly()), Optional.empty(), false);
+      boolean isCached = !cache.isBypassed(call);
+      Outcome<R, E> outcome = Outcome.of(estimation, estimate, isRefinable && isCached);
+      outcome.estimate().filter(_ -> isCached).ifPresent(this::remember);
+      return outcome;
     }
 
     /** Also takes the versions of the data, which must precede the reading of a sample. */
+    @CanIgnoreReturnValue
     private Optional<Recalled<E>> recall() {
       if (cache.isBypassed(call)) {
         return Optional.empty();

@@ -4,10 +4,10 @@ import io.heliograph.api.v1.Estimate;
 import io.heliograph.api.v1.QueryStatistics;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.Call;
+import io.heliograph.query.logql.SampledStatistics;
 import io.heliograph.storage.budget.Truncation;
 import io.heliograph.storage.estimate.Estimation;
 import io.heliograph.storage.estimate.Read;
-import io.heliograph.storage.estimate.SampledRows;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -19,6 +19,16 @@ import java.util.stream.Stream;
  * @param isRefinable whether another round can add exact steps
  */
 record Outcome<R, E>(Optional<Read<R>> exact, Optional<Read<E>> estimate, boolean isRefinable) {
+
+  /**
+   * Reads the pages to their end or to a limit, if neither an attempt nor the sample has a result.
+   */
+  static <R, E> Outcome<R, E> of(
+      Estimation<R, E> reads, Optional<Read<E>> estimate, boolean isRefinable) {
+    return reads.isExact() || estimate.isEmpty()
+        ? new Outcome<>(Optional.of(reads.finishExactly()), Optional.empty(), false)
+        : new Outcome<>(reads.exact(), estimate, isRefinable);
+  }
 
   /** The steps from this time on are exact. */
   long exactFromUnixNanos() {
@@ -37,14 +47,10 @@ record Outcome<R, E>(Optional<Read<R>> exact, Optional<Read<E>> estimate, boolea
         .toList();
   }
 
-  /** Requires an estimate. A call with a scope gets no sizes, because they include hidden rows. */
-  Estimate message(Call call) {
-    SampledRows sample = estimate.orElseThrow().sample();
-    Estimate.Builder message = Estimate.newBuilder().setRefinable(isRefinable);
-    if (call.scope().isAll()) {
-      message.setSampledItems(sample.sampledRows()).setRepresentedItems(sample.representedRows());
-    }
-    return message.build();
+  /** Requires an estimate. */
+  Estimate.Builder message(Call call) {
+    return SampledStatistics.estimate(call, estimate.orElseThrow().sample())
+        .setRefinable(isRefinable);
   }
 
   /** The statistics of a response with an estimate, whose exact part is between two times. */

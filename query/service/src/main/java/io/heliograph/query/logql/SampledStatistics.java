@@ -23,8 +23,6 @@ public final class SampledStatistics {
   }
 
   /**
-   * A call with a scope gets no sizes, because they include hidden rows.
-   *
    * @param sampledRecords above 0 if counts are estimates, also those of a released shard
    */
   public static QueryStatistics.Builder of(
@@ -33,14 +31,17 @@ public final class SampledStatistics {
         ApiConversions.statistics(statistics.warnings(), statistics.cost()).toBuilder()
             .setComplete(statistics.complete());
     if (sampledRecords > 0) {
-      SampledRows size =
-          statistics.sample().filter(_ -> call.scope().isAll()).orElse(SampledRows.NONE);
-      message.setEstimate(
-          Estimate.newBuilder()
-              .setSampledItems(size.sampledRows())
-              .setRepresentedItems(size.representedRows()));
+      message.setEstimate(estimate(call, statistics.sample().orElse(SampledRows.NONE)));
     }
     return message;
+  }
+
+  /** A call with a scope gets no sizes, because they include hidden rows. */
+  public static Estimate.Builder estimate(Call call, SampledRows sample) {
+    SampledRows size = call.scope().isAll() ? sample : SampledRows.NONE;
+    return Estimate.newBuilder()
+        .setSampledItems(size.sampledRows())
+        .setRepresentedItems(size.representedRows());
   }
 
   /** For a method that is exact by default, whose estimates are not complete. */

@@ -1,14 +1,18 @@
 package io.heliograph.query.spans;
 
+import static io.heliograph.storage.sample.Sample.Unit.ROWS;
+
+import io.heliograph.query.call.Call;
+import io.heliograph.query.shard.LocalShard;
 import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.codec.ShardCodecs;
 import io.heliograph.query.traceql.FromSample;
 import io.heliograph.storage.ServiceId;
 import io.heliograph.storage.count.AttributeKey;
 import io.heliograph.storage.filter.Filter;
-import io.heliograph.storage.sample.Sample;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.storage.view.StorageTotals;
+import io.heliograph.tracestore.SampledSpans;
 import io.heliograph.tracestore.catalogue.AttributeValueCount;
 import io.heliograph.tracestore.catalogue.AttributeValueRequest;
 import io.heliograph.tracestore.catalogue.Listing;
@@ -18,6 +22,7 @@ import io.heliograph.tracestore.catalogue.ServiceCount;
 import io.heliograph.tracestore.red.StepSums;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /** The per-shard calls that list and sum spans. None of them needs whole traces. */
 final class CatalogueCalls {
@@ -78,46 +83,14 @@ final class CatalogueCalls {
 
   static final ShardCall<KeySample, SampledKeys> SAMPLED_KEYS =
       ShardCall.of(
-          "traces.attributeKeysSample",
-          KeySample.class,
-          SampledKeys.class,
-          (shard, call, keys) ->
-              new SampledKeys(
-                  FromSample.read(
-                      shard,
-                      shard.traces(),
-                      call,
-                      keys.request.range,
-                      keys.rows,
-                      Sample.Unit.ROWS,
-                      spans ->
-                          spans
-                              .store()
-                              .attributeKeys(
-                                  call.scope(),
-                                  keys.request.range,
-                                  keys.request.filter,
-                                  call.budget()))));
+          "traces.attributeKeysSample", KeySample.class, SampledKeys.class, CatalogueCalls::keys);
 
   static final ShardCall<ValueSample, SampledValues> SAMPLED_VALUES =
       ShardCall.of(
           "traces.attributeValuesSample",
           ValueSample.class,
           SampledValues.class,
-          (shard, call, values) ->
-              new SampledValues(
-                  FromSample.read(
-                      shard,
-                      shard.traces(),
-                      call,
-                      values.request.range(),
-                      values.rows,
-                      Sample.Unit.ROWS,
-                      spans ->
-                          spans
-                              .store()
-                              .attributeValues(
-                                  call.scope(), values.request, spans::weights, call.budget()))));
+          CatalogueCalls::values);
 
   static final ShardCall<Sum, RedSums> SUMS =
       ShardCall.of(
@@ -146,4 +119,20 @@ final class CatalogueCalls {
           .light();
 
   private CatalogueCalls() {}
+
+  private static SampledKeys keys(LocalShard shard, Call call, KeySample sample) {
+    KeyRequest keys = sample.request;
+    Function<SampledSpans, Listing<AttributeKey>> read =
+        spans -> spans.store().attributeKeys(call.scope(), keys.range, keys.filter, call.budget());
+    return new SampledKeys(
+        FromSample.read(shard, shard.traces(), call, keys.range, sample.rows, ROWS, read));
+  }
+
+  private static SampledValues values(LocalShard shard, Call call, ValueSample sample) {
+    AttributeValueRequest values = sample.request;
+    Function<SampledSpans, Listing<AttributeValueCount>> read =
+        spans -> spans.store().attributeValues(call.scope(), values, spans::weights, call.budget());
+    return new SampledValues(
+        FromSample.read(shard, shard.traces(), call, values.range(), sample.rows, ROWS, read));
+  }
 }

@@ -11,7 +11,6 @@ import io.heliograph.api.v1.TenantUsage;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
-import io.heliograph.query.call.ParallelParts;
 import io.heliograph.query.call.QueryRateLimiter;
 import io.heliograph.query.records.Logs;
 import io.heliograph.query.shard.Shards;
@@ -57,17 +56,10 @@ public final class UsageReports {
         new StoredUsage(ApiErrors.limit("limit", request.getLimit(), DEFAULT_ENTRIES, MAX_ENTRIES));
     String tenant = call.tenant();
     SearchBudget budget = call.budget();
+    ShardUsage.InRange usage = ShardUsage.inRange(shards, call, range);
     SpanChoice allSpans = SpanChoice.of(Optional.empty(), Optional.empty());
-    ShardUsage.InRange usage =
-        ParallelParts.both(
-            budget,
-            () -> ShardUsage.inRange(shards, call, range),
-            () -> orNone(() -> new Logs(shards).allPatterns(call, range)),
-            (found, patterns) -> {
-              stored.addTraces(found.traces(), orNone(() -> operations(call, allSpans, range)));
-              stored.addLogs(found.logs(), patterns);
-              return found;
-            });
+    stored.addTraces(usage.traces(), orNone(() -> operations(call, allSpans, range)));
+    stored.addLogs(usage.logs(), orNone(() -> new Logs(shards).allPatterns(call, range)));
     stored.add(usage.metrics());
     return stored
         .finish()
