@@ -138,11 +138,6 @@ public final class LogIndex implements AutoCloseable {
     return rollups;
   }
 
-  /** The weighted samples of records, which are updated with the {@link #rollups}. */
-  public StoredSamples storedSamples() {
-    return storedSamples;
-  }
-
   /**
    * Rewrites the next partition that a thinning decision applies to. The owner must call it
    * repeatedly, on a background thread.
@@ -444,7 +439,7 @@ public final class LogIndex implements AutoCloseable {
       Function<PatternReadScan, PartialPatterns> action) {
     try (RollupReader reader = rollups.reader(scope, budget)) {
       SampledReads reads =
-          new SampledReads(storedSamples(), scope.tenant(), reader.snapshot(), budget);
+          new SampledReads(storedSamples, scope.tenant(), reader.snapshot(), budget);
       return action.apply(new PatternReadScan(reader, reads, filter, buckets, sampling, budget));
     }
   }
@@ -505,7 +500,7 @@ public final class LogIndex implements AutoCloseable {
 
   private <T> T sampled(TenantScope scope, SearchBudget budget, Function<SampledReads, T> action) {
     try (SearchSnapshot snapshot = store.snapshot(scope)) {
-      return action.apply(new SampledReads(storedSamples(), scope.tenant(), snapshot, budget));
+      return action.apply(new SampledReads(storedSamples, scope.tenant(), snapshot, budget));
     }
   }
 

@@ -12,7 +12,6 @@ import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.sample.Sample;
 import io.heliograph.storage.search.ScanOrder;
 import io.heliograph.storage.search.ScannedPage;
-import io.heliograph.storage.search.SearchSnapshot;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.testkit.fs.FaultFileSystem;
 import io.opentelemetry.proto.logs.v1.LogRecord;
@@ -106,11 +105,10 @@ class RecordSampleTest {
     Map<ModelRecord, Long> found = new HashMap<>();
     String tenant = LogIndexFixture.TENANT;
     try (SearchBudget budget = logs.budget();
-        SearchSnapshot all = logs.index().consumer().store().snapshot(TenantScope.all(tenant));
-        Sample sample =
-            logs.index()
-                .storedSamples()
-                .open(tenant, all, TimeRange.ALL, rows, Sample.Unit.ROWS, budget)) {
+        LogSamples samples =
+            logs.index().samples(TenantScope.all(tenant), TimeRange.ALL, rows, budget)) {
+      Sample sample = samples.sample().orElseThrow();
+
       for (ScannedPage scanned :
           sample
               .snapshot()

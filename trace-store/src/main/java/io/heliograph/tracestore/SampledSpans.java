@@ -24,7 +24,7 @@ public record SampledSpans(TraceStore store, Sample sample, SearchSnapshot all)
 
   /** See {@link Sample#weight}. */
   public long weight(TraceId id) {
-    return SpanSampler.weight(sample, id);
+    return sample.weight(SpanSampler.unit(id));
   }
 
   @Override

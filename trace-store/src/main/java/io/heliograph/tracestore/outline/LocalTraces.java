@@ -1,14 +1,9 @@
 package io.heliograph.tracestore.outline;
 
-import io.heliograph.storage.index.PageAddress;
-import io.heliograph.storage.index.UncommittedPage;
 import io.heliograph.storage.partition.PartitionReader;
 import io.heliograph.storage.search.PageKey;
-import io.heliograph.storage.search.PageSelector;
-import io.heliograph.storage.search.ScanOrder;
 import io.heliograph.storage.search.ScannedPage;
 import io.heliograph.storage.search.TimeRange;
-import io.heliograph.storage.view.LiveSource;
 import io.heliograph.tracestore.page.SpanPage;
 import io.heliograph.tracestore.read.TraceReads;
 import java.util.List;
@@ -41,7 +36,8 @@ public final class LocalTraces {
    * pages.
    */
   public static boolean canBeKnown(TraceReads reads) {
-    return !reads.snapshot().isSample() && !EvictionProbe.findsAny(reads);
+    return !reads.snapshot().isSample()
+        && reads.snapshot().partitions().stream().noneMatch(PartitionReader::isEvicted);
   }
 
   /**
@@ -81,38 +77,5 @@ public final class LocalTraces {
       page.assumeDistinctSpanIds();
     }
     return isDistinct;
-  }
-
-  /** Selects no pages, and records whether the scan includes an evicted partition. */
-  private static final class EvictionProbe implements PageSelector {
-
-    private boolean isFound;
-
-    static boolean findsAny(TraceReads reads) {
-      EvictionProbe probe = new EvictionProbe();
-      reads.snapshot().scan(probe, TimeRange.ALL, ScanOrder.OLDEST_FIRST, reads.budget()).rest();
-      return probe.isFound;
-    }
-
-    @Override
-    public boolean canChoose(PartitionReader evicted) {
-      isFound = true;
-      return false;
-    }
-
-    @Override
-    public List<PageAddress> pages(PartitionReader partition) {
-      return List.of();
-    }
-
-    @Override
-    public boolean choose(PartitionReader partition, UncommittedPage page) {
-      return false;
-    }
-
-    @Override
-    public boolean choose(LiveSource rows) {
-      return false;
-    }
   }
 }

@@ -45,18 +45,13 @@ public final class SpanSampler implements Sampler {
   private SpanSampler() {}
 
   /** The index has only the second half of an ID, so a lookup can give no more than that. */
-  private static long unit(TraceId id) {
+  public static long unit(TraceId id) {
     return Inclusion.unit(id.low());
   }
 
   /** See {@link Sample#weights}. */
   public static Optional<long[]> weights(Sample sample, SpanPage page) {
     return sample.weights(page.reader());
-  }
-
-  /** See {@link Sample#weight}. */
-  public static long weight(Sample sample, TraceId id) {
-    return sample.weight(unit(id));
   }
 
   @Override

@@ -105,7 +105,9 @@ public final class Estimation<R, E> {
     if (estimation.isExact() || estimation.sampled.isEmpty()) {
       return estimation.finishExactly().value();
     }
-    estimation.warnings().forEach(warnings);
+    if (estimation.isReduced) {
+      warnings.accept(REDUCED);
+    }
     return estimation.sampled.get().value();
   }
 
@@ -211,13 +213,8 @@ public final class Estimation<R, E> {
         .orElse(Long.MAX_VALUE);
   }
 
-  /** Empty unless a usable sample was read that lacks some rows. */
+  /** Empty unless a usable sample was read that lacks some rows. It warns if that was reduced. */
   public Optional<Read<E>> estimate() {
-    return sampled.filter(Read::isEstimate);
-  }
-
-  /** The warnings about the estimate, besides those of its read. */
-  public List<String> warnings() {
-    return isReduced ? List.of(REDUCED) : List.of();
+    return sampled.filter(Read::isEstimate).map(read -> isReduced ? read.with(REDUCED) : read);
   }
 }

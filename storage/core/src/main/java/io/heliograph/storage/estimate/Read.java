@@ -3,6 +3,7 @@ package io.heliograph.storage.estimate;
 import io.heliograph.storage.budget.Truncation;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The result of one read of an {@link Estimation}.
@@ -19,6 +20,10 @@ public record Read<T>(
 
   public Read(T value, List<String> warnings, SampledRows sample) {
     this(value, warnings, Truncation.of(warnings), sample);
+  }
+
+  Read<T> with(String warning) {
+    return new Read<>(value, Stream.concat(warnings.stream(), Stream.of(warning)).toList(), sample);
   }
 
   /** False also for the sample of a small tenant, which has all rows. */

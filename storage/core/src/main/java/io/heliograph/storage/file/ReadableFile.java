@@ -35,6 +35,16 @@ public interface ReadableFile extends AutoCloseable {
    */
   void read(long position, byte[] target, int targetOffset, int length);
 
+  /** Reads bytes whose length comes from the file itself, and so may be corrupt. */
+  default byte[] read(long position, long length) {
+    if (length < 0 || length > Math.min(Integer.MAX_VALUE, sizeBytes() - position)) {
+      throw new CorruptFileException(path(), position, "file is truncated");
+    }
+    byte[] bytes = new byte[(int) length];
+    read(position, bytes, 0, bytes.length);
+    return bytes;
+  }
+
   /** Whether the file is known to be closed, so that data cached from it is no longer needed. */
   default boolean isClosed() {
     return false;

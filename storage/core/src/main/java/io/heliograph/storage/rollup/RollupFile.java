@@ -94,22 +94,13 @@ final class RollupFile<H> {
 
   /** As {@link #read(Path, RollupFormat, Function)}, for a file that is open. */
   static <H, T> T read(ReadableFile file, RollupFormat<H> format, Function<Rollup<H>, T> reader) {
-    int length = new ByteInput(read(file, 0, Integer.BYTES)).u32();
-    byte[] directory = read(file, Integer.BYTES, length);
+    int length = new ByteInput(file.read(0, Integer.BYTES)).u32();
+    byte[] directory = file.read(Integer.BYTES, length);
     RollupFile<H> decoder = new RollupFile<>(format, file, (long) Integer.BYTES + length);
     int found = length > Integer.BYTES ? directory[Integer.BYTES] : 0;
     int version = format.isReadable(found) ? found : format.current().version();
     CheckedFile checked = new CheckedFile(format.current().magic(), version);
     return reader.apply(checked.decode(file.path(), directory, in -> decoder.rollup(in, version)));
-  }
-
-  private static byte[] read(ReadableFile file, long position, int length) {
-    if (length < 0 || position + length > file.sizeBytes()) {
-      throw new CorruptFileException(file.path(), position, "rollup is truncated");
-    }
-    byte[] bytes = new byte[length];
-    file.read(position, bytes, 0, length);
-    return bytes;
   }
 
   private Rollup<H> rollup(ByteInput in, int version) {
@@ -155,7 +146,7 @@ final class RollupFile<H> {
     return new SliceTable(
         length,
         () -> {
-          byte[] bytes = read(file, from, length);
+          byte[] bytes = file.read(from, length);
           if (Checksum.of(bytes, 0, length) != checksum) {
             throw new CorruptFileException(
                 file.path(), from, "checksum mismatch in a rollup's slice");

@@ -164,25 +164,17 @@ final class RunFile implements AutoCloseable {
   }
 
   private <T> T section(int number, Function<ByteInput, T> decoder) {
-    return SECTION.decode(file.path(), read(start(number), start(number + 1)), decoder);
+    long from = start(number);
+    return SECTION.decode(file.path(), file.read(from, start(number + 1) - from), decoder);
   }
 
   private long start(int section) {
     long start = SECTIONS * Integer.BYTES;
-    ByteInput lengths = new ByteInput(read(0, start));
+    ByteInput lengths = new ByteInput(file.read(0, start));
     for (int i = 0; i < section; i++) {
       start += Integer.toUnsignedLong(lengths.u32());
     }
     return start;
-  }
-
-  private byte[] read(long from, long to) {
-    if (to > file.sizeBytes()) {
-      throw new CorruptFileException(file.path(), from, "sample is truncated");
-    }
-    byte[] bytes = new byte[(int) (to - from)];
-    file.read(from, bytes, 0, bytes.length);
-    return bytes;
   }
 
   @Override

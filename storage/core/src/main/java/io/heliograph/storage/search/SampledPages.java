@@ -1,8 +1,6 @@
 package io.heliograph.storage.search;
 
 import io.heliograph.storage.index.Candidates;
-import io.heliograph.storage.index.PageAddress;
-import io.heliograph.storage.index.UncommittedPage;
 import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.partition.PartitionReader;
@@ -28,37 +26,4 @@ public record SampledPages(
     ToLongFunction<Path> endOffsets,
     List<? extends LiveSource> pages,
     Optional<Function<PageReader, RowSet>> visibleRows,
-    Optional<Function<Candidates, Set<ScannedPage>>> pagesOfTraces) {
-
-  /** Restricts a selector to the pages that are not replaced. */
-  PageSelector rest(CandidatePages all) {
-    return new PageSelector() {
-      @Override
-      public List<PageAddress> pages(PartitionReader partition) {
-        long end = endOffsets.applyAsLong(partition.directory());
-        return all.pages(partition).stream().filter(page -> page.offset() >= end).toList();
-      }
-
-      @Override
-      public boolean canChoose(PartitionReader evicted) {
-        return all.canChoose(evicted);
-      }
-
-      @Override
-      public boolean isLookUp() {
-        return all.isLookUp();
-      }
-
-      @Override
-      public boolean choose(PartitionReader partition, UncommittedPage page) {
-        return page.address().offset() >= endOffsets.applyAsLong(partition.directory())
-            && all.choose(partition, page);
-      }
-
-      @Override
-      public boolean choose(LiveSource rows) {
-        return all.choose(rows);
-      }
-    };
-  }
-}
+    Optional<Function<Candidates, Set<ScannedPage>>> pagesOfTraces) {}

@@ -320,7 +320,10 @@ public final class SearchSnapshot implements AutoCloseable {
     checkState(
         sample.isEmpty() || selector instanceof CandidatePages,
         "a sample cannot be combined with rollups, tallies or outlines");
-    PageSelector rest = sample.map(pages -> pages.rest((CandidatePages) selector)).orElse(selector);
+    PageSelector rest =
+        sample.isPresent() && selector instanceof CandidatePages all
+            ? new CandidatePages(all.probe(), all.range(), sample.get().endOffsets())
+            : selector;
     PageScan scan = emptyScan(rest, range, order, budget);
     if (sample.isPresent()) {
       sample.get().uncovered().forEach(scan::add);
