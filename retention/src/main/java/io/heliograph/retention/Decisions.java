@@ -26,8 +26,21 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
- * Makes one decision and appends it to a shard's log. A method returns empty if the rules or the
- * leader changed meanwhile, and throws if it cannot read everything that it needs. Thread-safe.
+ * Makes one thinning decision and appends it to a shard's log.
+ *
+ * <p>Whether a rule keeps a span depends on its whole trace, which may be in other partitions and
+ * shards. Replicas that evaluated the rule themselves would see different spans, and keep different
+ * data. So the leader evaluates the rules once, with a strong read, and appends the result. Every
+ * replica then removes the same rows.
+ *
+ * <p>Example: the partitions that end in the offsets (1,000, 5,000] reach the retention of 7 days,
+ * and a rule keeps traces with errors for 90. The scan finds 2,000 such traces. Another 30 traces
+ * have spans in several partitions, and would be left incomplete if those were thinned at different
+ * times. A user keeps one more. The decision removes all spans in its time range except those of
+ * these 2,031 traces.
+ *
+ * <p>A method returns empty if the rules or the leader changed meanwhile, and throws if it cannot
+ * read everything that it needs. Thread-safe.
  */
 final class Decisions {
 
@@ -113,7 +126,8 @@ final class Decisions {
           Selections.of(
                   shards, call, sources(target), target.signal(), range, List.of(stage), false)
               .getFirst();
-      // After the match, so that a trace whose matching span arrives meanwhile is found here.
+      // This must follow the scan, which may miss a matching span that arrives meanwhile. That
+      // span puts its trace into a second partition, so the trace is kept as a split one.
       TraceSet split = splitTraces(call, target, run, range);
       Optional<TenantRules> rules = unchangedRules(target);
       if (rules.isEmpty()) {

@@ -17,9 +17,18 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Documents of one kind whose changes are delayed: every version that was current at some time
- * during the delay is still in force. The times of versions are the server's receive times, so no
- * client can shorten the delay. Thread-safe.
+ * Documents of one kind whose changes are delayed, so that a mistake can be undone before it
+ * removes data.
+ *
+ * <p>No timer or pending state is stored. The document's history is enough: every version that was
+ * current at some time during the delay is still in force. The times of versions are the server's
+ * receive times, so no client can shorten the delay.
+ *
+ * <p>Example, with a delay of 1 day: version 1 was saved on Friday, version 2 on Monday at 10:00,
+ * and version 3 on Monday at 15:00. On Tuesday at 09:00 all three are in force, at 12:00 versions 2
+ * and 3, and from 15:00 only version 3.
+ *
+ * <p>Thread-safe.
  */
 final class DelayedDocuments<T> {
 

@@ -21,12 +21,25 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
- * Records the longest period of each tenant's rules in the stores, where it outlasts the documents.
- * Confined to one thread.
+ * Records the longest period of each tenant's rules in the stores, as an extension of their
+ * retention.
+ *
+ * <p>Rules are documents, and a server that has lost them would drop all data beyond the configured
+ * retention. So the leader also sends the period through each shard's log, and the stores keep it
+ * beside their data. An extension is shortened only if all rules can be read.
+ *
+ * <p>Example: the retention is 7 days, and a user saves a rule of 90 days. The next update extends
+ * the stores to 90 days. If the rule's document becomes corrupt, the extension stays. If the user
+ * deletes the rule, the extension returns to zero after the delay of rule changes.
+ *
+ * <p>Confined to one thread.
  */
 final class Extensions {
 
-  /** The state is read from one replica, and another may have missed a frame. */
+  /**
+   * An unchanged extension is sent again at this interval, because the leader reads the state of
+   * only one replica per shard, and another may have missed the frame.
+   */
   private static final Duration REPEAT_INTERVAL = Duration.ofHours(1);
 
   private final RetentionHost host;

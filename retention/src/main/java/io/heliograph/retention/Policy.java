@@ -13,7 +13,20 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The rules that decide how long a tenant's items of one signal are stored. Immutable.
+ * The rules that decide how long a tenant's items of one signal are stored.
+ *
+ * <p>Rules can have any number of periods, but data is rewritten at most twice before it expires
+ * whole at the longest period. So {@link #ages} chooses two periods as thinning ages, and each
+ * other period is rounded up to the next of those, or to the longest period. Items are thus stored
+ * too long, and never too briefly. An item that matches several rules gets the longest period.
+ *
+ * <p>Example: the retention is 7 days, and rules give debug logs 1 day, errors 30 days and audit
+ * logs 365 days. Three periods end before the longest, and the retention always gets a rewrite. The
+ * ages 1 and 7 would store errors 335 days too long. The ages 7 and 30 store debug logs 6 days too
+ * long, so they are chosen. The stage for 7 days keeps errors and audit logs, and that for 30 days
+ * only audit logs.
+ *
+ * <p>Immutable.
  *
  * @param retention the period of items that no expiring rule matches
  * @param keeping an item that matches one of these is stored at least for its period. Includes the
@@ -64,14 +77,17 @@ record Policy(RuleSignal signal, Duration retention, List<Rule> keeping, List<Ru
     return keeping.stream().map(Rule::period).reduce(retention, Comparators::max);
   }
 
-  /*
-   * Every period that ends before the longest one could use a rewrite. If there are too many, the
-   * retention gets one, because it usually removes the most. The other goes to the period with which
-   * the remaining periods are extended the least. The periods of traces apply to other signals only
-   * as a minimum, so they get a rewrite only if one is left.
+  /**
+   * The ages at which data is thinned, ascending.
+   *
+   * <p>If more than two periods end before the longest one, the retention gets a rewrite, because
+   * it usually removes the most. The other rewrite goes to the period with which the remaining
+   * periods are extended the least.
+   *
+   * <p>A rule for traces also keeps their log records and exemplars, but only as a minimum. So its
+   * period becomes a thinning age of logs or metrics only if their own periods leave a rewrite
+   * unused.
    */
-
-  /** The ages at which data is thinned, ascending. */
   List<Duration> ages() {
     List<Duration> ends = ends();
     if (ends.size() > Thinning.REWRITES_MAX) {

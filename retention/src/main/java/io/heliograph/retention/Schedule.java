@@ -15,7 +15,35 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Decides which of a tenant's data of one signal is due for thinning. Immutable. */
+/**
+ * Decides which of a tenant's data of one signal is due for thinning.
+ *
+ * <p>Thinning rewrites a whole partition, or a day of metrics, so the rules allow each only two
+ * rewrites. {@link Policy#ages} chooses the ages for them. Data is due when it has reached such an
+ * age without a decision for it, or when the rules have changed since its decision. It is not due
+ * if that would use up a rewrite that a higher age needs. A size limit can request a thinning
+ * before its age. A decision may need a scan of traces, so consecutive partitions within six hours
+ * share one.
+ *
+ * <p>Example: the retention is 7 days, and rules keep slow traces for 30 days and errors for 90.
+ * The thinning ages are 7 and 30 days.
+ *
+ * <pre>
+ * partition   age       last decision   rewrites   due for
+ * A           31 d      at 7 d          1          30 d
+ * B           10 d      at 7 d          1          nothing
+ * C           7 d 5 h   none            0          7 d
+ * D           7 d 1 h   none            0          7 d, in one decision with C
+ * E           5 d       none            0          7 d if a size limit requests it
+ * </pre>
+ *
+ * <p>If the rules change and the ages stay, B still waits, because its last rewrite is reserved for
+ * 30 days. At 90 days the store drops a partition whole, without a decision. The exception is a
+ * tenant that keeps single traces for longer: its partitions are then thinned to those traces, and
+ * again every day.
+ *
+ * <p>Immutable.
+ */
 final class Schedule {
 
   /** The longest time between the last frames of the partitions of one decision. */
@@ -100,7 +128,8 @@ final class Schedule {
   }
 
   /**
-   * The smallest runs: a decision cannot separate partitions of several lanes that end together.
+   * Returns the smallest runs that a decision can cover. A decision names partitions by their end
+   * offsets, so the partitions of several lanes that end at the same offset form one unit.
    */
   static List<Run> units(ThinningStatus status) {
     List<Run> units = new ArrayList<>();
@@ -131,8 +160,13 @@ final class Schedule {
   }
 
   /**
-   * The last rewrite is reserved for the highest age. That must not remove kept data without the
-   * alert that precedes a request to do so.
+   * The age for which to thin a unit early; empty if no size limit requests that, or it is not
+   * allowed.
+   *
+   * <p>A unit with only one rewrite left is thinned for the highest age, instead of the requested
+   * one. That could remove items which a rule keeps. A size limit alerts before it requests such a
+   * removal, but not before a harmless request. So the request is ignored if only the higher age
+   * would remove kept items.
    */
   private Optional<Duration> early(long position, int rewrites) {
     Duration requested = earlyAges.get(position);
@@ -184,9 +218,12 @@ final class Schedule {
   }
 
   /**
-   * Whether the rules have changed since the last decision. A decision records the age of its
-   * youngest partition, so for the others it appears older than it is. The wait ensures that it
-   * never appears older than the change.
+   * Whether the rules have changed since the last decision.
+   *
+   * <p>The time of that decision is not stored, and is computed as the unit's last frame plus the
+   * decided age. That age belongs to the youngest partition of the decision, so for the others the
+   * result is up to six hours too early. A decision made right after the change would seem to
+   * precede it, and be repeated. So a unit counts as outdated only from six hours after the change.
    */
   private boolean isOutdated(Run unit) {
     return unit.lastFrames.lastUnixNanos() + unit.decidedNanos < changedUnixNanos
@@ -205,10 +242,12 @@ final class Schedule {
   /** The thinning age that a day of metrics has reached, if it needs a decision. */
   Optional<Duration> dueAt(SeriesThinningStatus.Day day) {
     Duration age = Duration.ofNanos(nowUnixNanos - range(day).endUnixNanos());
+    if (age.compareTo(longest) >= 0) {
+      return Optional.empty();
+    }
     return Stream.of(reached(age, day.rewrites()), early(day.startUnixNanos(), day.rewrites()))
         .flatMap(Optional::stream)
         .max(Comparator.naturalOrder())
-        .filter(_ -> age.compareTo(longest) < 0)
         .filter(stage ->
             ages.stream().noneMatch(later -> later.compareTo(stage) >= 0 && isDecided(day, later)));
   }

@@ -19,10 +19,20 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * A tenant's rules and kept traces at one time. Immutable.
+ * A tenant's rules and kept traces at one time.
  *
- * <p>An item is removed only if every set of rules that was saved during the delay would remove it.
- * So a change that keeps more takes effect at once, and any other can be undone without loss.
+ * <p>A mistake in a rule must not remove data before anyone can notice it. So an item is removed
+ * only if every set of rules that was saved during the delay would remove it. A change that keeps
+ * more takes effect at once, and any other can be undone without loss. To that end, every version
+ * in force keeps its items, but a rule may remove items before the end of the retention only if it
+ * has selected the same items throughout the delay.
+ *
+ * <p>Example, with a retention of 7 days and a delay of 1 day. On Monday at 12:00, a user shortens
+ * the rule for errors from 90 to 30 days, and adds rules of 365 days for audit logs and of 1 day
+ * for debug logs. Audit logs are kept for 365 days at once. Until Tuesday at 12:00, errors are
+ * still kept for 90 days, and debug logs for 7.
+ *
+ * <p>Immutable.
  *
  * @param nowUnixNanos the trusted time
  * @param sloSelectors the series that no rule removes, because SLOs read them
@@ -71,14 +81,18 @@ record TenantRules(
     return history.contents().map(saved -> saved.rule.within(limits));
   }
 
-  /** The version with the longest period, if all versions in force select the same items. */
+  /**
+   * The version of a rule that may remove items early: the one with the longest period. Empty if
+   * the rule was created, deleted or invalid during the delay, or if its versions in force select
+   * different items.
+   */
   private Optional<Rule> settled(History<Saved> history) {
     List<Rule> versions = versions(history).toList();
-    return versions.stream()
-        .max(Comparator.comparing(Rule::period))
-        .filter(_ -> history.coversDelay() && versions.size() == history.inForce().size())
-        .filter(
-            rule -> versions.stream().allMatch(other -> other.covers(rule) && rule.covers(other)));
+    boolean isSettled =
+        history.coversDelay()
+            && versions.size() == history.inForce().size()
+            && versions.stream().allMatch(rule -> versions.stream().allMatch(rule::covers));
+    return isSettled ? versions.stream().max(Comparator.comparing(Rule::period)) : Optional.empty();
   }
 
   /** The newest version of each rule, by name. The caller may change the map. */
@@ -143,7 +157,7 @@ record TenantRules(
         hasRules() && ruleErrors().findAny().isPresent() ? limits.maxPeriod(signal) : Duration.ZERO;
     Duration longestRule = Comparators.max(longestRule(signal), unknown);
     Policy policy = inForce(signal);
-    Stream<Duration> last = Stream.of(policy.longest()).filter(_ -> outlivesRules(signal));
+    Stream<Duration> last = outlivesRules(signal) ? Stream.of(policy.longest()) : Stream.empty();
     return new RulePeriods.Period(
         Comparators.max(longestRule, citedPeriod(signal)),
         longestRule,
@@ -167,9 +181,8 @@ record TenantRules(
 
   /** The longest period of the known rules and kept traces; zero without any. */
   Duration longestRule(RuleSignal signal) {
-    return Stream.concat(
-            rulePeriods(signal),
-            keptTraces().filter(_ -> signal != RuleSignal.METRICS).map(this::lifetime))
+    Stream<KeptTrace> kept = signal == RuleSignal.METRICS ? Stream.empty() : keptTraces();
+    return Stream.concat(rulePeriods(signal), kept.map(this::lifetime))
         .reduce(Duration.ZERO, Comparators::max);
   }
 
@@ -180,7 +193,10 @@ record TenantRules(
         : Duration.ZERO;
   }
 
-  /** Rounded up, because stores measure age from the receive time, and to change it rarely. */
+  /**
+   * The period for which the stores must hold a kept trace. It has a margin, because stores measure
+   * age from the receive time, and it is in whole days, so that it changes rarely.
+   */
   private Duration lifetime(KeptTrace trace) {
     Duration exact = Duration.ofNanos(trace.getUntilUnixNano() - trace.getStartUnixNano());
     return limits.inForce(RuleSignal.TRACES, Duration.ofDays(Math.max(0, exact.toDays()) + 2));

@@ -8,6 +8,18 @@ import java.util.List;
 /**
  * The time ranges that the root-cause analysis of an incident compares, in the server and in a
  * backtest. All times are Unix nanoseconds.
+ *
+ * <p>The analysis blames whatever differs between the anomaly and a baseline, so neither range may
+ * mix healthy and faulty time. But the start of an anomaly is only estimated, and the time before
+ * it may contain another fault. So the anomaly's range skips up to 30 s at its start, and covers at
+ * most its last 10 min. The baseline has up to 10 min, and ends 1 min before the incident. It
+ * starts after the latest fault that has ended, or moves before that fault if less than 2 min would
+ * remain.
+ *
+ * <p>Example: an incident starts at 12:00, and is analyzed at 12:05. Its range is 12:00:30 to
+ * 12:05, and the baseline is 11:49 to 11:59. With an earlier fault from 11:50 to 11:55, the
+ * baseline is 11:55 to 11:59. If that fault lasted until 11:58, only 1 min would remain, so the
+ * baseline is 11:39 to 11:49.
  */
 public record AnalysisRanges(long baselineStart, long baselineEnd, long start, long end) {
 

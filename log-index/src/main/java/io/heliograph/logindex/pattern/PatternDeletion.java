@@ -15,7 +15,19 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * Applies a deletion to a summary of thinned records. Confined to one thread.
+ * Applies a deletion to the pattern counts of log records that thinning has partly removed.
+ *
+ * <p>The removed records cannot be tested against the filter, so only their group and their
+ * template are known. A template is dropped if the filter matches it whatever its variables are. It
+ * is masked if the filter only may match its records by their text. The deleted records that still
+ * existed are subtracted from the most specific template that covers them, because the summary may
+ * have generalized their own.
+ *
+ * <p>Example: a summary counts 500 records for {@code login failed for <*>}, of which thinning has
+ * kept 10. A deletion of the records that contain "login failed" drops all 500, if its range covers
+ * them. A deletion by trace ID that matches 2 of the 10 leaves 498.
+ *
+ * <p>Confined to one thread.
  *
  * @param deleted the summary of the deleted records that still existed
  */

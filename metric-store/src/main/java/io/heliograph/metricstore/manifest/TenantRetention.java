@@ -23,7 +23,20 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The effects of a tenant's retention rules, as the log has decided them. Immutable.
+ * The effects of a tenant's retention rules on its metrics, as the log has decided them.
+ *
+ * <p>A thinned day looks like a day on which fewer series were sent. So this record remembers the
+ * rules that were applied to each day. The leader then does not repeat a decision, a day is
+ * rewritten at most twice, and a query can be warned that series are missing. To keep the record
+ * small, only the newest thinned day is stored for each metric.
+ *
+ * <p>Example: decisions remove series of {@code http_requests} on 1 and 2 March, and series of
+ * {@code queue_depth} on 3 March. For a query of {@code http_requests} over that week, {@link
+ * #thinnedIn} returns 1 to 2 March, unless the rules cannot have removed the selected series. For
+ * {@code queue_depth} it may return 1 to 3 March, which is more than was thinned. For a metric that
+ * lost nothing, it returns no range.
+ *
+ * <p>Immutable.
  *
  * @param extension blocks are stored at least this long; zero without rules
  * @param days the days that have had a decision, by their start in Unix nanoseconds

@@ -25,8 +25,19 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Rewrites a tenant's blocks, to merge them or to remove deleted points, and replaces the old
- * blocks. Deletions later than {@code window} in the log's time are deferred. Confined to the
- * compaction thread.
+ * blocks.
+ *
+ * <p>Replicas must produce the same blocks, although one may compact hours later than another, and
+ * know of more deletions by then. So each method takes a {@code window} of the log's time, and
+ * applies only the deletions up to its end. The new block records the newest of them, and reads
+ * continue to apply the later ones.
+ *
+ * <p>Example: a replica catches up at 15:00, and has the deletions 7 from 11:00 and 9 from 13:00.
+ * It merges a day with the window from 10:00 to 12:00. The new block lacks the points of deletion
+ * 7, and is marked as clean up to 7. It still has the points of deletion 9, exactly as on a replica
+ * that merged at 12:00. Both remove them in a later rewrite.
+ *
+ * <p>Confined to the compaction thread.
  */
 final class BlockMerges {
 

@@ -17,8 +17,20 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Applies a deletion once all earlier points, and no later ones, are in blocks. Confined to the
- * checkpoint thread.
+ * Makes a deletion of data points take effect, without rewriting a block.
+ *
+ * <p>Blocks are immutable, and a rewrite would delay ingestion. So the deletion is only recorded in
+ * the catalog: reads then hide its points, and compaction removes them later. The caller runs this
+ * class once all earlier points, and no later ones, are in blocks, so that the deletion applies to
+ * whole blocks. This class counts the affected series, publishes the deletion, and corrects the
+ * time ranges that unsealed generations hold for listing their series.
+ *
+ * <p>Example: a series has one block from 10:00 to 10:29 and one from 10:30 to 10:59, in an
+ * unsealed generation. The points before 10:45 are deleted. The first block has no remaining point
+ * of the series, so the series is now listed from 10:30. That is not 10:45, because the range is
+ * computed from the bounds in each block, and not from the points.
+ *
+ * <p>Confined to the checkpoint thread.
  */
 public final class SeriesDeletion {
 
@@ -35,7 +47,8 @@ public final class SeriesDeletion {
 
   /**
    * Publishes the deletion, unless it is known to match nothing. Later reads do not see the points.
-   * Evicted blocks and exemplars are not read, because frames may be waiting for this thread.
+   * Evicted blocks and exemplars are too slow to read while frames may be waiting for this thread,
+   * so the deletion is assumed to match them.
    *
    * @param log the log state to commit with the deletion
    * @throws IllegalArgumentException if the filter has an invalid regular expression

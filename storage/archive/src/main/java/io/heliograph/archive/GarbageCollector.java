@@ -24,10 +24,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The garbage collector: deletes objects that have been unneeded for the grace period. The needed
- * objects are the snapshots in the restore window with their units and log, and the units in each
- * server's hold. Retention and deletions therefore reach the archive without separate rules, and a
- * server that lags or has different settings never deletes another server's data.
+ * Deletes the objects of the archive that no server and no restore needs.
+ *
+ * <p>Replicas share the archive, but may lag or have different settings, so one server's retention
+ * cannot decide that an object may go. Instead, the leader computes which objects are needed: the
+ * snapshots in the restore window with their units and log, and the units in each server's hold,
+ * which is the list of objects that the server uses. It deletes another object once every run has
+ * found it unneeded for the grace period. That wait protects uploads that are not committed yet.
+ * Retention and deletions thus reach the archive without rules of their own.
+ *
+ * <p>Example, with hourly snapshots, a restore window of 24 h and a grace period of 1 h. All
+ * servers drop a partition on Monday at 10:20, so the snapshot of 10:00 is the last one that refers
+ * to it. The run on Tuesday at 11:30 still keeps that snapshot, as the last one before 10:30, which
+ * is the window plus one interval ago. The run at 12:30 finds the snapshot and the partition
+ * unneeded, and the run at 13:30 deletes them.
  *
  * <p>Confined to the archive's thread.
  */

@@ -9,8 +9,19 @@ import java.io.IOException;
 import java.util.UUID;
 
 /**
- * Decides which of a single server and the file copies of its directory writes. They share a
- * timeline, so the last to start wins, unless it lacks frames that the archive has. Thread-safe.
+ * Decides whether a single server may write to the archive, when file copies of its directory may
+ * be running too.
+ *
+ * <p>A copy, such as that of a cloned virtual machine, has the same log identity and timeline as
+ * the original, so {@link Timelines} cannot always separate them. Both would ship different frames
+ * under the same offsets. The last process to start therefore wins, and records its start in the
+ * archive. A process that lacks frames which the archive already has never wins.
+ *
+ * <p>Example: a directory is copied when its log ends at offset 1,000. If the copy starts while the
+ * shipped log ends at 1,000, it wins, and the original loses at its next check. If the original has
+ * shipped up to 1,200 by then, the copy loses. A process that has lost never writes again.
+ *
+ * <p>Thread-safe.
  */
 final class RunClaim {
   private enum State {

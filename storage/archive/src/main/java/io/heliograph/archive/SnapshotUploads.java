@@ -20,8 +20,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Uploads one snapshot of the stores per interval, unless another server has done so. Confined to
- * the archive's thread, except for {@link #newest}.
+ * Uploads one snapshot of the stores per interval, unless another server has done so.
+ *
+ * <p>One replica's snapshot is enough, but backups must continue if the leader cannot upload. So
+ * the servers take turns by time, and each lists the snapshots again before it uploads. All use the
+ * start of the interval as the key, so only one commit succeeds if two upload at once.
+ *
+ * <p>Example, with an interval of 1 h: the leader uploads at 12:00. If no snapshot for 12:00 exists
+ * at 12:02, another server uploads it. A server whose stores have gaps waits until 12:03, so that a
+ * complete copy is preferred. Suppose that the snapshot needs the log from offset 5,000, and the
+ * shipped log later has a gap that ends at 6,000. A restore would lose those frames, so another
+ * snapshot is due at once, with the current time as its key.
+ *
+ * <p>Confined to the archive's thread, except for {@link #newest}.
  */
 final class SnapshotUploads {
 
@@ -116,11 +127,13 @@ final class SnapshotUploads {
     Instant interval = intervalOf(now);
     Optional<Newest> last = newest.filter(known -> !context.isFromTheFuture(known.name()));
     if (last.isEmpty() || last.get().name().epochSecond() < interval.getEpochSecond()) {
-      return Optional.of(interval).filter(_ -> !now.isBefore(interval.plus(waitForOthers())));
+      return now.isBefore(interval.plus(waitForOthers()))
+          ? Optional.empty()
+          : Optional.of(interval);
     }
     boolean isUnusable = last.get().neededOffset() < logWholeFromOffset.getAsLong();
-    return Optional.of(now)
-        .filter(_ -> isUnusable && last.get().name().epochSecond() < now.getEpochSecond());
+    boolean isKeyFree = last.get().name().epochSecond() < now.getEpochSecond();
+    return isUnusable && isKeyFree ? Optional.of(now) : Optional.empty();
   }
 
   /** The delay before uploading: none for the lease holder, and longest for a server with gaps. */

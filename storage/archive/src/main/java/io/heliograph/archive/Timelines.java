@@ -13,7 +13,24 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Determines which timeline of an archive a data directory writes to. */
+/**
+ * Determines which timeline of an archive a data directory writes to.
+ *
+ * <p>The archive names its data by log offsets, which have a meaning only within one log. After a
+ * restore or a move to Kafka, a new log uses the same offsets for other frames, and the original
+ * server may still be running. So the archive is a sequence of timelines, each for one log, which
+ * its incarnation identifies. Only the log of the newest timeline may write. Each directory records
+ * the timeline that its data comes from, and may start the next one only if that is still the
+ * newest. A timeline is created with a create-only write, so only one of two competing servers
+ * succeeds.
+ *
+ * <p>Example: server A writes timeline 1 with log L1. The directories B and C are restored from it,
+ * and get the logs L2 and L3. B starts only with {@code object-store.take-over=true}, because it
+ * would end A's backups. It then creates timeline 2. A finds that timeline at its next check, and
+ * stops uploading. C is rejected even with the setting: its data comes from timeline 1, and lacks
+ * everything that B has written since. Had A itself moved to another log, it would have needed no
+ * setting.
+ */
 public final class Timelines {
 
   private Timelines() {}
@@ -87,7 +104,8 @@ public final class Timelines {
     Optional<Timeline> noted = ArchiveLink.read(root).map(ArchiveLink::timeline);
     long restoredBelow = noted.map(Timeline::restoredBelowOffset).orElse(0L);
     List<Timeline> all = Timeline.all(store);
-    // The writer itself has recorded the newest timeline. A restore records another writer ID.
+    // Only the archive's own writer may change its log without permission. A restored directory
+    // differs from it by the recorded writer ID, and a file copy by its directory identity.
     if (!mayTakeOver
         && !all.isEmpty()
         && continues(noted, all.getLast(), incarnation)
@@ -111,7 +129,10 @@ public final class Timelines {
     return newest;
   }
 
-  /** Whether a directory brings the newest timeline's data to another log. */
+  /**
+   * Whether a directory has the data of the newest timeline, but now uses another log, as it does
+   * after a restore or a move to Kafka. It then needs a new timeline.
+   */
   private static boolean continues(Optional<Timeline> noted, Timeline newest, UUID incarnation) {
     return !newest.incarnation().equals(incarnation)
         && noted.map(Timeline::incarnation).equals(Optional.of(newest.incarnation()));

@@ -23,8 +23,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes units from the local disk once they are old enough and archived. Confined to the
- * archive's thread.
+ * Removes units from the local disk once they are old enough and archived.
+ *
+ * <p>After an eviction, the object may be the only copy of the unit. So it must be safe from
+ * garbage collection, and intact: its key must be in the hold that this server has published, and
+ * all its bytes are read and verified first.
+ *
+ * <p>Example, with a local retention of 3 days: a partition that ends on Monday at 12:00 is due on
+ * Thursday at 12:00. If its object passes the check, the store replaces the partition by a stub
+ * with the object's summary. If the object is missing or corrupt, the partition stays on the disk
+ * and is uploaded again.
+ *
+ * <p>Confined to the archive's thread.
  */
 final class UnitEvictions {
 

@@ -10,8 +10,19 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Unwraps fenced frames, and skips those from a superseded epoch. Confined to one thread, except
- * for {@link #wakeUp}.
+ * Reads the log for a store, and skips the writes of a leader that had already been replaced.
+ *
+ * <p>A paused leader can append a frame after it has lost the lease, and the log accepts it. So a
+ * leader wraps each frame in a fenced frame with its epoch. This reader unwraps the frame only if
+ * no later epoch had begun at its offset. The heartbeats that begin epochs have their own consumer,
+ * so a fenced frame waits until the {@link MemberList} has read up to it. Every replica then makes
+ * the same decision, whenever it reads the frame.
+ *
+ * <p>Example: A leads in epoch 53, and B's claim at offset 9,000 begins epoch 9,001. A's frame at
+ * offset 8,990 is delivered, even to a store that reads it after the claim. A's frame at 9,005 is
+ * skipped.
+ *
+ * <p>Confined to one thread, except for {@link #wakeUp}.
  */
 final class FencedReader implements LogReader {
 

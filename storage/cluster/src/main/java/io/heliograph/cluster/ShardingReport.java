@@ -9,8 +9,26 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The fields that versions with shards append to a heartbeat. Older versions ignore them, and the
- * roster file does not store them. Immutable.
+ * The optional fields at the end of a heartbeat: a server's role, load, problems and capabilities.
+ *
+ * <p>During a rolling upgrade, servers of different releases read each other's heartbeats. So each
+ * release has only appended fields, and a reader ignores the bytes after those that it knows. In
+ * the other direction, the point at which the bytes end shows how old the sender is. Two
+ * capabilities have no field of their own, and are derived from that point:
+ *
+ * <pre>
+ * last field sent   removesRetries   problems   routesByLoad   canLead
+ * demand            false            empty      false          false
+ * archive           true             empty      false          false
+ * problems          true             present    false          false
+ * canLead           true             present    true           as sent
+ * </pre>
+ *
+ * <p>Example: a server of this release with no demand, archive or problem sends the five bytes 0,
+ * 0, 0, 0, 1 if it can lead. Release 080d914 reads the first four, and sends only four itself. This
+ * release then knows that the other server skips retried requests, but does not route by load.
+ *
+ * <p>The roster file does not store these fields. Immutable.
  *
  * @param isReceiver whether the server stores only documents. It then never claims the lease, and
  *     serves neither queries nor snapshots

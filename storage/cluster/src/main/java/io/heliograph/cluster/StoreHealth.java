@@ -9,7 +9,21 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
-/** Measures the lag of this server's stores, and judges it. Thread-safe. */
+/**
+ * Measures the lag of this server's stores, and derives its readiness and its {@link Fitness} for
+ * leadership.
+ *
+ * <p>These are two questions. Queries need all stores, so readiness follows the slowest one. The
+ * leader needs only the alerting stores, and must keep notifying while a spike delays the indexing
+ * of spans.
+ *
+ * <p>Example, with a maximum lag of 30 s. If the trace store lags by 20 s, the server is ready and
+ * {@code CURRENT}. At 40 s it is no longer ready, but can still lead: {@code INDEXING_LAGS}. Above
+ * 2 min, or if that store fails, it is {@code INDEXING_STUCK}. If the metric store lags by 40 s,
+ * the server is {@code UNFIT}. {@link Candidate} shows the effect of each on the lease.
+ *
+ * <p>Thread-safe.
+ */
 final class StoreHealth {
 
   /** Twice the lag that the spike of the benchmarks causes. */

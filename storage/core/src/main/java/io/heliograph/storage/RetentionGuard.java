@@ -9,7 +9,19 @@ import java.util.function.LongSupplier;
 
 /**
  * The server state that retention depends on: the trusted time, the periods of retention rules and
- * the free disk space. See docs/adr/0020-wrong-clocks.md. Thread-safe.
+ * the free disk space.
+ *
+ * <p>Retention measures age by the log's time, so that replicas drop the same data. That time can
+ * fail in two ways. One frame from a server with a wrong clock could make all data expire. And the
+ * time stops while a full disk rejects writes, so no data would expire to free the disk. The
+ * trusted time, which has passed even if the wall clock is wrong, covers both cases. See
+ * docs/adr/0020-wrong-clocks.md.
+ *
+ * <p>Example, at a trusted time of 12:00. {@link #retentionTime} returns a log time of 11:00
+ * unchanged, and also one of 12:00:40, which is within the tolerated skew. For a log time in the
+ * next year, it returns 12:00. While writes are rejected, it returns 12:00 for any log time.
+ *
+ * <p>Thread-safe.
  */
 public final class RetentionGuard {
 

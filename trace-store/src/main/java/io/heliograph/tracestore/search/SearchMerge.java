@@ -12,7 +12,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Merges the results of one search on several shards. */
+/**
+ * Merges the results of one search on several shards into one page.
+ *
+ * <p>Each shard returns its best traces, and a cursor if it has more. A shard may stop early
+ * because its budget is used up, and its next traces may then rank anywhere after its cursor. The
+ * merged order is therefore known only up to the first of the shards' cursors. The page ends there,
+ * even if it is not full, so that the next page skips no trace.
+ *
+ * <p>Example, for the three newest traces. Shard 0 returns traces from 12:09, 12:05 and 12:01.
+ * Shard 1 returns one from 12:08, and stops with its cursor there. The page has 12:09 and 12:08,
+ * and its cursor is 12:08. Adding 12:05 would skip a trace from 12:07 that shard 1 has not found
+ * yet.
+ */
 public final class SearchMerge {
 
   private SearchMerge() {}
@@ -34,8 +46,7 @@ public final class SearchMerge {
    */
   public static TraceSearchResult merge(
       TraceSearch search, List<TraceSearchResult> shards, LogEnds pinned, SearchBudget budget) {
-    // A shard that ran out of budget returns fewer traces, and its next ones may rank anywhere
-    // after its cursor.
+    // The position up to which every shard has returned all its traces.
     Optional<TraceHit> known =
         shards.stream()
             .map(TraceSearchResult::nextCursor)

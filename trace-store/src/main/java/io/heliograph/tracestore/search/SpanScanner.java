@@ -18,7 +18,22 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Presents the pages of a scan to an aggregation. Thread-safe. */
+/**
+ * Presents the spans of a scan to an aggregation, page by page, so that each is counted once.
+ *
+ * <p>An aggregation over single spans gets each stored page as it is. One that needs whole traces,
+ * for example for a condition on a span's parent, is harder to serve: a trace can have spans in
+ * several pages, which different threads read. Most traces lie in one page, and are emitted in
+ * place. {@link LocalTraces} identifies them without an index lookup, if the scan is large enough
+ * for that to pay. The first thread that finds one of the other traces copies all its spans into a
+ * temporary page, and {@link SplitTraces} makes the other threads skip it.
+ *
+ * <p>Example: page 1 has all 5 spans of trace A and 3 spans of trace B, and page 2 has B's other 2.
+ * A scan of spans emits the two pages with 8 and 2 spans. A scan of traces emits page 1 with only
+ * A's 5 spans, and a temporary page with B's 5. It emits nothing for page 2.
+ *
+ * <p>Thread-safe.
+ */
 public final class SpanScanner implements PageInput<SpanRows> {
 
   private final TraceReads reads;
@@ -110,7 +125,10 @@ public final class SpanScanner implements PageInput<SpanRows> {
     return rows.scan(ScanOrder.OLDEST_FIRST);
   }
 
-  /** False for scans of whole traces: they drop duplicate spans, which page metadata counts. */
+  /**
+   * Always false for a scan of whole traces. Such a scan drops duplicate spans, so the row count in
+   * a page's metadata would be too high for it.
+   */
   @Override
   public boolean isWhole(ScannedPage page) {
     return scan.extent() == SpanScan.Extent.SPANS

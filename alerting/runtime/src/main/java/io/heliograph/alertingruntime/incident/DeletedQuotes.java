@@ -28,9 +28,19 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Masks the text of deleted telemetry in incidents and in the alerts of error groups. It first
- * finds the quoted values that the deletion selects, and then replaces them in all sentences, so
- * the server's own words and all numbers stay. Thread-safe.
+ * Masks the text of deleted telemetry in incidents and in the alerts of error groups.
+ *
+ * <p>These documents quote messages, span names and labels, both as values and within sentences.
+ * Masking every match of the filter would also hit the server's own words and numbers. So this
+ * class first finds the quoted values that the deletion selects, and then replaces those in all
+ * values and sentences of the document, also where a sentence has shortened them.
+ *
+ * <p>Example: an incident has the message {@code no account for alice}, and the sentence {@code
+ * checkout logged "no account for alice" 40 times}. The log records that contain "alice" are
+ * deleted. The message becomes {@code (deleted)}, and the sentence {@code checkout logged
+ * "(deleted)" 40 times}.
+ *
+ * <p>Thread-safe.
  */
 public final class DeletedQuotes implements DocumentFilter {
 
@@ -145,7 +155,7 @@ public final class DeletedQuotes implements DocumentFilter {
 
   private Stream<String> deletedParts(Text text) {
     if (text.path.startsWith(LABELS)) {
-      return Stream.of(text.value).filter(_ -> isDeletedLabel(text));
+      return isDeletedLabel(text) ? Stream.of(text.value) : Stream.empty();
     }
     if (deletion.signal() == Signal.METRICS) {
       return Stream.empty();

@@ -13,8 +13,17 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Writes a tenant's rule results in a cluster. Only the leader writes. Other servers buffer their
- * results for a while, and write the missing ones if they become the leader. Thread-safe.
+ * Writes a tenant's rule results in a cluster, without a gap when the leader changes.
+ *
+ * <p>Only the leader may write, and the cluster has none for some seconds after a leader fails. So
+ * the other servers buffer their own results for 2 min. A server that becomes the leader looks up
+ * each buffered batch in the metric store, and writes those that are missing.
+ *
+ * <p>Example: a rule runs every 10 s. Leader A writes the result of 12:00:00, and is killed at
+ * 12:00:05. B has buffered that result and the one of 12:00:10 when it takes the lease at 12:00:15.
+ * It finds the first in the store, and writes only the second.
+ *
+ * <p>Thread-safe.
  */
 final class LeasedResults implements ResultWriter {
 

@@ -23,7 +23,22 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
 
-/** One round of requests to several shards. Used once, by the calling thread. */
+/**
+ * One round of requests to several shards.
+ *
+ * <p>Remote requests run in parallel on virtual threads, while the calling thread runs the local
+ * part. Queries and mutations handle failures differently. A query continues without an unavailable
+ * shard if the call's policy allows that, and any other failure cancels the outstanding requests. A
+ * mutation cannot be undone, so every shard runs to its end, and the caller learns which ones have
+ * failed.
+ *
+ * <p>Example: shard 0 calls the shards 0, 1 and 2, and shard 1 is down. {@link #run} returns the
+ * results of 0 and 2, and the response gets a warning. Later rounds of the call skip shard 1, even
+ * if it is back, so that they agree with this one. {@link #runToEnd} throws "failed on shards [1]
+ * and succeeded on shards [0, 2]".
+ *
+ * <p>Used once, by the calling thread.
+ */
 final class Fanout<Q, R> {
 
   static final ThreadFactory THREADS = Thread.ofVirtual().name("shard-call-", 0).factory();

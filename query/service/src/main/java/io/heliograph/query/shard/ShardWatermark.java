@@ -15,8 +15,18 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * Lets background queries, such as rules, see all data of a signal that other shards had
- * acknowledged at a given moment. Callers that wait at the same time share one strong read.
- * Thread-safe.
+ * acknowledged at a given moment.
+ *
+ * <p>A strong read gives that guarantee, but costs each shard a request for the end of its log, and
+ * many rules are due at the same time. So callers share one strong read, which returns only the log
+ * ends that the shards have reached. Their own queries then require those ends. A caller may use
+ * any read that started after its {@link #mark}, which is the number of reads started so far.
+ *
+ * <p>Example: 100 rules take the mark 7. The first to call {@link #await} performs read 8, and the
+ * other 99 wait for it and use its result. A rule that takes its mark during that read gets 8, and
+ * needs read 9, because read 8 may have missed its data.
+ *
+ * <p>Thread-safe.
  */
 public final class ShardWatermark {
 

@@ -27,7 +27,22 @@ import java.util.TreeSet;
 import java.util.function.IntFunction;
 import java.util.function.IntToLongFunction;
 
-/** Copies spans from the other homes of traces, for one read on one shard. Thread-safe. */
+/**
+ * Copies the spans that other shards hold of this shard's traces, for one read.
+ *
+ * <p>A span goes to the home of its trace ID in the period in which it is received, and never
+ * moves. A trace that is in progress when shards are added or removed can therefore have spans in
+ * several homes. A shard that needs whole traces fetches the missing spans through this class. It
+ * queries only the shards that can share a trace with it, which it computes from the shard map.
+ *
+ * <p>Example: the shards [0, 1] receive spans until 12:00, and [0, 1, 2] afterwards. A third of the
+ * trace IDs move to shard 2, and none moves between 0 and 1. A trace with spans at 11:59 and 12:01
+ * may have the homes 0 and 2. So the shards 0 and 1 each copy only from 2, and shard 2 copies from
+ * both. Before a scan, {@link #pin} fixes the end of each shard's log, so that 0 and 2 see the same
+ * spans of that trace and count it once.
+ *
+ * <p>Thread-safe.
+ */
 public final class ShardCopySources implements CopySources {
 
   private final Shards shards;
@@ -157,9 +172,11 @@ public final class ShardCopySources implements CopySources {
   }
 
   /**
-   * The shards that are a home of some key of which {@code shard} is a home too. With the jump
-   * hash, a key in a longer list of shards has either its index in the shorter list, or an index
-   * beyond that list.
+   * The other shards that can have spans of the same traces as {@code shard}.
+   *
+   * <p>The jump hash maps a trace ID to an index in a period's list of shards. In a longer list,
+   * the ID either keeps its index, or moves to one of the added positions. So an ID at index 1 of 2
+   * can be at index 1, 2 or 3 of 4, and an ID at index 3 of 4 can be at either index of 2.
    */
   static Set<Integer> partners(Periods periods, int shard) {
     Set<Integer> partners = new TreeSet<>();

@@ -21,7 +21,23 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Divides a tenant's series limit and its size limits among the shards. */
+/**
+ * Divides a tenant's series limit and its size limits among the shards.
+ *
+ * <p>A limit applies to the whole cluster, but each shard must enforce it without querying the
+ * others. Equal parts would not do, because the shards' loads differ. So the leader regularly reads
+ * each shard's use, and sends back an allowance of series, and a time up to which data must be
+ * dropped.
+ *
+ * <p>Example for a limit of 1,000 series. Shard 0 has 100 active series, and had 200 in the
+ * previous window. Shard 1 has 400, which is its whole allowance. Both keep their 500, and 100 are
+ * set aside for the series that may return to shard 0. Of the remaining 400, each shard gets 100,
+ * and the full shard the other 200. The allowances are 300 and 700.
+ *
+ * <p>Example for a limit of 100 GB. Shard 0 has 30 GB from Monday and 15 GB from Tuesday, and the
+ * new shard 1 has 35 GB each from Wednesday and Thursday. The cutoff is the end of Monday's data,
+ * which leaves 85 GB. With 50 GB per shard, Wednesday would be dropped while Monday stays.
+ */
 final class QuotaShares {
 
   /** The shards' blocks of one window end within this time, and should be dropped together. */

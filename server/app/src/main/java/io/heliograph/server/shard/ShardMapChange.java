@@ -15,7 +15,20 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The shards to add to a map, and those that should receive no new data. Immutable.
+ * The shards to add to a map, and those that should receive no new data.
+ *
+ * <p>A read must join the data of a key whose home has changed, so a change should move few keys. A
+ * key's home is an index in the list of shards, and the hash moves few keys only if the list
+ * changes at its end. So new shards are appended, and the last shard takes the position of a
+ * removed one.
+ *
+ * <p>Example: removing shard 1 from [0, 1, 2, 3] starts a period with [0, 3, 2]. The shards 0 and 2
+ * keep all their keys. Shard 3 gets those of shard 1, and its own are divided among the three.
+ * Shard 1 stays in the map, and is queried until its periods expire. If its data is {@linkplain
+ * #discardFrom discarded} instead, shard 3 replaces it in the earlier period too, which becomes [0,
+ * 3, 2, 3].
+ *
+ * <p>Immutable.
  *
  * @param added new shards, and known ones with their current topics and addresses
  */
@@ -81,10 +94,7 @@ record ShardMapChange(List<Shard> added, Set<Integer> removed) {
         : periods.then(startUnixNanos, shards);
   }
 
-  /**
-   * Each key maps to an index in the list. The last shard takes the index of a removed one, so that
-   * all others keep their keys.
-   */
+  /** The list of shards for the period that follows {@code last}. */
   private List<Integer> receiving(Period last) {
     List<Integer> shards = new ArrayList<>(last.shards());
     added.stream()

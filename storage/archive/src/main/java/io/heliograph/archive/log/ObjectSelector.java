@@ -5,8 +5,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the object from which one reader gets its next frame. Objects may overlap, leave holes or
- * be corrupt. Confined to the reader's thread.
+ * Chooses the object from which one reader of the shipped log gets its next frame.
+ *
+ * <p>The objects may overlap, leave holes or be corrupt, and a frame must be reported as lost only
+ * if no object has it. Of the objects that cover the reader's offset, this class prefers the one
+ * that extends farthest, and tries the others if that fails.
+ *
+ * <p>Example: A covers the offsets [0, 100), B [50, 200) and C [250, 300). At offset 60, B is
+ * chosen. If B is corrupt from 60 to 120, the reader records that gap, and gets A instead. At 100,
+ * no object has the frame, and {@link #nextChance} is 120. At 200 there is a hole, and the next
+ * chance is 250.
+ *
+ * <p>Confined to the reader's thread.
  */
 final class ObjectSelector {
 

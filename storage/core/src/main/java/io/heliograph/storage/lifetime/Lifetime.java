@@ -10,7 +10,18 @@ import java.util.function.Function;
 
 /**
  * How long one store keeps each tenant's data: for the longest of the configured retention, the
- * periods of the rules, and the extension that the store has recorded. Immutable.
+ * periods of the rules, and the extension that the store has recorded.
+ *
+ * <p>A server learns of a new rule with a delay, and must not drop the data that the rule was saved
+ * to keep. So nothing expires before the rules have been read, and data ages only up to the time of
+ * the last read.
+ *
+ * <p>Example: the retention is 7 days, and a partition reaches that age at 12:00. The server last
+ * read the rules at 11:00, so it still has the partition at 12:30. It then reads them again, and
+ * finds a rule of 90 days that was saved at 11:30. The partition now expires after 90 days. Without
+ * that rule, it would have expired at 12:30.
+ *
+ * <p>Immutable.
  *
  * @param extensions by tenant; they protect data even if the documents of its rules are lost
  */

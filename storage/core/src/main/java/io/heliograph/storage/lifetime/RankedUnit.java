@@ -6,7 +6,18 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * A unit with the periods by which size limits order it. Immutable.
+ * A unit with the retention periods of its items, by which {@link SizeLimits} orders it.
+ *
+ * <p>There are two orders, because thinning removes only a unit's shortest-lived items, whereas a
+ * drop also removes its longest-lived ones. In both, open units come last, and the older unit wins
+ * a tie.
+ *
+ * <p>Example: tenant X has a retention of 7 days and keeps errors for 90 days. Its unit X1 is
+ * thinned, and X2 is not. Tenant Y has 30 days and no rule, and the unit Y1. The thinning order is
+ * X2, Y1, X1: it gives up items with a period of 7 days, then 30, then 90. The drop order is Y1,
+ * X2, X1, because dropping X2 would lose its errors too.
+ *
+ * <p>Immutable.
  *
  * @param isKept whether it may have items that a rule keeps
  * @param nextThinning the age at which thinning would shrink it; zero if that is in progress
@@ -28,8 +39,9 @@ record RankedUnit<T>(
           .thenComparingLong(it -> it.unit.newestUnixNanos());
 
   /**
-   * The order in which units are dropped otherwise. One that is not thinned frees more per kept
-   * item.
+   * The order in which units are dropped whole when there is no time for thinning. Of two units
+   * with kept items and the same longest period, the one that is not thinned goes first, because it
+   * frees more bytes per kept item.
    */
   static final Comparator<RankedUnit<?>> DROP_ORDER =
       Comparator.<RankedUnit<?>, Boolean>comparing(RankedUnit::isOpen)

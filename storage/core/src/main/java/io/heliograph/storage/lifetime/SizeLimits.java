@@ -21,21 +21,54 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Applies one store's size limits. Items with shorter periods go first, so a unit that has several
- * periods is thinned early instead of dropped. Items that a rule keeps are removed only after that
- * risk has been reported for a delay, which a full disk shortens. Confined to one thread.
+ * Decides which data one store gives up when it exceeds a size limit.
+ *
+ * <p>Dropping the oldest units is wrong once a tenant has retention rules: the oldest units have
+ * been thinned, and hold only the items that users chose to keep. So items with shorter periods go
+ * first. A unit that has items of several periods is thinned early instead of dropped. But thinning
+ * needs the leader, takes time and may never happen, while the limit must hold in the end.
+ *
+ * <p>Each call therefore makes two selections that would free the excess; see {@link RankedUnit}.
+ * The preferred units are those to thin, or to drop at once if no rule keeps any of their items and
+ * thinning cannot help. The fallback units are dropped whole if the limit is still exceeded after
+ * the delay. If that would remove kept items, the risk is reported first, and the delay starts with
+ * the report. The limits of tenants are applied before that of the whole store.
+ *
+ * <p>Example: the retention is 7 days, a rule keeps errors for 90 days, the limit is 100 GB, and
+ * the delay is 1 h. Unit A is 30 days old and thinned to 10 GB. B and C are 5 and 2 days old, and
+ * have 50 GB each. Both selections consist of B.
+ *
+ * <pre>
+ * 12:00  The excess is 10 GB. B's thinning for the age of 7 days is requested.
+ *        If that shrinks B to 2 GB, the wait ends, and no kept item is lost.
+ * 12:05  B is unchanged after a twelfth of the delay. The risk is reported.
+ * 13:05  B is dropped with its errors, and the loss is reported.
+ *        If its thinning is in progress, that happens at 13:10.
+ * </pre>
+ *
+ * <p>If all units are thinned already, the risk is reported at 12:00, and the oldest is dropped at
+ * 13:00. On a full disk, the risk is also reported at once, the delay is at most 3 min, and units
+ * without kept items are dropped without waiting.
+ *
+ * <p>Confined to one thread.
  *
  * @param <T> the store's partitions or blocks
  */
 public final class SizeLimits<T> {
 
   /**
-   * Thinning has this fraction of the delay, as a divisor, before a risk is reported. Thinning of
-   * kept items has as long after the delay.
+   * The delay divided by this, 5 min for 1 h, is the time allowed for a thinning. A risk is
+   * reported if early thinning has not removed the excess in that time. A thinning that is running
+   * when the delay ends, or that must wait for that end because it removes kept items, gets the
+   * same time before its unit is dropped.
    */
   private static final int THINNING_DIVISOR = 12;
 
-  /** A running leader provides the rules, and repeats a cutoff, well within this time. */
+  /**
+   * A running leader sends the rules, and repeats a cutoff, well within this time. So a server that
+   * does not know the rules yet waits at least this long, and a share that was not renewed for this
+   * long is forgotten.
+   */
   private static final long LEADER_NANOS = Duration.ofMinutes(1).toNanos();
 
   /** Long enough to deliver an alert, and shorter than the five minutes that exporters retry. */
@@ -46,7 +79,7 @@ public final class SizeLimits<T> {
   /** A limit; the tenant is empty for that of the whole store. */
   private record Scope(DropReason reason, String tenant) {}
 
-  /** The times since which a limit has been exceeded, and its risk reported. */
+  /** When a limit was first found exceeded, and when its risk was first reported, if it was. */
   private record Wait(long sinceUnixNanos, Optional<Long> reportedUnixNanos) {}
 
   /** This shard's part of a tenant's limit for all shards. */
@@ -71,7 +104,7 @@ public final class SizeLimits<T> {
     return !waits.isEmpty();
   }
 
-  /** Whether the tenant's own limit is among those. */
+  /** Whether the last {@link #select} left the limit of this tenant exceeded. Any thread. */
   public boolean isWaiting(String tenant) {
     return waits.containsKey(new Scope(DropReason.TENANT_SIZE, tenant));
   }
@@ -88,7 +121,7 @@ public final class SizeLimits<T> {
     shares.values().removeIf(share -> round.now - share.setUnixNanos > LEADER_NANOS);
     losses.values().removeIf(loss -> round.now - loss.dropUnixNanos() > LOSS_REPORT_NANOS);
     List<RankedUnit<T>> all = units.stream().map(unit -> RankedUnit.of(unit, lifetime)).toList();
-    // The space that tenants' limits free spares the data of other tenants.
+    // Tenants' limits come first: the space that they free may already satisfy the store's limit.
     all.stream()
         .collect(Collectors.groupingBy(it -> it.unit().tenant()))
         .forEach((tenant, own) ->
@@ -107,7 +140,9 @@ public final class SizeLimits<T> {
     return units.stream().mapToLong(it -> it.unit().sizeBytes()).sum();
   }
 
-  /** The first units in an order that together have a size. */
+  /**
+   * Sorts the units, and returns as many of the first ones as are needed to free {@code sizeBytes}.
+   */
   private List<RankedUnit<T>> first(
       List<RankedUnit<T>> units, Comparator<RankedUnit<?>> order, long sizeBytes) {
     List<RankedUnit<T>> sorted = units.stream().sorted(order).toList();
@@ -146,7 +181,8 @@ public final class SizeLimits<T> {
         shares.remove(tenant);
         cut.forEach(unit -> drop(unit, units, DropReason.TENANT_SIZE));
       } else if (!cut.isEmpty()) {
-        // The oldest units have the longest periods, so the cutoff says only how much must go.
+        // The units before the cutoff may hold only kept items. So the cutoff is converted to a
+        // size limit for this shard, which then selects the units like any other limit.
         shares.put(tenant, new Share(sizeBytes(units) - sizeBytes(cut), now));
       }
       Share share = shares.get(tenant);
@@ -197,10 +233,9 @@ public final class SizeLimits<T> {
     private Wait continueWait(Scope scope, boolean risksKept, boolean isCertain) {
       Wait wait = waits.getOrDefault(scope, new Wait(now, Optional.empty()));
       boolean isLate = now - wait.sinceUnixNanos >= delayNanos() / THINNING_DIVISOR;
-      return new Wait(
-          wait.sinceUnixNanos,
-          Optional.of(wait.reportedUnixNanos.orElse(now))
-              .filter(_ -> risksKept && (isCertain || isLate)));
+      return risksKept && (isCertain || isLate)
+          ? new Wait(wait.sinceUnixNanos, Optional.of(wait.reportedUnixNanos.orElse(now)))
+          : new Wait(wait.sinceUnixNanos, Optional.empty());
     }
 
     private long delayNanos() {

@@ -17,7 +17,26 @@ import java.util.stream.Stream;
 
 /**
  * Applies a deletion's filter to the entries of summaries, which know only some fields of their
- * rows. Confined to one thread.
+ * rows.
+ *
+ * <p>A condition on a field that the entry lacks is neither true nor false, so conditions have a
+ * third result, unknown. The two questions treat it differently. {@link #matchesAll} leads to the
+ * removal of counts, and needs certainty. {@link #finds} only leads to a masked text, so it
+ * tolerates unknown conditions if another condition has searched for that text.
+ *
+ * <p>Example: an entry has the service checkout and the message "no account for alice-1984".
+ *
+ * <pre>
+ * filter                                    matchesAll   finds
+ * service is checkout                       yes          no
+ * user.id is 42                             no           no
+ * user.name is "alice-1984"                 no           yes: the value is mentioned
+ * user.name is "alice-1984", user.id is 42  no           no: the mention may be chance
+ * body contains "alice", user.id is 42      no           yes
+ * body contains "alice", service is cart    no           no
+ * </pre>
+ *
+ * <p>Confined to one thread.
  */
 public final class EntryFilter {
 

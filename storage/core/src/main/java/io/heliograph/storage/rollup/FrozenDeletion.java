@@ -15,7 +15,21 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 
-/** Applies a deletion to the frozen rollups of one partition, in memory. Confined to one thread. */
+/**
+ * Applies a deletion to the frozen rollups of one partition, in memory.
+ *
+ * <p>Other rollups are rebuilt from the remaining rows after a deletion. A frozen rollup also
+ * counts rows that thinning has removed, so it must be edited instead, without knowing which of
+ * those rows the filter would have matched. The deleted rows that still existed are subtracted
+ * exactly. An entry is dropped if the filter matches all its rows, and a text that the filter
+ * searches for is masked. All other counts stay.
+ *
+ * <p>Example: a slice counts 1,000 spans of the service checkout, of which thinning has kept 20. A
+ * deletion of that service over the whole slice drops all 1,000. A deletion by {@code user.id} that
+ * matches 3 of the 20 leaves 997, because the rollup does not have that attribute.
+ *
+ * <p>Confined to one thread.
+ */
 public final class FrozenDeletion {
 
   private static final long HOUR_NANOS = Duration.ofHours(1).toNanos();
@@ -63,7 +77,10 @@ public final class FrozenDeletion {
                 path, format, new Rollup<>(coverage, rollup.header(), rollup.hours())));
   }
 
-  /** The files of the rewritten partition. One that could not be edited may have deleted text. */
+  /**
+   * The files of the rewritten partition. A rollup that could not be edited may contain deleted
+   * text, so it is omitted, which counts as a change.
+   */
   FrozenEditor.Result result() {
     return new FrozenEditor.Result(
         files, hasChanges || !files.keySet().containsAll(rows.partition().frozenNames()));

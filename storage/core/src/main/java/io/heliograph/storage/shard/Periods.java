@@ -7,10 +7,18 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The periods of one signal, oldest first. Together they cover all time. Immutable.
+ * The periods of one signal, oldest first. Each names the shards that receive the signal, and
+ * together they cover all time.
  *
- * <p>The receive time selects the period of a span or a log record. A data point's own time selects
- * its period.
+ * <p>Stored data never moves between shards. A change of the shards starts a new period instead,
+ * and a read must consider a key's home in every period that it touches. The receive time selects
+ * the period of a span or a log record. A data point's own time selects its period.
+ *
+ * <p>Example: shard 2 is added to [0, 1] at 12:00. Two thirds of the keys keep their home. A key
+ * that moves from shard 0 has the {@link #homes} 2 and 0. For a range after 12:00, {@link #between}
+ * leaves only the period [0, 1, 2], so each key has one home again.
+ *
+ * <p>Immutable.
  */
 public record Periods(List<Period> all) {
 

@@ -13,13 +13,24 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Finds the log statements of a service. The records of a statement have a common prefix and may
- * end with arbitrary data, so its pattern is a template, or the common start of several templates.
- * A record counts for each such pattern that it matches. Immutable.
+ * Groups a service's log records by the statement in its code that probably wrote them.
+ *
+ * <p>The analysis compares how often requests log each statement. Templates alone are too fine for
+ * that, because they mask only values that look like variables: a statement that ends with a name
+ * has one template per name. The records of a statement do share a prefix. So this class builds the
+ * prefix tree of the templates, and makes a pattern of each branching point and each template that
+ * has at least three records. A record counts for all patterns on its path.
+ *
+ * <p>Example: "unknown route" is logged 5 times, and "unknown user" once each with alice, bob and
+ * carol. The patterns are {@code unknown <*>} with 8 records, {@code unknown route} with 5, and
+ * {@code unknown user <*>} with 3. The record for alice counts for the first and the last. Its own
+ * template is too rare to be a pattern.
+ *
+ * <p>Immutable.
  */
 final class LogStatements {
 
-  /** A rarer pattern is a value within a statement. */
+  /** A pattern with fewer records is taken for a value within a statement, and gets no step. */
   private static final int RECORDS_MIN = 3;
 
   private final Map<Bytes, List<SpanStep>> steps = new HashMap<>();

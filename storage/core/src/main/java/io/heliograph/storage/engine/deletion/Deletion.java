@@ -21,14 +21,23 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One pending deletion: a tenant's matching rows in all frames before a given one. Confined to the
- * consumer thread, except for {@link #run}, which the maintenance executor calls, and {@link
- * #awaits}.
+ * One pending deletion: a tenant's matching rows in all frames before a given one.
  *
- * <p>Partitions are processed one at a time. Until the last one is done, readers see the remaining
- * rows, and a crash leaves them in place. Ingestion continues: later rows go to separate pages,
- * because all earlier rows were written to pages and committed when the deletion began. An evicted
- * partition that cannot be read is retried in another pass.
+ * <p>Deleted rows must leave the disk, which means rewriting partitions. That can take long, and
+ * must not stop ingestion. So the consumer thread only chooses the next partition and installs the
+ * result, and the maintenance executor writes the copy in between. Partitions are processed one at
+ * a time. Until the last one is done, readers see the remaining rows, and a crash leaves them in
+ * place. Later rows go to separate pages, because all earlier rows were written to pages and
+ * committed when the deletion began.
+ *
+ * <p>Example: a deletion at offset 900 finds an evicted partition that starts at offset 0, a local
+ * one at 400, and the live one at 800. It rewrites the local partition, then the live partition's
+ * pages below 900, and last the evicted one, which it downloads only if it has something to delete.
+ * Matching rows that arrive at offset 950 stay. If the object store is down, {@link #outcome}
+ * fails, but further passes retry the evicted partition until the deletion is complete.
+ *
+ * <p>Confined to the consumer thread, except for {@link #run}, which the maintenance executor
+ * calls, and {@link #awaits}.
  */
 public final class Deletion {
 

@@ -19,7 +19,18 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The state of one tenant's retention rules in a store. Immutable.
+ * The state of one tenant's retention rules in a store.
+ *
+ * <p>A thinning decision can arrive twice, or after a later one, for example when the leader
+ * changes. So the ledger records the age of the last decision for each range of partitions, and
+ * applies a new decision only where its age is higher. Partitions are identified by their end
+ * offsets, which a rewrite does not change.
+ *
+ * <p>Example: the partitions that end in (0, 500] have had a decision for the age of 30 days. A
+ * decision for (300, 900] and 7 days arrives. It becomes pending only for (500, 900], and that
+ * range is recorded as decided at 7 days.
+ *
+ * <p>Immutable.
  *
  * @param extensionNanos the period to which retention is extended; 0 if it is not
  * @param thinningAgesNanos the ages at which decisions are expected, ascending

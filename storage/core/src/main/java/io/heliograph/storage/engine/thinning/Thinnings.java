@@ -38,19 +38,31 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Executes a store's pending thinning decisions, one partition at a time. Confined to the consumer
- * thread unless a method says otherwise.
+ * Executes a store's pending thinning decisions, one partition at a time.
  *
- * <p>A decision removes the same rows however often it runs, so only its completion is recorded,
- * and a restart repeats it. Each partition gets its decisions in log order. Deletions have
- * priority: a partition waits for them, and a copy that they overtake is discarded.
+ * <p>A rewrite is slow, so another thread writes the copy while ingestion and deletions continue,
+ * and {@link #step} installs it. A copy that was made before a deletion would bring the deleted
+ * rows back. So deletions have priority: a partition waits for them, and a copy that they overtake
+ * is discarded. Each partition gets its decisions in log order. A decision removes the same rows
+ * however often it runs, so only its completion is recorded, and a restart repeats it.
+ *
+ * <p>Example: a decision covers the partitions that end at the offsets 400 and 800. The first is
+ * thinned. While the second is being copied, a deletion arrives. That copy is discarded, and the
+ * partition is thinned after the deletion has processed it. Only then is the decision removed from
+ * the ledger. After a crash before that, both partitions are examined again, and the first is left
+ * unchanged.
+ *
+ * <p>Confined to the consumer thread unless a method says otherwise.
  */
 public final class Thinnings {
 
   /** The delay before a partition is retried after a failure. */
   private static final long RETRY_NANOS = Duration.ofMinutes(1).toNanos();
 
-  /** A partition stays local while its age is this close to a thinning age, as a divisor of it. */
+  /**
+   * A partition is not evicted while its age is within an eighth of its next thinning age, which is
+   * 21 h for 7 days. Thinning would otherwise download it again.
+   */
   private static final int NEAR_DIVISOR = 8;
 
   private static final Logger LOG = LoggerFactory.getLogger(Thinnings.class);
