@@ -217,9 +217,10 @@ final class KeyCatalog {
     synchronized Optional<KnownLogKeys> result() {
       KeyTypes types = new KeyTypes(budget);
       keys.forEach(key -> types.add(key.level(), key.key(), key.type()));
-      return Optional.of(
-              new KnownLogKeys(types.keys(), keys.stream().anyMatch(TypedKey::isRepeated)))
-          .filter(_ -> isComplete);
+      boolean hasRepeated = keys.stream().anyMatch(TypedKey::isRepeated);
+      return isComplete
+          ? Optional.of(new KnownLogKeys(types.keys(), hasRepeated))
+          : Optional.empty();
     }
   }
 }

@@ -265,20 +265,14 @@ public sealed class StoredMetrics permits MetricStore {
   /** The counts from which {@link #cardinality} is reported. */
   public CardinalityCounts cardinalityCounts(
       TenantScope scope, long startUnixNanos, long endUnixNanos, SearchBudget budget) {
+    Optional<Tenant> tenant = tenants.apply(scope.tenant());
     List<LimitedMetric> limited =
-        tenants
-            .apply(scope.tenant())
-            .filter(_ -> scope.isAll())
-            .map(known -> LimitedMetric.of(known.limited().counts()))
-            .orElse(List.of());
+        scope.isAll() && tenant.isPresent()
+            ? LimitedMetric.of(tenant.get().limited().counts())
+            : List.of();
     try (ReadSession session =
         ReadSession.openWithoutPoints(
-            tenants.apply(scope.tenant()),
-            scope.services(),
-            startUnixNanos,
-            endUnixNanos,
-            budget,
-            environment)) {
+            tenant, scope.services(), startUnixNanos, endUnixNanos, budget, environment)) {
       return new CardinalityReader(session, budget).read(limited);
     }
   }

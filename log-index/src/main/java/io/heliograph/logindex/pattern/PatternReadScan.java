@@ -85,12 +85,9 @@ public final class PatternReadScan {
       throw budget.stopAttempt();
     }
     long errorInterval =
-        before
-            .statistics()
-            .sample()
-            .filter(_ -> reads.hasSampledErrors())
-            .map(before.merged()::missedErrorWeight)
-            .orElse(1L);
+        reads.hasSampledErrors()
+            ? before.statistics().sample().map(before.merged()::missedErrorWeight).orElse(1L)
+            : 1;
     Aggregated<PatternCounts> now =
         count(query, usesSummaries, MessageScope.FIRST_LINES, Role.SUBJECT);
     now.merged().merge(before.merged());

@@ -24,13 +24,14 @@ public final class DeletedPoints {
       PointDeletion deletion) {
 
     static Part of(PointDeletion deletion, SeriesIndex index) {
+      // The many exemplars of span metrics have no attributes, and need not be read.
+      Filter ofExemplars = Filter.and(Filter.not(SpanSeriesFilter.GENERATED), deletion.filter());
       return new Part(
           SeriesFilter.of(deletion.filter(), index),
           deletion.rules().map(rules -> new RemovedSeries(index, rules)),
-          // The many exemplars of span metrics have no attributes, and need not be read.
-          Optional.of(Filter.and(Filter.not(SpanSeriesFilter.GENERATED), deletion.filter()))
-              .filter(_ -> deletion.selectsExemplars())
-              .map(filter -> new ExemplarFilter(filter, index)),
+          deletion.selectsExemplars()
+              ? Optional.of(new ExemplarFilter(ofExemplars, index))
+              : Optional.empty(),
           deletion);
     }
 
@@ -88,10 +89,12 @@ public final class DeletedPoints {
   public DeletedExemplars exemplarsOf(int series) {
     List<DeletedExemplars.Selection> selections = new ArrayList<>();
     for (Part part : parts) {
-      part.exemplars
-          .filter(_ -> !part.matches(series))
-          .flatMap(filter -> filter.of(series))
-          .ifPresent(test -> selections.add(new DeletedExemplars.Selection(part.deletion, test)));
+      if (part.exemplars.isPresent() && !part.matches(series)) {
+        part.exemplars
+            .get()
+            .of(series)
+            .ifPresent(test -> selections.add(new DeletedExemplars.Selection(part.deletion, test)));
+      }
     }
     return new DeletedExemplars(selections);
   }

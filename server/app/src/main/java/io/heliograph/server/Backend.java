@@ -131,14 +131,14 @@ record Backend(
       open.add(LaneAnnouncer.start(lanes, log, inputs, clock));
       startStoreTasks(settings, mode, clock, open);
     }
-    Optional<Sharding> sharding =
-        running
-            .sharedLog()
-            .filter(_ -> role != Role.SHARD)
-            .map(shared ->
-                new Sharding.Dependencies(
-                    storage, running.agents(), shared, environment.receivedTime(), clock))
-            .map(dependencies -> open.add(Sharding.start(dependencies)));
+    Optional<Sharding> sharding = Optional.empty();
+    if (role != Role.SHARD && running.sharedLog().isPresent()) {
+      var shared = running.sharedLog().get();
+      Sharding.Dependencies dependencies =
+          new Sharding.Dependencies(
+              storage, running.agents(), shared, environment.receivedTime(), clock);
+      sharding = Optional.of(open.add(Sharding.start(dependencies)));
+    }
     LoggedDocuments documents =
         new LoggedDocuments(
             log, storage.documents(), clock, settings.duration(ConfigKey.STRONG_READ_TIMEOUT));

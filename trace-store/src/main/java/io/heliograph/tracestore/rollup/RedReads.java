@@ -114,11 +114,12 @@ public final class RedReads {
             slice -> StepSlice.of(slice, query.steps(), List.of(slice.tables().get(table))),
             plan -> {
               totals.add(plan);
-              plan.thinned()
-                  .filter(_ -> lacksDetails(plan.header(), query))
-                  .flatMap(
-                      thinned -> thinned.thinnedIn(range.startUnixNanos(), range.lastUnixNanos()))
-                  .ifPresent(reads.budget()::thinned);
+              if (plan.thinned().isPresent() && lacksDetails(plan.header(), query)) {
+                plan.thinned()
+                    .get()
+                    .thinnedIn(range.startUnixNanos(), range.lastUnixNanos())
+                    .ifPresent(reads.budget()::thinned);
+              }
             },
             reads.budget()::checkTime)
         .run(reads.snapshot(), candidates);

@@ -75,13 +75,11 @@ enum ServiceFormat implements RollupFormat<ServiceHeader> {
                 slice.leaf(
                     Lists.transform(slice.tables(), table -> Cells.renumber(table, numbers))))
             .toList();
-    return Optional.of(
-            new Rollup<>(
-                rollup.coverage(),
-                new ServiceHeader(
-                    0, keys, other.hasNamespaces() && rollup.header().hasNamespaces()),
-                slices))
-        .filter(_ -> new RollupKeys(keys).weight() <= RollupBuilder.KEYS_MAX);
+    ServiceHeader header =
+        new ServiceHeader(0, keys, other.hasNamespaces() && rollup.header().hasNamespaces());
+    return new RollupKeys(keys).weight() <= RollupBuilder.KEYS_MAX
+        ? Optional.of(new Rollup<>(rollup.coverage(), header, slices))
+        : Optional.empty();
   }
 
   @Override

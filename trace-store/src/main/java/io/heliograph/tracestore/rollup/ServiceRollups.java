@@ -254,9 +254,7 @@ public final class ServiceRollups extends PartitionUpdater {
     return view.read(
         partition.directory(),
         rollup ->
-            Optional.of(rollup)
-                .filter(_ -> rollup.coverage().isWhole(partition))
-                .map(Rollup::load));
+            rollup.coverage().isWhole(partition) ? Optional.of(rollup.load()) : Optional.empty());
   }
 
   private Optional<Rollup<ServiceHeader>> build(

@@ -106,13 +106,12 @@ final class TracePeriods {
                 traces.add(trace);
               }
             });
+    if (!hasHashes) {
+      return Optional.empty();
+    }
+    int[] numbers = traces.build().toArray();
     return Optional.of(
-            new Found(
-                slice.firstUnixNanos(),
-                slice.lastUnixNanos(),
-                slice.rowCount(),
-                traces.build().toArray()))
-        .filter(_ -> hasHashes);
+        new Found(slice.firstUnixNanos(), slice.lastUnixNanos(), slice.rowCount(), numbers));
   }
 
   /** Visits the periods, after {@link #probe(RollupReader, Candidates)}. */

@@ -118,8 +118,10 @@ final class Symptoms {
    * See {@link Symptom#restart}. Returns the earlier and the later finding, or only the given one.
    */
   List<Finding> divide(Finding finding, Iterable<Monitor> monitors, double thresholdDeviations) {
+    if (finding.latest().startUnixSeconds() <= finding.startUnixSeconds()) {
+      return List.of(finding);
+    }
     return find(finding, monitors)
-        .filter(_ -> finding.latest().startUnixSeconds() > finding.startUnixSeconds())
         .map(one ->
             List.of(
                 new Tracked(one.monitor, one.symptom.restart(), one.model)

@@ -111,8 +111,10 @@ public final class ExceptionsView {
   }
 
   private static List<String> lines(Recorded exception, boolean isRaw, Page page) {
+    if (isRaw) {
+      return rawLines(exception);
+    }
     return StackTrace.parse(exception.stackTrace())
-        .filter(_ -> !isRaw)
         .map(trace -> StackTraceLines.of(trace, exception.heading(), page.terminal()))
         .orElseGet(() -> rawLines(exception));
   }

@@ -43,7 +43,7 @@ public final class IncidentView {
   /** The same sentence as in notifications. */
   private static String cause(Incident incident) {
     Optional<TimeRange> range =
-        Optional.of(incident.getCauseRange()).filter(_ -> incident.hasCauseRange());
+        incident.hasCauseRange() ? Optional.of(incident.getCauseRange()) : Optional.empty();
     return Formats.printable(new CauseSentence(incident.getCause(), range).inUtc());
   }
 

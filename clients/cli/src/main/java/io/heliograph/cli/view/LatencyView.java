@@ -93,10 +93,9 @@ public final class LatencyView {
   }
 
   private static Optional<LatencyHop> tailHop(LatencyDistribution set) {
-    return set.getHopsList().stream()
-        .skip(Integer.toUnsignedLong(set.getTailHop()))
-        .findFirst()
-        .filter(_ -> set.hasTailHop());
+    return set.hasTailHop()
+        ? set.getHopsList().stream().skip(Integer.toUnsignedLong(set.getTailHop())).findFirst()
+        : Optional.empty();
   }
 
   private static Table hops(LatencyDistribution set) {

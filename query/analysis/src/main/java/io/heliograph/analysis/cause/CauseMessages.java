@@ -74,7 +74,7 @@ final class CauseMessages {
     int spanClueIndex = account.ofSpans().map(account.clues()::indexOf).orElse(0);
     concentration.ifPresent(found -> suspect.addDetails(spanClueIndex + 1, found.evidence()));
     Optional<Concentration> leading =
-        concentration.filter(_ -> spanClueIndex < account.leading().size());
+        spanClueIndex < account.leading().size() ? concentration : Optional.empty();
     String sentence =
         account.leading().stream()
                 .map(clue -> clue.evidence().getText())

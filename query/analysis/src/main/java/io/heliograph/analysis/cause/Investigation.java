@@ -102,7 +102,7 @@ final class Investigation {
     Set<Instance> suspected = suspected(main.instances(), Ranking.of(clues, services.size()));
     clues.addAll(ResourceClues.find(series(samples.baseline(), suspected).value(), suspected));
     List<Ranked> ranking = Ranking.of(clues, services.size());
-    Optional<SharedCause> silence = main.totalSilence().filter(_ -> !query.isScoped());
+    Optional<SharedCause> silence = query.isScoped() ? Optional.empty() : main.totalSilence();
     if (silence.isPresent()) {
       // Only the single origin of all traces could have silenced the other services.
       return new Findings(samples, ranking.size() == 1 ? ranking : List.of(), silence);

@@ -78,10 +78,9 @@ record RequestedSets(Definition selection, Optional<Definition> baseline) {
     if (sets == PackedCounts.SELECTION) {
       return new RequestedSets(selection, none(selection.range).baseline);
     }
-    return baseline
-        .filter(_ -> sets == PackedCounts.BASELINE)
-        .map(set -> new RequestedSets(none(set.range).selection, baseline))
-        .orElse(this);
+    return sets == PackedCounts.BASELINE && baseline.isPresent()
+        ? new RequestedSets(none(baseline.get().range).selection, baseline)
+        : this;
   }
 
   /** The range that contains both sets. */

@@ -55,9 +55,10 @@ record SelectionProfile(List<String> operations, Map<Field, Double> drift) {
   static SelectionProfile of(List<ComparedField> halves, long items) {
     long smaller = Math.min(PackedCounts.selection(items), PackedCounts.baseline(items));
     Map<Field, Double> drift =
-        halves.stream()
-            .filter(_ -> smaller >= HALF_SHARE_MIN * total(items))
-            .collect(Collectors.toMap(ComparedField::field, SelectionProfile::drift));
+        smaller >= HALF_SHARE_MIN * total(items)
+            ? halves.stream()
+                .collect(Collectors.toMap(ComparedField::field, SelectionProfile::drift))
+            : Map.of();
     return new SelectionProfile(operations(halves, items), drift);
   }
 

@@ -106,15 +106,13 @@ final class RequestHistory {
 
   /** The ongoing symptom, or else the latest one that has ended. */
   Optional<Symptom> symptom() {
+    // A job's last runs still count over a weekend.
+    boolean counts =
+        ongoing.isPresent()
+            && (!isIdle() || (pause.interval() > RECENT && pause.nanos() < 4 * pause.interval()));
     return pause
         .symptom()
-        // A job's last runs still count over a weekend.
-        .or(() ->
-            ongoing
-                .filter(_ ->
-                    !isIdle()
-                        || (pause.interval() > RECENT && pause.nanos() < 4 * pause.interval()))
-                .map(this::ongoingSymptom))
+        .or(() -> counts ? ongoing.map(this::ongoingSymptom) : Optional.empty())
         .map(one -> one.withReason(named(one.reason())))
         .or(this::ended);
   }

@@ -152,7 +152,7 @@ final class ServiceWork {
           isMerged(operation) || samples(operation::equals) < SAMPLES_MIN
               ? pooled(WorkKind.RUNS)
               : ofRuns(operation, pieces);
-      case NONE -> pooled(WorkKind.REQUESTS).filter(_ -> standsIn(operation));
+      case NONE -> standsIn(operation) ? pooled(WorkKind.REQUESTS) : Optional.empty();
     };
   }
 

@@ -128,7 +128,7 @@ public final class CachedPromql {
           !decisions.hasMixedCounters()
               && response.getInfosList().stream().allMatch(info -> info.contains(REPEATABLE_INFO));
       return new Result(
-          response.toBuilder().clearStatistics().build(), naming.filter(_ -> isExtensible));
+          response.toBuilder().clearStatistics().build(), isExtensible ? naming : Optional.empty());
     }
 
     @Override

@@ -137,8 +137,10 @@ public final class NoteApi implements BindableService {
   }
 
   private Note read(String tenant, DocumentVersion version) {
+    if (!isVisible(version)) {
+      throw missing(version.key());
+    }
     return StoredNote.of(version)
-        .filter(_ -> isVisible(version))
         .flatMap(note -> notes.read(tenant, note))
         .orElseThrow(() -> missing(version.key()));
   }

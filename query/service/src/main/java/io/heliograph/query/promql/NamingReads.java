@@ -94,8 +94,8 @@ record NamingReads(Metrics metrics, Call call) {
     OwnedSeries owned = new OwnedSeries(shard, call, request.owners.in(times));
     try (SeriesScan scan =
         owned.scan(SelectorCopyRequest.open(owned, selector, times, CopyDetail.TIMES), times)) {
-      return new Chosen(
-          labels(scan, selector, request.range, call).filter(_ -> scan.statistics().complete()));
+      Optional<DistinguishingLabels> labels = labels(scan, selector, request.range, call);
+      return new Chosen(scan.statistics().complete() ? labels : Optional.empty());
     }
   }
 

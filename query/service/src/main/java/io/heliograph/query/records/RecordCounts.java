@@ -249,13 +249,13 @@ final class RecordCounts {
         call,
         records,
         search.buckets(),
-        equal ->
-            AlignedBuckets.of(equal)
-                .filter(_ -> mayReadSummaries(call, search))
-                .map(aligned ->
-                    patterns(call, aligned.count(counter, call.budget()), aligned.grid(), choice)
-                        .startingAt(aligned.startUnixNanos()))
-                .orElseGet(() -> patterns(call, counter.apply(equal), equal, choice)));
+        equal -> {
+          AlignedBuckets aligned = AlignedBuckets.of(equal).orElse(null);
+          return aligned != null && mayReadSummaries(call, search)
+              ? patterns(call, aligned.count(counter, call.budget()), aligned.grid(), choice)
+                  .startingAt(aligned.startUnixNanos())
+              : patterns(call, counter.apply(equal), equal, choice);
+        });
   }
 
   private boolean mayReadSummaries(Call call, PatternSearch search) {

@@ -268,10 +268,10 @@ public final class Access implements AutoCloseable {
       @Override
       public void listen(ServerBuilder builder, InetSocketAddress address) {
         encryption.listen(builder, address);
-        gate.map(Gate::http)
-            .or(() ->
-                clusterToken(settings).filter(_ -> port == Port.QUERY).map(ClusterToken::guard))
-            .ifPresent(builder::decorator);
+        gate.map(Gate::http).ifPresent(builder::decorator);
+        if (gate.isEmpty() && port == Port.QUERY) {
+          clusterToken(settings).map(ClusterToken::guard).ifPresent(builder::decorator);
+        }
         builder.decorator(site);
       }
 

@@ -254,11 +254,8 @@ public final class Sharding implements AutoCloseable {
 
   /** The ID of another shard's topic; empty until it has been read. */
   Optional<UUID> topicIdOf(int shard) {
-    return map()
-        .shard(shard)
-        .filter(_ -> shard != 0)
-        .flatMap(known -> topics().knownOrigin(known.topic()))
-        .map(TopicOrigin::id);
+    Optional<Shard> other = shard == 0 ? Optional.empty() : map().shard(shard);
+    return other.flatMap(known -> topics().knownOrigin(known.topic())).map(TopicOrigin::id);
   }
 
   /** The tenants that have data of a signal on any shard, as of the leader's last round. */

@@ -115,7 +115,7 @@ final class SealedPartitions implements SealedStore {
             && name(stripe.lane(), manifest).equals(unit.name())
             && manifest.state().rows() == unit.items()
             && manifest.remote().equals(unit.remote())) {
-          return Optional.of(new Found(stripe, partition)).filter(_ -> isUnit(partition));
+          return isUnit(partition) ? Optional.of(new Found(stripe, partition)) : Optional.empty();
         }
       }
     }

@@ -141,9 +141,7 @@ final class KindRollups<S> {
             Map.of(),
             partition.directory(),
             found ->
-                Optional.of(found)
-                    .filter(_ -> found.coverage().isWhole(partition))
-                    .map(Rollup::load));
+                found.coverage().isWhole(partition) ? Optional.of(found.load()) : Optional.empty());
     if (whole.isPresent()) {
       freeze(whole.get(), directory);
     }

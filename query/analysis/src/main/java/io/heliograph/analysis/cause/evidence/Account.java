@@ -42,7 +42,8 @@ public record Account(List<Clue> clues, List<Clue> leading, String change) {
         ofKind(clues, Kind.KIND_RESOURCE)
             .filter(
                 clue -> !isWeak && clue.strength() >= EXPLAINING_STRENGTH_MIN && symptom.isTime());
-    Optional<Clue> event = ofKind(clues, Kind.KIND_DEPLOY).filter(_ -> !isWeak).or(() -> resource);
+    Optional<Clue> event =
+        isWeak ? Optional.empty() : ofKind(clues, Kind.KIND_DEPLOY).or(() -> resource);
     List<Clue> leading = Stream.concat(event.stream(), Stream.of(symptom)).toList();
     // A handler that catches an exception leaves only the status on its span.
     Optional<Clue> log =

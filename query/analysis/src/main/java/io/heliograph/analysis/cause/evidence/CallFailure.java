@@ -80,7 +80,7 @@ enum CallFailure {
       return Optional.of(ABANDONED);
     }
     Optional<ServiceRequest> callee =
-        call.callee().filter(_ -> !call.isProducer()).map(ServiceRequest::of);
+        call.isProducer() ? Optional.empty() : call.callee().map(ServiceRequest::of);
     if (callee
         .filter(request -> hasFailure(request) && !startsAfter(request, call, usualNanos))
         .isPresent()) {

@@ -221,8 +221,10 @@ final class QueueClues {
                     && isIdle(backlog.clue.suspect().name()))
             .toList();
     long consumers = idle.stream().map(backlog -> backlog.clue.suspect()).distinct().count();
+    if (consumers <= 1) {
+      return List.of();
+    }
     return idle.stream()
-        .filter(_ -> consumers > 1)
         .map(backlog ->
             backlog
                 .clue

@@ -95,9 +95,11 @@ final class ServiceConditions {
     Map<String, Long> nanos = selfNanosByOperation(all.now());
     double now = sum(nanos) / 1e9 / exposure.seconds();
     double before = sum(selfNanosByOperation(all.before())) / 1e9 / exposure.baselineSeconds();
+    if (!(now >= 1 && now >= BUSY_FACTOR_MIN * before)) {
+      return Optional.empty();
+    }
     return nanos.entrySet().stream()
         .max(Map.Entry.comparingByValue())
-        .filter(_ -> now >= 1 && now >= BUSY_FACTOR_MIN * before)
         .map(longest ->
             new Explanation(
                 "%s occupies %s, which works on %s requests at a time, up from %s"

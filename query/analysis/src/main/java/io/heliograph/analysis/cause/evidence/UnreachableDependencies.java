@@ -130,8 +130,10 @@ final class UnreachableDependencies {
   }
 
   private Optional<Use> named(String service, String message) {
+    if (!UNREACHABLE.matcher(message).find()) {
+      return Optional.empty();
+    }
     return uses.getOrDefault(service, List.of()).stream()
-        .filter(_ -> UNREACHABLE.matcher(message).find())
         .filter(use -> names(message, use.dependency.name()))
         .max(Comparator.comparing(use -> hasWord(message, use.dependency.name())));
   }

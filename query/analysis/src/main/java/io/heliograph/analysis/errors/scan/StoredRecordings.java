@@ -76,13 +76,13 @@ record StoredRecordings(
           VariantSample.decodeRecordings(
               encoded,
               level,
-              recording ->
-                  sources
-                      .apply(stored.variantId())
-                      .filter(_ -> seen.add(recording.key()))
-                      .map(
-                          source -> counts.computeIfAbsent(source.groupId(), _ -> new SampledSum()))
-                      .ifPresent(sum -> sum.add(sum.units(), Math.scalb(1.0, level), 1)));
+              recording -> {
+                var source = sources.apply(stored.variantId()).orElse(null);
+                if (source != null && seen.add(recording.key())) {
+                  SampledSum sum = counts.computeIfAbsent(source.groupId(), _ -> new SampledSum());
+                  sum.add(sum.units(), Math.scalb(1.0, level), 1);
+                }
+              });
         });
   }
 

@@ -63,8 +63,9 @@ public final class BurnRules {
 
   /** The name of the SLO from which a rule was derived. */
   public static Optional<String> sloOf(FiredRule rule) {
-    return Optional.ofNullable(rule.getLabelsMap().get(NAME_LABEL))
-        .filter(_ -> rule.getName().startsWith(TITLE_PREFIX));
+    return rule.getName().startsWith(TITLE_PREFIX)
+        ? Optional.ofNullable(rule.getLabelsMap().get(NAME_LABEL))
+        : Optional.empty();
   }
 
   /** TraceQL cannot express the conditions, so the rule of an interval only shows its burn rate. */
