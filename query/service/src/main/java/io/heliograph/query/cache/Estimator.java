@@ -142,7 +142,9 @@ public final class Estimator {
     private Outcome<R, E> finish(Optional<Read<E>> estimate, boolean isRefinable) {
       boolean isCached = !cache.isBypassed(call);
       Outcome<R, E> outcome = Outcome.of(estimation, estimate, isRefinable && isCached);
-      outcome.estimate().filter(_ -> isCached).ifPresent(this::remember);
+      if (isCached) {
+        outcome.estimate().ifPresent(this::remember);
+      }
       return outcome;
     }
 
@@ -170,7 +172,8 @@ public final class Estimator {
     private void remember(Read<E> estimate) {
       long sizeBytes = query.sizeBytes(estimate.value());
       boolean isKept = ResultCache.isCacheable(call) && cache.results().fits(sizeBytes);
-      State<E> state = new State<>(Optional.of(estimate).filter(_ -> isKept), exactFrom(), round);
+      Optional<Read<E>> kept = isKept ? Optional.of(estimate) : Optional.empty();
+      State<E> state = new State<>(kept, exactFrom(), round);
       cache.results().putState(call.scope(), query.key(), versions, state, isKept ? sizeBytes : 0);
     }
   }
