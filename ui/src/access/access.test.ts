@@ -43,8 +43,10 @@ test("a form says what it lacks", () => {
 
 test("each failed login has its own sentence, and no link can put in another", () => {
   expect(
-    new Set(["denied", "no-role", "expired", "provider", "other"].map(loginErrorText)).size,
-  ).toBe(5);
+    new Set(
+      ["denied", "no-role", "too-many-groups", "expired", "provider", "other"].map(loginErrorText),
+    ).size,
+  ).toBe(6);
   expect(["constructor", "Call 555"].map(loginErrorText)).toEqual([
     loginErrorText("other"),
     loginErrorText("other"),

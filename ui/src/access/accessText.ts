@@ -8,6 +8,10 @@ const LOGIN_ERRORS = new Map([
     "no-role",
     "You are authenticated, but none of your groups has a role on this server. Contact an administrator.",
   ],
+  [
+    "too-many-groups",
+    "You are in too many groups, so your identity provider sent none. Ask an administrator to have it send only the groups that are assigned to this application, or to use app roles.",
+  ],
   ["expired", "The login took too long, or began in another browser. Try again."],
   [
     "provider",

@@ -54,6 +54,11 @@ final class Claims {
     return find(values, claim).isPresent();
   }
 
+  /** Whether Entra ID has replaced a list of groups that is too long by a reference to its API. */
+  boolean isOverage(String claim) {
+    return !has(claim) && (has("_claim_names." + claim) || has("hasgroups"));
+  }
+
   /** The value if it is a string, the strings in it if it is a list. */
   Set<String> strings(String claim) {
     if (isUnverified(claim)) {

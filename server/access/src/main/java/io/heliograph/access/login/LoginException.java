@@ -16,6 +16,8 @@ final class LoginException extends Exception {
     DENIED("denied"),
     /** None of the user's groups has a role. */
     NO_ROLE("no-role"),
+    /** The provider omitted the groups because the user has too many, so no role applies. */
+    TOO_MANY_GROUPS("too-many-groups"),
     /** This browser did not start the login, or started it too long ago. */
     EXPIRED("expired"),
     /** The provider is unavailable, or its response is invalid. */

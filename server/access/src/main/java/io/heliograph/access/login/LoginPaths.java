@@ -47,6 +47,9 @@ public final class LoginPaths {
   /** The request timeout, in provider timeouts: for four requests and for storing the session. */
   private static final int REQUEST_TIMEOUT_FACTOR = 6;
 
+  private static final String OVERAGE =
+      "the provider omitted the groups because the user has too many (group overage); have it send only the groups assigned to the application, or use app roles with auth.oidc.groups-claim=roles";
+
   private static final Duration WARNING_INTERVAL = Duration.ofSeconds(10);
   private static final Logger logger = LoggerFactory.getLogger(LoginPaths.class);
 
@@ -185,10 +188,16 @@ public final class LoginPaths {
     Set<String> groups = claims.strings(config.groupsClaim());
     List<Grant> grants = config.roles().grantsOf(groups);
     List<Membership> memberships = teams.ofGroups(groups::contains);
+    boolean isOverage = claims.isOverage(config.groupsClaim());
     if (grants.isEmpty() && memberships.isEmpty()) {
-      String reason =
-          "claim " + config.groupsClaim() + ": " + groups.size() + " groups, none with a role";
-      throw new LoginException(Kind.NO_ROLE, reason, principal);
+      String reason = isOverage ? OVERAGE : groups.size() + " groups, none with a role";
+      throw new LoginException(
+          isOverage ? Kind.TOO_MANY_GROUPS : Kind.NO_ROLE,
+          "claim " + config.groupsClaim() + ": " + reason,
+          principal);
+    }
+    if (isOverage && isTimeToWarn()) {
+      logger.warn("{} has only the roles of the group *, and no team: {}", principal, OVERAGE);
     }
     return sessions.begin(principal, grants, memberships, request);
   }

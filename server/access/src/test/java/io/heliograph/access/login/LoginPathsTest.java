@@ -55,6 +55,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Logins with mock-oauth2-server. */
 class LoginPathsTest {
@@ -389,6 +390,13 @@ class LoginPathsTest {
     assertRejected(
         logIn("{'email': 'staff@example.com', 'groups': ['Staff']}"), "no-role", "groups");
     assertThat(server.rejections).extracting(Rejection::principal).containsExactly(NAME);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"'_claim_names': {'groups': 'src1'}", "'hasgroups': true"})
+  void group_overage_is_rejected_with_its_remedy(String claim) {
+    assertRejected(
+        logIn("{'email': 'staff@example.com', " + claim + "}"), "too-many-groups", "use app roles");
   }
 
   @Test
