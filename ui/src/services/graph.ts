@@ -12,6 +12,8 @@ export interface MapNode {
   readonly count: number;
   readonly errors: number;
   readonly p99: number | undefined;
+  /** The node is another team's service, so its figures are unknown. */
+  readonly outsideScope?: boolean;
   readonly health?: Health | undefined;
 }
 
@@ -41,7 +43,7 @@ export function graphOf(
   services: readonly ServiceFigures[],
   health: ReadonlyMap<string, Health>,
 ): ServiceGraph {
-  const ends = new Map<string, GraphNode>(
+  const ends = new Map<string, Pick<MapNode, "type" | "name" | "spanCondition">>(
     services.map(({ name }) => [name, { type: "service", name, spanCondition: "" }]),
   );
   calls.forEach((one) => [one.from, one.to].forEach((node) => ends.set(nodeId(node), node)));

@@ -202,8 +202,8 @@ test("log patterns with a long common prefix show where they differ", () => {
 
 describe("the graph", () => {
   const call = (from: string, to: string, count: number, errors = 0): ServiceCalls => ({
-    from: { type: "service", name: from, spanCondition: "" },
-    to: { type: "service", name: to, spanCondition: "" },
+    from: { type: "service", name: from, spanCondition: "", outsideScope: false },
+    to: { type: "service", name: to, spanCondition: "", outsideScope: false },
     figures: { ...figures(count, 80, errors), p99: 1024 },
   });
   const graph = graphOf(
@@ -226,7 +226,12 @@ describe("the graph", () => {
     expect(graph.nodes.get("alone")).toMatchObject({ count: 3 });
   });
   test("shows a queue with the server's totals, and links it to its page", () => {
-    const queue = { type: "messaging", name: "q", spanCondition: ".x = 1 || .y = 1" } as const;
+    const queue = {
+      type: "messaging",
+      name: "q",
+      spanCondition: ".x = 1 || .y = 1",
+      outsideScope: false,
+    } as const;
     const { nodes } = graphOf(
       {
         calls: [{ ...call("q", "c", 40), from: queue }],

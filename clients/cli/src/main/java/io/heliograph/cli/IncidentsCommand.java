@@ -16,6 +16,7 @@ import io.heliograph.cli.option.ExitStatus;
 import io.heliograph.cli.option.LimitConverter;
 import io.heliograph.cli.option.RangeOptions;
 import io.heliograph.cli.option.ServerCommand;
+import io.heliograph.cli.text.Completeness;
 import io.heliograph.cli.view.DetectionView;
 import io.heliograph.cli.view.IncidentView;
 import io.heliograph.client.HeliographClient;
@@ -158,7 +159,7 @@ final class IncidentsCommand extends ServerCommand {
     output.print(incidents, page -> page.table(IncidentView.table(incidents)));
     found.getWarningsList().forEach(output.notices()::print);
     if (incidents.isEmpty()) {
-      output.notices().print("no incidents");
+      output.notices().print(Completeness.nothing("no incidents", found.getWarningsList()));
     } else if (found.getTotal() > incidents.size()) {
       output.notices().print("there are " + found.getTotal() + " incidents; --limit shows more");
     }

@@ -141,7 +141,11 @@ final class MetricsCommand extends ServerCommand {
     if (response.getSeriesCount() > 0 || !response.getText().isEmpty()) {
       output.print(response.getSeriesList(), page -> new QueriedValues(response).print(page));
     } else {
-      output.notices().print(Completeness.nothing("no metric or series matches: " + expression));
+      output
+          .notices()
+          .print(
+              Completeness.nothing(
+                  "no metric or series matches: " + expression, response.getWarningsList()));
     }
     response.getWarningsList().forEach(output.notices()::print);
     response.getInfosList().forEach(output.notices()::print);

@@ -8,6 +8,7 @@ import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
 import io.grpc.ForwardingClientCallListener.SimpleForwardingClientCallListener;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
+import io.heliograph.api.text.OutsideScope;
 import io.heliograph.api.text.TruncatedResult;
 import io.heliograph.api.v1.QueryStatistics;
 import io.heliograph.client.HeliographClient;
@@ -28,6 +29,7 @@ import java.util.function.Supplier;
 public final class Completeness {
 
   private static final ScopedValue<Completeness> CURRENT = ScopedValue.newInstance();
+  private static final String HIDDEN = "unknown: nothing was found in the services of your teams";
 
   private final Set<String> warnings = new LinkedHashSet<>();
   private boolean isPartial;
@@ -54,14 +56,26 @@ public final class Completeness {
    * @param ifComplete says that nothing exists, which a partial result cannot show
    */
   public static String nothing(String ifComplete) {
+    if (CURRENT.isBound() && CURRENT.get().hidesData()) {
+      return HIDDEN;
+    }
     return isPartial()
         ? "unknown: nothing was found in the part of the data that was read"
         : ifComplete;
   }
 
+  /** Like {@link #nothing(String)}, for a response that has warnings but no statistics. */
+  public static String nothing(String ifComplete, List<String> warnings) {
+    return warnings.stream().anyMatch(OutsideScope::isWarning) ? HIDDEN : nothing(ifComplete);
+  }
+
   /** The words before a total: "at least " in a partial result. */
   public static String atLeast() {
     return isPartial() ? "at least " : "";
+  }
+
+  private synchronized boolean hidesData() {
+    return warnings.stream().anyMatch(OutsideScope::isWarning);
   }
 
   private synchronized boolean lacksData() {

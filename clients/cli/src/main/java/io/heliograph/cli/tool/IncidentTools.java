@@ -3,6 +3,7 @@ package io.heliograph.cli.tool;
 import io.heliograph.api.v1.GetIncidentResponse;
 import io.heliograph.api.v1.ListIncidentsRequest;
 import io.heliograph.api.v1.ListIncidentsResponse;
+import io.heliograph.cli.text.Completeness;
 import io.heliograph.cli.view.IncidentView;
 import io.heliograph.client.HeliographClient;
 import java.util.List;
@@ -39,7 +40,7 @@ record IncidentTools(HeliographClient client, Links links) {
                 .setOpen(arguments.text("state").equals("open"))
                 .build());
     if (found.getIncidentsCount() == 0) {
-      page.note("no incidents in the time range");
+      page.note(Completeness.nothing("no incidents in the time range", found.getWarningsList()));
     } else {
       page.table(IncidentView.table(found.getIncidentsList()));
     }

@@ -6,6 +6,7 @@ import io.heliograph.api.v1.QueryRequest;
 import io.heliograph.api.v1.QueryResponse;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.cli.query.QuerySteps;
+import io.heliograph.cli.text.Completeness;
 import io.heliograph.cli.view.MetricTable;
 import io.heliograph.cli.view.QueriedValues;
 import io.heliograph.client.HeliographClient;
@@ -73,7 +74,9 @@ record MetricTools(HeliographClient client) {
     }
     QueryResponse response = client.queryMetrics(request.build());
     if (response.getSeriesCount() == 0 && response.getText().isEmpty()) {
-      page.note("no series (list_metrics lists the available metrics)");
+      page.note(
+          Completeness.nothing(
+              "no series (list_metrics lists the available metrics)", response.getWarningsList()));
     } else {
       SeriesDigest.print(response, new QueriedValues(response), page);
     }

@@ -6,6 +6,7 @@ import io.heliograph.api.v1.GetSloResponse;
 import io.heliograph.api.v1.ListSlosRequest;
 import io.heliograph.api.v1.ListSlosResponse;
 import io.heliograph.cli.query.Selections;
+import io.heliograph.cli.text.Completeness;
 import io.heliograph.cli.view.ExplanationView;
 import io.heliograph.cli.view.SloView;
 import io.heliograph.client.HeliographClient;
@@ -36,7 +37,7 @@ record SloTools(HeliographClient client, Links links) {
   private void list(ToolArguments arguments, BoundedPage page) {
     ListSlosResponse found = client.slos(arguments.fill(ListSlosRequest.newBuilder()).build());
     if (found.getSlosCount() == 0) {
-      page.note("no SLOs are defined");
+      page.note(Completeness.nothing("no SLOs are defined"));
     } else {
       SloView.list(found.getSlosList(), page);
     }

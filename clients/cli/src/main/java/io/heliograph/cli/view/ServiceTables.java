@@ -107,7 +107,8 @@ public final class ServiceTables {
   }
 
   static String node(GraphNode node) {
-    String name = Formats.printable(node.getName());
+    String name =
+        Formats.printable(node.getName()) + (node.getOutsideScope() ? " (outside your scope)" : "");
     return switch (node.getType()) {
       case TYPE_DATABASE -> "database " + name;
       case TYPE_MESSAGING -> "queue " + name;

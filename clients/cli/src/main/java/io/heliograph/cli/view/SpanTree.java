@@ -60,8 +60,12 @@ public final class SpanTree {
     List<Node> nodes = new ArrayList<>();
     for (ResourceSpans part : parts) {
       String service = service(part.getResource());
+      boolean isHidden = service.equals("(outside your scope)");
       for (ScopeSpans scope : part.getScopeSpansList()) {
-        scope.getSpansList().forEach(span -> nodes.add(new Node(span, service)));
+        for (Span span : scope.getSpansList()) {
+          nodes.add(
+              new Node(isHidden ? span.toBuilder().setName("hidden span").build() : span, service));
+        }
       }
     }
     return nodes;

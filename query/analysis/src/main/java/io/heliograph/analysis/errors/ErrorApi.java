@@ -12,6 +12,8 @@ import io.heliograph.api.v1.ErrorNotifications;
 import io.heliograph.api.v1.ErrorServiceGrpc;
 import io.heliograph.api.v1.ErrorStatus;
 import io.heliograph.api.v1.ErrorVersion;
+import io.heliograph.api.v1.GetErrorGroupRequest;
+import io.heliograph.api.v1.GetErrorGroupResponse;
 import io.heliograph.api.v1.GetErrorGroupingResponse;
 import io.heliograph.api.v1.UpdateErrorGroupRequest;
 import io.heliograph.api.v1.UpdateErrorGroupResponse;
@@ -24,6 +26,7 @@ import io.heliograph.query.call.Budgets;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.CallRunner;
 import io.heliograph.query.call.CallScope;
+import io.heliograph.query.call.CallShards;
 import io.heliograph.query.call.Principal;
 import io.heliograph.query.call.Rpcs;
 import io.heliograph.query.document.DocumentRequests;
@@ -76,7 +79,7 @@ public final class ErrorApi implements BindableService {
   public ServerServiceDefinition bindService() {
     return new Rpcs(calls, ErrorServiceGrpc.getServiceDescriptor())
         .unary(ErrorServiceGrpc.getListErrorGroupsMethod(), queries::list)
-        .unary(ErrorServiceGrpc.getGetErrorGroupMethod(), queries::get)
+        .unary(ErrorServiceGrpc.getGetErrorGroupMethod(), this::get)
         .awaited(ErrorServiceGrpc.getUpdateErrorGroupMethod(), this::update)
         .awaited(ErrorServiceGrpc.getMergeErrorGroupsMethod(), merges::merge)
         .awaited(ErrorServiceGrpc.getUnmergeErrorGroupsMethod(), merges::unmerge)
@@ -84,6 +87,23 @@ public final class ErrorApi implements BindableService {
         .awaited(ErrorServiceGrpc.getUpdateErrorGroupingMethod(), this::updateGrouping)
         .awaited(ErrorServiceGrpc.getUpdateErrorNotificationsMethod(), this::updateNotifications)
         .build();
+  }
+
+  private GetErrorGroupResponse get(Call call, GetErrorGroupRequest request) {
+    GetErrorGroupResponse response = queries.get(call, request);
+    if (call.scope().isAll()) {
+      return response;
+    }
+    var shards = new CallShards(CallShards.Policy.PARTIAL);
+    Call whole = new Call(TenantScope.all(call.tenant()), call.budget(), false, shards);
+    var found = reads.sightings(whole, GroupCounts.historyOf(UnixNanos.of(clock.instant())));
+    var histories = GroupHistory.byGroup(found.sightings().stream());
+    GroupMerges merged = documents.merges(call.tenant()).withSuccessors(histories);
+    boolean isShared =
+        merged.groupOf(response.getGroup().getId()).history(histories).stream()
+            .flatMap(history -> history.sightings().stream())
+            .anyMatch(sighting -> !call.scope().services().contains(sighting.source().serviceId()));
+    return response.toBuilder().setShared(isShared).build();
   }
 
   private UpdateErrorGroupResponse update(String tenant, UpdateErrorGroupRequest request)

@@ -12,6 +12,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
+import io.heliograph.api.text.OutsideScope;
 import io.heliograph.api.text.TruncatedResult;
 import io.heliograph.api.v1.Accuracy;
 import io.heliograph.api.v1.GetTraceResponse;
@@ -152,7 +153,9 @@ public final class ApiCalls {
   public void note(QueryStatistics statistics) {
     warnings.addAll(TruncatedResult.warnings(statistics));
     // Each thinned range has a warning, but no retry would find its rows.
-    isMissingData |= statistics.getWarningsCount() > statistics.getThinnedCount();
+    isMissingData |=
+        statistics.getWarningsList().stream().filter(one -> !OutsideScope.isWarning(one)).count()
+            > statistics.getThinnedCount();
   }
 
   /** Why the results so far may be incomplete; empty if they are complete. */

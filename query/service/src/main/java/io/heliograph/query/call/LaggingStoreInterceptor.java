@@ -39,7 +39,7 @@ record LaggingStoreInterceptor(ReadWatermark watermark, String store) implements
       @Override
       public void sendMessage(RespT message) {
         super.sendMessage(
-            new ResponseMarker(List.of(warning), List.of(), true)
+            new ResponseMarker(List.of(warning), List.of(), List.of(), true)
                 .mark(getMethodDescriptor(), message));
       }
     };

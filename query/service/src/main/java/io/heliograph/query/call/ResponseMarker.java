@@ -1,5 +1,6 @@
 package io.heliograph.query.call;
 
+import com.google.common.collect.Streams;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.DynamicMessage;
@@ -11,7 +12,6 @@ import io.heliograph.api.v1.QueryStatistics;
 import io.heliograph.storage.budget.ThinnedRange;
 import java.util.List;
 import java.util.function.IntFunction;
-import java.util.stream.Stream;
 
 /** Flags a response of any type as incomplete or thinned. Confined to one thread. */
 final class ResponseMarker {
@@ -35,13 +35,17 @@ final class ResponseMarker {
   /**
    * @param warnings the reasons why the response is incomplete
    * @param thinned these add warnings too, but a retry would give no more
+   * @param hidden the warnings of {@link HiddenServices}, which leave the response complete too
    * @param keepsCosts false for a scoped call: the index covers hidden rows too, so the number of
    *     candidate pages would reveal whether one of them has a value
    */
-  ResponseMarker(List<String> warnings, List<ThinnedRange> thinned, boolean keepsCosts) {
+  ResponseMarker(
+      List<String> warnings, List<ThinnedRange> thinned, List<String> hidden, boolean keepsCosts) {
     this.keepsCosts = keepsCosts;
     this.warnings =
-        Stream.concat(warnings.stream(), thinned.stream().map(ThinnedWarnings::sentence)).toList();
+        Streams.concat(
+                hidden.stream(), warnings.stream(), thinned.stream().map(ThinnedWarnings::sentence))
+            .toList();
     this.isIncomplete = !warnings.isEmpty();
     this.thinned = thinned;
   }

@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Adds a call's shard warnings and thinned ranges to its response, and removes the scan statistics
- * of a scoped call, so that no method can omit them. A response that has no field for warnings, and
- * a look-up that found nothing, fail with UNAVAILABLE while a shard is missing. Follows gRPC's
- * threading rules for a call.
+ * Adds a call's shard warnings, thinned ranges and hidden services to its response, and removes the
+ * scan statistics of a scoped call, so that no method can omit them. A response that has no field
+ * for warnings, and a look-up that found nothing, fail with UNAVAILABLE while a shard is missing.
+ * Follows gRPC's threading rules for a call.
  */
 final class ShardWarningsCall<ReqT, RespT> extends SimpleForwardingServerCall<ReqT, RespT> {
 
@@ -34,7 +34,9 @@ final class ShardWarningsCall<ReqT, RespT> extends SimpleForwardingServerCall<Re
       super.sendMessage(message);
       return;
     }
-    ResponseMarker marker = new ResponseMarker(warnings, thinned, context.scope().isAll());
+    List<String> hidden =
+        HiddenServices.warnings(context.request().message(), message, context.scope().services());
+    ResponseMarker marker = new ResponseMarker(warnings, thinned, hidden, context.scope().isAll());
     RespT marked = marker.mark(getMethodDescriptor(), message);
     isMarked = isMarked || (marker.hasMarked() && !warnings.isEmpty());
     super.sendMessage(marked);

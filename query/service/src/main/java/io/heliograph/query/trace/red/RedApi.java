@@ -4,6 +4,7 @@ import io.heliograph.api.v1.GetOperationMetricsRequest;
 import io.heliograph.api.v1.GetOperationMetricsResponse;
 import io.heliograph.api.v1.GetServiceGraphRequest;
 import io.heliograph.api.v1.GetServiceGraphResponse;
+import io.heliograph.api.v1.GraphNode;
 import io.heliograph.api.v1.ListServicesRequest;
 import io.heliograph.api.v1.ListServicesResponse;
 import io.heliograph.api.v1.NodeMetrics;
@@ -164,11 +165,18 @@ public final class RedApi {
     for (ServiceCall pair : edges) {
       response.addCalls(
           ServiceCalls.newBuilder()
-              .setFrom(RedMessages.node(pair.from()))
-              .setTo(RedMessages.node(pair.to()))
+              .setFrom(marked(RedMessages.node(pair.from()), call))
+              .setTo(marked(RedMessages.node(pair.to()), call))
               .setMetrics(RedMessages.metrics(pair.red(), request.getWithHistograms())));
     }
     return response.build();
+  }
+
+  private static GraphNode marked(GraphNode node, Call call) {
+    return node.getType() == GraphNode.Type.TYPE_SERVICE
+            && !call.scope().services().contains(node.getName())
+        ? node.toBuilder().setOutsideScope(true).build()
+        : node;
   }
 
   /** The metrics of the dependencies that the edges connect. */
