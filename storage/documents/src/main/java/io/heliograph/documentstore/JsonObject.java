@@ -38,18 +38,23 @@ public record JsonObject(String title, String folder) {
    * no team is called.
    */
   public static Optional<String> team(String json) {
-    Optional<String> team = Optional.empty();
+    return string(json, "team");
+  }
+
+  /** Like {@link #team}, for any member. */
+  public static Optional<String> string(String json, String member) {
+    Optional<String> value = Optional.empty();
     try (JsonParser in = JSON.createParser(json)) {
       in.nextToken();
       while (in.nextToken() == JsonToken.FIELD_NAME) {
-        boolean isTeam = in.currentName().equals("team");
+        boolean isMember = in.currentName().equals(member);
         boolean isString = in.nextToken() == JsonToken.VALUE_STRING;
-        if (isTeam) {
-          team = Optional.of(isString ? shortened(in.getText()) : "?");
+        if (isMember) {
+          value = Optional.of(isString ? shortened(in.getText()) : "?");
         }
         in.skipChildren();
       }
-      return team;
+      return value;
     } catch (IOException e) {
       return Optional.of("?");
     }

@@ -83,6 +83,7 @@ class ArchitectureTest {
           "promql.OrderedParallelEvaluator",
           // Documents and server state.
           "document.DocumentChanges",
+          "document.DocumentCheck",
           "document.DocumentRequests",
           "document.MessageDocuments",
           "document.Notes",

@@ -53,6 +53,12 @@ final class CreateSloCommand extends ServerCommand {
   @Option(names = "--service", paramLabel = "NAME", description = "service of the requests")
   private String service = "";
 
+  @Option(
+      names = "--team",
+      paramLabel = "NAME",
+      description = "owner (default: a member's team that has the service)")
+  private String team = "";
+
   @Option(names = "--operation", paramLabel = "NAME", description = "span name (default: all)")
   private String operation = "";
 
@@ -145,6 +151,9 @@ final class CreateSloCommand extends ServerCommand {
                     .setDuration(window)
                     .setCalendar(isCalendar)
                     .setTimeZone(timeZone));
+    if (!team.isEmpty()) {
+      slo.setTeam(team);
+    }
     if (!(fromPoint + toPoint).isEmpty() || isIncompleteBad) {
       return slo.setInterval(interval()).build();
     }

@@ -2,10 +2,16 @@ package io.heliograph.analysis.slo;
 
 import io.heliograph.api.v1.FiredRule;
 import io.heliograph.api.v1.Slo;
+import io.heliograph.query.call.ApiErrors;
+import io.heliograph.query.call.CallScope;
+import io.heliograph.query.call.CallShards;
+import io.heliograph.query.call.HiddenServices;
 import io.heliograph.query.team.Teams;
 import io.heliograph.storage.ServiceScope;
+import io.heliograph.storage.TenantScope;
+import java.util.Optional;
 
-/** Decides which SLOs a team sees. */
+/** Decides which SLOs a team sees, and which it can own. */
 final class ScopedSlos {
   private ScopedSlos() {}
 
@@ -18,6 +24,31 @@ final class ScopedSlos {
         || (slo.getTeam().isEmpty()
             ? slo.hasRequests() && scope.contains(slo.getService())
             : scope.teams().contains(slo.getTeam()));
+  }
+
+  /** Why an SLO would never count a request. A plain name may yet appear in a team's namespace. */
+  static Optional<String> problem(Slo slo, ServiceScope scope) {
+    return slo.hasRequests()
+            && !scope.selectsNamespaces()
+            && HiddenServices.hides(scope, slo.getService())
+        ? Optional.of(
+            "service: %s is outside the scope of the team %s, so the SLO counts nothing; give it to the team of the service"
+                .formatted(slo.getService(), String.join(", ", scope.teams())))
+        : Optional.empty();
+  }
+
+  /** An administrator gets only a warning, because the same apply may give the team the service. */
+  static void checkSaved(Slo slo, Teams teams) {
+    TenantScope caller = CallScope.current();
+    teams
+        .find(caller.tenant(), slo.getTeam())
+        .flatMap(_ -> problem(slo, teams.scope(caller.tenant(), slo.getTeam()).services()))
+        .ifPresent(problem -> {
+          if (!caller.isAll()) {
+            throw ApiErrors.invalid("json", problem);
+          }
+          CallShards.current().warn(problem);
+        });
   }
 
   /** Any rule can have the name and labels of an SLO's alert, but not those of another team. */

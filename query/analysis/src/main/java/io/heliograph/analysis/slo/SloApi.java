@@ -29,6 +29,7 @@ import io.heliograph.query.call.CallScope;
 import io.heliograph.query.call.Principal;
 import io.heliograph.query.call.Rpcs;
 import io.heliograph.query.detection.Detection;
+import io.heliograph.query.document.DocumentCheck;
 import io.heliograph.query.document.DocumentRequests;
 import io.heliograph.query.document.MessageDocuments;
 import io.heliograph.query.feature.QueryContext;
@@ -37,6 +38,7 @@ import io.heliograph.query.team.DocumentOwners;
 import io.heliograph.query.team.Teams;
 import io.heliograph.storage.TenantScope;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -71,7 +73,14 @@ public final class SloApi implements BindableService {
   }
 
   public static QueryFeature feature() {
-    return new QueryFeature(SloApi::new).withRecovery(SloRecovery::new);
+    return new QueryFeature(SloApi::new, List::of, SloApi::check).withRecovery(SloRecovery::new);
+  }
+
+  private static DocumentCheck check(QueryContext context) {
+    Teams teams = new Teams(context.documents());
+    return (_, key, json) ->
+        json.filter(_ -> key.kind().equals(AlertDocuments.SLO))
+            .ifPresent(text -> ScopedSlos.checkSaved(AlertDocuments.slo(text), teams));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.heliograph.analysis.slo;
 
+import static com.google.common.base.Preconditions.checkArgument;
 import static io.heliograph.analysis.slo.EventQueries.NANOS_PER_MILLI;
 
 import io.grpc.StatusRuntimeException;
@@ -69,8 +70,7 @@ final class SloReports {
     if (exceededLimit.isEmpty()) {
       try {
         Objective objective = Objective.of(slo);
-        EventQueries queries =
-            EventQueries.of(objective, promql, traceql, teams.restrict(call, slo.getTeam()));
+        EventQueries queries = EventQueries.of(objective, promql, traceql, restricted(slo));
         SloStatus status =
             evaluation(objective, queries, end).status(name, isFiring(name, slo, end));
         warnings.addAll(queries.warnings());
@@ -100,14 +100,18 @@ final class SloReports {
     Objective objective = ApiErrors.checked("slo", () -> Objective.of(slo));
     EventQueries queries =
         EventQueries.of(
-            objective,
-            promql,
-            traceql,
-            ApiErrors.checked("slo", () -> teams.restrict(call, slo.getTeam())));
+            objective, promql, traceql, ApiErrors.checked("slo", () -> restricted(slo)));
     SloReport report =
         evaluation(objective, queries, end).report(name, isFiring(name, slo, end), start);
     warnings.addAll(queries.warnings());
     return report;
+  }
+
+  private Call restricted(Slo slo) {
+    Call restricted = teams.restrict(call, slo.getTeam());
+    Optional<String> problem = ScopedSlos.problem(slo, restricted.scope().services());
+    checkArgument(problem.isEmpty(), problem.orElse(""));
+    return restricted;
   }
 
   private SloEvaluation evaluation(Objective objective, EventQueries queries, long end) {

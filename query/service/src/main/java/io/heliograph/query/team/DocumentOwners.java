@@ -11,6 +11,7 @@ import io.heliograph.documentstore.DocumentVersion;
 import io.heliograph.documentstore.JsonObject;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.CallScope;
+import io.heliograph.query.call.HiddenServices;
 import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.file.CorruptFileException;
 import java.util.List;
@@ -215,7 +216,7 @@ public final class DocumentOwners {
       String owner =
           named
               .or(() -> replaced.map(version -> of(tenant, version)))
-              .orElseGet(() -> defaultOwner(tenant, mayChange));
+              .orElseGet(() -> defaultOwner(scope, mayChange, text));
       if (!mayChange.test(checkName(owner))) {
         throw ApiErrors.denied(
             key + " can be given only to a team in which the caller may change it");
@@ -256,7 +257,9 @@ public final class DocumentOwners {
     if (replaced.isPresent() && !mayChange.test(of(scope.tenant(), replaced.get()))) {
       throw baseVersion == 0
           ? aborted(key + " already exists; choose another name")
-          : ApiErrors.denied(key + " can be changed only by its owner and by administrators");
+          : ApiErrors.denied(
+              key
+                  + " can be changed only by its owner and by administrators; for a document of your own, choose another name, or rename the file that you apply");
     }
     // The owner of a version that this server has not applied yet is unknown.
     if (Long.compareUnsigned(baseVersion, newest.map(DocumentVersion::version).orElse(0L)) > 0) {
@@ -265,11 +268,24 @@ public final class DocumentOwners {
     return replaced;
   }
 
-  private String defaultOwner(String tenant, Predicate<String> mayChange) {
+  private String defaultOwner(TenantScope scope, Predicate<String> mayChange, String json) {
     if (mayChange.test("")) {
       return "";
     }
-    List<String> own = teams.all(tenant).keySet().stream().filter(mayChange).toList();
+    List<String> own = teams.all(scope.tenant()).keySet().stream().filter(mayChange).toList();
+    Optional<String> service = JsonObject.string(json, "service");
+    List<String> ofService =
+        own.stream()
+            .filter(team ->
+                service.isPresent()
+                    && !HiddenServices.hides(
+                        teams
+                            .scope(scope.tenant(), team)
+                            .services()
+                            .knowing(scope.services().names()),
+                        service.get()))
+            .toList();
+    own = ofService.isEmpty() ? own : ofService;
     if (own.size() != 1) {
       throw ApiErrors.invalid(
           "json", "team: missing (expected: one of " + String.join(", ", own) + ")");
