@@ -41,12 +41,14 @@ import io.heliograph.query.detection.DetectionApi;
 import io.heliograph.query.detection.IncidentStates;
 import io.heliograph.query.document.DocumentApi;
 import io.heliograph.query.document.DocumentChanges;
+import io.heliograph.query.document.DocumentCheck;
 import io.heliograph.query.document.NoteApi;
 import io.heliograph.query.document.SecretApi;
 import io.heliograph.query.document.SecretCipher;
 import io.heliograph.query.feature.QueryContext;
 import io.heliograph.query.feature.QueryFeature;
 import io.heliograph.query.shard.Shards;
+import io.heliograph.query.team.TeamChanges;
 import io.heliograph.query.usage.TenantAccounts;
 import io.heliograph.query.usage.UsageReports;
 import io.heliograph.tracestore.TraceStore;
@@ -56,6 +58,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The complete query API, which can be installed on a server or called in process. Thread-safe. */
 public final class QueryService implements AutoCloseable {
@@ -183,7 +186,10 @@ public final class QueryService implements AutoCloseable {
                 calls,
                 server.watermark(),
                 server.alerts(),
-                shard.features.stream().map(it -> it.documents().apply(context)).toList()),
+                Streams.concat(
+                        shard.features.stream().map(it -> it.documents().apply(context)),
+                        Stream.<DocumentCheck>of(new TeamChanges(stores.documents())::warn))
+                    .toList()),
             new NoteApi(stores.documents(), server.documents(), calls, clock),
             new SecretApi(stores.documents(), server.documents(), server.secrets(), calls),
             new AlertApi(server.alerts(), stores.documents(), calls),

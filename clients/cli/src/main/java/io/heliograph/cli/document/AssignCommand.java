@@ -4,6 +4,7 @@ import io.heliograph.api.v1.DocumentInfo;
 import io.heliograph.api.v1.GetDocumentRequest;
 import io.heliograph.api.v1.GetDocumentResponse;
 import io.heliograph.api.v1.PutDocumentRequest;
+import io.heliograph.api.v1.PutDocumentResponse;
 import io.heliograph.cli.option.Environment;
 import io.heliograph.cli.option.ExitStatus;
 import io.heliograph.cli.option.ServerCommand;
@@ -41,16 +42,16 @@ final class AssignCommand extends ServerCommand {
               GetDocumentRequest.newBuilder().setKey(new DocumentChoice(document).key()).build());
       ObjectNode json =
           JsonMapper.shared().readValue(stored.getJson(), ObjectNode.class).put("team", team);
-      DocumentInfo saved =
-          client
-              .putDocument(
-                  PutDocumentRequest.newBuilder()
-                      .setKey(stored.getInfo().getKey())
-                      .setBaseVersion(stored.getInfo().getVersion())
-                      .setJson(json.toString())
-                      .build())
-              .getInfo();
-      output.print(List.of(saved), page -> page.table(VersionsCommand.table(List.of(saved))));
+      PutDocumentResponse response =
+          client.putDocument(
+              PutDocumentRequest.newBuilder()
+                  .setKey(stored.getInfo().getKey())
+                  .setBaseVersion(stored.getInfo().getVersion())
+                  .setJson(json.toString())
+                  .build());
+      response.getWarningsList().forEach(output.notices()::print);
+      DocumentInfo saved = response.getInfo();
+      output.print(List.of(saved), page -> page.table(DocumentsCommand.table(List.of(saved))));
       return ExitStatus.FOUND;
     }
   }

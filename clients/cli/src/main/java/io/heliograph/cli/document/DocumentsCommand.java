@@ -84,16 +84,18 @@ public final class DocumentsCommand extends ServerCommand {
     }
   }
 
-  private static Table table(List<DocumentInfo> documents) {
-    Table table = new Table("DOCUMENT", "~TITLE", "~FOLDER", "CHANGED, UTC", "~BY");
+  static Table table(List<DocumentInfo> documents) {
+    Table table = new Table("DOCUMENT", "~TITLE", "~FOLDER", "CHANGED, UTC", "~BY", "TEAM");
     for (DocumentInfo document : documents) {
       table.row(
           DocumentChoice.text(document.getKey()),
           Formats.printable(document.getTitle()),
           Formats.printable(document.getFolder()),
           Formats.timeSeconds(document.getChangedUnixNano()),
-          Formats.printable(document.getPrincipal()));
+          Formats.printable(document.getPrincipal()),
+          Formats.printable(document.getTeam())
+              + (document.getProblem().isEmpty() ? "" : " (missing)"));
     }
-    return table;
+    return table.withoutEmptyLastColumn();
   }
 }

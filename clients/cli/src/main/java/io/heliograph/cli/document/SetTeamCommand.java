@@ -1,5 +1,6 @@
 package io.heliograph.cli.document;
 
+import com.google.common.collect.Iterables;
 import io.heliograph.api.v1.GetDocumentResponse;
 import io.heliograph.api.v1.PutDocumentRequest;
 import io.heliograph.api.v1.PutDocumentResponse;
@@ -11,17 +12,25 @@ import io.heliograph.cli.text.Json;
 import io.heliograph.cli.text.Table;
 import io.heliograph.client.HeliographClient;
 import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** {@code heliograph teams set NAME}. */
-@Command(name = "set", description = "Creates a team, or replaces its services or groups.")
+@Command(name = "set", description = "Creates or changes a team, and prints who loses access.")
 final class SetTeamCommand extends ServerCommand {
+  @Spec private CommandSpec command = CommandSpec.create();
   @Mixin private final Author author = new Author();
 
   @Parameters(paramLabel = "NAME", description = "name of the team")
@@ -31,15 +40,47 @@ final class SetTeamCommand extends ServerCommand {
       names = "--services",
       paramLabel = "PATTERN",
       split = ",",
-      description = "service names, in which * matches any text; '' for none")
+      description = "replaces all services: names in which * matches any text; '' for none")
   private @Nullable List<String> services;
 
   @Option(
       names = "--group",
       paramLabel = "GROUP=ROLE",
       description =
-          "a single sign-on group as viewer, editor or administrator; repeatable; '' for none")
+          "replaces all groups: a single sign-on group as viewer, editor or administrator; repeatable; '' for none")
   private @Nullable List<String> groups;
+
+  @Option(
+      names = "--add-services",
+      paramLabel = "PATTERN",
+      split = ",",
+      description = "adds services")
+  private List<String> addedServices = List.of();
+
+  @Option(
+      names = "--remove-services",
+      paramLabel = "PATTERN",
+      split = ",",
+      description = "removes services")
+  private List<String> removedServices = List.of();
+
+  @Option(
+      names = "--add-group",
+      paramLabel = "GROUP=ROLE",
+      description = "adds a group or changes its role; repeatable")
+  private List<String> addedGroups = List.of();
+
+  @Option(
+      names = "--remove-group",
+      paramLabel = "GROUP",
+      description = "removes a group; repeatable")
+  private List<String> removedGroups = List.of();
+
+  @Option(names = "--pods", paramLabel = "NS/POD", split = ",", description = "replaces all pods")
+  private @Nullable List<String> pods;
+
+  @Option(names = "--hosts", paramLabel = "HOST", split = ",", description = "replaces all hosts")
+  private @Nullable List<String> hosts;
 
   SetTeamCommand(Environment environment) {
     super(environment);
@@ -71,20 +112,38 @@ final class SetTeamCommand extends ServerCommand {
   }
 
   private Team changed(Team.Builder team) {
-    if (services != null) {
-      team.clearServices().addAllServices(withoutEmpty(services));
+    Optional.ofNullable(pods).ifPresent(all -> team.clearPods().addAllPods(withoutEmpty(all)));
+    Optional.ofNullable(hosts).ifPresent(all -> team.clearHosts().addAllHosts(withoutEmpty(all)));
+    Set<String> patterns =
+        new LinkedHashSet<>(services == null ? team.getServicesList() : withoutEmpty(services));
+    patterns.addAll(withoutEmpty(addedServices));
+    remove("--remove-services", removedServices, patterns);
+    Map<String, String> roles =
+        new LinkedHashMap<>(groups == null ? team.getGroupsMap() : Map.of());
+    for (String group :
+        Iterables.concat(
+            withoutEmpty(groups == null ? List.of() : groups), withoutEmpty(addedGroups))) {
+      // An LDAP name has '=' and ','. The server reports a missing role.
+      int equals = group.lastIndexOf('=');
+      roles.put(
+          equals < 0 ? group : group.substring(0, equals),
+          equals < 0 ? "" : group.substring(equals + 1));
     }
-    if (groups != null) {
-      team.clearGroups();
-      for (String group : withoutEmpty(groups)) {
-        // An LDAP name has '=' and ','. The server reports a missing role.
-        int equals = group.lastIndexOf('=');
-        team.putGroups(
-            equals < 0 ? group : group.substring(0, equals),
-            equals < 0 ? "" : group.substring(equals + 1));
-      }
+    if (!roles.keySet().containsAll(team.getGroupsMap().keySet())) {
+      output.notices().print("--group replaces all groups; --add-group keeps the others");
     }
-    return team.build();
+    remove("--remove-group", removedGroups, roles.keySet());
+    return team.clearServices().addAllServices(patterns).clearGroups().putAllGroups(roles).build();
+  }
+
+  /** A misspelled name would leave the access in place. */
+  private void remove(String option, List<String> removed, Set<String> present) {
+    if (!present.containsAll(withoutEmpty(removed))) {
+      throw new ParameterException(
+          command.commandLine(),
+          "%s: %s (expected: some of %s)".formatted(option, removed, present));
+    }
+    withoutEmpty(removed).forEach(present::remove);
   }
 
   private static List<String> withoutEmpty(List<String> values) {

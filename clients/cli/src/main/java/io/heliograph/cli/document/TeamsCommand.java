@@ -1,5 +1,6 @@
 package io.heliograph.cli.document;
 
+import com.google.common.collect.Iterables;
 import com.google.protobuf.util.JsonFormat;
 import io.heliograph.api.v1.GetDocumentResponse;
 import io.heliograph.api.v1.ListDocumentsRequest;
@@ -58,7 +59,7 @@ public final class TeamsCommand extends ServerCommand {
   }
 
   static Table table(List<GetDocumentResponse> teams) throws IOException {
-    Table table = new Table("TEAM", "SERVICES", "GROUPS");
+    Table table = new Table("TEAM", "SERVICES", "GROUPS", "PODS AND HOSTS");
     for (GetDocumentResponse document : teams) {
       Team.Builder team = parse(document.getJson());
       table.row(
@@ -67,9 +68,11 @@ public final class TeamsCommand extends ServerCommand {
           Formats.printable(
               team.getGroupsMap().entrySet().stream()
                   .map(group -> group.getKey() + "=" + group.getValue())
-                  .collect(Collectors.joining(","))));
+                  .collect(Collectors.joining(","))),
+          Formats.printable(
+              String.join(",", Iterables.concat(team.getPodsList(), team.getHostsList()))));
     }
-    return table;
+    return table.withoutEmptyLastColumn();
   }
 
   static Team.Builder parse(String json) throws IOException {

@@ -57,6 +57,15 @@ public final class Table {
     }
   }
 
+  /** Removes the last column unless a row has a value in it. */
+  public Table withoutEmptyLastColumn() {
+    if (rows.stream().allMatch(row -> row.getLast().isEmpty())) {
+      heads.removeLast();
+      rows.replaceAll(row -> row.subList(0, heads.size()));
+    }
+    return this;
+  }
+
   public boolean isEmpty() {
     return rows.isEmpty();
   }

@@ -35,7 +35,15 @@ public final class SloView {
   public static void list(List<SloStatus> slos, Page page) {
     Table table =
         new Table(
-            "NAME", "STATE", ">TARGET", ">ACTUAL", ">BUDGET LEFT", ">BURN 1H", "WINDOW", "~TITLE");
+            "NAME",
+            "STATE",
+            ">TARGET",
+            ">ACTUAL",
+            ">BUDGET LEFT",
+            ">BURN 1H",
+            "WINDOW",
+            "~TITLE",
+            "TEAM");
     for (SloStatus status : slos) {
       table.row(
           printable(status.getName()),
@@ -45,9 +53,10 @@ public final class SloView {
           share(status.hasBudgetRemaining(), status.getBudgetRemaining()),
           rate(status.hasBurnRate(), status.getBurnRate()),
           window(status.getSlo()),
-          printable(status.getSlo().getTitle()));
+          printable(status.getSlo().getTitle()),
+          printable(status.getSlo().getTeam()));
     }
-    page.table(table);
+    page.table(table.withoutEmptyLastColumn());
     for (SloStatus status : slos) {
       String prefix = status.getName().isEmpty() ? "" : status.getName() + ": ";
       if (!status.getProblem().isEmpty()) {
