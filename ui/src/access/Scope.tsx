@@ -5,9 +5,9 @@ import { chooseOwner, isScoped, newOwner, ownersWith } from "../api/scope";
 import { useSession } from "../app/session";
 import shell from "../app/shell.module.css";
 import { Button } from "../controls/Button";
+import { OwnerSelect } from "../controls/Owner";
 import { plainText } from "../controls/plainText";
 import { Popover } from "../controls/Popover";
-import { OwnerSelect } from "./OwnerSelect";
 import css from "./access.module.css";
 
 /** The user's teams and their services, in the top bar. Renders nothing without teams. */
@@ -51,7 +51,7 @@ export function Scope({ identity }: { readonly identity: Identity }) {
       </p>
       {owners.length > 1 && (
         <>
-          <p>New dashboards, rules and silences belong to:</p>
+          <p>The default owner of new documents:</p>
           <OwnerSelect
             label="Owner of new documents"
             owners={owners}

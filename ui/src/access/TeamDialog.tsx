@@ -9,6 +9,11 @@ import controls from "../controls/controls.module.css";
 import css from "./access.module.css";
 
 const ROLES = ["viewer", "editor", "administrator"];
+const LISTS = [
+  ["services", "Services, one per line; * matches any text, and shop/* a namespace"],
+  ["pods", "Pods whose metrics the team sees, as NAMESPACE/POD"],
+  ["hosts", "Hosts whose metrics the team sees"],
+] as const;
 
 interface TeamDialogProps {
   readonly team: Team;
@@ -31,7 +36,8 @@ export function TeamDialog({ team, save, close }: TeamDialogProps) {
     const groups = Object.fromEntries(
       ROLES.flatMap((role) => lines(role).map((group) => [group, role])),
     );
-    saving.mutate({ ...team, name, services: lines("services"), groups });
+    const [services, pods, hosts] = LISTS.map(([list]) => lines(list));
+    saving.mutate({ ...team, name, services, pods, hosts, groups });
   };
   const title = team.version === 0 ? "New team" : `Team ${team.name}`;
   return (
@@ -49,15 +55,17 @@ export function TeamDialog({ team, save, close }: TeamDialogProps) {
             />
           </label>
         )}
-        <label>
-          Services, one per line; * matches any text
-          <textarea
-            className={`${controls.input} ${css.lines}`}
-            name="services"
-            rows={4}
-            defaultValue={team.services.join("\n")}
-          />
-        </label>
+        {LISTS.map(([list, label]) => (
+          <label key={list}>
+            {label}
+            <textarea
+              className={`${controls.input} ${css.lines}`}
+              name={list}
+              rows={list === "services" ? 4 : 2}
+              defaultValue={team[list]?.join("\n")}
+            />
+          </label>
+        ))}
         {ROLES.map((role) => (
           <label key={role}>
             Single sign-on groups of {role}s

@@ -13,11 +13,11 @@ import {
 import { usePermissionError } from "../app/rights";
 import { useSession } from "../app/session";
 import { Button } from "../controls/Button";
+import { OwnerSelect } from "../controls/Owner";
 import { plainText } from "../controls/plainText";
 import settings from "../controls/sections.module.css";
 import { ErrorMessage, Failure, LoadingBar, Strip } from "../controls/states";
 import { Confirmation } from "./Confirmation";
-import { OwnerSelect } from "./OwnerSelect";
 import { TeamDialog } from "./TeamDialog";
 import css from "./access.module.css";
 
@@ -106,7 +106,7 @@ function Teams() {
           close={() => setDeleted(undefined)}
         >
           Its members lose their access, and its rules and receivers stop. A new team of the same
-          name gets its tokens and documents.
+          name gets none of its tokens, secrets or documents.
         </Confirmation>
       )}
     </>

@@ -1,3 +1,4 @@
+import { OwnerNote } from "../controls/Owner";
 import { plainText } from "../controls/plainText";
 import { formatAge } from "../time/format";
 import { groupTitle, since, summaryOf, type PlacedRule } from "./board";
@@ -63,7 +64,8 @@ function RuleLine({
     >
       <RuleState rule={rule} />
       <span className="cut">
-        <b className="medium">{plainText(rule.name)}</b>{" "}
+        <b className="medium">{plainText(rule.name)}</b>
+        <OwnerNote team={rule.labels.heliograph_team?.replace(/.*\{\{.*/s, "by label")} />{" "}
         <span className="text3">{plainText(summaryOf(rule))}</span>
       </span>
       <span className="text2 cut">{plainText(rule.labels.severity ?? "")}</span>

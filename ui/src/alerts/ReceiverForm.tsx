@@ -2,8 +2,11 @@ import { useMutation } from "@tanstack/react-query";
 import { useImperativeHandle, useState, type Ref } from "react";
 import { saveAlertDocument, storeSecret, testReceiver, type AlertDocument } from "../api/alerting";
 import { useSession } from "../app/session";
+import { useOwner } from "../app/useOwner";
 import { Button } from "../controls/Button";
 import { Select } from "../controls/fields";
+import { GuardedButton } from "../controls/GuardedButton";
+import { OwnerField } from "../controls/Owner";
 import { ErrorMessage } from "../controls/states";
 import {
   isWhole,
@@ -32,37 +35,56 @@ interface ReceiverFormProps {
   readonly ref?: Ref<UnsavedReceiver>;
   /** The receiver being edited; undefined for a new one. */
   readonly stored?: AlertDocument<"alert-receiver">;
+  /** The owner of a new receiver, if the user cannot choose it. */
+  readonly team?: string;
   readonly done: () => void;
 }
 
 /**
  * Edits and tests a receiver and its routes. Not a form element, because it can be nested in one.
  */
-export function ReceiverForm({ ref, stored, done }: ReceiverFormProps) {
+export function ReceiverForm({ ref, stored, team = stored?.info.team, done }: ReceiverFormProps) {
   const { http } = useSession();
   // A refetched document must not become the base of changes that were made to an older one.
   const [base] = useState(stored?.info);
   const [draft, setDraft] = useState(() => receiverDraftOf(stored?.json ?? {}));
+  const owner = useOwner("administer", { stored: team });
   const { kind, routes } = draft;
   const change = (part: Partial<ReceiverDraft>) => {
     setDraft({ ...draft, ...part });
     trial.reset();
   };
-  const trial = useMutation({ mutationFn: () => testReceiver(http, receiverOf(draft)) });
+  const trial = useMutation({
+    mutationFn: () => testReceiver(http, { unsaved: receiverOf(draft) }),
+  });
   const secret = unnamedSecret(draft);
+  // A team can keep a secret of the tenant, but neither test it nor send it elsewhere.
+  const hasTenantSecret = /\$\{secret:(?!team\.)/.test(JSON.stringify(draft));
   const store = async () => {
-    if (!isWhole(draft)) {
-      throw new Error("The new receiver is incomplete. Fill in its fields, or cancel it.");
+    if (owner.error || !isWhole(draft)) {
+      throw new Error(
+        owner.error ?? "The new receiver is incomplete. Fill in its fields, or cancel it.",
+      );
     }
     const named = secret
       ? {
           ...draft,
-          [secret]: await storeSecret(http, receiverOf(draft).title ?? "", draft[secret]),
+          [secret]: await storeSecret(
+            http,
+            owner.team,
+            receiverOf(draft).title ?? "",
+            draft[secret],
+          ),
         }
       : draft;
     // If the server rejects the receiver, a retry must not create a second secret.
     setDraft(named);
-    await saveAlertDocument(http, "alert-receiver", receiverOf(named), base);
+    await saveAlertDocument(
+      http,
+      "alert-receiver",
+      { ...receiverOf(named), ...owner.member },
+      base,
+    );
     done();
   };
   const save = useChange(store);
@@ -87,6 +109,7 @@ export function ReceiverForm({ ref, stored, done }: ReceiverFormProps) {
         />
         <DestinationFields draft={draft} change={change} />
       </div>
+      {team === undefined && <OwnerField owner={owner} />}
       {secret && (
         <p className="text3">
           {secret === "url"
@@ -127,16 +150,23 @@ export function ReceiverForm({ ref, stored, done }: ReceiverFormProps) {
         Fallback: only alerts that no other receiver matches by label
       </label>
       <div className={css.fields}>
-        <Button disabled={!isWhole(draft) || trial.isPending} onClick={() => trial.mutate()}>
+        <GuardedButton
+          needs="administer"
+          owner={hasTenantSecret ? "" : owner.team}
+          disabled={!isWhole(draft) || trial.isPending}
+          onClick={() => trial.mutate()}
+        >
           Test
-        </Button>
-        <Button
+        </GuardedButton>
+        <GuardedButton
+          needs="administer"
+          owner={hasTenantSecret && draft.url !== (stored?.json.url ?? "") ? "" : owner.team}
           variant="primary"
           disabled={!isWhole(draft) || save.isPending}
           onClick={() => save.mutate(undefined)}
         >
           Save receiver
-        </Button>
+        </GuardedButton>
         <Button variant="ghost" onClick={done}>
           Cancel
         </Button>

@@ -9,6 +9,7 @@ import {
 } from "../api/alerting";
 import { useSession } from "../app/session";
 import { GuardedButton } from "../controls/GuardedButton";
+import { OwnerNote } from "../controls/Owner";
 import { plainText } from "../controls/plainText";
 import { ErrorMessage, Failure, LoadingBar } from "../controls/states";
 import { kindOf, KINDS, routesText } from "./receiverDraft";
@@ -60,7 +61,7 @@ function ReceiverLine({ stored }: { readonly stored: AlertDocument<"alert-receiv
     .filter(Boolean)
     .join(" · ");
   const [isEdited, setEdited] = useState(false);
-  const trial = useMutation({ mutationFn: () => testReceiver(http, json) });
+  const trial = useMutation({ mutationFn: () => testReceiver(http, { saved: info.key }) });
   const change = useChange(async (isRemoved: boolean) =>
     isRemoved
       ? deleteAlertDocument(http, info)
@@ -68,7 +69,10 @@ function ReceiverLine({ stored }: { readonly stored: AlertDocument<"alert-receiv
   );
   return (
     <div className={css.line}>
-      <b className="medium cut">{plainText(info.title)}</b>
+      <span className="cut">
+        <b className="medium">{plainText(info.title)}</b>
+        <OwnerNote team={info.team} problem={info.problem} />
+      </span>
       <span className="text2">{KINDS[kindOf(json)].name}</span>
       <span className="mono text2 cut" title={where}>
         {json.paused && <span className="warnText">paused </span>}

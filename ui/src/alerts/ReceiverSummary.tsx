@@ -6,11 +6,19 @@ import { ReceiverForm, type UnsavedReceiver } from "./ReceiverForm";
 import { useAlertDocuments } from "./useAlertDocuments";
 import css from "./ruleDialog.module.css";
 
-/** Lists the active receivers and lets the user add one, which the dialog must save through `unsaved`. */
-export function ReceiverSummary({ unsaved }: { readonly unsaved: Ref<UnsavedReceiver> }) {
+interface ReceiverSummaryProps {
+  /** The owner of the rule. */
+  readonly team: string;
+  readonly unsaved: Ref<UnsavedReceiver>;
+}
+
+/** Lists the receivers of a rule's alerts and lets the user add one, which the dialog must save through `unsaved`. */
+export function ReceiverSummary({ team, unsaved }: ReceiverSummaryProps) {
   const receivers = useAlertDocuments("alert-receiver");
   const [isAdding, setAdding] = useState(false);
-  const active = (receivers.data ?? []).filter((one) => !one.json.paused);
+  const active = (receivers.data ?? []).filter(
+    ({ info, json }) => !json.paused && ["", team].includes(info.team),
+  );
   return (
     <section className={css.notifications} aria-label="Notifications">
       <p>
@@ -37,12 +45,19 @@ export function ReceiverSummary({ unsaved }: { readonly unsaved: Ref<UnsavedRece
           )
         )}
         {!isAdding && (
-          <GuardedButton needs="administer" variant="ghost" onClick={() => setAdding(true)}>
+          <GuardedButton
+            needs="administer"
+            owner={team}
+            variant="ghost"
+            onClick={() => setAdding(true)}
+          >
             Add a receiver
           </GuardedButton>
         )}
       </p>
-      {isAdding && <ReceiverForm ref={unsaved} done={() => setAdding(false)} />}
+      {isAdding && (
+        <ReceiverForm key={team} team={team} ref={unsaved} done={() => setAdding(false)} />
+      )}
     </section>
   );
 }

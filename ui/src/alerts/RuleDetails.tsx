@@ -52,7 +52,7 @@ export function RuleDetails({
 }: RuleDetailsProps) {
   const stored = useRuleDocument(group.file);
   const slo = /^slo\/([\w.-]+)/.exec(group.file)?.[1];
-  const query = measuredOf(rule, stored.data);
+  const query = measuredOf(rule, stored.data ?? undefined);
   const unit = unitOf({
     language: query.language,
     expression: query.text,

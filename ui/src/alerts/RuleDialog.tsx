@@ -1,20 +1,24 @@
 import { Link, useSearch } from "@tanstack/react-router";
 import { useRef, useState } from "react";
-import { saveAlertDocument, type AlertDocument } from "../api/alerting";
+import { previewRule, saveAlertDocument, type AlertDocument } from "../api/alerting";
 import { Dialog } from "../app/Dialog";
 import { keepShared, type SharedSearch } from "../app/search";
 import { useSession } from "../app/session";
+import { useOwner } from "../app/useOwner";
 import { Button } from "../controls/Button";
 import { Input, Segments, Select } from "../controls/fields";
+import { OwnerField } from "../controls/Owner";
 import { ErrorMessage } from "../controls/states";
 import controls from "../controls/controls.module.css";
-import { SECOND } from "../time/units";
+import { useSettled } from "../controls/useSettled";
+import { DAY, SECOND, unixNanos, unixNanosOfMillis } from "../time/units";
 import { formatStep } from "../time/format";
 import {
   badLabel,
   draftOf,
   draftOfRule,
   hasInvalidLimit,
+  namedServices,
   ruleOf,
   unitOf,
   type RuleDraft,
@@ -54,9 +58,28 @@ const SEVERITIES = ["critical", "warning", "info"];
 /** Edits an alert rule, with a preview of when it would have fired. */
 export default function RuleDialog({ queries, stored, close }: RuleDialogProps) {
   const { http } = useSession();
-  const [draft, setDraft] = useState<RuleDraft>(() =>
+  const [edited, setDraft] = useState<RuleDraft>(() =>
     stored ? { ...draftOfRule(stored.json), isLimitTouched: true } : draftOf(queries[0]),
   );
+  const { language } = edited;
+  // The fallback of a query would be a result in every team.
+  const typed = edited.expression.replaceAll(/\bor\s+vector\(0\)/g, "").trim();
+  const expression = useSettled(typed);
+  const owner = useOwner("write", {
+    services: namedServices(typed),
+    stored: stored?.info.team,
+    key: expression && language + expression,
+    hasData: async (team, signal) => {
+      const end = unixNanosOfMillis(Date.now());
+      const range = { start: unixNanos(end - BigInt(DAY)), end };
+      return (
+        (await previewRule(http, { title: "preview", language, expression, team }, range, signal))
+          .seriesTotal > 0
+      );
+    },
+  });
+  const isOwnerKnown = owner.options.length === 1 || (expression === typed && !owner.isLoading);
+  const draft = { ...edited, ...owner.member };
   /** Choosing another query resets the threshold. */
   const [chosen, setChosen] = useState(0);
   const receiver = useRef<UnsavedReceiver>(null);
@@ -82,7 +105,9 @@ export default function RuleDialog({ queries, stored, close }: RuleDialogProps) 
     draft.title.trim() !== "" &&
     draft.expression.trim() !== "" &&
     wrongLabel === undefined &&
-    !isLimitInvalid;
+    !isLimitInvalid &&
+    isOwnerKnown &&
+    !owner.error;
   if (save.isSuccess && !stored) {
     return (
       <Dialog label="Alert saved" close={close}>
@@ -128,6 +153,7 @@ export default function RuleDialog({ queries, stored, close }: RuleDialogProps) 
             required
           />
         </label>
+        <OwnerField owner={owner} />
         <RulePreview key={chosen} draft={draft} change={change} />
         <div className={css.fields}>
           <label>
@@ -210,7 +236,7 @@ export default function RuleDialog({ queries, stored, close }: RuleDialogProps) 
             Invalid label: {wrongLabel} (expected: name=value)
           </p>
         )}
-        <ReceiverSummary unsaved={receiver} />
+        <ReceiverSummary team={owner.team} unsaved={receiver} />
         <ErrorMessage error={save.error} />
         <footer>
           <Button type="submit" variant="primary" disabled={!isWhole || save.isPending}>

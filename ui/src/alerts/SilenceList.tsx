@@ -7,9 +7,11 @@ import {
 } from "../api/alerting";
 import { usePermissionError } from "../app/rights";
 import { useSession } from "../app/session";
+import { useOwner } from "../app/useOwner";
 import { Button } from "../controls/Button";
 import { Input, Select } from "../controls/fields";
 import { GuardedButton } from "../controls/GuardedButton";
+import { OwnerField, OwnerNote } from "../controls/Owner";
 import { plainText } from "../controls/plainText";
 import { ErrorMessage, Failure, LoadingBar } from "../controls/states";
 import { formatMinute } from "../time/format";
@@ -63,7 +65,10 @@ function SilenceLine({
   const end = useChange(() => deleteAlertDocument(http, info));
   return (
     <div className={css.line}>
-      <b className="medium cut">{plainText(info.title)}</b>
+      <span className="cut">
+        <b className="medium">{plainText(info.title)}</b>
+        <OwnerNote team={info.team} problem={info.problem} />
+      </span>
       <span className="text3 cut">{plainText(info.principal)}</span>
       <span className="mono text2 cut">{plainText(matchersText(json.matchers ?? []))}</span>
       <span>
@@ -99,12 +104,12 @@ function SilenceForm() {
   const [why, setWhy] = useState("");
   const [nanos, setNanos] = useState<number>(HOUR);
   const wrong = badLabel(text);
+  const owner = useOwner("write", { services: [labelsOf(text).service] });
   const save = useChange(async () => {
-    await saveAlertDocument(
-      http,
-      "alert-silence",
-      silenceOf(why.trim() || text.trim(), labelsOf(text), unixNanosOfMillis(Date.now()), nanos),
-    );
+    await saveAlertDocument(http, "alert-silence", {
+      ...silenceOf(why.trim() || text.trim(), labelsOf(text), unixNanosOfMillis(Date.now()), nanos),
+      ...owner.member,
+    });
     // Text that was typed during the request stays.
     setText((typed) => (typed === text ? "" : typed));
     setWhy((typed) => (typed === why ? "" : typed));
@@ -141,6 +146,7 @@ function SilenceForm() {
           Silence
         </Button>
       </span>
+      <OwnerField owner={owner} />
       {wrong !== undefined && (
         <p className="errorText" role="alert">
           Invalid label: {wrong} (expected: name=value)

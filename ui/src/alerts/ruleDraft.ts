@@ -50,6 +50,8 @@ export interface RuleDraft {
   /** Comma-separated `name=value` pairs. */
   readonly labels: string;
   readonly summary: string;
+  /** The owner; undefined without teams. */
+  readonly team?: string;
 }
 
 /** A comparison at the end of the expression becomes the draggable threshold. */
@@ -114,6 +116,7 @@ export function ruleOf(draft: RuleDraft, before: AlertRuleJson = {}): AlertRuleJ
   const { summary: _, ...annotations } = before.annotations ?? {};
   return {
     ...before,
+    team: draft.team ?? before.team,
     title: draft.title.trim(),
     language: draft.language,
     expression: draft.expression.trim(),
@@ -183,6 +186,13 @@ export function draftOfRule({
       .join(", "),
     summary: annotations.summary ?? "",
   };
+}
+
+/** The services that a query certainly reads. The label `service` of other metrics can be anything. */
+export function namedServices(query: string): string[] {
+  return [...query.matchAll(/(?<!\w)service([._]name)?\s*=\s*"([^"\\$]+)"/g)]
+    .filter(([, isName]) => isName || query.includes("traces_spanmetrics"))
+    .map(([, , service]) => service);
 }
 
 const LABEL = /^([A-Za-z_]\w*)=(.+)$/;

@@ -1,5 +1,6 @@
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { getAlertDocument, listAlertDocuments, type AlertKind } from "../api/alerting";
+import { ApiError } from "../api/http";
 import { useSession } from "../app/session";
 
 /** The rules, receivers or silences that users have created. */
@@ -21,7 +22,11 @@ export function useRuleDocument(file: string) {
   const name = file.startsWith(DOCUMENT) ? file.slice(DOCUMENT.length) : "";
   return useQuery({
     queryKey: ["alert-rule", http.tenant, name],
-    queryFn: ({ signal }) => getAlertDocument(http, "alert-rule", name, signal),
+    queryFn: ({ signal }) =>
+      getAlertDocument(http, "alert-rule", name, signal).catch((error: unknown) =>
+        // A team can see a rule that gives it alerts, but not its document.
+        error instanceof ApiError && error.isNotFound ? null : Promise.reject(error),
+      ),
     enabled: name !== "",
     staleTime: 0,
   });

@@ -21,7 +21,7 @@ import {
   type PreviewRuleResponse as RulePreview,
   type TestReceiverResponse as ReceiverResponse,
 } from "./generated/readers/alert";
-import type { HttpClient } from "./http";
+import type { HttpClient, RequestOf } from "./http";
 import { timeRangeJson } from "./traces";
 
 export type { ReceiverResponse, RulePreview };
@@ -80,7 +80,9 @@ export async function saveAlertDocument<K extends AlertKind>(
     http,
     {
       kind,
-      name: freeName(`${newTeam(http)} ${json.title ?? ""}`, (name) => taken.has(name)),
+      name: freeName(`${json.team ?? newTeam(http)} ${json.title ?? ""}`, (name) =>
+        taken.has(name),
+      ),
       owner: "",
     },
     json,
@@ -89,9 +91,14 @@ export async function saveAlertDocument<K extends AlertKind>(
 }
 
 /** Stores a new secret named after a title, and returns the placeholder that references it. */
-export async function storeSecret(http: HttpClient, title: string, value: string): Promise<string> {
+export async function storeSecret(
+  http: HttpClient,
+  team: string,
+  title: string,
+  value: string,
+): Promise<string> {
   const { secrets = [] } = await http.call("SecretService/ListSecrets", {});
-  const prefix = newTeam(http) && `team.${newTeam(http)}.`;
+  const prefix = team && `team.${team}.`;
   const name =
     prefix +
     freeName(`receiver ${title}`, (one) =>
@@ -117,11 +124,9 @@ export async function previewRule(
 
 export async function testReceiver(
   http: HttpClient,
-  receiver: AlertReceiverJson,
+  request: RequestOf<"AlertService/TestReceiver">,
 ): Promise<ReceiverResponse> {
-  return readTestReceiverResponse(
-    await http.call("AlertService/TestReceiver", { unsaved: receiver }),
-  );
+  return readTestReceiverResponse(await http.call("AlertService/TestReceiver", request));
 }
 
 /** A silence of alerts and incidents with these labels, from now on. */

@@ -73,7 +73,7 @@ export async function putDocument(
   const team = base === 0 && key.owner === "" && key.kind !== "retention-rule" && newTeam(http);
   const request = {
     key,
-    json: JSON.stringify(team ? { ...json, team } : json),
+    json: JSON.stringify(team ? { team, ...json } : json),
     baseVersion: String(base),
   };
   return readDocumentInfo((await change(http, "DocumentService/PutDocument", request)).info);

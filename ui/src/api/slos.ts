@@ -1,4 +1,3 @@
-import { newTeam } from "./documents";
 import type { ResolvedRange } from "../time/range";
 import type { UnixNanos } from "../time/units";
 import type {
@@ -197,6 +196,7 @@ export async function importSlos(
   http: HttpClient,
   chosen: readonly File[],
   validateOnly: boolean,
+  team: string,
 ): Promise<SloImport> {
   const files = await Promise.all(
     chosen.map(async (file) => {
@@ -208,7 +208,7 @@ export async function importSlos(
   const json = await http.call("SloService/ImportSlos", {
     files,
     validateOnly,
-    ...(newTeam(http) && { team: newTeam(http) }),
+    ...(team && { team }),
   });
   return {
     slos: (json.slos ?? []).map((one) => ({

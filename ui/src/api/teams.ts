@@ -7,6 +7,8 @@ export interface Team {
   readonly version: number;
   readonly title: string;
   readonly services: readonly string[];
+  readonly pods?: readonly string[];
+  readonly hosts?: readonly string[];
   /** The role of each single sign-on group. */
   readonly groups: Readonly<Record<string, string>>;
 }
@@ -43,9 +45,10 @@ const target = ({ name, version }: Team) => ({
   baseVersion: String(version),
 });
 
-/** Returns a warning if the change is not yet backed up, as does `deleteTeam`. */
+/** Returns warnings, such as about lost access, as does `deleteTeam`. */
 export async function saveTeam(http: HttpClient, team: Team): Promise<readonly string[]> {
-  const json = JSON.stringify({ title: team.title, services: team.services, groups: team.groups });
+  // The form keeps the members that it does not edit.
+  const json = JSON.stringify({ ...team, name: undefined, version: undefined });
   return (
     (await change(http, "DocumentService/PutDocument", { ...target(team), json })).warnings ?? []
   );

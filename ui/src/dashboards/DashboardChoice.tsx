@@ -1,6 +1,8 @@
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { useNavigate } from "@tanstack/react-router";
 import { useState } from "react";
+import { useIdentity } from "../api/identity";
+import { mayChange } from "../api/scope";
 import type { SharedSearch } from "../app/search";
 import { useSession } from "../app/session";
 import { ErrorMessage } from "../controls/states";
@@ -28,6 +30,7 @@ export default function DashboardChoice({
   const [isAlternative, setAlternative] = useState(false);
   const panel = (isAlternative && alternative) || preferred;
   const { http } = useSession();
+  const identity = useIdentity();
   const navigate = useNavigate();
   const queries = useQueryClient();
   const known = useQuery({
@@ -81,11 +84,13 @@ export default function DashboardChoice({
           ))}
         </div>
       )}
-      {known.data?.documents.map(({ key: { name }, title }) => (
-        <button key={name} type="button" onClick={() => adding.mutate(name)}>
-          {title || name}
-        </button>
-      ))}
+      {known.data?.documents
+        .filter(({ team }) => mayChange(identity, team, "write", http.tenant))
+        .map(({ key: { name }, title }) => (
+          <button key={name} type="button" onClick={() => adding.mutate(name)}>
+            {title || name}
+          </button>
+        ))}
       <button type="button" onClick={() => adding.mutate(NEW)}>
         New dashboard
       </button>

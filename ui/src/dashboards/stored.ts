@@ -112,7 +112,7 @@ export function deleteDashboard(
   return deleteDocument(http, key, version);
 }
 
-/** Makes an earlier version the newest again, exactly as it was. */
+/** Makes an earlier version the newest again, as it was except for its owner. */
 export async function restoreDashboard(
   http: HttpClient,
   name: string,
@@ -120,5 +120,5 @@ export async function restoreDashboard(
   base: number,
 ): Promise<DocumentVersion> {
   const { json } = await getDocument(http, keyOf(name), version);
-  return putDocument(http, keyOf(name), json as object, base);
+  return putDocument(http, keyOf(name), { ...(json as object), team: undefined }, base);
 }

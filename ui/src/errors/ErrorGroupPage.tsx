@@ -41,7 +41,7 @@ export function ErrorGroupPage() {
         <h1 className="cut">{data ? typeText(data.group) : "Error group"}</h1>
         {data && <StatusChips group={data.group} />}
         <span className="grow" />
-        {data && <StatusActions group={data.group} />}
+        {data && <StatusActions details={data} />}
       </header>
       {data ? (
         <BasedOn results={[data]}>

@@ -4,13 +4,16 @@ import { useState } from "react";
 import type { ErrorGroup, ErrorGroups } from "../api/errorGroups";
 import { BasedOn } from "../app/pageStatus";
 import { keepShared, type ErrorsSearch } from "../app/search";
+import { useServiceAccess } from "../app/useOwner";
 import { Button } from "../controls/Button";
 import { Input, Segments } from "../controls/fields";
+import { GuardedButton } from "../controls/GuardedButton";
 import { AtLeast, NoResults } from "../controls/partial";
 import { plainText } from "../controls/plainText";
 import { Failure, LoadingBar, Message } from "../controls/states";
 import { StatusBar } from "../controls/StatusBar";
 import services from "../services/services.module.css";
+import { HiddenServiceMessage } from "../services/HiddenService";
 import { formatCount } from "../time/format";
 import { SkeletonRows } from "../traces/SkeletonRows";
 import { ErrorTable } from "./ErrorTable";
@@ -82,7 +85,13 @@ export function ErrorsPage() {
         )}
         <span className="grow" />
         {data && <NotificationSettings stored={data.notifications} />}
-        <Button onClick={() => showGrouping(true)}>Grouping</Button>
+        <GuardedButton
+          needs="read"
+          rpc="ErrorService/GetErrorGrouping"
+          onClick={() => showGrouping(true)}
+        >
+          Grouping
+        </GuardedButton>
       </header>
       {isGroupingOpen && <GroupingDialog close={() => showGrouping(false)} />}
       <NewSince deploys={data?.deploys ?? []} search={search} go={go} />
@@ -120,6 +129,10 @@ export function ErrorsPage() {
 }
 
 function NoGroups({ data, search }: { readonly data: ErrorGroups; readonly search: ErrorsSearch }) {
+  const { isHidden } = useServiceAccess();
+  if (search.service && isHidden(search.service)) {
+    return <HiddenServiceMessage service={search.service} />;
+  }
   if (search.new === "deploy" && data.deploys.length === 0) {
     return (
       <Message title="No deploy is recorded">

@@ -1,4 +1,5 @@
-import { setErrorStatus, type ErrorGroup, type ErrorStatus } from "../api/errorGroups";
+import { setErrorStatus, type ErrorGroupDetails, type ErrorStatus } from "../api/errorGroups";
+import { useServiceAccess } from "../app/useOwner";
 import { GuardedButton } from "../controls/GuardedButton";
 import { SaveError } from "./SaveError";
 import { useErrorChange } from "./useErrorGroups";
@@ -9,7 +10,10 @@ interface Change {
 }
 
 /** Resolves, ignores or reopens a group. */
-export function StatusActions({ group }: { readonly group: ErrorGroup }) {
+export function StatusActions({ details }: { readonly details: ErrorGroupDetails }) {
+  const { group, shared } = details;
+  const { missingOwner } = useServiceAccess();
+  const owner = shared ? "" : missingOwner(group.versions.map((one) => one.service));
   const change = useErrorChange((http, { status, inNextVersion = false }: Change) =>
     setErrorStatus(http, group.id, status, inNextVersion),
   );
@@ -17,10 +21,11 @@ export function StatusActions({ group }: { readonly group: ErrorGroup }) {
   // The first button stays mounted, so that it keeps the focus.
   return (
     <>
+      {shared && <span className="text3">Also occurs outside your scope</span>}
       <SaveError error={change.error} />
       <GuardedButton
         needs="write"
-        rpc="ErrorService/UpdateErrorGroup"
+        owner={owner}
         variant={isClosed ? "plain" : "primary"}
         title={isClosed ? undefined : "A later exception reopens the group"}
         onClick={() => change.mutate({ status: isClosed ? "open" : "resolved" })}
@@ -30,7 +35,7 @@ export function StatusActions({ group }: { readonly group: ErrorGroup }) {
       {!isClosed && group.versions.some((one) => one.version !== "") && (
         <GuardedButton
           needs="write"
-          rpc="ErrorService/UpdateErrorGroup"
+          owner={owner}
           title="Only an exception in a version that is not listed here reopens the group"
           onClick={() => change.mutate({ status: "resolved", inNextVersion: true })}
         >
@@ -40,7 +45,7 @@ export function StatusActions({ group }: { readonly group: ErrorGroup }) {
       {!isClosed && (
         <GuardedButton
           needs="write"
-          rpc="ErrorService/UpdateErrorGroup"
+          owner={owner}
           title="Hide the group and never notify of it"
           onClick={() => change.mutate({ status: "ignored" })}
         >

@@ -1,5 +1,7 @@
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
+import { useIdentity } from "../api/identity";
+import { isScoped } from "../api/scope";
 import { getStatus, isDroppingPoints, type ServerStatus, type SignalName } from "../api/status";
 import { useSession } from "../app/session";
 import { formatAge, formatShort } from "../time/format";
@@ -45,6 +47,8 @@ interface StatusLightsProps {
 
 /** One indicator per signal: off, amber if data was rejected, or green. */
 export function StatusLights({ status, fetchedMillis, feed, sinceMillis = 0 }: StatusLightsProps) {
+  // The counts include other teams' data, so they say nothing about a member's exporters.
+  const isMember = isScoped(useIdentity(), "read", useSession().http.tenant);
   return (
     <div className={css.lamps}>
       {SIGNALS.map(({ signal, name, items, waiting }) => {
@@ -61,28 +65,33 @@ export function StatusLights({ status, fetchedMillis, feed, sinceMillis = 0 }: S
         const isOn = count > 0 && (store?.newest ?? 0n) >= unixNanosOfMillis(sinceMillis);
         const state = store?.failure || isDropping || rejected > 0 ? "warn" : isOn ? "on" : "off";
         return (
-          <section key={signal} className={css.lamp} data-state={state}>
-            <h2>
-              <i aria-hidden="true" />
-              {name}
-            </h2>
-            <p>
-              {count > 0 ? `${formatShort(count)} ${items}` : waiting}
-              {rejected > 0 && <span className="warnText">, {formatShort(rejected)} rejected</span>}
-            </p>
-            <p className="text3">
-              {store && store.newest > 0n
-                ? `newest ${formatAge(Math.max(0, Number(unixNanosOfMillis(fetchedMillis) - store.newest)))}`
-                : "listening"}
-            </p>
-            {store?.failure && <p className="errorText">{store.failure}</p>}
-            {isDropping && <p className="warnText">Series limit reached: points are dropped</p>}
-            {count > 0 && signal !== "metrics" && (
-              <Link to={signal === "traces" ? "/traces" : "/logs"}>
-                {signal === "traces" ? "Open the newest traces" : "Open the newest logs"}
-              </Link>
-            )}
-          </section>
+          (state === "warn" || !isMember) && (
+            <section key={signal} className={css.lamp} data-state={state}>
+              <h2>
+                <i aria-hidden="true" />
+                {name}
+                {isMember && " of all teams"}
+              </h2>
+              <p>
+                {count > 0 ? `${formatShort(count)} ${items}` : waiting}
+                {rejected > 0 && (
+                  <span className="warnText">, {formatShort(rejected)} rejected</span>
+                )}
+              </p>
+              <p className="text3">
+                {store && store.newest > 0n
+                  ? `newest ${formatAge(Math.max(0, Number(unixNanosOfMillis(fetchedMillis) - store.newest)))}`
+                  : "listening"}
+              </p>
+              {store?.failure && <p className="errorText">{store.failure}</p>}
+              {isDropping && <p className="warnText">Series limit reached: points are dropped</p>}
+              {count > 0 && signal !== "metrics" && (
+                <Link to={signal === "traces" ? "/traces" : "/logs"}>
+                  {signal === "traces" ? "Open the newest traces" : "Open the newest logs"}
+                </Link>
+              )}
+            </section>
+          )
         );
       })}
     </div>

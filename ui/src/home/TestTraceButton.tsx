@@ -2,8 +2,8 @@ import { useMutation } from "@tanstack/react-query";
 import { useNavigate, useSearch } from "@tanstack/react-router";
 import { Send } from "lucide-react";
 import { ApiError, type HttpClient } from "../api/http";
-import { hasRight, useIdentity } from "../api/identity";
 import { awaitSpan } from "../api/spans";
+import { usePermissionError } from "../app/rights";
 import type { SharedSearch } from "../app/search";
 import { useSession } from "../app/session";
 import { Button } from "../controls/Button";
@@ -14,7 +14,7 @@ import css from "./home.module.css";
 /** Sends a real test trace with logs and metrics through the receiver, then opens it. */
 export function TestTraceButton() {
   const { http } = useSession();
-  const mayIngest = hasRight(useIdentity(), "ingest", http.tenant);
+  const mayIngest = usePermissionError("ingest", "") === undefined;
   const navigate = useNavigate();
   const { tenant }: SharedSearch = useSearch({ strict: false });
   const send = useMutation({
@@ -37,8 +37,8 @@ export function TestTraceButton() {
         <ErrorMessage error={send.error} />
       ) : !mayIngest ? (
         <p>
-          You need the ingest permission in this tenant to send a test trace. An administrator can
-          send one, or create a token for the commands below.
+          You need the ingest permission for the whole tenant to send a test trace. An administrator
+          can send one, or create a token for the commands below.
         </p>
       ) : (
         <p>

@@ -10,6 +10,8 @@ import css from "./incidents.module.css";
 
 interface FindingListProps {
   readonly findings: readonly IncidentFinding[];
+  /** Whether the origin may be a hidden service, whose findings are missing. */
+  readonly isOriginHidden: boolean;
   readonly chosen: number;
   readonly choose: (place: number) => void;
 }
@@ -17,7 +19,7 @@ interface FindingListProps {
 const SHOWN = 6;
 
 /** The incident's anomalies, the origin's first and each service's worst first. The selected one is on the chart. */
-export function FindingList({ findings, chosen, choose }: FindingListProps) {
+export function FindingList({ findings, isOriginHidden, chosen, choose }: FindingListProps) {
   const [isExpanded, setExpanded] = useState(false);
   const services = [...new Set(findings.map((one) => one.service || "all services"))];
   // Each service keeps its worst anomaly, so that those of one service do not hide the others.
@@ -58,9 +60,11 @@ export function FindingList({ findings, chosen, choose }: FindingListProps) {
                 {one.signal.startsWith("call_") && <span className="text3">to</span>}
                 <b className="cut">{plainText(partOf(one))}</b>
                 {one.withinBaseline && <small className="text2">now within the baseline</small>}
-                {index === 0 && findings.some(({ service }) => service !== one.service) && (
-                  <small className="text3">started here</small>
-                )}
+                {index === 0 &&
+                  !isOriginHidden &&
+                  findings.some(({ service }) => service !== one.service) && (
+                    <small className="text3">started here</small>
+                  )}
               </span>
               <span className="text2 cut">{signalText(one)}</span>
               <b

@@ -1,8 +1,9 @@
 import { useState } from "react";
 import { useChange } from "../alerts/useAlertDocuments";
-import { isShared } from "../api/incidents";
+import { useServiceAccess } from "../app/useOwner";
 import { Input } from "../controls/fields";
 import { ErrorMessage } from "../controls/states";
+import { useIncidentOwners } from "./useIncidentOwners";
 import { useScopedEvidence } from "./useScopedEvidence";
 import type { Incident } from "../api/incidents";
 import { labelRootCause, type RootCause } from "../api/rootCause";
@@ -31,7 +32,8 @@ export function CauseFeedback({ incident }: { readonly incident: Incident }) {
   const { http } = useSession();
   const [other, setOther] = useState("");
   const label = useChange((service: string) => labelRootCause(http, incident.id, service));
-  const owner = isShared(incident) ? "" : undefined;
+  const owner = useIncidentOwners(incident).toLabel;
+  const { isHidden, missingOwner } = useServiceAccess();
   const trueCause = incident.rootCauseLabel?.service ?? "";
   return (
     <div className={css.feedback}>
@@ -45,7 +47,7 @@ export function CauseFeedback({ incident }: { readonly incident: Incident }) {
                 <GuardedButton
                   key={index}
                   needs="write"
-                  owner={owner}
+                  owner={owner ?? (isHidden(service) ? undefined : missingOwner([service]))}
                   aria-label={`Confirm ${plainText(service)} as the root cause`}
                   onClick={() => label.mutate(service)}
                 >
@@ -67,7 +69,11 @@ export function CauseFeedback({ incident }: { readonly incident: Incident }) {
               maxLength={200}
               required
             />
-            <GuardedButton needs="write" owner={owner} type="submit">
+            <GuardedButton
+              needs="write"
+              owner={owner ?? (other ? missingOwner([other.trim()]) : undefined)}
+              type="submit"
+            >
               Set as cause
             </GuardedButton>
           </form>

@@ -2,7 +2,7 @@ import { useQuery } from "@tanstack/react-query";
 import { Link, useNavigate, useParams, useSearch } from "@tanstack/react-router";
 import { lazy, Suspense, useMemo } from "react";
 import { ApiError } from "../api/http";
-import { getIncident, type IncidentHistory } from "../api/incidents";
+import { getIncident, isShared, type IncidentHistory } from "../api/incidents";
 import { useKeys } from "../app/keys";
 import { keepShared, type SharedSearch } from "../app/search";
 import { SessionRange, useSession } from "../app/session";
@@ -88,7 +88,9 @@ function Shown({ history: { incident, events }, nowMillis, shared }: ShownProps)
   const finding = findings.at(place);
   const service = finding?.service ?? incident.services.at(0) ?? "";
   const isExplained = search.explain === "on" && service !== "";
-  const suspect = rootCause?.suspects.find((one) => !one.weak && one.type === "service");
+  const suspect = rootCause?.suspects.find(
+    (one) => !one.weak && one.type === "service" && !one.outsideScope,
+  );
   const services = [...new Set([suspect?.service ?? "", service])].filter((one) => one !== "");
   const errors = useIncidentErrors(incident.id, services, during);
   const marks = (
@@ -143,7 +145,12 @@ function Shown({ history: { incident, events }, nowMillis, shared }: ShownProps)
               )
             )}
             {findings.length > 0 && (
-              <FindingList findings={findings} chosen={place} choose={choose} />
+              <FindingList
+                findings={findings}
+                isOriginHidden={isShared(incident) || rootCause?.suspects[0]?.outsideScope === true}
+                chosen={place}
+                choose={choose}
+              />
             )}
             {rootCause && <IncidentCause cause={rootCause} shared={shared} />}
             {services.length > 0 && (

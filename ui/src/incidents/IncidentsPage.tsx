@@ -2,6 +2,8 @@ import { useQuery } from "@tanstack/react-query";
 import { Link, useNavigate, useSearch } from "@tanstack/react-router";
 import { useRef } from "react";
 import { ServiceFilter } from "../alerts/ServiceFilter";
+import { useServiceAccess } from "../app/useOwner";
+import { HiddenServiceMessage } from "../services/HiddenService";
 import { useOpenIncidents } from "../services/useOpenIncidents";
 import { listIncidents, type Incident } from "../api/incidents";
 import { useKeys } from "../app/keys";
@@ -34,6 +36,7 @@ export function IncidentsPage() {
   const shared = keepShared(search);
   const open = useOpenIncidents();
   const recent = useRecentIncidents();
+  const { isHidden } = useServiceAccess();
   const list = useRef<HTMLDivElement>(null);
   const move = (by: number) => {
     const links = [...(list.current?.querySelectorAll("a") ?? [])];
@@ -69,7 +72,9 @@ export function IncidentsPage() {
       {recent.data.warnings.map((one) => (
         <Strip key={one}>{one}</Strip>
       ))}
-      {groups.length === 0 ? (
+      {groups.length === 0 && search.service && isHidden(search.service) ? (
+        <HiddenServiceMessage service={search.service} />
+      ) : groups.length === 0 ? (
         <Message title={search.service ? "No incidents of this service" : "No incidents"}>
           <p>
             Anomaly detection opens incidents for gross failures after 15 minutes of data, and for

@@ -4,11 +4,14 @@ import { saveAlertDocument, deleteAlertDocument, silenceOf } from "../api/alerti
 import type { Incident } from "../api/incidents";
 import { useAlertDocuments, useChange } from "../alerts/useAlertDocuments";
 import { useSession } from "../app/session";
+import { useOwner } from "../app/useOwner";
+import { OwnerField } from "../controls/Owner";
 import { ErrorMessage } from "../controls/states";
 import { Popover } from "../controls/Popover";
 import { GuardedButton } from "../controls/GuardedButton";
 import { plainText } from "../controls/plainText";
 import { DAY, HOUR, unixNanosOfMillis } from "../time/units";
+import { useIncidentOwners } from "./useIncidentOwners";
 import css from "./incidents.module.css";
 
 const LENGTHS = [
@@ -30,21 +33,22 @@ export function SilenceMenu({
 }) {
   const { http } = useSession();
   const [isOpen, setOpen] = useState(false);
+  const { team, toAcknowledge } = useIncidentOwners(incident);
+  const owner = useOwner("write", { services: team ? [] : [service], stored: team });
   const change = useChange(async (nanos: number) => {
     const { rule } = incident;
     const labels: Readonly<Record<string, string>> = rule
       ? { ...rule.labels, alertname: rule.name }
       : { alertname: LEARNED_NAME, service };
-    await saveAlertDocument(
-      http,
-      "alert-silence",
-      silenceOf(
+    await saveAlertDocument(http, "alert-silence", {
+      ...owner.member,
+      ...silenceOf(
         rule?.name ?? (service || "All incidents"),
         labels,
         unixNanosOfMillis(Date.now()),
         nanos,
       ),
-    );
+    });
     setOpen(false);
   });
   if (incident.silence !== "") {
@@ -58,7 +62,7 @@ export function SilenceMenu({
       open={isOpen}
       setOpen={setOpen}
       renderTrigger={(button) => (
-        <GuardedButton {...button} needs="write">
+        <GuardedButton {...button} needs="write" owner={toAcknowledge}>
           <BellOff size={13} aria-hidden="true" />
           Silence
         </GuardedButton>
@@ -73,6 +77,7 @@ export function SilenceMenu({
             : `incidents that start in ${plainText(service)}`}{" "}
         for
       </p>
+      {!team && <OwnerField owner={owner} />}
       {LENGTHS.map(([name, nanos]) => (
         <button
           key={name}

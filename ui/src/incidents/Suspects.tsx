@@ -54,7 +54,7 @@ function SuspectList({ cause, shared }: SuspectsProps) {
     <ol>
       {suspects.map((suspect, index) => (
         <li key={index} data-weak={suspect.weak || undefined}>
-          {suspect.type === "service" ? (
+          {suspect.type === "service" && !suspect.outsideScope ? (
             <Link to="/services/$service" params={{ service: suspect.service }} search={during}>
               <b>{plainText(suspect.service)}</b>
             </Link>

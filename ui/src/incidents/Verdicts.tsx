@@ -10,6 +10,7 @@ import { ErrorMessage } from "../controls/states";
 import { GuardedButton } from "../controls/GuardedButton";
 import { plainText } from "../controls/plainText";
 import { formatClock } from "../time/format";
+import { useIncidentOwners } from "./useIncidentOwners";
 import css from "./incidents.module.css";
 
 interface VerdictsProps {
@@ -54,7 +55,7 @@ function effectOf(verdict: IncidentVerdict, { rule }: Incident, service: string)
 /** Three feedback buttons, each with its effect, and an undo button. */
 export function Verdicts({ incident, service, proposed, onClose, children }: VerdictsProps) {
   const { http } = useSession();
-  const owner = isShared(incident) ? "" : undefined;
+  const owner = useIncidentOwners(incident).toLabel;
   const permissionError = usePermissionError("write", owner);
   const [open, setOpen] = useState<IncidentVerdict>();
   const label = useChange(({ verdict, reason }: { verdict?: IncidentVerdict; reason: string }) =>

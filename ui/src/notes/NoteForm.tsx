@@ -2,6 +2,7 @@ import { useEffect, useRef, useState } from "react";
 import { deleteNote, saveNote, type Note, type NoteContent } from "../api/notes";
 import { usePermissionError } from "../app/rights";
 import { useSession } from "../app/session";
+import { useServiceAccess } from "../app/useOwner";
 import { Button } from "../controls/Button";
 import controls from "../controls/controls.module.css";
 import { plainText } from "../controls/plainText";
@@ -20,10 +21,13 @@ interface NoteFormProps {
 /** Creates, edits or deletes a note. Read-only without the write permission. */
 export function NoteForm({ note, newest, done }: NoteFormProps) {
   const { http, rangeText, refresh } = useSession();
+  const { missingOwner } = useServiceAccess();
   const permissionError =
-    usePermissionError("write") ??
+    usePermissionError("write", "id" in note ? missingOwner([note.service]) : undefined) ??
     (http.tenant.startsWith("_") ? "Notes cannot be added to system tenants." : undefined);
   const [fields, setFields] = useState(() => fieldsOf(note));
+  const needsService =
+    usePermissionError("write", missingOwner([fields.service.trim()])) !== undefined;
   const text = useRef<HTMLTextAreaElement>(null);
   useEffect(() => text.current?.focus(), []);
   const changing = useNoteChange();
@@ -86,7 +90,7 @@ export function NoteForm({ note, newest, done }: NoteFormProps) {
       </label>
       <label>
         Service
-        <input {...bound("service")} placeholder="all" maxLength={200} />
+        <input {...bound("service")} placeholder={needsService ? "" : "all"} maxLength={200} />
       </label>
       {changing.error && (
         <p role="alert" className="errorText">
@@ -95,12 +99,14 @@ export function NoteForm({ note, newest, done }: NoteFormProps) {
             : changing.error.message}
         </p>
       )}
-      {permissionError && <p className="text3">{permissionError}</p>}
+      {(permissionError || needsService) && (
+        <p className="text3">{permissionError ?? "Enter a service of your teams."}</p>
+      )}
       <footer>
         <Button
           type="submit"
           variant="primary"
-          disabled={permissionError !== undefined || changing.isPending}
+          disabled={permissionError !== undefined || needsService || changing.isPending}
         >
           Save
         </Button>

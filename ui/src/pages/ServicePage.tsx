@@ -6,11 +6,14 @@ import { isPartial } from "../api/completeness";
 import { promqlIn, traceqlIn } from "../api/environment";
 import { useKeys } from "../app/keys";
 import { BasedOn } from "../app/pageStatus";
+import { usePermissionError } from "../app/rights";
 import { keepShared, type ServiceSearch } from "../app/search";
 import { useSession } from "../app/session";
+import { useServiceAccess } from "../app/useOwner";
 import { Accuracy, SERVICE_PERCENTILE_ERROR } from "../controls/Accuracy";
 import { Button } from "../controls/Button";
 import { ChartMenu } from "../dashboards/ChartMenu";
+import { HiddenService } from "../services/HiddenService";
 import { operationId, useHealth } from "../services/useHealth";
 import controls from "../controls/controls.module.css";
 import { plainText } from "../controls/plainText";
@@ -53,7 +56,11 @@ const KEYS = [
 
 /** A service, or the comparison of one of its versions. */
 export function ServicePage() {
-  return useSearch({ from: "/services/$service" }).version === undefined ? (
+  const { service } = useParams({ from: "/services/$service" });
+  const { version } = useSearch({ from: "/services/$service" });
+  return useServiceAccess().isHidden(service) ? (
+    <HiddenService service={service} />
+  ) : version === undefined ? (
     <Overview />
   ) : (
     <Suspense>
@@ -109,6 +116,7 @@ function Overview() {
     text: (one.language === "traceql" ? traceqlIn : promqlIn)(one.text, http.environment),
   }));
   const [errors, duration, rate] = alertQueries;
+  const maySave = !usePermissionError("write", useServiceAccess().missingOwner([service]));
   const box = readBox(search.box);
   const go = (change: Partial<ServiceSearch>, replace = false) =>
     void navigate({ search: (old) => ({ ...old, ...change }), replace });
@@ -129,6 +137,10 @@ function Overview() {
     apart: ["service", "service.name"],
   };
   useKeys({ Escape: () => box && go({ box: undefined }) });
+  // Only the server knows whether a plain name is in a namespace of the user's teams.
+  if (operationHealth.statistics?.warnings.some((one) => one.includes(` ${service} is outside`))) {
+    return <HiddenService service={service} />;
+  }
   return (
     <>
       <header className={css.head}>
@@ -190,13 +202,15 @@ function Overview() {
         <CorrectState health={serviceHealth.data?.get(service)} operation={chosen} />
         <ComparisonPicker chosen={search.cmp} />
         <CreateAlert queries={alertQueries} />
-        <Link
-          to="/slos"
-          search={{ ...shared, dialog: "create", svc: service, op: search.op }}
-          className={`${controls.button} ${controls.ghost}`}
-        >
-          Create SLO
-        </Link>
+        {maySave && (
+          <Link
+            to="/slos"
+            search={{ ...shared, dialog: "create", svc: service, op: search.op }}
+            className={`${controls.button} ${controls.ghost}`}
+          >
+            Create SLO
+          </Link>
+        )}
         <Link to="/traces" search={{ ...shared, q: own }} className={controls.button}>
           Traces
         </Link>

@@ -72,6 +72,7 @@ export default function SearchList({ page, close }: SearchListProps) {
                     </button>
                     <GuardedButton
                       needs="write"
+                      owner={owner ? undefined : one.team}
                       variant="ghost"
                       icon
                       aria-label={`Delete ${plainText(one.title)}`}

@@ -7,6 +7,8 @@ import {
   type DocumentVersion,
 } from "../api/documents";
 import type { HttpClient } from "../api/http";
+import { knownIdentity } from "../api/identity";
+import { mayChange } from "../api/scope";
 
 const KIND = "saved-search";
 
@@ -57,7 +59,10 @@ export async function saveSearch(
   owner: string,
 ): Promise<void> {
   const known = (await listSearches(http, page)).filter((one) => one.key.owner === owner);
-  const same = known.find((one) => one.title === title);
+  const same = known.find(
+    (one) =>
+      one.title === title && (owner || mayChange(knownIdentity(), one.team, "write", http.tenant)),
+  );
   const name =
     same?.key.name ??
     freeName(`${newTeam(http)} ${page} ${title}`, (wanted) =>

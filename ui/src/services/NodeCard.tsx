@@ -46,7 +46,7 @@ export function NodeCard({
     <button
       type="button"
       data-node={node.id}
-      data-state={health?.state}
+      data-state={node.outsideScope ? "unknown" : health?.state}
       data-tone={toneOf(health)}
       data-focus={isFocus || undefined}
       data-faded={isFaded || undefined}
@@ -62,14 +62,15 @@ export function NodeCard({
       onFocus={() => reached(node.id)}
       onPointerEnter={() => point(node.id)}
       onPointerLeave={() => point(undefined)}
-      title={`${name}${summary}${health ? `\nState: ${healthText(health)}` : ""}`}
+      title={`${name}${node.outsideScope ? ": outside your scope" : summary}${health ? `\nState: ${healthText(health)}` : ""}`}
     >
       <b>
         {Icon && <Icon size={12} aria-hidden="true" />}
         <span className="cut">{name}</span>
         {isAbnormal(health) && <HealthDot health={health} />}
       </b>
-      {variant.hasFigures && (
+      {variant.hasFigures && node.outsideScope && <span>outside your scope</span>}
+      {variant.hasFigures && !node.outsideScope && (
         <span>
           <span>{formatRate(figures.count, seconds)}</span>
           <span className={health?.state === "failing" ? "errorText" : undefined}>

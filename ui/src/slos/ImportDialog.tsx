@@ -1,5 +1,7 @@
 import { useMutation } from "@tanstack/react-query";
 import { importSlos, type SloImport } from "../api/slos";
+import { useOwner } from "../app/useOwner";
+import { OwnerField } from "../controls/Owner";
 import { ErrorMessage } from "../controls/states";
 import form from "../alerts/ruleDialog.module.css";
 import { useChange } from "../alerts/useAlertDocuments";
@@ -13,11 +15,12 @@ import css from "./slos.module.css";
 /** Imports OpenSLO files, after showing the result of a dry run. */
 export default function ImportDialog({ close }: { readonly close: () => void }) {
   const { http } = useSession();
+  const owner = useOwner("write", {});
   const check = useMutation({
-    mutationFn: (files: readonly File[]) => importSlos(http, files, true),
+    mutationFn: (files: readonly File[]) => importSlos(http, files, true, owner.team),
   });
   const save = useChange(async () => {
-    await importSlos(http, check.variables ?? [], false);
+    await importSlos(http, check.variables ?? [], false, owner.team);
     close();
   });
   const error = check.error ?? save.error;
@@ -25,11 +28,13 @@ export default function ImportDialog({ close }: { readonly close: () => void }) 
     <Dialog label="Import OpenSLO files" close={close} isWide>
       <div className={form.form}>
         <h2>Import OpenSLO files</h2>
+        <OwnerField owner={owner} />
         <label>
           YAML or JSON files with PromQL queries. Include the files that they refer to.
           <input
             type="file"
             multiple
+            disabled={owner.error !== undefined}
             onChange={({ target: { files } }) =>
               files?.length ? check.mutate([...files]) : check.reset()
             }

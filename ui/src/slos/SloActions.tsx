@@ -62,9 +62,14 @@ export function SloActions({ name, owner, deleted }: SloActionsProps) {
             <p className="text2">Its alerts resolve. No telemetry is deleted.</p>
             <ErrorMessage error={deletion.error} />
             <footer>
-              <Button variant="primary" onClick={() => deletion.mutate(undefined)}>
+              <GuardedButton
+                needs="write"
+                owner={stored.info.team}
+                variant="primary"
+                onClick={() => deletion.mutate(undefined)}
+              >
                 Delete
-              </Button>
+              </GuardedButton>
               <Button onClick={close}>Cancel</Button>
             </footer>
           </div>

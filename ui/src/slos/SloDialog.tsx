@@ -1,9 +1,11 @@
 import { useRef, useState } from "react";
 import { saveAlertDocument } from "../api/alerting";
 import type { DocumentVersion } from "../api/documents";
-import type { SloJson } from "../api/slos";
-import { badLabel } from "../alerts/ruleDraft";
+import { previewSlo, type SloJson } from "../api/slos";
+import { badLabel, namedServices } from "../alerts/ruleDraft";
+import { useOwner } from "../app/useOwner";
 import { Input, Segments, Select } from "../controls/fields";
+import { OwnerField } from "../controls/Owner";
 import { ErrorMessage } from "../controls/states";
 import form from "../alerts/ruleDialog.module.css";
 import { useChange } from "../alerts/useAlertDocuments";
@@ -13,6 +15,7 @@ import { Dialog } from "../app/Dialog";
 import { useSession } from "../app/session";
 import { Button } from "../controls/Button";
 import { plainText } from "../controls/plainText";
+import { useSettled } from "../controls/useSettled";
 import { IntervalFields, RatioFields, RequestFields } from "./IndicatorFields";
 import {
   defaultTitle,
@@ -50,12 +53,26 @@ export default function SloDialog({ initial, version, saved, close }: SloDialogP
     base.version &&
     draft.service === base.draft.service &&
     draft.operation === base.draft.operation;
-  const slo = sloOf(
+  const unowned = sloOf(
     draft,
     base.slo,
     keepsKind ? (base.slo.requests?.spanKind ?? "") : choices.spanKind,
   );
   const missing = missingOf(draft, choices.needsOperation && !keepsKind);
+  const query = useSettled(
+    missing ? "" : JSON.stringify({ ...unowned, title: "Preview", labels: {} }),
+  );
+  const owner = useOwner("write", {
+    services: unowned.requests
+      ? [draft.service]
+      : namedServices(unowned.ratio ? draft.total : `${draft.from} ${draft.to}`),
+    stored: version?.team,
+    key: query,
+    hasData: async (team, signal) =>
+      (await previewSlo(http, { ...(JSON.parse(query) as SloJson), team }, signal)).status.state !==
+      "no data",
+  });
+  const slo = { ...unowned, ...owner.member };
   const wrongLabel = draft.labels === base.draft.labels ? undefined : badLabel(draft.labels);
   const receiver = useRef<UnsavedReceiver>(null);
   const save = useChange(async () => {
@@ -109,7 +126,8 @@ export default function SloDialog({ initial, version, saved, close }: SloDialogP
             <label>Time zone{input("timeZone", "the tenant's, or e.g. Europe/London")}</label>
           )}
         </div>
-        <SloPreview slo={slo} missing={missing} />
+        <OwnerField owner={owner} />
+        <SloPreview slo={slo} missing={missing ?? (owner.error && "No preview.")} />
         <div className={form.fields}>
           <label>Name{input("title", plainText(defaultTitle(draft)))}</label>
           <label>
@@ -130,13 +148,17 @@ export default function SloDialog({ initial, version, saved, close }: SloDialogP
             Invalid label: {wrongLabel} (expected: name=value)
           </p>
         )}
-        {draft.hasAlerts && <ReceiverSummary unsaved={receiver} />}
+        {draft.hasAlerts && <ReceiverSummary team={owner.team} unsaved={receiver} />}
         <ErrorMessage error={save.error} />
         <footer>
           <Button
             type="submit"
             variant="primary"
-            disabled={missing !== undefined || wrongLabel !== undefined || save.isPending}
+            disabled={
+              (missing ?? wrongLabel ?? owner.error) !== undefined ||
+              owner.isLoading ||
+              save.isPending
+            }
           >
             Save
           </Button>

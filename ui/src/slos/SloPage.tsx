@@ -9,6 +9,7 @@ import { useSession } from "../app/session";
 import { Button } from "../controls/Button";
 import { Segments } from "../controls/fields";
 import controls from "../controls/controls.module.css";
+import { OwnerNote } from "../controls/Owner";
 import { NoResults } from "../controls/partial";
 import { plainText } from "../controls/plainText";
 import { Failure, LoadingBar, Strip } from "../controls/states";
@@ -73,6 +74,7 @@ export function SloPage() {
           /
         </span>
         <h1 className="cut">{plainText(report?.status.slo.title ?? name)}</h1>
+        <OwnerNote team={report?.status.slo.team} />
         <span className="grow" />
         {all && (
           <>

@@ -6,6 +6,7 @@ import { keepShared, type SharedSearch, type SlosSearch } from "../app/search";
 import { useSession } from "../app/session";
 import { ROW_KEYS, useRowKeys } from "../app/useRowKeys";
 import { GuardedButton } from "../controls/GuardedButton";
+import { OwnerNote } from "../controls/Owner";
 import { plainText } from "../controls/plainText";
 import { Failure, LoadingBar, Message } from "../controls/states";
 import { StatusBar } from "../controls/StatusBar";
@@ -121,6 +122,7 @@ function SloTable({
               <th scope="row">
                 <Link to="/slos/$name" params={{ name: status.name }} search={shared} data-row>
                   {plainText(status.slo.title || status.name)}
+                  <OwnerNote team={status.slo.team} />
                   <small className="cut">{plainText(indicatorText(status.slo))}</small>
                 </Link>
                 {[status.problem, ...status.notices].filter(Boolean).map((one) => (

@@ -1,6 +1,9 @@
 /** Colours that tokens.css has for services. */
 export const SERVICE_COLOURS = 16;
 
+/** The service and the name of a span of another team. */
+export const HIDDEN_SERVICE = "(outside your scope)";
+
 /** The first colours differ in hue and are used first; later ones may differ only in lightness. */
 export const DISTINCT = 8;
 
@@ -70,7 +73,9 @@ function hashOf(text: string): number {
 
 /** A service's colour for styles. */
 export function serviceColour(service: string): string {
-  return `var(--svc-${colourPlace(service) + 1})`;
+  return service === HIDDEN_SERVICE
+    ? "var(--line-strong)"
+    : `var(--svc-${colourPlace(service) + 1})`;
 }
 
 /** The colours for canvases of services that are known by their place in a list. */

@@ -1,3 +1,4 @@
+import { HIDDEN_SERVICE } from "../styles/serviceColours";
 import { nanos, unixNanos, type Nanos, type UnixNanos } from "../time/units";
 
 /** One number per row. Times are u32 nanoseconds if they fit, otherwise f64. */
@@ -102,7 +103,7 @@ export function readSkeleton(bytes: ArrayBuffer): Skeleton {
     complete: header.complete,
     warnings: header.warnings ?? [],
     services: header.services,
-    names: header.names,
+    names: header.names.map((name) => (name === HIDDEN_SERVICE ? "hidden span" : name)),
     columns: {
       depth: columns.u16("depth"),
       start: columns.numbers("start"),

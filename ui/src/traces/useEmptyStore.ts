@@ -1,4 +1,6 @@
 import { useIsFetching, useQuery } from "@tanstack/react-query";
+import { useIdentity } from "../api/identity";
+import { isScoped } from "../api/scope";
 import { getStatus, type SignalName, type StoreStatus } from "../api/status";
 import { useRefreshEvery, useSession } from "../app/session";
 import { unixNanosOfMillis } from "../time/units";
@@ -29,12 +31,13 @@ export function useEmptyStore(signal: SignalName, isFiltered = false): EmptyStor
   const isIdle = useIsFetching({ predicate: ({ queryKey }) => queryKey[0] !== "status" }) === 0;
   const hasData = store !== undefined && store.newest >= range.start;
   useRefreshEvery(POLL_MILLIS, hasData && isIdle && !isFiltered && rangeText.to === "now");
-  return {
-    store,
-    isPastRetention:
-      store !== undefined &&
-      store.retentionNanos > 0 &&
-      range.end <= store.oldest &&
-      range.end <= unixNanosOfMillis(nowMillis) - BigInt(store.retentionNanos),
-  };
+  const isPastRetention =
+    store !== undefined &&
+    store.retentionNanos > 0 &&
+    range.end <= store.oldest &&
+    range.end <= unixNanosOfMillis(nowMillis) - BigInt(store.retentionNanos);
+  // The store's newest item may be another team's.
+  const isOfOthers =
+    isScoped(useIdentity(), "read", http.tenant) && store?.itemCount && !isPastRetention;
+  return { store: isOfOthers ? undefined : store, isPastRetention };
 }

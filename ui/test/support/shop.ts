@@ -167,7 +167,13 @@ function metricsOf(order: number, time: number, startMillis: number) {
 }
 
 /** Sends a request to a server, which must accept it. */
-export async function sendJson(url: string, tenant: string, body: object, method = "POST") {
+export async function sendJson(
+  url: string,
+  tenant: string,
+  body: object,
+  method = "POST",
+  headers: Attributes = {},
+) {
   const response = await fetch(url, {
     method,
     headers: {
@@ -175,6 +181,7 @@ export async function sendJson(url: string, tenant: string, body: object, method
       "x-scope-orgid": tenant,
       "x-heliograph-consistency": "strong",
       "if-none-match": "*",
+      ...headers,
     },
     body: JSON.stringify(body),
   });
@@ -183,22 +190,28 @@ export async function sendJson(url: string, tenant: string, body: object, method
 }
 
 /** Returns once all of it can be queried. */
-export async function sendShop(url: string, tenant: string, endMillis: number): Promise<void> {
+export async function sendShop(
+  url: string,
+  tenant: string,
+  endMillis: number,
+  headers: Attributes = {},
+): Promise<void> {
+  const send = (path: string, body: object) => sendJson(url + path, tenant, body, "POST", headers);
   const startMillis = endMillis - ORDERS * ORDER_MILLIS;
   const orders = Array.from({ length: ORDERS }, (_, order) => ({
     order,
     time: startMillis + order * ORDER_MILLIS + 500,
   }));
-  await sendJson(`${url}/v1/traces`, tenant, {
+  await send("/v1/traces", {
     resourceSpans: orders.flatMap(({ order, time }) => spansOf(order, time)),
   });
-  await sendJson(`${url}/v1/logs`, tenant, {
+  await send("/v1/logs", {
     resourceLogs: orders.flatMap(({ order, time }) => logsOf(order, time)),
   });
-  await sendJson(`${url}/v1/metrics`, tenant, {
+  await send("/v1/metrics", {
     resourceMetrics: orders
       .filter(({ order }) => order % 5 === 4)
       .map(({ order, time }) => metricsOf(order, time, startMillis)),
   });
-  await sendJson(`${url}/api/heliograph/v1/CorrelationService/FindText`, tenant, { text: "ORD-1" });
+  await send("/api/heliograph/v1/CorrelationService/FindText", { text: "ORD-1" });
 }

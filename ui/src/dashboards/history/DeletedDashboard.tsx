@@ -23,6 +23,7 @@ export function DeletedDashboard({ last }: { readonly last: DocumentVersion }) {
       actions={
         <GuardedButton
           needs="write"
+          owner={last.team}
           variant="primary"
           onClick={() => restoring.mutate()}
           disabled={restoring.isPending}

@@ -59,6 +59,7 @@ export default function OldVersion({ copy, version }: OldVersionProps) {
           </span>
           <GuardedButton
             needs="write"
+            owner={stored?.info.team}
             variant="primary"
             onClick={() => restoring.mutate()}
             disabled={copy.isChanged || restoring.isPending}

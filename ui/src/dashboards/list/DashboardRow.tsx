@@ -6,6 +6,7 @@ import { useSession } from "../../app/session";
 import { Button } from "../../controls/Button";
 import { Age, whoMade } from "../../controls/Changed";
 import { GuardedButton } from "../../controls/GuardedButton";
+import { OwnerNote } from "../../controls/Owner";
 import { plainText } from "../../controls/plainText";
 import { download } from "../files";
 import { storeDraft, NEW } from "../local/drafts";
@@ -54,6 +55,7 @@ export function DashboardRow({
         {!isInFolder && one.folder !== "" && (
           <span className="text3 cut">{plainText(one.folder)}</span>
         )}
+        <OwnerNote team={one.team} />
         {hasDraft && <span className="warnText">unsaved changes</span>}
       </Link>
       <span className={css.changed}>

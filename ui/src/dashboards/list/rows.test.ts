@@ -11,6 +11,7 @@ const one = (name: string, title: string, folder: string, changed: bigint): Docu
   sizeBytes: 0,
   deleted: false,
   team: "",
+  problem: "",
   title,
   folder,
 });

@@ -81,6 +81,7 @@ export function KeptTraces({ shared }: { readonly shared: SharedSearch }) {
               <td>
                 <GuardedButton
                   needs="write"
+                  rpc="RetentionService/ReleaseTrace"
                   variant="ghost"
                   aria-label={`Release ${nameOf(trace)}`}
                   onClick={() => release.mutate(trace)}

@@ -31,7 +31,7 @@ export function RetentionPage() {
 function TenantRetention() {
   const shared = keepShared(useSearch({ from: "/retention" }));
   const { data: retention, error, refetch } = useRetention();
-  const permissionError = usePermissionError("administer");
+  const permissionError = usePermissionError("administer", "");
   const [dialog, setDialog] = useState<OpenDialog>();
   const close = () => setDialog(undefined);
   if (!retention) {
@@ -54,6 +54,7 @@ function TenantRetention() {
         </Link>
         <GuardedButton
           needs="administer"
+          owner=""
           variant="primary"
           onClick={() => setDialog({ action: "create" })}
         >

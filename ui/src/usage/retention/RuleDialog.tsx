@@ -67,7 +67,7 @@ export default function RuleDialog({ retention, initial, edited, saved, close }:
     settled === "" ? undefined : [{ name: edited?.name ?? "", rule: JSON.parse(settled) }];
   const preview = usePreview(previewed);
   const isCurrent = typed !== "" && typed === settled;
-  const permissionError = usePermissionError("administer");
+  const permissionError = usePermissionError("administer", "");
   const canSave = isCurrent && preview.isSuccess && permissionError === undefined;
   const save = useRuleChange(async () => {
     const isTaken = (name: string) => retention.rules.some((one) => one.name === name);

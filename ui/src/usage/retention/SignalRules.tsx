@@ -63,6 +63,7 @@ function Rule({ saved, open }: { readonly saved: SavedRule } & Pick<SignalRulesP
   const action = (label: string, click: () => void) => (
     <GuardedButton
       needs="administer"
+      owner=""
       aria-label={`${label} ${title}`}
       disabled={undo.isPending}
       onClick={click}

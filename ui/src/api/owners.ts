@@ -1,0 +1,37 @@
+import { grantsWith, type Identity, type Right } from "./identity";
+
+const nameOf = (service: string) => service.slice(service.lastIndexOf("/") + 1);
+
+function matches(pattern: string, text: string): boolean {
+  const literals = pattern.split("*").map((one) => one.replace(/[\\^$.+?()[\]{}|]/g, "\\$&"));
+  return new RegExp(`^${literals.join(".*")}$`, "s").test(text);
+}
+
+/** A plain name can be in any namespace: `shop/*` may select `api`, but not `billing/api`. */
+function maySelect(pattern: string, service: string): boolean {
+  return (
+    matches(pattern, service) ||
+    (pattern.includes("/") !== service.includes("/") && matches(nameOf(pattern), nameOf(service)))
+  );
+}
+
+/**
+ * The user's teams that give a permission for a service, sorted. The empty owner is the whole
+ * tenant, which alone has the empty service: it stands for all services.
+ */
+export function ownersOf(
+  identity: Identity | undefined,
+  right: Right,
+  tenant: string,
+  service: string,
+): string[] {
+  return grantsWith(identity, right, tenant)
+    .flatMap(({ teams, services }) =>
+      teams.length === 0
+        ? [""]
+        : service && services.some((one) => maySelect(one, service))
+          ? teams
+          : [],
+    )
+    .sort();
+}
