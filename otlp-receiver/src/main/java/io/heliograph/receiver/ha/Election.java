@@ -1,7 +1,7 @@
 package io.heliograph.receiver.ha;
 
 /**
- * The replica whose samples are stored.
+ * The replica whose samples are stored for all series that it sends.
  *
  * @param from the newest samples of its predecessor
  * @param stored the newest stored samples
@@ -11,7 +11,7 @@ public record Election(String replica, ScrapeTimes from, ScrapeTimes stored, lon
 
   public static final Election NONE = new Election("", ScrapeTimes.NONE, ScrapeTimes.NONE, 0);
 
-  private static final long CLOCK_OFFSET_MILLIS_MAX = 60_000;
+  static final long CLOCK_OFFSET_MILLIS_MAX = 60_000;
 
   /** Adds a server's observations, unless they are of another election. */
   Election plus(Election observed) {

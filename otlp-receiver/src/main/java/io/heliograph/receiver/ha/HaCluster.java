@@ -1,49 +1,100 @@
 package io.heliograph.receiver.ha;
 
+import static io.heliograph.receiver.ha.SeriesOwner.SCRAPE_INTERVAL_MILLIS;
+
 import io.heliograph.receiver.ingest.RetryLaterException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * This server's view of the replicas that scrape the same targets: its observations of the elected
- * one, and the held requests of the others. Thread-safe.
+ * Decides which samples of the Prometheus replicas with equal cluster labels are duplicates.
+ * Thread-safe.
+ *
+ * <p><b>Problem.</b> Two replicas scrape a target at different moments, so their samples differ in
+ * time and value. Storing both doubles the samples, and can look like a counter reset. Storing only
+ * one replica loses data, because equal cluster labels do not prove that two senders have the same
+ * series: agents scrape one node each, a metric's own label {@code cluster} joins unrelated pairs,
+ * and one replica can lose a target.
+ *
+ * <p><b>Approach.</b> Each series has a {@linkplain SeriesOwner owner}, at first the replica that
+ * sends it first. The owner's samples are stored. Another replica's sample is dropped only if the
+ * stored samples of that series reach its time. Until then, its request is {@linkplain HeldRequest
+ * held}. If the owner stops sending the series, the other replica becomes the owner, and its held
+ * samples fill the gap.
+ *
+ * <p>Owners alone would split a histogram's buckets among both replicas, and are lost in a restart.
+ * The replicas therefore also have a stored {@link Election}. The elected replica becomes the owner
+ * of every series that it sends, and its {@link ScrapeTimes} stand in for unknown owners.
+ *
+ * <p><b>Example.</b> The timeout and the scrape interval are 15 s. Replica a is elected, and
+ * scrapes at 0, 15, 30 s. Replica b scrapes at 7, 22, 37 s.
+ *
+ * <ul>
+ *   <li>Both send series x. The sample at 7 s is held, and dropped once that at 15 s is stored.
+ *   <li>Only b sends y. It owns y, so 7, 22 and 37 are stored on arrival.
+ *   <li>Replica a loses the target of z after 0 s. The sample at 7 s proves nothing, but that at 22
+ *       s shows that a has missed a scrape. One timeout later, at 37 s, b becomes the owner, and
+ *       the next request stores 7 and 22.
+ *   <li>If a stops altogether after 0 s, b is elected by its request at 22 s, and stores 7 and 22
+ *       of all series.
+ * </ul>
  */
-public final class HaCluster {
+final class HaCluster {
 
-  private final String name;
-  private final Elections elections;
+  private static final Logger LOG = LoggerFactory.getLogger(HaCluster.class);
+
+  /**
+   * The state that a server's clusters share.
+   *
+   * @param freeBytes the memory that is left for held requests
+   */
+  record Shared(
+      Elections elections,
+      Supplier<HaTracker.Peers> peers,
+      long timeoutMillis,
+      long heldBytesMax,
+      AtomicLong freeBytes,
+      AtomicLong droppedSamples) {}
+
+  final String tenant;
+  final String name;
+  private final Shared shared;
   private final long timeoutMillis;
-  private final AtomicLong freeBytes;
 
   /** Silence counts from here, because this server may have been the one that was down. */
   private final long createdMillis;
 
   private final List<HeldRequest> held = new ArrayList<>();
   private Election observed = Election.NONE;
+  private volatile boolean isFirstElection;
   private volatile long usedMillis;
+  private volatile long duplicateMillis;
 
-  /**
-   * @param freeBytes the memory that is left for the held requests of all clusters
-   */
-  HaCluster(
-      String name, Elections elections, long timeoutMillis, AtomicLong freeBytes, long nowMillis) {
+  HaCluster(String tenant, String name, Shared shared, long nowMillis) {
+    this.tenant = tenant;
     this.name = name;
-    this.elections = elections;
-    this.timeoutMillis = timeoutMillis;
-    this.freeBytes = freeBytes;
+    this.shared = shared;
+    this.timeoutMillis = shared.timeoutMillis;
     this.createdMillis = nowMillis;
     this.usedMillis = nowMillis;
+    this.duplicateMillis = nowMillis;
   }
 
   /** Returns the election for a replica's request, after a failover to it if one is due. */
-  public Election elect(String replica, long nowMillis) throws RetryLaterException {
+  Election elect(String replica, long nowMillis) throws RetryLaterException {
     usedMillis = nowMillis;
-    if (isDue(current(elections.read(name), nowMillis), replica, nowMillis)) {
-      elections.update(
+    Election election = current(shared.elections.read(name), nowMillis);
+    if (isDue(election, replica, nowMillis)) {
+      if (election.equals(Election.NONE)) {
+        isFirstElection = true;
+      }
+      shared.elections.update(
           name,
           stored -> {
             Election before = current(stored, nowMillis);
@@ -51,81 +102,195 @@ public final class HaCluster {
                 ? new Election(replica, before.stored(), before.stored(), nowMillis)
                 : stored;
           });
+      election = current(shared.elections.read(name), nowMillis);
     }
-    Election election = current(elections.read(name), nowMillis);
     if (election.replica().equals(replica)) {
       observe(election, ScrapeTimes.NONE, nowMillis);
     }
     return election;
   }
 
-  private synchronized Election current(Election stored, long nowMillis) {
+  /** Adds this server's observations to a stored election. */
+  synchronized Election current(Election stored, long nowMillis) {
     observed = observed.at(nowMillis);
     return stored.at(nowMillis).plus(observed);
   }
 
-  /* Silence alone needs longer, because a Prometheus with few targets is silent between scrapes. */
+  /*
+   * Silence alone proves nothing, because a Prometheus with few targets is silent between scrapes.
+   * The replica must also have waited with samples that are newer than all stored ones.
+   */
   private synchronized boolean isDue(Election election, String replica, long nowMillis) {
-    if (election.replica().equals(replica)) {
-      return false;
-    }
-    boolean isAhead =
-        heldOf(replica)
-            .anyMatch(request ->
-                request.times().newestMillis() > election.stored().newestMillis()
-                    && nowMillis - request.receivedMillis() >= timeoutMillis / 2);
     long silentMillis =
         Math.min(nowMillis - election.seenMillis(), Math.abs(nowMillis - createdMillis));
-    return election.equals(Election.NONE) || silentMillis >= (isAhead ? 1 : 2) * timeoutMillis;
+    if (election.replica().equals(replica)
+        || silentMillis < timeoutMillis
+        || election.equals(Election.NONE)) {
+      return election.equals(Election.NONE);
+    }
+    boolean isAhead = false;
+    for (HeldRequest request : heldOf(replica::equals)) {
+      boolean hasWaited = nowMillis - request.receivedMillis >= timeoutMillis / 2;
+      for (ReplicaSample sample : request.undecided) {
+        SeriesOwner series = sample.series();
+        // Announcements show that the elected replica is alive even if its election is written
+        // late.
+        if (series.isOwnedByElected() && !series.isIdle(timeoutMillis, nowMillis)) {
+          return false;
+        }
+        isAhead |=
+            hasWaited
+                && (series.isOwnedByElected() || !series.isOwned())
+                && sample.scrapeMillis() > election.stored().newestMillis();
+      }
+    }
+    return isAhead;
   }
 
   /** Records a request of the elected replica, and the times of its stored samples. */
-  public synchronized void observe(Election election, ScrapeTimes times, long nowMillis) {
+  synchronized void observe(Election election, ScrapeTimes times, long nowMillis) {
     observed = new Election(election.replica(), election.from(), times, nowMillis).plus(observed);
   }
 
-  /** Without memory, the replica must keep the samples in its own write-ahead log. */
-  public void hold(HeldRequest request) throws RetryLaterException {
-    if (freeBytes.get() < request.sizeBytes()) {
+  void sawDuplicate(long nowMillis) {
+    duplicateMillis = nowMillis;
+  }
+
+  /**
+   * Whether a series that is new to this server may have an owner, at another server or before a
+   * restart. A standby's samples then wait for one timeout, unless these senders share no series.
+   */
+  boolean mayHaveUnknownOwners(long nowMillis) {
+    HaTracker.Peers peers = shared.peers.get();
+    return peers == HaTracker.Peers.OLDER
+        || ((peers == HaTracker.Peers.CURRENT || !isFirstElection)
+            && nowMillis - duplicateMillis < 2 * SCRAPE_INTERVAL_MILLIS);
+  }
+
+  /**
+   * Assumes that a series is stored as far as the election says, if this server cannot know better:
+   * the other replica has sent nothing since this server started, or sends to an older server.
+   *
+   * @param isElected whether the sender is. The other replica is then its predecessor
+   */
+  void assumeStored(SeriesOwner series, int bucket, Election election, boolean isElected) {
+    ScrapeTimes stored = isElected ? election.from() : election.stored();
+    long lastMillis = isElected ? stored.newestMillis() : election.seenMillis();
+    if (shared.peers.get() == HaTracker.Peers.OLDER
+        || (lastMillis < createdMillis && !series.isOwned())) {
+      series.assumeStored(stored.byBucket().get(bucket));
+    }
+  }
+
+  synchronized void hold(HeldRequest request) throws RetryLaterException {
+    if (shared.freeBytes.get() < request.sizeBytes()) {
       throw new RetryLaterException("this standby replica is too far ahead of the elected replica");
     }
     putBack(request);
   }
 
   /** Holds a request again whose samples could not be stored. */
-  public synchronized void putBack(HeldRequest request) {
-    freeBytes.addAndGet(-request.sizeBytes());
+  synchronized void putBack(HeldRequest request) {
+    shared.freeBytes.addAndGet(-request.sizeBytes());
     held.add(request);
   }
 
-  /** Removes a held request of a replica that has since been elected. */
-  public synchronized Optional<HeldRequest> take(String replica) {
-    Optional<HeldRequest> oldest = heldOf(replica).findFirst();
+  /**
+   * Removes a request that has only released samples left. A token of other teams may not be
+   * allowed to write them, so it gets them only if no other request has come for a while.
+   */
+  synchronized Optional<HeldRequest> take(String scope, long nowMillis) {
+    Optional<HeldRequest> oldest =
+        held.stream()
+            .filter(request -> request.undecided.isEmpty())
+            .filter(request ->
+                scope.isEmpty()
+                    || scope.equals(request.scope)
+                    || nowMillis - request.receivedMillis > 5 * SCRAPE_INTERVAL_MILLIS)
+            .findFirst();
     oldest.ifPresent(request -> drop(request::equals));
     return oldest;
   }
 
-  private Stream<HeldRequest> heldOf(String replica) {
-    return held.stream().filter(request -> request.replica().equals(replica));
+  private List<HeldRequest> heldOf(Predicate<String> replicas) {
+    return held.stream().filter(request -> replicas.test(request.sender().replica())).toList();
   }
 
-  private synchronized void drop(Predicate<HeldRequest> isDropped) {
-    freeBytes.addAndGet(held.stream().filter(isDropped).mapToLong(HeldRequest::sizeBytes).sum());
+  synchronized void drop(Predicate<HeldRequest> isDropped) {
+    shared.freeBytes.addAndGet(
+        held.stream().filter(isDropped).mapToLong(HeldRequest::sizeBytes).sum());
     held.removeIf(isDropped);
   }
 
-  /** Shares this server's observations, and drops the held requests that no failover needs. */
-  void publish(long nowMillis) throws RetryLaterException {
-    elections.update(name, stored -> current(stored, nowMillis));
-    Election election = elections.read(name);
-    drop(request ->
-        !(request.replica().equals(election.replica()) ? election.from() : election.stored())
-            .precedes(request.times()));
+  /** Changes owners where that is due, and then releases or drops the replicas' held samples. */
+  synchronized void decide(
+      Predicate<String> replicas, Election election, SeriesOwners owners, long nowMillis) {
+    List<HeldRequest> requests = heldOf(replicas);
+    if (!requests.isEmpty()) {
+      requests.forEach(request -> claim(request, election, nowMillis));
+      requests.forEach(request -> release(request, election, owners, nowMillis));
+      drop(request -> request.undecided.isEmpty() && request.releasedCount() == 0);
+    }
+  }
+
+  private void claim(HeldRequest request, Election election, long nowMillis) {
+    long rank = SeriesOwner.rank(request.sender().replica(), election);
+    boolean isElected = election.replica().equals(request.sender().replica());
+    boolean isAnnounced = shared.peers.get() != HaTracker.Peers.OLDER;
+    if (isAnnounced && !isElected && nowMillis - request.receivedMillis < timeoutMillis) {
+      return;
+    }
+    for (ReplicaSample sample : request.undecided) {
+      assumeStored(sample.series(), sample.bucket(), election, isElected);
+      if (!sample.isExemplar() && (isAnnounced || isElected)) {
+        sample.series().claim(rank, sample.scrapeMillis(), election, timeoutMillis, nowMillis);
+      }
+    }
+  }
+
+  /*
+   * When a series ends, one replica has scraped it last, and no stored sample will ever reach that
+   * time. Such a sample repeats the owner's last scrape, so it is dropped after a while.
+   */
+  private void release(
+      HeldRequest request, Election election, SeriesOwners owners, long nowMillis) {
+    long rank = SeriesOwner.rank(request.sender().replica(), election);
+    long waitMillis = shared.freeBytes.get() < shared.heldBytesMax / 4 ? 0 : SCRAPE_INTERVAL_MILLIS;
+    boolean hasWaited = nowMillis - request.receivedMillis >= 2 * timeoutMillis + waitMillis;
+    long bytesBefore = request.sizeBytes();
+    List<ReplicaSample> released = new ArrayList<>();
+    request.undecided.removeIf(sample -> {
+      SeriesOwner series = sample.series();
+      if (series.isContinuedBy(rank, sample.scrapeMillis())) {
+        released.add(sample);
+        return true;
+      }
+      if (series.covers(sample.scrapeMillis())) {
+        duplicateMillis = nowMillis;
+        return true;
+      }
+      return hasWaited
+          && (sample.isExemplar() || !series.isAfterNextScrape(sample.scrapeMillis()))
+          && !election.stored().precedes(sample.bucket(), sample.scrapeMillis());
+    });
+    released.forEach(request::release);
+    released.removeIf(ReplicaSample::isExemplar);
+    owners.stored(rank, released);
+    shared.freeBytes.addAndGet(bytesBefore - request.sizeBytes());
   }
 
   /** Drops the requests from before a time, and returns whether none has arrived since. */
-  boolean expire(long unixMillis) {
-    drop(request -> request.receivedMillis() < unixMillis);
+  synchronized boolean expire(long unixMillis) {
+    Predicate<HeldRequest> isOld = request -> request.receivedMillis < unixMillis;
+    long lost = held.stream().filter(isOld).mapToLong(HeldRequest::releasedCount).sum();
+    if (lost > 0) {
+      shared.droppedSamples.addAndGet(lost);
+      LOG.warn(
+          "tenant {}: dropped {} held samples, because their Prometheus replicas stopped sending to this server",
+          tenant,
+          lost);
+    }
+    drop(isOld);
     return usedMillis < unixMillis;
   }
 }

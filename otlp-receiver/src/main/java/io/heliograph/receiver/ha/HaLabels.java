@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.heliograph.receiver.translation.LabelSet;
 import io.heliograph.receiver.translation.PushLabel;
+import io.heliograph.storage.page.ByteHash;
 import io.heliograph.wire.Slice;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +25,7 @@ public final class HaLabels {
   private static final Pattern OPERATOR_SHARD = Pattern.compile("-shard-(\\d++)-\\d++$");
 
   /**
-   * @param cluster equal for the replicas that scrape the same targets
+   * @param cluster equal for the replicas that share an election
    */
   public record Sender(List<String> cluster, String replica) {}
 
@@ -33,6 +34,7 @@ public final class HaLabels {
 
   private final List<Slice> values;
   private Optional<Sender> sender = Optional.empty();
+  private long shardHash;
 
   HaLabels(String replicaLabel, List<String> clusterLabels) {
     names =
@@ -59,12 +61,35 @@ public final class HaLabels {
   private Sender decode() {
     String replica = PushLabel.shown(values.getFirst());
     Matcher shard = OPERATOR_SHARD.matcher(replica);
+    String shardNumber = shard.find() ? shard.group(1) : "";
+    shardHash = shardNumber.hashCode();
     return new Sender(
-        Stream.concat(
-                values.stream().skip(1).map(PushLabel::shown),
-                Stream.of(shard.find() ? shard.group(1) : ""))
+        Stream.concat(values.stream().skip(1).map(PushLabel::shown), Stream.of(shardNumber))
             .toList(),
         replica);
+  }
+
+  String replicaLabel() {
+    return new String(names.getFirst(), UTF_8);
+  }
+
+  /**
+   * A hash of the series that {@link #senderOf} read last, which is equal for all its replicas and
+   * on all servers.
+   */
+  public long keyOf(LabelSet series) {
+    long hash = shardHash;
+    for (int i = 0; i < series.size(); i++) {
+      PushLabel label = series.at(i);
+      if (!label.isNamed(names.getFirst())) {
+        hash = hash(label.value(), hash(label.name(), hash));
+      }
+    }
+    return hash;
+  }
+
+  private static long hash(Slice text, long seed) {
+    return ByteHash.hash(text.array(), text.offset(), text.length(), seed);
   }
 
   public void removeReplicaLabel(LabelSet series) {

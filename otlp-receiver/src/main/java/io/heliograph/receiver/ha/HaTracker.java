@@ -4,40 +4,73 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.hash.Hashing;
 import io.heliograph.receiver.ingest.RetryLaterException;
+import io.heliograph.storage.encoding.ByteInput;
+import io.heliograph.storage.encoding.ByteOutput;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
-/** The {@link HaCluster}s that send to this server. Thread-safe. */
+/** The {@link HaCluster}s that send to this server, and the owners of series. Thread-safe. */
 public final class HaTracker {
 
-  /** Per tenant. */
-  static final int CLUSTERS_MAX = 1_000;
+  /** Per tenant. Further clusters share one election, which only makes their failovers slower. */
+  private static final int CLUSTERS_MAX = 1_000;
 
   private static final int TOTAL_CLUSTERS_MAX = 10_000;
   private static final Duration IDLE_TIME_MAX = Duration.ofHours(1);
+  private static final Duration SERIES_IDLE_TIME_MAX = Duration.ofMinutes(15);
+  private static final long SERIES_EXPIRY_INTERVAL_MILLIS = 60_000;
 
   /**
    * @param heldBytesMax the memory for {@link HeldRequest}s
+   * @param seriesBytesMax the memory for the owners of series
    */
   public record Config(
       String replicaLabel,
       List<String> clusterLabels,
       Duration failoverTimeout,
-      long heldBytesMax) {}
+      long heldBytesMax,
+      long seriesBytesMax) {}
+
+  /** The other servers to which the replicas may send. */
+  public enum Peers {
+    NONE,
+    /** All announce the samples that they store. */
+    CURRENT,
+    /** One is of release 080d914, which does not. Only the elected replicas are stored then. */
+    OLDER
+  }
 
   private final Config config;
-  private final Elections elections;
-  private final AtomicLong freeBytes;
+  private final HaCluster.Shared shared;
+  private final AtomicLong freeSeries;
   private final Map<String, Map<String, HaCluster>> byTenant = new HashMap<>();
+  private final Map<String, SeriesOwners> owners = new ConcurrentHashMap<>();
+  private final Queue<ByteOutput> announcements = new ConcurrentLinkedQueue<>();
+  private volatile long seriesExpiredMillis;
 
-  public HaTracker(Config config, Elections elections) {
+  /**
+   * @param peers called for samples, so it must be fast
+   */
+  public HaTracker(Config config, Elections elections, Supplier<Peers> peers) {
     this.config = config;
-    this.elections = elections;
-    this.freeBytes = new AtomicLong(config.heldBytesMax);
+    this.shared =
+        new HaCluster.Shared(
+            elections,
+            peers,
+            config.failoverTimeout.toMillis(),
+            config.heldBytesMax,
+            new AtomicLong(config.heldBytesMax),
+            new AtomicLong());
+    this.freeSeries = new AtomicLong(config.seriesBytesMax / SeriesOwners.SERIES_BYTES);
   }
 
   public HaLabels newLabels() {
@@ -45,26 +78,56 @@ public final class HaTracker {
   }
 
   /**
-   * Empty if the cluster is new, and there are too many.
+   * Begins a sender's part of a request.
    *
-   * @param scope tokens for different services must not displace each other's replicas
+   * @param scope the teams of the request's token; empty if it may write all services
    */
-  public synchronized Optional<HaCluster> cluster(
-      String tenant, String scope, HaLabels.Sender sender, long nowMillis) {
-    String name =
-        Hashing.sha256()
-            .hashString(
-                String.join("\n", tenant, scope, String.join("\n", sender.cluster())), UTF_8)
-            .toString();
+  public ReplicaWrite begin(String tenant, String scope, HaLabels.Sender sender, long nowMillis)
+      throws RetryLaterException {
+    Peers peers = shared.peers().get();
+    // Release 080d914 has an election per scope, and all servers must use the same.
+    String name = nameOf(tenant, peers == Peers.OLDER ? scope : "", sender.cluster());
+    return new ReplicaWrite(
+        cluster(tenant, name, nowMillis), owners(tenant), peers, sender, scope, nowMillis);
+  }
+
+  private static String nameOf(String tenant, String scope, List<String> cluster) {
+    String text = String.join("\n", tenant, scope, String.join("\n", cluster));
+    return Hashing.sha256().hashString(text, UTF_8).toString();
+  }
+
+  private synchronized HaCluster cluster(String tenant, String name, long nowMillis) {
     Map<String, HaCluster> clusters = byTenant.computeIfAbsent(tenant, _ -> new HashMap<>());
-    if (!clusters.containsKey(name)
-        && clusters.size() < CLUSTERS_MAX
-        && byTenant.values().stream().mapToInt(Map::size).sum() < TOTAL_CLUSTERS_MAX) {
-      clusters.put(
-          name,
-          new HaCluster(name, elections, config.failoverTimeout.toMillis(), freeBytes, nowMillis));
-    }
-    return Optional.ofNullable(clusters.get(name));
+    boolean hasRoom =
+        clusters.containsKey(name)
+            || (clusters.size() < CLUSTERS_MAX
+                && byTenant.values().stream().mapToInt(Map::size).sum() < TOTAL_CLUSTERS_MAX);
+    return clusters.computeIfAbsent(
+        hasRoom ? name : nameOf(tenant, "", List.of()),
+        key -> new HaCluster(tenant, key, shared, nowMillis));
+  }
+
+  private SeriesOwners owners(String tenant) {
+    return owners.computeIfAbsent(
+        tenant,
+        _ ->
+            new SeriesOwners(
+                tenant, freeSeries, shared.peers().get() == Peers.NONE ? null : announcements));
+  }
+
+  /** Removes the next announcement for the other servers; null if there is none. */
+  public @Nullable ByteOutput nextAnnouncement() {
+    return announcements.poll();
+  }
+
+  /** Applies another server's announcement. */
+  public void announced(ByteInput announcement, long nowMillis) {
+    owners(announcement.string()).announced(announcement, shared.timeoutMillis(), nowMillis);
+  }
+
+  /** The number of held samples that were no duplicates, but found no request to join. */
+  public long droppedSamples() {
+    return shared.droppedSamples().get();
   }
 
   /** The interval at which {@link #publish} must run. */
@@ -72,13 +135,22 @@ public final class HaTracker {
     return config.failoverTimeout.dividedBy(3);
   }
 
-  /** Stores the progress of the elected replicas, and forgets idle clusters. */
+  /** Decides on held samples, stores the elected replicas' progress, and forgets what is idle. */
   public void publish(long nowMillis) throws RetryLaterException {
     long idleMillis = nowMillis - IDLE_TIME_MAX.plus(config.failoverTimeout).toMillis();
+    Map<String, UnaryOperator<Election>> changes = new HashMap<>();
     for (HaCluster cluster : usedSince(idleMillis)) {
-      cluster.publish(nowMillis);
+      Election election = cluster.current(shared.elections().read(cluster.name), nowMillis);
+      cluster.decide(_ -> true, election, owners(cluster.tenant), nowMillis);
+      changes.put(cluster.name, stored -> cluster.current(stored, nowMillis));
     }
-    elections.expire(idleMillis);
+    if (Math.abs(nowMillis - seriesExpiredMillis) >= SERIES_EXPIRY_INTERVAL_MILLIS) {
+      seriesExpiredMillis = nowMillis;
+      long millis = SERIES_IDLE_TIME_MAX.plus(config.failoverTimeout.multipliedBy(3)).toMillis();
+      owners.values().removeIf(ofTenant -> ofTenant.expire(millis, nowMillis));
+    }
+    shared.elections().updateAll(changes);
+    shared.elections().expire(idleMillis);
   }
 
   private synchronized List<HaCluster> usedSince(long unixMillis) {

@@ -1,20 +1,22 @@
 package io.heliograph.receiver.ha;
 
 import com.github.luben.zstd.Zstd;
+import io.heliograph.storage.page.ByteHash;
 import io.heliograph.wire.Slice;
 import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 
 /**
- * A request of a standby replica, kept in memory until the elected replica has sent newer samples.
- *
- * @param times those of the replica's samples in it
- * @param sizeBytes its share of the body, which can also be held for other clusters
+ * A request of a standby replica. It stays in memory until each of its undecided samples has proved
+ * to be a duplicate, or is <em>released</em> to be stored. Guarded by its {@link HaCluster}, until
+ * that hands it out.
  */
-public record HeldRequest(
-    String replica, ScrapeTimes times, long receivedMillis, Body body, int sizeBytes) {
+public final class HeldRequest {
 
   /** Estimated memory per instance. */
-  public static final int OVERHEAD_BYTES = 1_000;
+  private static final int OVERHEAD_BYTES = 1_000;
 
   /**
    * A compressed message.
@@ -34,5 +36,59 @@ public record HeldRequest(
     public Slice message() {
       return new Slice().wrap(Zstd.decompress(compressed, length), 0, length);
     }
+  }
+
+  /** The teams of its token. */
+  final String scope;
+
+  final long receivedMillis;
+  final List<ReplicaSample> undecided;
+  private final HaLabels.Sender sender;
+  private final Body body;
+  private final int bodyBytes;
+  private final Set<Long> released = new HashSet<>();
+
+  /**
+   * @param bodyBytes its share of the body, which can also be held for other senders
+   */
+  HeldRequest(
+      HaLabels.Sender sender,
+      String scope,
+      long receivedMillis,
+      List<ReplicaSample> undecided,
+      Body body,
+      int bodyBytes) {
+    this.sender = sender;
+    this.scope = scope;
+    this.receivedMillis = receivedMillis;
+    this.undecided = undecided;
+    this.body = body;
+    this.bodyBytes = bodyBytes;
+  }
+
+  public HaLabels.Sender sender() {
+    return sender;
+  }
+
+  public Body body() {
+    return body;
+  }
+
+  public boolean isReleased(long seriesKey, long unixMillis) {
+    return released.contains(ByteHash.hash(unixMillis, seriesKey));
+  }
+
+  void release(ReplicaSample sample) {
+    released.add(ByteHash.hash(sample.unixMillis(), sample.series().key));
+  }
+
+  int releasedCount() {
+    return released.size();
+  }
+
+  long sizeBytes() {
+    return OVERHEAD_BYTES
+        + bodyBytes
+        + (undecided.size() + 2L * released.size()) * ReplicaSample.BYTES;
   }
 }

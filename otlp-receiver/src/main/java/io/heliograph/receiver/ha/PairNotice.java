@@ -4,11 +4,14 @@ import com.google.common.cache.CacheBuilder;
 import io.heliograph.receiver.translation.LabelSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Notices that a pair of Prometheus servers is sending without deduplication. Thread-safe. */
+/**
+ * Notices that a pair of Prometheus servers is sending without deduplication. Different replica
+ * labels do not show that, because agents on different nodes have them too. The same series from
+ * two replicas does. Thread-safe.
+ */
 public final class PairNotice {
 
   private static final Logger LOG = LoggerFactory.getLogger(PairNotice.class);
@@ -16,48 +19,46 @@ public final class PairNotice {
   /** The defaults of the Prometheus Operator and of Mimir. */
   private static final List<String> REPLICA_LABELS = List.of("prometheus_replica", "__replica__");
 
-  private static final List<String> CLUSTER_LABELS = List.of("cluster", "prometheus");
-
+  private static final int SERIES_MAX = 10_000;
   private static final long CONCURRENT_MILLIS = 120_000;
   private static final long LOG_INTERVAL_MILLIS = 3_600_000;
 
-  private record Cluster(String tenant, String label, List<String> values) {}
+  private record Series(String tenant, long key) {}
 
-  private record Latest(String replica, long seenMillis, long loggedMillis) {}
+  private record Seen(String replica, long unixMillis) {}
 
-  private final Map<Cluster, Latest> latest =
-      CacheBuilder.newBuilder()
-          .maximumSize(HaTracker.CLUSTERS_MAX)
-          .<Cluster, Latest>build()
-          .asMap();
+  private final Map<Series, Seen> latest =
+      CacheBuilder.newBuilder().maximumSize(SERIES_MAX).<Series, Seen>build().asMap();
+  private final Map<String, Long> loggedMillis =
+      CacheBuilder.newBuilder().maximumSize(SERIES_MAX).<String, Long>build().asMap();
 
-  /** Returns a warning if another replica has just sent, given one series of a request. */
-  public Optional<String> check(String tenant, LabelSet series, long nowMillis) {
+  /** The readers of the replica labels that a series has. */
+  public static List<HaLabels> labelsOf(LabelSet series) {
     return REPLICA_LABELS.stream()
-        .flatMap(label ->
-            new HaLabels(label, CLUSTER_LABELS)
-                    .senderOf(series)
-                    .flatMap(sender ->
-                        record(
-                            new Cluster(tenant, label, sender.cluster()),
-                            sender.replica(),
-                            nowMillis))
-                    .stream())
-        .findFirst();
+        .map(label -> new HaLabels(label, List.of()))
+        .filter(labels -> labels.senderOf(series).isPresent())
+        .toList();
   }
 
-  private synchronized Optional<String> record(Cluster cluster, String replica, long nowMillis) {
-    Latest before = latest.getOrDefault(cluster, new Latest(replica, 0, 0));
-    boolean isPair =
-        !before.replica.equals(replica) && nowMillis - before.seenMillis < CONCURRENT_MILLIS;
-    boolean isLogged = isPair && nowMillis - before.loggedMillis >= LOG_INTERVAL_MILLIS;
-    latest.put(cluster, new Latest(replica, nowMillis, isLogged ? nowMillis : before.loggedMillis));
-    String warning =
-        "a pair of Prometheus replicas is sending, so sums count twice; set metrics.ha-replica-label to "
-            + cluster.label;
-    if (isLogged) {
-      LOG.warn("tenant {}: {}", cluster.tenant, warning);
+  /** Returns a warning if another replica has just sent the series, and otherwise nothing. */
+  public String check(String tenant, HaLabels labels, LabelSet series, long nowMillis) {
+    String replica = labels.senderOf(series).map(HaLabels.Sender::replica).orElse("");
+    Seen before =
+        replica.isEmpty()
+            ? null
+            : latest.put(new Series(tenant, labels.keyOf(series)), new Seen(replica, nowMillis));
+    if (before == null
+        || before.replica.equals(replica)
+        || nowMillis - before.unixMillis >= CONCURRENT_MILLIS) {
+      return "";
     }
-    return isPair ? Optional.of(warning) : Optional.empty();
+    String warning =
+        "two Prometheus replicas send the same series, so sums count twice; set metrics.ha-replica-label to "
+            + labels.replicaLabel();
+    if (nowMillis - loggedMillis.getOrDefault(tenant, 0L) >= LOG_INTERVAL_MILLIS) {
+      loggedMillis.put(tenant, nowMillis);
+      LOG.warn("tenant {}: {}", tenant, warning);
+    }
+    return warning;
   }
 }

@@ -43,14 +43,13 @@ public record ScrapeTimes(ImmutableLongArray byBucket, long newestMillis) {
   }
 
   /** Whether another replica's sample can continue its series. */
-  public boolean precedes(int bucket, long unixMillis) {
-    return unixMillis > byBucket.get(bucket) + DISTANCE_MILLIS_MIN;
+  boolean precedes(int bucket, long unixMillis) {
+    return follows(unixMillis, byBucket.get(bucket));
   }
 
-  /** Whether any of another replica's samples can. */
-  public boolean precedes(ScrapeTimes other) {
-    return IntStream.range(0, BUCKETS)
-        .anyMatch(bucket -> precedes(bucket, other.byBucket.get(bucket)));
+  /** Whether a sample can follow one that another replica has scraped. */
+  static boolean follows(long unixMillis, long otherMillis) {
+    return unixMillis > otherMillis + DISTANCE_MILLIS_MIN;
   }
 
   ScrapeTimes plus(ScrapeTimes other) {

@@ -1,8 +1,9 @@
 /**
- * Elects one replica of each high availability (HA) pair of Prometheus servers; see ADR 49.
+ * Drops the duplicate samples of high availability (HA) pairs of Prometheus servers. {@link
+ * io.heliograph.receiver.ha.HaCluster} has the overview, and ADR 49 the alternatives.
  *
  * <p>Starting point: {@link io.heliograph.receiver.ha.HaTracker}. It runs on the receiver's
- * workers, and on one thread of the server that publishes its state.
+ * workers, and on the threads of the server that publish its state.
  */
 @NullMarked
 package io.heliograph.receiver.ha;

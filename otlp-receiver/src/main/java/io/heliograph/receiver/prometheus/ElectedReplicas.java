@@ -1,28 +1,24 @@
 package io.heliograph.receiver.prometheus;
 
-import io.heliograph.receiver.ha.Election;
-import io.heliograph.receiver.ha.HaCluster;
 import io.heliograph.receiver.ha.HaLabels;
 import io.heliograph.receiver.ha.HaTracker;
 import io.heliograph.receiver.ha.HeldRequest;
+import io.heliograph.receiver.ha.ReplicaWrite;
 import io.heliograph.receiver.ha.ScrapeTimes;
 import io.heliograph.receiver.ingest.IngestOutcome;
 import io.heliograph.receiver.ingest.RetryLaterException;
 import io.heliograph.receiver.translation.LabelSet;
 import io.heliograph.wire.Slice;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the samples of elected replicas without their replica label, and holds those of standby
- * replicas. After a failover, held samples join the replica's next requests, and so pass the same
- * limits and redaction. Used by one thread at a time.
+ * Stores each series of Prometheus replicas once, without its replica label. Held samples that
+ * prove not to be duplicates join a later request, and so pass the same limits and redaction. Used
+ * by one thread at a time.
  */
 final class ElectedReplicas implements ReplicaHandling {
 
@@ -33,14 +29,18 @@ final class ElectedReplicas implements ReplicaHandling {
   private final long nowMillis;
 
   /** A federating Prometheus sends the series of several replicas. */
-  private final Map<HaLabels.Sender, Replica> replicas = new HashMap<>();
+  private final Map<HaLabels.Sender, ReplicaWrite> writes = new HashMap<>();
 
-  private @Nullable Replica current;
-  private boolean hasUntracked;
+  private final Slice job = new Slice();
+  private final Slice instance = new Slice();
+  private HaLabels.@Nullable Sender sender;
+  private @Nullable ReplicaWrite current;
+  private long key;
+  private int bucket = ScrapeTimes.bucketOf(job, instance);
   private long skipped;
 
   /**
-   * @param scope see {@link HaTracker#cluster}
+   * @param scope see {@link HaTracker#begin}
    */
   ElectedReplicas(HaTracker tracker, String tenant, String scope, long nowMillis) {
     this.tracker = tracker;
@@ -57,124 +57,84 @@ final class ElectedReplicas implements ReplicaHandling {
 
   @Override
   public void begin(LabelSet series) throws RetryLaterException {
-    Optional<HaLabels.Sender> sender = labels.senderOf(series);
-    current = sender.isPresent() ? replica(sender.get()) : null;
-    if (current != null) {
-      current.beginOwn(series);
+    HaLabels.Sender next = labels.senderOf(series).orElse(null);
+    if (next == null) {
+      current = null;
+    } else {
+      if (current == null || !next.equals(sender)) {
+        if (!writes.containsKey(next)) {
+          writes.put(next, tracker.begin(tenant, scope, next, nowMillis));
+        }
+        current = writes.get(next);
+        sender = next;
+      }
+      key = labels.keyOf(series);
+      beginTarget(series.value(SeriesWriter.JOB), series.value(SeriesWriter.INSTANCE));
+      labels.removeReplicaLabel(series);
     }
   }
 
-  private @Nullable Replica replica(HaLabels.Sender sender) throws RetryLaterException {
-    if (!replicas.containsKey(sender)) {
-      Optional<HaCluster> cluster = tracker.cluster(tenant, scope, sender, nowMillis);
-      hasUntracked |= cluster.isEmpty();
-      if (cluster.isPresent()) {
-        replicas.put(sender, new Replica(sender, cluster.get()));
-      }
+  private void beginTarget(Slice newJob, Slice newInstance) {
+    if (!job.contentEquals(newJob) || !instance.contentEquals(newInstance)) {
+      bucket = ScrapeTimes.bucketOf(job.wrap(newJob), instance.wrap(newInstance));
     }
-    return replicas.get(sender);
   }
 
   @Override
-  public boolean keeps(SampleTime time) {
-    boolean isKept = current == null || current.keepsOwn(time.unixMillis());
+  public boolean keeps(SampleTime time, boolean isExemplar) {
+    boolean isKept = current == null || current.keeps(key, bucket, time.unixMillis(), isExemplar);
     skipped += isKept ? 0 : 1;
     return isKept;
   }
 
   @Override
   public void finish(RemoteWriteVersion version, Slice message, Output output) throws IOException {
-    List<Replica> ahead = new ArrayList<>();
-    for (Replica replica : replicas.values()) {
-      if (replica.isElected) {
-        replica.addHeld(output);
-      } else if (replica.election.stored().precedes(replica.times())) {
-        ahead.add(replica);
-      }
+    for (ReplicaWrite write : writes.values()) {
+      addReleased(write, output);
     }
+    List<ReplicaWrite> ahead = writes.values().stream().filter(ReplicaWrite::hasUndecided).toList();
     if (!ahead.isEmpty()) {
       HeldRequest.Body body = HeldRequest.Body.of(version.name(), message);
-      int shareBytes = HeldRequest.OVERHEAD_BYTES + body.compressed().length / ahead.size();
-      for (Replica replica : ahead) {
-        replica.cluster.hold(
-            new HeldRequest(
-                replica.sender.replica(), replica.times(), nowMillis, body, shareBytes));
+      for (ReplicaWrite write : ahead) {
+        write.hold(body, body.compressed().length / ahead.size());
       }
+    }
+  }
+
+  private void addReleased(ReplicaWrite write, Output output) throws IOException {
+    while (output.hasRoom()) {
+      HeldRequest request = write.takeReleased().orElse(null);
+      if (request == null) {
+        return;
+      }
+      HeldRequest.Body body = request.body();
+      output.add(RemoteWriteVersion.valueOf(body.format()), body.message(), new Released(request));
     }
   }
 
   @Override
   public void complete(IngestOutcome outcome) {
-    for (Replica replica : replicas.values()) {
-      // A held request that is too large must not fail all later ones.
-      if (outcome instanceof IngestOutcome.Rejected || outcome instanceof IngestOutcome.Limited) {
-        replica.added.forEach(replica.cluster::putBack);
-      } else if (outcome instanceof IngestOutcome.Accepted && replica.isElected) {
-        replica.cluster.observe(replica.election, replica.times(), nowMillis);
-      }
-    }
+    writes.values().forEach(write -> write.complete(outcome));
   }
 
   @Override
   public String notice() {
-    if (hasUntracked) {
-      return "too many Prometheus clusters, so some series keep their replica label and count twice; check metrics.ha-cluster-labels";
+    if (writes.values().stream().anyMatch(ReplicaWrite::hasUntracked)) {
+      return "too many series to deduplicate, so some have the samples of all Prometheus replicas; increase the heap";
     }
     return skipped == 0
         ? ""
         : "deduplicated " + skipped + " samples that another Prometheus replica provides";
   }
 
-  /** One sender of the request. As a filter, it selects that sender's samples in a held request. */
-  private final class Replica implements SampleFilter {
-    private final HaLabels.Sender sender;
-    private final HaCluster cluster;
-    private final Election election;
-    private final boolean isElected;
-    private final List<HeldRequest> added = new ArrayList<>();
-    private final long[] newestMillis = new long[ScrapeTimes.BUCKETS];
-    private int bucket;
+  /** Selects the released samples of a held request. */
+  private final class Released implements SampleFilter {
+    private final HeldRequest request;
     private boolean isOwnSeries;
+    private long seriesKey;
 
-    Replica(HaLabels.Sender sender, HaCluster cluster) throws RetryLaterException {
-      this.sender = sender;
-      this.cluster = cluster;
-      this.election = cluster.elect(sender.replica(), nowMillis);
-      this.isElected = election.replica().equals(sender.replica());
-    }
-
-    ScrapeTimes times() {
-      return ScrapeTimes.of(newestMillis);
-    }
-
-    void beginOwn(LabelSet series) {
-      bucket =
-          ScrapeTimes.bucketOf(series.value(SeriesWriter.JOB), series.value(SeriesWriter.INSTANCE));
-      labels.removeReplicaLabel(series);
-    }
-
-    /* Once it has passed its predecessor, older samples are those with an exporter's timestamps. */
-    boolean keepsOwn(long unixMillis) {
-      newestMillis[bucket] = Math.max(newestMillis[bucket], Math.min(unixMillis, nowMillis));
-      return isElected
-          && election
-              .from()
-              .precedes(bucket, Math.max(unixMillis, election.stored().byBucket().get(bucket)));
-    }
-
-    void addHeld(Output output) throws IOException {
-      while (output.hasRoom()) {
-        HeldRequest request = cluster.take(sender.replica()).orElse(null);
-        if (request == null) {
-          return;
-        }
-        added.add(request);
-        Arrays.setAll(
-            newestMillis,
-            each -> Math.max(newestMillis[each], request.times().byBucket().get(each)));
-        output.add(
-            RemoteWriteVersion.valueOf(request.body().format()), request.body().message(), this);
-      }
+    Released(HeldRequest request) {
+      this.request = request;
     }
 
     @Override
@@ -184,13 +144,14 @@ final class ElectedReplicas implements ReplicaHandling {
 
     @Override
     public void begin(LabelSet series) {
-      isOwnSeries = labels.senderOf(series).filter(sender::equals).isPresent();
-      beginOwn(series);
+      isOwnSeries = labels.senderOf(series).filter(request.sender()::equals).isPresent();
+      seriesKey = labels.keyOf(series);
+      labels.removeReplicaLabel(series);
     }
 
     @Override
-    public boolean keeps(SampleTime time) {
-      return isOwnSeries && election.from().precedes(bucket, time.unixMillis());
+    public boolean keeps(SampleTime time, boolean isExemplar) {
+      return isOwnSeries && request.isReleased(seriesKey, time.unixMillis());
     }
   }
 }

@@ -2,6 +2,9 @@ package io.heliograph.receiver.prometheus;
 
 import io.heliograph.receiver.prometheus.RemoteWriteTag.Labels;
 import io.heliograph.receiver.prometheus.RemoteWriteTag.TimeSeries;
+import io.heliograph.receiver.translation.DefectException;
+import io.heliograph.receiver.translation.LabelSet;
+import io.heliograph.receiver.translation.PushLabel;
 import io.heliograph.wire.FastPathKeyValue;
 import io.heliograph.wire.OtlpTag;
 import io.heliograph.wire.Slice;
@@ -11,6 +14,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The fast path for remote write 1.0. Reads a series in one pass if it has the most common form:
@@ -45,8 +49,17 @@ final class FastPathSeries {
   private final Slice key = new Slice();
   private final Slice value = new Slice();
 
+  private @Nullable LabelSet labels;
+
+  /**
+   * Makes {@link #read} add the labels to a set, in place of encoding them; null to encode them.
+   */
+  void collectInto(@Nullable LabelSet target) {
+    labels = target;
+  }
+
   /** Reads a TimeSeries; false if it has another form. */
-  boolean read(Slice series) {
+  boolean read(Slice series) throws DefectException {
     name.clear();
     job.clear();
     instance.clear();
@@ -67,7 +80,7 @@ final class FastPathSeries {
   }
 
   /** Returns where the labels end, or NONE. */
-  private int readLabels(byte[] array, int from, int end) {
+  private int readLabels(byte[] array, int from, int end) throws DefectException {
     int at = from;
     long lastPrefix = 0;
     int lastKey = from;
@@ -93,13 +106,18 @@ final class FastPathSeries {
       lastPrefix = prefix;
       lastKey = keyAt;
       lastKeyEnd = keyAt + keyLength;
+      if (labels != null) {
+        PushLabel added = labels.add();
+        added.name().wrap(array, keyAt, keyLength);
+        added.value().wrap(array, valueAt, at - valueAt);
+      }
       if (prefix == METRIC_NAME && keyLength == SeriesWriter.METRIC_NAME.length) {
         name.wrap(array, valueAt, at - valueAt);
       } else if (prefix == JOB && keyLength == SeriesWriter.JOB.length) {
         job.wrap(array, valueAt, at - valueAt);
       } else if (prefix == INSTANCE && keyLength == SeriesWriter.INSTANCE.length) {
         instance.wrap(array, valueAt, at - valueAt);
-      } else {
+      } else if (labels == null) {
         attributes.stringAttribute(
             OtlpTag.NumberPoint.ATTRIBUTES,
             key.wrap(array, keyAt, keyLength),

@@ -86,14 +86,20 @@ final class RemoteWriteTranslation {
 
   private void translateSeries(Slice message, ServiceScope services)
       throws FullException, RetryLaterException {
-    boolean isFastPath = !filter.needsLabels() && labelReader.readFastPath(message, fastPath);
+    boolean needsLabels = filter.needsLabels();
+    boolean isFastPath;
     labels.clear();
+    fastPath.collectInto(needsLabels ? labels : null);
     try {
-      if (isFastPath) {
+      isFastPath = labelReader.readFastPath(message, fastPath);
+      if (isFastPath && !needsLabels) {
         writer.begin(fastPath, labelReader.metadata(message, fastPath.name()));
       } else {
-        readLabels(message);
-        if (filter.needsLabels()) {
+        if (!isFastPath) {
+          labels.clear();
+          readLabels(message);
+        }
+        if (needsLabels) {
           filter.begin(labels);
         }
         writer.begin(labels, labelReader.metadata(message, labels.value(SeriesWriter.METRIC_NAME)));
@@ -160,7 +166,7 @@ final class RemoteWriteTranslation {
     } else if (tag == version.histogramsTag()) {
       histogram.read(itemCursor);
       SampleTime time = histogram.time();
-      if (filter.keeps(time)) {
+      if (filter.keeps(time, false)) {
         writer.histogram(time, histogram);
       }
       tally.histogram(time);
@@ -183,7 +189,7 @@ final class RemoteWriteTranslation {
       }
     }
     SampleTime time = SampleTime.ofMillis(unixMillis, startUnixMillis);
-    if (filter.keeps(time)) {
+    if (filter.keeps(time, false)) {
       writer.sample(time, valueBits);
     }
     tally.sample(time);
@@ -204,7 +210,7 @@ final class RemoteWriteTranslation {
     labelReader.readLabels(message, exemplarLabels);
     exemplarLabels.complete();
     SampleTime time = SampleTime.ofMillis(unixMillis, 0);
-    if (filter.keeps(time)) {
+    if (filter.keeps(time, true)) {
       writer.exemplar(time, valueBits, exemplarLabels);
     }
     tally.exemplar(time);

@@ -18,7 +18,7 @@ interface SeriesLabelReader {
   void readShared(WireCursor field);
 
   /** Reads a series on the one-pass fast path; returns false if {@link #readLabels} is needed. */
-  default boolean readFastPath(Slice series, FastPathSeries into) {
+  default boolean readFastPath(Slice series, FastPathSeries into) throws DefectException {
     return false;
   }
 

@@ -55,7 +55,7 @@ final class V1LabelReader implements SeriesLabelReader {
   }
 
   @Override
-  public boolean readFastPath(Slice series, FastPathSeries into) {
+  public boolean readFastPath(Slice series, FastPathSeries into) throws DefectException {
     return into.read(series);
   }
 

@@ -1,121 +1,85 @@
 package io.heliograph.receiver.prometheus;
 
+import static io.heliograph.receiver.prometheus.ReplicaServers.ACCEPTED;
+import static io.heliograph.receiver.prometheus.ReplicaServers.REJECTED;
+import static io.heliograph.receiver.prometheus.ReplicaServers.START;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.heliograph.receiver.ha.Election;
-import io.heliograph.receiver.ha.Elections;
 import io.heliograph.receiver.ha.HaTracker;
 import io.heliograph.receiver.ha.ScrapeTimes;
-import io.heliograph.receiver.ingest.InFlightBytes;
 import io.heliograph.receiver.ingest.IngestOutcome;
-import io.heliograph.receiver.ingest.PointTimes;
-import io.heliograph.receiver.ingest.RequestBuffer;
 import io.heliograph.receiver.ingest.RetryLaterException;
-import io.heliograph.storage.TenantScope;
 import io.heliograph.testkit.prometheus.PrometheusSeries;
-import io.heliograph.testkit.prometheus.RemoteWrite;
-import io.heliograph.wire.Slice;
-import io.opentelemetry.proto.metrics.v1.MetricsData;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /**
  * Two servers that share their elections. A stored sample is its sender and its second, as {@code
  * a@5}.
  */
-class ElectedReplicasTest implements Elections {
+class ElectedReplicasTest {
 
-  private static final long START = 1_700_000_000_000L;
-  private static final IngestOutcome ACCEPTED = new IngestOutcome.Accepted(1, 0, "");
-  private static final IngestOutcome REJECTED = new IngestOutcome.Rejected("", Duration.ZERO);
-
-  private final Map<String, Election> elections = new HashMap<>();
+  private final ReplicaServers servers = new ReplicaServers();
   private final HaTracker first = server();
   private final HaTracker second = server();
-  private final List<String> stored = new ArrayList<>();
+
+  /** A sample's value is the index of its sender. */
+  private final List<String> allSenders = new ArrayList<>();
+
   private String job = "";
+  private String scope = "";
+  private boolean hasExemplar;
   private IngestOutcome outcome = ACCEPTED;
-
-  @Override
-  public Election read(String name) {
-    return elections.getOrDefault(name, Election.NONE);
-  }
-
-  @Override
-  public void update(String name, UnaryOperator<Election> change) {
-    elections.put(name, change.apply(read(name)));
-  }
-
-  @Override
-  public void expire(long unixMillis) {
-    elections.values().removeIf(election -> election.seenMillis() < unixMillis);
-  }
+  private String notice = "";
 
   /** Has memory for four held requests. */
   private HaTracker server() {
-    return new HaTracker(
-        new HaTracker.Config("replica", List.of("cluster"), Duration.ofSeconds(15), 4_800), this);
+    return servers.add(4_800, 1 << 20);
   }
 
-  /** Sends one sample of each sender, which is a replica or {@code cluster/replica}. */
+  /**
+   * Sends one sample of each sender, which is a replica or {@code cluster/replica}. A suffix such
+   * as {@code :y} names another metric.
+   */
   private void send(HaTracker server, long seconds, String... senders) throws IOException {
     long now = START + 1_000 * seconds;
-    byte[] body =
-        RemoteWrite.version2(
-            Stream.of(senders)
-                .map(sender ->
-                    PrometheusSeries.of(
-                        Map.of(
-                            "__name__",
-                            sender,
-                            "job",
-                            job,
-                            "cluster",
-                            sender.replaceAll("[^/]*$", ""),
-                            "replica",
-                            sender.replaceAll(".*/", "")),
-                        new PrometheusSeries.Sample(now, 0, 0)))
-                .toList());
-    ElectedReplicas replicas = new ElectedReplicas(server, "shop", "", now);
-    try (RequestBuffer target = new RequestBuffer(new InFlightBytes(Long.MAX_VALUE), 1 << 20)) {
-      var _ =
-          new RemoteWriteExport(
-                  RemoteWriteVersion.V2,
-                  TenantScope.all("shop"),
-                  new MetricFamilies(),
-                  PointTimes.ALL,
-                  replicas,
-                  1 << 20)
-              .translate(new Slice().wrap(body, 0, body.length), target);
-      replicas.complete(outcome);
-      if (outcome.equals(ACCEPTED)) {
-        store(MetricsData.parser().parseFrom(target.bytes(), 0, target.length()));
-      }
+    List<PrometheusSeries> all = new ArrayList<>();
+    for (String sender : senders) {
+      int value = allSenders.size();
+      allSenders.add(sender);
+      PrometheusSeries series =
+          PrometheusSeries.of(
+              Map.of(
+                  "__name__",
+                  "x" + sender.replaceAll("^[^:]*", ""),
+                  "job",
+                  job,
+                  "cluster",
+                  sender.replaceAll("[^/]*$", ""),
+                  "replica",
+                  sender.replaceAll(".*/|:.*", "")),
+              new PrometheusSeries.Sample(now, 0, Double.doubleToRawLongBits(value)));
+      all.add(
+          hasExemplar
+              ? series.with(new PrometheusSeries.Exemplar(new TreeMap<>(), now - 1_000, value))
+              : series);
     }
-    server.publish(now);
+    notice = servers.send(server, scope, now, all, outcome);
+    servers.publish(server, now);
   }
 
-  private void store(MetricsData request) {
-    assertThat(request.toString()).doesNotContain("replica");
-    request.getResourceMetricsList().stream()
-        .flatMap(resource -> resource.getScopeMetrics(0).getMetricsList().stream())
-        .forEach(metric ->
-            metric
-                .getGauge()
-                .getDataPointsList()
-                .forEach(point ->
-                    stored.add(
-                        metric.getName()
-                            + "@"
-                            + (point.getTimeUnixNano() / 1_000_000 - START) / 1_000)));
+  private List<String> stored() {
+    return servers.stored.stream()
+        .map(one -> allSenders.get((int) one.value()) + "@" + (one.unixMillis() - START) / 1_000)
+        .toList();
   }
 
   @Test
@@ -128,7 +92,7 @@ class ElectedReplicasTest implements Elections {
       send(second, seconds + 2, "b");
     }
 
-    assertThat(stored).containsExactly("a@0", "a@5", "b@27", "b@7", "b@12", "b@17", "b@32");
+    assertThat(stored()).containsExactly("a@0", "a@5", "b@27", "b@7", "b@12", "b@17", "b@32");
   }
 
   @Test
@@ -142,8 +106,8 @@ class ElectedReplicasTest implements Elections {
     send(second, 12, "b");
     send(second, 22, "b");
 
-    assertThat(stored).containsExactly("a@0", "a@3", "b@22", "b@1", "b@12");
-    assertThat(elections.values())
+    assertThat(stored()).containsExactly("a@0", "a@3", "b@22", "b@1", "b@12");
+    assertThat(servers.elections.values())
         .allMatch(
             election -> ScrapeTimes.decode(election.stored().encode()).equals(election.stored()));
   }
@@ -162,7 +126,7 @@ class ElectedReplicasTest implements Elections {
     send(first, 10, "eu/k8s-1", "us/k8s-0", "eu/");
     send(first, 20, "eu/k8s-1");
 
-    assertThat(stored)
+    assertThat(stored())
         .containsExactly(
             "eu/k8s-0@0",
             "eu/k8s-shard-1-0@0",
@@ -182,7 +146,7 @@ class ElectedReplicasTest implements Elections {
     }
     send(server(), 600, "b");
 
-    assertThat(stored).containsExactly("a@0", "a@60", "a@120");
+    assertThat(stored()).containsExactly("a@0", "a@60", "a@120");
   }
 
   @Test
@@ -197,9 +161,9 @@ class ElectedReplicasTest implements Elections {
 
     assertThatThrownBy(() -> send(second, 41, "b")).isInstanceOf(RetryLaterException.class);
     send(first, 42, "a");
-    second.publish(START + 42_000);
+    servers.publish(second, START + 42_000);
     send(second, 43, "b");
-    assertThat(stored).containsExactly("a@0", "a@42");
+    assertThat(stored()).containsExactly("a@0", "a@42");
   }
 
   @Test
@@ -208,7 +172,145 @@ class ElectedReplicasTest implements Elections {
     send(first, 0, "b");
     first.publish(START + Duration.ofHours(2).toMillis());
 
-    assertThat(stored).containsExactly("a@900", "b@0");
-    assertThat(elections).isEmpty();
+    assertThat(stored()).containsExactly("a@900", "b@0");
+    assertThat(servers.elections).isEmpty();
+  }
+
+  /** The example of {@code HaCluster}. */
+  @Test
+  void seriesThatTheElectedReplicaLacks_areStoredFromTheStandby_withoutAGap() throws IOException {
+    servers.peers = HaTracker.Peers.NONE;
+    HaTracker only = servers.add(1 << 20, 1 << 20);
+    send(only, -15, "a:z");
+    send(only, 0, "a", "a:z");
+    for (int seconds = 7; seconds <= 37; seconds += 15) {
+      send(only, seconds, "b", "b:y", "b:z");
+      send(only, seconds + 8, "a");
+    }
+    send(only, 52, "b", "b:z");
+
+    assertThat(stored())
+        .containsExactly(
+            "a:z@-15", "a@0", "a:z@0", "b:y@7", "a@15", "b:y@22", "a@30", "b:y@37", "a@45", "b:z@7",
+            "b:z@22", "b:z@52", "b:z@37");
+  }
+
+  @Test
+  void electedReplica_staysElected_whileItsServerCannotWriteElections() throws IOException {
+    send(first, 0, "a");
+    for (int seconds = 10; seconds <= 60; seconds += 10) {
+      Map<String, Election> before = Map.copyOf(servers.elections);
+      send(first, seconds, "a");
+      servers.elections.putAll(before);
+      send(second, seconds + 1, "b");
+      send(second, seconds + 9, "b");
+    }
+
+    assertThat(stored()).hasSize(7).allMatch(sample -> sample.startsWith("a"));
+  }
+
+  @Test
+  void lastScrapeOfAnEndedSeries_isADuplicate_andFreesItsMemory() throws IOException {
+    for (int seconds = 0; seconds < 600; seconds += 60) {
+      send(first, seconds, "a:" + seconds);
+      send(second, seconds + 7, "b:" + seconds);
+    }
+
+    assertThat(stored()).hasSize(10).allMatch(sample -> sample.startsWith("a"));
+  }
+
+  @Test
+  void replicaWhoseTokenChangesTeams_isTheSameReplica() throws IOException {
+    for (int seconds = 0; seconds < 60; seconds += 15) {
+      scope = seconds < 30 ? "" : "shop";
+      send(first, seconds, "a");
+      scope = seconds < 15 ? "" : "ledger";
+      send(second, seconds + 7, "b");
+    }
+
+    assertThat(stored()).containsExactly("a@0", "a@15", "a@30", "a@45");
+    assertThat(servers.elections).hasSize(1);
+  }
+
+  @Test
+  void exemplars_followTheSamples_andAreNoSecondScrape() throws IOException {
+    HaTracker large = servers.add(1 << 20, 1 << 20);
+    hasExemplar = true;
+    send(first, 0, "a");
+    send(large, 7, "b");
+    hasExemplar = false;
+    for (int seconds = 10; seconds <= 90; seconds += 10) {
+      send(first, seconds, "a:other");
+      send(large, seconds + 1, "b:other");
+      if (seconds == 60) {
+        assertThat(stored()).noneMatch(sample -> sample.startsWith("b"));
+        send(large, 67, "b");
+      }
+    }
+    send(large, 97, "b:other");
+
+    assertThat(stored())
+        .filteredOn(sample -> !sample.contains("other"))
+        .containsExactly("a@0", "a@-1", "b@7", "b@6", "b@67");
+  }
+
+  @Test
+  void whileAServerAnnouncesNothing_theElectedReplicaCountsAsSendingEverySeries()
+      throws IOException {
+    servers.peers = HaTracker.Peers.OLDER;
+    for (int seconds = 0; seconds <= 90; seconds += 15) {
+      if (seconds <= 45) {
+        send(first, seconds, "a");
+      }
+      send(second, seconds + 7, "b");
+    }
+
+    assertThat(stored())
+        .containsExactly("a@0", "a@15", "a@30", "a@45", "b@67", "b@52", "b@82", "b@97");
+  }
+
+  @Test
+  void afterARestart_theBacklogOfAnAgent_isNoDuplicate() throws IOException {
+    servers.peers = HaTracker.Peers.NONE;
+    send(first, 0, "a");
+    HaTracker restarted = servers.add(1 << 20, 1 << 20);
+    for (int seconds = 600; seconds <= 620; seconds += 10) {
+      for (String agent : List.of("b", "a")) {
+        long time = START + 1_000L * (seconds - (agent.equals("a") ? 300 : 590));
+        PrometheusSeries series =
+            PrometheusSeries.of(
+                Map.of("__name__", agent, "replica", agent),
+                new PrometheusSeries.Sample(time, 0, 0));
+        var _ = servers.send(restarted, "", START + 1_000L * seconds, List.of(series), ACCEPTED);
+        servers.publish(restarted, START + 1_000L * seconds);
+      }
+    }
+
+    assertThat(servers.stored).filteredOn(sample -> sample.metric().equals("b")).hasSize(3);
+  }
+
+  @Test
+  void seriesBeyondTheMemory_haveTheSamplesOfBothReplicas_withANotice() throws IOException {
+    HaTracker small = servers.add(1 << 20, 150);
+    send(small, 0, "a", "a:y");
+    send(small, 7, "b", "b:y");
+
+    assertThat(stored()).containsExactly("a@0", "a:y@0", "b:y@7");
+    assertThat(notice).contains("too many series");
+  }
+
+  @Test
+  void clustersBeyondTheLimit_areStillStoredOnce() throws IOException {
+    HaTracker large = servers.add(1 << 24, 1 << 20);
+    for (int seconds : List.of(0, 7, 15)) {
+      String replica = seconds == 7 ? "/b" : "/a";
+      send(
+          large,
+          seconds,
+          IntStream.range(0, 1_010).mapToObj(i -> i + replica).toArray(String[]::new));
+    }
+
+    assertThat(stored()).hasSize(2_020).allMatch(sample -> sample.contains("/a@"));
+    assertThat(servers.elections).hasSize(1_001);
   }
 }

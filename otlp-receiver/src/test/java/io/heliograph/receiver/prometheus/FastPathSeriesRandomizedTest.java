@@ -2,6 +2,7 @@ package io.heliograph.receiver.prometheus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.receiver.ha.HaTracker;
 import io.heliograph.receiver.prometheus.RemoteWriteTag.Labels;
 import io.heliograph.receiver.prometheus.RemoteWriteTag.Sample;
 import io.heliograph.receiver.prometheus.RemoteWriteTag.TimeSeries;
@@ -12,6 +13,7 @@ import io.heliograph.wire.MalformedOtlpException;
 import io.heliograph.wire.Slice;
 import io.heliograph.wire.WireCursor;
 import io.heliograph.wire.WireWriter;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -44,7 +46,7 @@ final class FastPathSeriesRandomizedTest {
   private int baselineCount;
 
   @Test
-  void randomRequests_alsoCorruptOnes_areTranslatedAlike() {
+  void randomRequests_alsoCorruptOnes_areTranslatedAlike() throws DefectException {
     for (int round = 0; round < 2_000; round++) {
       WireWriter request = new WireWriter();
       for (int i = 0; i < 3; i++) {
@@ -58,18 +60,33 @@ final class FastPathSeriesRandomizedTest {
         body[random.nextInt(body.length)] = (byte) random.nextInt();
       }
 
-      assertThat(outcome(plain(), body)).isEqualTo(outcome(new General(plain()), body));
+      assertThat(outcome(plain(), body, false))
+          .isEqualTo(outcome(new General(plain()), body, false));
+      assertThat(outcome(plain(), body, true)).isEqualTo(outcome(new General(plain()), body, true));
     }
     assertThat(baselineCount).isBetween(1_000, 5_000);
+  }
+
+  /** Takes the label container for the replica label. */
+  private static SampleFilter byContainer() {
+    ReplicaServers servers = new ReplicaServers();
+    HaTracker.Config config =
+        new HaTracker.Config("container", List.of(), Duration.ofSeconds(15), 1 << 20, 1 << 20);
+    return new ElectedReplicas(
+        new HaTracker(config, servers, () -> HaTracker.Peers.NONE), "default", "", 100);
   }
 
   private static V1LabelReader plain() {
     return new V1LabelReader(new MetricFamilies(), "default");
   }
 
-  private static List<Object> outcome(SeriesLabelReader texts, byte[] body) {
+  private static List<Object> outcome(
+      SeriesLabelReader texts, byte[] body, boolean isDeduplicated) {
     try {
-      Translated translated = Translated.of(RemoteWriteVersion.V1, texts, body);
+      Translated translated =
+          isDeduplicated
+              ? Translated.of(RemoteWriteVersion.V1, texts, body, byContainer())
+              : Translated.of(RemoteWriteVersion.V1, texts, body);
       return List.of(
           translated.request().toByteString(),
           translated.tally().samples(),

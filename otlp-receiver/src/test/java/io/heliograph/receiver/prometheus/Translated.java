@@ -41,12 +41,17 @@ record Translated(Fill fill, ExportMetricsServiceRequest request, WriteTally tal
   }
 
   static Translated of(RemoteWriteVersion version, SeriesLabelReader texts, byte[] body) {
+    // Only a series after the first can take the whole fast path.
+    AllReplicas filter = new AllReplicas(new PairNotice(), "default", 0);
+    filter.begin(new LabelSet());
+    return of(version, texts, body, filter);
+  }
+
+  static Translated of(
+      RemoteWriteVersion version, SeriesLabelReader texts, byte[] body, SampleFilter filter) {
     InFlightBytes unbounded = new InFlightBytes(Long.MAX_VALUE);
     try (RequestBuffer target = new RequestBuffer(unbounded, MAX_BYTES)) {
       WriteTally tally = new WriteTally(PointTimes.ALL);
-      // Only a series after the first can take the fast path.
-      AllReplicas filter = new AllReplicas(new PairNotice(), "default", 0);
-      filter.begin(new LabelSet());
       Fill fill = Fill.COMPLETE;
       try {
         new RemoteWriteTranslation(

@@ -7,6 +7,7 @@ import io.grpc.Channel;
 import io.heliograph.alerting.notification.OutageNotice;
 import io.heliograph.analysis.Analyses;
 import io.heliograph.cluster.Lease;
+import io.heliograph.cluster.Membership;
 import io.heliograph.documentstore.DocumentLoss;
 import io.heliograph.gateway.Gateway;
 import io.heliograph.ingestlog.IngestLog;
@@ -37,8 +38,10 @@ import io.heliograph.server.ingest.HaTracking;
 import io.heliograph.server.ingest.IngestFeedRing;
 import io.heliograph.server.ingest.IngestMetrics;
 import io.heliograph.server.ingest.IngestPolicySettings;
+import io.heliograph.server.ingest.SampleAnnouncer;
 import io.heliograph.server.ingest.StoredElections;
 import io.heliograph.server.ingest.TenantIngestUsage;
+import io.heliograph.server.mode.Mode;
 import io.heliograph.server.retention.RetentionTasks;
 import io.heliograph.server.retention.RulePeriodsFeed;
 import io.heliograph.server.retention.ServerRetention;
@@ -261,9 +264,13 @@ public final class HeliographServer implements WarmUp.ScratchServer {
         IngestMetrics.register(backend.telemetry().api(), storage, backend.agents());
     StoredElections elections =
         new StoredElections(storage.documents(), backend.documents(), backend::areDocumentsReady);
+    Optional<Membership> cluster = backend.running().sharedLog().map(Mode.SharedLog::membership);
     Optional<HaTracker> haTracker =
-        HaTracking.start(settings, elections, ServerClock.of(backend.clock()))
-            .map(tracking -> open.add(tracking).tracker());
+        HaTracking.start(settings, elections, cluster, ServerClock.of(backend.clock()))
+            .map(tracking -> open.add(tracking).register(backend.meter()).tracker());
+    if (haTracker.isPresent() && cluster.isPresent()) {
+      open.add(SampleAnnouncer.start(haTracker.get(), backend.ingestLog(), backend.clock()));
+    }
     OtlpReceiver receiver =
         OtlpReceiver.open(
             StoreConfigs.receiver(settings),

@@ -188,6 +188,16 @@ public final class Membership implements Lease, AutoCloseable {
   }
 
   /**
+   * Whether every other running server announces the samples of Prometheus replicas that it stores.
+   * The versions that do are those that route by load.
+   */
+  public boolean doOthersAnnounceSamples() {
+    return others().stream()
+        .filter(Member::isRunning)
+        .allMatch(member -> member.sharding().filter(ShardingReport::routesByLoad).isPresent());
+  }
+
+  /**
    * The other running servers that are not known to apply retention rules. The versions that do are
    * those that skip retried requests.
    */

@@ -415,9 +415,11 @@ class LeaseTest {
 
     appendAsReleased();
     assertThat(first.membership.doOthersRouteByLoad()).isFalse();
+    assertThat(first.membership.doOthersAnnounceSamples()).isFalse();
 
     rounds(1, first, second);
     assertThat(first.membership.doOthersRouteByLoad()).as("once it is upgraded").isTrue();
+    assertThat(first.membership.doOthersAnnounceSamples()).isTrue();
   }
 
   @Test

@@ -282,7 +282,7 @@ public enum ConfigKey {
       "metrics.ha-cluster-labels",
       Kind.LIST,
       "cluster,prometheus",
-      "Labels that distinguish one such pair from another"),
+      "Labels that give each such pair its own election"),
   METRICS_HA_FAILOVER_TIMEOUT(
       "metrics.ha-failover-timeout",
       Kind.DURATION,

@@ -1,6 +1,7 @@
 package io.heliograph.server.ingest;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.heliograph.cluster.Membership;
 import io.heliograph.receiver.ha.Elections;
 import io.heliograph.receiver.ha.HaTracker;
 import io.heliograph.receiver.ingest.RetryLaterException;
@@ -8,6 +9,8 @@ import io.heliograph.server.config.ConfigException;
 import io.heliograph.server.config.ConfigKey;
 import io.heliograph.server.config.Settings;
 import io.heliograph.storage.ServerClock;
+import io.heliograph.storage.budget.ProcessBudget;
+import io.opentelemetry.api.metrics.Meter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -19,23 +22,40 @@ import org.slf4j.LoggerFactory;
 public final class HaTracking implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(HaTracking.class);
-  private static final int HEAP_DIVISOR = 32;
   private static final Duration TIMEOUT_MIN = Duration.ofSeconds(1);
 
   private final HaTracker tracker;
+  private final Optional<Membership> cluster;
   private final ServerClock clock;
   private final CountDownLatch closing = new CountDownLatch(1);
   private final Thread thread =
       Thread.ofPlatform().name("ha-tracker").daemon().unstarted(this::run);
 
-  private HaTracking(HaTracker tracker, ServerClock clock) {
-    this.tracker = tracker;
+  private volatile HaTracker.Peers peers;
+
+  private HaTracking(
+      HaTracker.Config config,
+      Elections elections,
+      Optional<Membership> cluster,
+      ServerClock clock) {
+    this.cluster = cluster;
     this.clock = clock;
+    this.peers = peersIn(cluster);
+    this.tracker = new HaTracker(config, elections, () -> peers);
+  }
+
+  private static HaTracker.Peers peersIn(Optional<Membership> cluster) {
+    if (cluster.isEmpty()) {
+      return HaTracker.Peers.NONE;
+    }
+    return cluster.get().doOthersAnnounceSamples()
+        ? HaTracker.Peers.CURRENT
+        : HaTracker.Peers.OLDER;
   }
 
   /** Empty if no replica label is set. */
   public static Optional<HaTracking> start(
-      Settings settings, Elections elections, ServerClock clock) {
+      Settings settings, Elections elections, Optional<Membership> cluster, ServerClock clock) {
     String label = settings.text(ConfigKey.METRICS_HA_REPLICA_LABEL);
     if (label.isEmpty()) {
       return Optional.empty();
@@ -51,12 +71,22 @@ public final class HaTracking implements AutoCloseable {
     if (timeout.compareTo(TIMEOUT_MIN) < 0) {
       throw new ConfigException("metrics.ha-failover-timeout: too short (expected: at least 1s)");
     }
+    ProcessBudget budget = ProcessBudget.OF_THIS_PROCESS;
     HaTracker.Config config =
         new HaTracker.Config(
-            label, clusterLabels, timeout, Runtime.getRuntime().maxMemory() / HEAP_DIVISOR);
-    HaTracking tracking = new HaTracking(new HaTracker(config, elections), clock);
+            label, clusterLabels, timeout, budget.heldRequestsBytes(), budget.seriesOwnersBytes());
+    HaTracking tracking = new HaTracking(config, elections, cluster, clock);
     tracking.thread.start();
     return Optional.of(tracking);
+  }
+
+  public HaTracking register(Meter meter) {
+    meter
+        .counterBuilder("heliograph.ha.samples.dropped")
+        .setDescription("Held samples of Prometheus replicas that were dropped, but no duplicates")
+        .setUnit("{sample}")
+        .buildWithCallback(measurement -> measurement.record(tracker.droppedSamples()));
+    return this;
   }
 
   public HaTracker tracker() {
@@ -66,6 +96,7 @@ public final class HaTracking implements AutoCloseable {
   private void run() {
     while (clock.awaitNextRound(closing, tracker.publishInterval())) {
       try {
+        peers = peersIn(cluster);
         tracker.publish(clock.millis());
       } catch (RetryLaterException | RuntimeException e) {
         // Outermost loop of the thread.

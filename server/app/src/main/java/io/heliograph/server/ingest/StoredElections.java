@@ -8,7 +8,13 @@ import io.heliograph.receiver.ha.Election;
 import io.heliograph.receiver.ha.Elections;
 import io.heliograph.receiver.ha.ScrapeTimes;
 import io.heliograph.receiver.ingest.RetryLaterException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
@@ -25,9 +31,10 @@ public final class StoredElections implements Elections {
   private static final Logger LOG = LoggerFactory.getLogger(StoredElections.class);
   private static final String TENANT = "_replicas";
   private static final String FAILURE = "cannot elect a Prometheus replica: ";
+  private static final int WRITES_MAX = 128;
 
   private interface Write {
-    void run() throws InterruptedException;
+    void run() throws InterruptedException, RetryLaterException;
   }
 
   private final StringDocuments documents;
@@ -55,34 +62,72 @@ public final class StoredElections implements Elections {
   @Override
   public void update(String name, UnaryOperator<Election> change) throws RetryLaterException {
     write(() -> {
-      String before = documents.read(name).getOrDefault("replica", "none");
-      Election after =
-          decode(documents.change(name, stored -> encode(change.apply(decode(stored)))));
-      if (!after.equals(Election.NONE) && !after.replica().equals(before)) {
-        LOG.info("elected Prometheus replica {}; before: {}", after.replica(), before);
+      if (!writing.tryLock(1, TimeUnit.SECONDS)) {
+        throw new RetryLaterException(FAILURE + "an earlier write is waiting for the ingest log");
+      }
+      try {
+        String before = documents.read(name).getOrDefault("replica", "none");
+        Election after = change(name, change);
+        if (!after.equals(Election.NONE) && !after.replica().equals(before)) {
+          LOG.info("elected Prometheus replica {}; before: {}", after.replica(), before);
+        }
+      } finally {
+        writing.unlock();
       }
     });
   }
 
   @Override
+  public void updateAll(Map<String, UnaryOperator<Election>> changes) throws RetryLaterException {
+    List<Write> writes = new ArrayList<>();
+    changes.forEach((name, change) -> writes.add(() -> change(name, change)));
+    writeAll(writes);
+  }
+
+  @Override
   public void expire(long unixMillis) throws RetryLaterException {
-    for (Map.Entry<String, Map<String, String>> each : documents.all().entrySet()) {
-      if (isReady.getAsBoolean() && decode(each.getValue()).seenMillis() < unixMillis) {
-        write(() -> documents.delete(each.getKey()));
+    List<Write> writes = new ArrayList<>();
+    documents
+        .all()
+        .forEach((name, members) -> {
+          if (isReady.getAsBoolean() && decode(members).seenMillis() < unixMillis) {
+            writes.add(() -> documents.delete(name));
+          }
+        });
+    writeAll(writes);
+  }
+
+  private Election change(String name, UnaryOperator<Election> change) throws InterruptedException {
+    return decode(documents.change(name, stored -> encode(change.apply(decode(stored)))));
+  }
+
+  /** Concurrent writes share the log's round trips. A failed one does not stop the others. */
+  private static void writeAll(List<Write> writes) throws RetryLaterException {
+    Queue<Exception> failures = new ConcurrentLinkedQueue<>();
+    try (ExecutorService threads =
+        Executors.newFixedThreadPool(WRITES_MAX, Thread.ofVirtual().factory())) {
+      for (Write write : writes) {
+        threads.execute(() -> {
+          try {
+            // While the log is unavailable, each further write would wait for its timeout.
+            if (failures.size() < WRITES_MAX) {
+              write(write);
+            }
+          } catch (RetryLaterException | RuntimeException e) {
+            failures.add(e);
+          }
+        });
       }
+    }
+    Exception first = failures.peek();
+    if (first != null) {
+      throw new RetryLaterException(failures.size() + " writes failed, such as: " + first, first);
     }
   }
 
-  private void write(Write write) throws RetryLaterException {
+  private static void write(Write write) throws RetryLaterException {
     try {
-      if (!writing.tryLock(1, TimeUnit.SECONDS)) {
-        throw new RetryLaterException(FAILURE + "an earlier write is waiting for the ingest log");
-      }
-      try {
-        write.run();
-      } finally {
-        writing.unlock();
-      }
+      write.run();
     } catch (StatusRuntimeException e) {
       throw new RetryLaterException(FAILURE + e.getStatus().getDescription(), e);
     } catch (InterruptedException e) {

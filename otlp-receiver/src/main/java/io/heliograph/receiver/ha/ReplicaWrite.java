@@ -1,0 +1,129 @@
+package io.heliograph.receiver.ha;
+
+import io.heliograph.receiver.ingest.IngestOutcome;
+import io.heliograph.receiver.ingest.RetryLaterException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One sender's part of a request. Call {@link #keeps} for each sample, then {@link #takeReleased}
+ * and {@link #hold}, and finally {@link #complete}. Used by one thread at a time.
+ */
+public final class ReplicaWrite {
+
+  private final HaCluster cluster;
+  private final SeriesOwners owners;
+  private final HaLabels.Sender sender;
+  private final String scope;
+  private final long nowMillis;
+  private final Election election;
+  private final boolean isElected;
+  private final long rank;
+  private final boolean isAnnounced;
+  private final boolean mayBeFirst;
+  private final List<ReplicaSample> kept = new ArrayList<>();
+  private final List<ReplicaSample> undecided = new ArrayList<>();
+  private final List<HeldRequest> taken = new ArrayList<>();
+  private final long[] newestMillis = new long[ScrapeTimes.BUCKETS];
+  private @Nullable HeldRequest held;
+  private boolean hasSamples;
+  private boolean hasDuplicates;
+  private boolean hasUntracked;
+
+  ReplicaWrite(
+      HaCluster cluster,
+      SeriesOwners owners,
+      HaTracker.Peers peers,
+      HaLabels.Sender sender,
+      String scope,
+      long nowMillis)
+      throws RetryLaterException {
+    this.cluster = cluster;
+    this.owners = owners;
+    this.sender = sender;
+    this.scope = scope;
+    this.nowMillis = nowMillis;
+    this.election = cluster.elect(sender.replica(), nowMillis);
+    this.isElected = election.replica().equals(sender.replica());
+    this.rank = SeriesOwner.rank(sender.replica(), election);
+    this.isAnnounced = peers != HaTracker.Peers.OLDER;
+    this.mayBeFirst = isElected || !cluster.mayHaveUnknownOwners(nowMillis);
+    if (isElected) {
+      cluster.decide(sender.replica()::equals, election, owners, nowMillis);
+    }
+  }
+
+  /** Whether a sample is stored now. Otherwise it is a duplicate, or must be held. */
+  public boolean keeps(long seriesKey, int bucket, long unixMillis, boolean isExemplar) {
+    hasSamples = true;
+    long scrapeMillis = Math.min(unixMillis, nowMillis);
+    newestMillis[bucket] = Math.max(newestMillis[bucket], scrapeMillis);
+    SeriesOwner series = owners.of(seriesKey, nowMillis);
+    if (series == null) {
+      hasUntracked = true;
+      return true;
+    }
+    // Once it has passed its predecessor, older samples are those with an exporter's timestamps.
+    boolean hasPassed = election.from().precedes(bucket, election.stored().byBucket().get(bucket));
+    if (isElected && hasPassed && !isAnnounced) {
+      return true;
+    }
+    if (isElected ? !hasPassed : !isAnnounced) {
+      cluster.assumeStored(series, bucket, election, isElected);
+    }
+    SeriesOwner.Decision decision =
+        series.offer(rank, scrapeMillis, isExemplar, mayBeFirst, nowMillis);
+    hasDuplicates |= decision == SeriesOwner.Decision.DUPLICATE;
+    if (decision == SeriesOwner.Decision.HOLD
+        || (decision == SeriesOwner.Decision.STORE && !isExemplar)) {
+      (decision == SeriesOwner.Decision.HOLD ? undecided : kept)
+          .add(new ReplicaSample(series, unixMillis, scrapeMillis, (byte) bucket, isExemplar));
+    }
+    return decision == SeriesOwner.Decision.STORE;
+  }
+
+  /** Whether samples were kept only because there was no memory for their series. */
+  public boolean hasUntracked() {
+    return hasUntracked;
+  }
+
+  /** Removes a held request whose released samples this request must store. */
+  public Optional<HeldRequest> takeReleased() {
+    Optional<HeldRequest> request = hasSamples ? cluster.take(scope, nowMillis) : Optional.empty();
+    request.ifPresent(taken::add);
+    return request;
+  }
+
+  public boolean hasUndecided() {
+    return !undecided.isEmpty();
+  }
+
+  /**
+   * @param bodyBytes this sender's share of the body
+   * @throws RetryLaterException without memory; the replica then keeps the samples in its own
+   *     write-ahead log
+   */
+  public void hold(HeldRequest.Body body, int bodyBytes) throws RetryLaterException {
+    held = new HeldRequest(sender, scope, nowMillis, undecided, body, bodyBytes);
+    cluster.hold(held);
+  }
+
+  public void complete(IngestOutcome outcome) {
+    // A held request that is too large must not fail all later ones.
+    if (outcome instanceof IngestOutcome.Rejected || outcome instanceof IngestOutcome.Limited) {
+      taken.forEach(cluster::putBack);
+      // The replica sends these samples again.
+      cluster.drop(request -> request.equals(held));
+    } else if (outcome instanceof IngestOutcome.Accepted) {
+      owners.stored(rank, kept);
+      if (isElected) {
+        cluster.observe(election, ScrapeTimes.of(newestMillis), nowMillis);
+      }
+    }
+    if (hasDuplicates) {
+      cluster.sawDuplicate(nowMillis);
+    }
+  }
+}

@@ -1,0 +1,177 @@
+package io.heliograph.receiver.ha;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.heliograph.storage.page.ByteHash;
+
+/**
+ * The replica whose samples of one series are stored, and how far they reach. {@link HaCluster}
+ * explains the rules. Times are Unix milliseconds. Thread-safe.
+ *
+ * <p>A replica is given by its <em>rank</em>: a hash of its name, with a higher bit set while it is
+ * elected. All servers thus prefer the same one of two replicas.
+ */
+final class SeriesOwner {
+
+  enum Decision {
+    STORE,
+    DUPLICATE,
+    HOLD
+  }
+
+  private static final long NOBODY = 0;
+  private static final long ELECTED = 1L << 62;
+
+  /** Prometheus's default, and the longest that is common. */
+  static final long SCRAPE_INTERVAL_MILLIS = 60_000;
+
+  /** The hash of the series' labels, without the replica label. */
+  final long key;
+
+  private long rank = NOBODY;
+
+  /** The times of the previous owner's newest sample, and of the newest of all. */
+  private long fromMillis;
+
+  private long newestMillis;
+
+  /** The sender of the newest sample, and the distance to the sample before it. */
+  private long newestRank;
+
+  private long intervalMillis = SCRAPE_INTERVAL_MILLIS;
+
+  /** The arrival of the owner's latest sample, even if its request was rejected. */
+  private long seenMillis;
+
+  /** The last call of {@link #claim}. */
+  private long claimedRank;
+
+  private long claimedMillis;
+
+  SeriesOwner(long key, long nowMillis) {
+    this.key = key;
+    this.seenMillis = nowMillis;
+  }
+
+  static long rank(String replica, Election election) {
+    byte[] name = replica.getBytes(UTF_8);
+    long hash = ByteHash.hash(name, 0, name.length, 0) >>> 2 | 1;
+    return election.replica().equals(replica) ? hash | ELECTED : hash;
+  }
+
+  private static boolean isSameReplica(long one, long other) {
+    return (one | ELECTED) == (other | ELECTED);
+  }
+
+  /** An elected replica also replaces an owner that was elected before it. */
+  private boolean yieldsTo(long sender) {
+    return sender >= ELECTED || sender > rank;
+  }
+
+  private void own(long sender, long nowMillis) {
+    fromMillis = isSameReplica(sender, rank) ? fromMillis : newestMillis;
+    rank = sender;
+    seenMillis = nowMillis;
+  }
+
+  /**
+   * Decides on a sample as it arrives. An exemplar follows the samples, and changes no owner.
+   *
+   * @param mayBeFirst whether the sender gets a series without an owner at once
+   */
+  synchronized Decision offer(
+      long sender, long unixMillis, boolean isExemplar, boolean mayBeFirst, long nowMillis) {
+    if (seenMillis > nowMillis + Election.CLOCK_OFFSET_MILLIS_MAX) {
+      rank = NOBODY;
+      newestRank = NOBODY;
+      newestMillis = 0;
+      seenMillis = nowMillis;
+    }
+    if (!isSameReplica(sender, rank)) {
+      if (covers(unixMillis)) {
+        return Decision.DUPLICATE;
+      }
+      if (rank == NOBODY ? !mayBeFirst : !yieldsTo(sender)) {
+        return Decision.HOLD;
+      }
+    }
+    if (!isExemplar) {
+      own(sender, nowMillis);
+    }
+    return Decision.STORE;
+  }
+
+  /**
+   * Gives the series to the sender of a held sample if the owner has stopped sending it. The sender
+   * is elected, or the sample has waited for so long that the owner's earlier ones are overdue.
+   *
+   * @param election an elected owner keeps the series while all its samples lag or are rejected
+   */
+  synchronized void claim(
+      long sender, long unixMillis, Election election, long timeoutMillis, long nowMillis) {
+    // An owner that has sent only one sample has not shown the interval, but this sender may.
+    if (sender == claimedRank && unixMillis > claimedMillis) {
+      intervalMillis = Math.min(intervalMillis, unixMillis - claimedMillis);
+    }
+    claimedRank = sender;
+    claimedMillis = unixMillis;
+    boolean isLagging = rank >= ELECTED && election.stored().newestMillis() < unixMillis;
+    boolean isAbandoned =
+        isAfterNextScrape(unixMillis) && !isLagging && isIdle(timeoutMillis, nowMillis);
+    if (!covers(unixMillis) && (sender >= ELECTED || rank == NOBODY || isAbandoned)) {
+      own(sender, nowMillis);
+    }
+  }
+
+  /** Whether the scrape after the newest stored sample was due before a time. */
+  synchronized boolean isAfterNextScrape(long unixMillis) {
+    return unixMillis >= newestMillis + intervalMillis;
+  }
+
+  /** Whether a sample is its owner's, and later than those of the previous owner. */
+  synchronized boolean isContinuedBy(long sender, long unixMillis) {
+    return isSameReplica(sender, rank) && ScrapeTimes.follows(unixMillis, fromMillis);
+  }
+
+  /** Whether the stored samples reach a time. */
+  synchronized boolean covers(long unixMillis) {
+    return !ScrapeTimes.follows(unixMillis, newestMillis);
+  }
+
+  synchronized void stored(long sender, long unixMillis) {
+    if (unixMillis > newestMillis) {
+      // The distance between two replicas' samples is only a lower bound of the interval.
+      long distance = newestRank == NOBODY ? intervalMillis : unixMillis - newestMillis;
+      intervalMillis =
+          isSameReplica(sender, newestRank) ? distance : Math.max(intervalMillis, distance);
+      newestMillis = unixMillis;
+      newestRank = sender;
+    }
+  }
+
+  /** Assumes that an unknown replica's samples are stored up to a time. */
+  synchronized void assumeStored(long unixMillis) {
+    rank = NOBODY;
+    stored(NOBODY, unixMillis);
+  }
+
+  /** Records that another server has stored a sample. */
+  synchronized void announced(long sender, long unixMillis, long timeoutMillis, long nowMillis) {
+    if (isSameReplica(sender, rank) || yieldsTo(sender) || isIdle(timeoutMillis, nowMillis)) {
+      own(sender, nowMillis);
+    }
+    stored(sender, unixMillis);
+  }
+
+  synchronized boolean isOwnedByElected() {
+    return rank >= ELECTED;
+  }
+
+  synchronized boolean isOwned() {
+    return rank != NOBODY;
+  }
+
+  synchronized boolean isIdle(long millis, long nowMillis) {
+    return Math.abs(nowMillis - seenMillis) >= millis;
+  }
+}
