@@ -124,7 +124,7 @@ final class LeasedResults implements ResultWriter {
               time,
               time,
               stored -> {
-                if (stored.floats().size() > 0) {
+                if (stored.floats().size() + stored.histograms().size() > 0) {
                   isFound.set(true);
                 }
               });
