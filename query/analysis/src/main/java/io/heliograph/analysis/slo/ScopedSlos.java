@@ -7,6 +7,7 @@ import io.heliograph.query.call.CallScope;
 import io.heliograph.query.call.CallShards;
 import io.heliograph.query.call.HiddenServices;
 import io.heliograph.query.team.Teams;
+import io.heliograph.storage.ServiceId;
 import io.heliograph.storage.ServiceScope;
 import io.heliograph.storage.TenantScope;
 import java.util.Optional;
@@ -26,10 +27,14 @@ final class ScopedSlos {
             : scope.teams().contains(slo.getTeam()));
   }
 
-  /** Why an SLO would never count a request. A plain name may yet appear in a team's namespace. */
+  /**
+   * Why an SLO would never count a request. A plain name may yet appear in a team's namespace, and
+   * {@code shop/api} may be the whole name of a service, which the pattern {@code shop*} matches.
+   */
   static Optional<String> problem(Slo slo, ServiceScope scope) {
     return slo.hasRequests()
             && !scope.selectsNamespaces()
+            && !scope.contains(new ServiceId("", slo.getService()))
             && HiddenServices.hides(scope, slo.getService())
         ? Optional.of(
             "service: %s is outside the scope of the team %s, so the SLO counts nothing; give it to the team of the service"

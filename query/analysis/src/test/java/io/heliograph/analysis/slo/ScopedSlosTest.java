@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.heliograph.api.v1.FiredRule;
 import io.heliograph.api.v1.Slo;
 import io.heliograph.api.v1.SloRatio;
+import io.heliograph.api.v1.SloRequests;
 import io.heliograph.storage.ServiceScope;
 import java.util.List;
 import java.util.stream.Stream;
@@ -19,6 +20,14 @@ class ScopedSlosTest {
     Slo ratio = CART.toBuilder().setRatio(SloRatio.getDefaultInstance()).build();
     assertThat(ScopedSlos.isVisible(ratio, shop)).isFalse();
     assertThat(ScopedSlos.isVisible(ratio.toBuilder().setTeam("shop").build(), shop)).isTrue();
+  }
+
+  @Test
+  void slo_on_a_service_with_a_slash_in_its_name_belongs_to_the_team_of_that_name() {
+    ServiceScope shop = ServiceScope.of(List.of("shop"), List.of("shop*"));
+    Slo.Builder slo = Slo.newBuilder().setRequests(SloRequests.getDefaultInstance());
+    assertThat(ScopedSlos.problem(slo.setService("shop/api").build(), shop)).isEmpty();
+    assertThat(ScopedSlos.problem(slo.setService("risk/api").build(), shop)).isPresent();
   }
 
   @Test
