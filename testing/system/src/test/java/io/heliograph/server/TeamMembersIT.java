@@ -148,9 +148,9 @@ class TeamMembersIT {
   @Test
   void changes_of_a_team_keep_the_rest_and_name_who_loses_access() {
     String set = "teams set desk ";
-    assertThat(
-            run(gated.admin, set + "--services=a,pay-* --pods=desk/* --group=traders=editor").err())
-        .isEmpty();
+    String first = "--services=a,pay-* --pods=desk/web-* --hosts=db-1 --group=traders=editor";
+    assertThat(run(gated.admin, set + first).err()).isEmpty();
+    assertThat(run(gated.admin, set + "--pods=desk/* --hosts=db-*").succeeds().err()).isEmpty();
 
     Invocation added =
         run(

@@ -1,18 +1,18 @@
 package io.heliograph.query.team;
 
-import static java.util.function.Predicate.not;
-
 import com.google.common.collect.Streams;
 import io.heliograph.api.v1.Team;
 import io.heliograph.documentstore.DocumentKey;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.query.call.CallShards;
 import io.heliograph.query.call.HiddenServices;
+import io.heliograph.storage.ServiceId;
 import io.heliograph.storage.ServiceScope;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Warns the administrator who saves or deletes a team about lost access. Thread-safe. */
 public record TeamChanges(DocumentStore store) {
@@ -50,13 +50,19 @@ public record TeamChanges(DocumentStore store) {
     List<String> lost =
         Streams.concat(
                 before.getServicesList().stream().filter(one -> HiddenServices.hides(kept, one)),
-                before.getPodsList().stream().filter(not(after.getPodsList()::contains)),
-                before.getHostsList().stream().filter(not(after.getHostsList()::contains)))
+                uncovered(before.getPodsList(), after.getPodsList()),
+                uncovered(before.getHostsList(), after.getHostsList()))
             .toList();
     if (!lost.isEmpty()) {
       warn.accept(
           "the members, tokens, rules and SLOs of the team %s lose access to %s"
               .formatted(name, String.join(", ", lost)));
     }
+  }
+
+  /** The old patterns of pods or hosts that no new pattern matches. */
+  private static Stream<String> uncovered(List<String> before, List<String> after) {
+    ServiceScope kept = ServiceScope.of(List.of(), after);
+    return before.stream().filter(pattern -> !kept.contains(new ServiceId("", pattern)));
   }
 }
