@@ -15,6 +15,7 @@ import io.heliograph.wire.validation.ItemValidator;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Applies rules to one request, in one pass over its bytes. Confined to one thread. */
 final class RequestRedactor {
@@ -30,6 +31,7 @@ final class RequestRedactor {
   private static final byte[] KUBERNETES_PREFIX = "kube_".getBytes(US_ASCII);
   private static final int TRACE_ID_BYTES = 16;
   private static final int SPAN_ID_BYTES = 8;
+  private static final int BODY_ENTRY_DEPTH = 2;
 
   private final byte[] bytes;
   private final int length;
@@ -42,7 +44,12 @@ final class RequestRedactor {
   private final WireWriter value = new WireWriter(64);
   private final List<WireCursor> cursors = new ArrayList<>();
   private final TextRedactor textRedactor;
+  private final JournalRedactor journal;
   private int level;
+  private boolean isInBody;
+
+  /** The AnyValue that replaces the value of the current entry, if that is a journald message. */
+  private byte @Nullable [] journalValue;
 
   /** In kube-state-metrics the label {@code secret} names an object; a mask would merge series. */
   private boolean isInKubernetesMetric;
@@ -59,6 +66,7 @@ final class RequestRedactor {
     this.edited = new EditedRequest(original);
     this.matches = new WordMatches(rules);
     this.textRedactor = new TextRedactor(bytes, rules, matches, hash, edited, counts);
+    this.journal = new JournalRedactor(original, rules, matches, hash, counts);
   }
 
   /** As {@link EditedRequest#finish}. */
@@ -118,6 +126,10 @@ final class RequestRedactor {
         return;
       }
     }
+    if (depth == 0) {
+      // A log body is the only AnyValue that is not inside an attribute.
+      isInBody = shape.kind() == Kind.ANY_VALUE;
+    }
     int lengthIndex = afterVarint(start);
     int lengthPosition = edited.positionOf(lengthIndex);
     int changes = edited.changes();
@@ -125,6 +137,14 @@ final class RequestRedactor {
       removeUnknown(from, to);
     } else if (shape.kind() == Kind.ANY_VALUE && parentRule != RuleSet.NONE) {
       replaceValue(from, to, parentRule);
+    } else if (shape.kind() == Kind.ANY_VALUE && journalValue != null) {
+      edited.replace(from, to, journalValue);
+      // Protobuf merges the occurrences of a value, so the text includes the later ones.
+      journalValue = NOTHING;
+    } else if (isInBody && shape.kind() == Kind.KEY_VALUE && ownDepth == BODY_ENTRY_DEPTH) {
+      journalValue = keyRule == RuleSet.NONE ? journal.redactedValue(from, to) : null;
+      content(shape, from, to, ownDepth, keyRule);
+      journalValue = null;
     } else {
       content(shape, from, to, ownDepth, keyRule);
     }
