@@ -16,6 +16,7 @@ import io.heliograph.promql.syntax.Parser;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.series.Metrics;
 import io.heliograph.query.series.OneStore;
+import io.heliograph.storage.ServiceScope;
 import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
@@ -163,6 +164,22 @@ class SeriesThinnerTest {
 
     assertThat(thinned.budget().thinned()).hasSize(warns ? 1 : 0);
     assertThat(other.budget().thinned()).isEmpty();
+  }
+
+  @Test
+  void selectorOfATeamsSlo_overAThinnedDay_warnsOnlyOutsideThatTeam() {
+    String selector = "{__name__=\"load\"}";
+    ServiceScope team = ServiceScope.of(List.of("shop"), List.of("a"));
+    fill();
+    thin(new SeriesRules(rules(SeriesThinner.restrict(selector, team)), List.of(), true, false));
+    Call own = new Call(new TenantScope(TENANT, team), call().budget());
+    Call all = call();
+
+    assertThat(select(selector, OLD_DAY, own))
+        .isNotEmpty()
+        .containsExactlyInAnyOrderElementsOf(select(selector, OLD_DAY, all));
+    assertThat(own.budget().thinned()).isEmpty();
+    assertThat(all.budget().thinned()).hasSize(1);
   }
 
   @ParameterizedTest
