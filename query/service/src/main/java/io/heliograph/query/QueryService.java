@@ -188,7 +188,8 @@ public final class QueryService implements AutoCloseable {
                 server.alerts(),
                 Streams.concat(
                         shard.features.stream().map(it -> it.documents().apply(context)),
-                        Stream.<DocumentCheck>of(new TeamChanges(stores.documents())::warn))
+                        Stream.<DocumentCheck>of(
+                            new TeamChanges(stores.documents(), server.status())::warn))
                     .toList()),
             new NoteApi(stores.documents(), server.documents(), calls, clock),
             new SecretApi(stores.documents(), server.documents(), server.secrets(), calls),

@@ -257,6 +257,12 @@ final class StatusReport implements ServerStatus, Readiness {
   }
 
   @Override
+  public boolean hasOlderServer() {
+    // The releases after 080d914 are those that announce samples.
+    return mode.sharedLog().stream().anyMatch(log -> !log.membership().doOthersAnnounceSamples());
+  }
+
+  @Override
   public boolean hasObjectStore() {
     return archive.isPresent();
   }

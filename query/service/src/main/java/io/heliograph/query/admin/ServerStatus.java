@@ -22,6 +22,11 @@ public interface ServerStatus {
     return List.of();
   }
 
+  /** Whether a running server of this server's shard has release 080d914 or an earlier one. */
+  default boolean hasOlderServer() {
+    return false;
+  }
+
   default boolean hasObjectStore() {
     return false;
   }

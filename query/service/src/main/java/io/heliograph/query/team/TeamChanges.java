@@ -4,6 +4,7 @@ import com.google.common.collect.Streams;
 import io.heliograph.api.v1.Team;
 import io.heliograph.documentstore.DocumentKey;
 import io.heliograph.documentstore.DocumentStore;
+import io.heliograph.query.admin.ServerStatus;
 import io.heliograph.query.call.CallShards;
 import io.heliograph.query.call.HiddenServices;
 import io.heliograph.storage.ServiceId;
@@ -15,19 +16,37 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Warns the administrator who saves or deletes a team about lost access. Thread-safe. */
-public record TeamChanges(DocumentStore store) {
+public record TeamChanges(DocumentStore store, ServerStatus status) {
   private static final List<String> ROLES_ASCENDING =
       List.of("", "viewer", "editor", "administrator");
 
   /** Adds the warnings to the response of the current RPC. The JSON is empty for a deletion. */
   public void warn(String tenant, DocumentKey key, Optional<String> json) {
-    if (!key.isTeam()) {
-      return;
+    if (key.isTeam()) {
+      warn(tenant, key, json, CallShards.current()::warn);
     }
-    Consumer<String> warn = CallShards.current()::warn;
+  }
+
+  void warn(String tenant, DocumentKey key, Optional<String> json, Consumer<String> warn) {
     String name = key.name();
     Team after = json.map(text -> Teams.parse(name, text)).orElse(Team.getDefaultInstance());
-    new Teams(store).find(tenant, name).ifPresent(before -> losses(name, before, after, warn));
+    Optional<Team> before = new Teams(store).find(tenant, name);
+    before.ifPresent(team -> losses(name, team, after, warn));
+    List<String> plain =
+        after.getServicesList().stream()
+            .filter(one -> one.contains("/") && !after.getNamespacedList().contains(one))
+            .toList();
+    if (before.isEmpty() && !plain.isEmpty()) {
+      warn.accept(
+          "the previous version of the team %s is unreadable, so these patterns match only service.name: %s; to select by namespace, remove them, save the team, and add them again"
+              .formatted(name, String.join(", ", plain)));
+    }
+    if (after.getNamespacedCount() + after.getPodsCount() + after.getHostsCount() > 0
+        && status.hasOlderServer()) {
+      warn.accept(
+          "a server of an older release cannot read pods, hosts or namespace patterns, so the team %s grants no access there; upgrade all servers, or remove these entries"
+              .formatted(name));
+    }
     if (after.containsGroups("*")) {
       warn.accept(
           "the group * matches no user in a team; name the groups, or give everybody a role in auth.oidc.roles");

@@ -161,13 +161,16 @@ public final class Teams {
   /**
    * Returns the JSON to store for a team. Releases compared {@code shop/*} only with {@code
    * service.name}, and saving such a team again must not give it the whole namespace {@code shop}.
-   * So only the patterns that a change adds become {@code namespaced}.
+   * So only the patterns that a change adds become {@code namespaced}. If the previous version is
+   * unreadable, any pattern may be an old one, so none counts as added.
    *
    * @throws IllegalArgumentException that names the invalid field
    */
   String withNamespaced(String tenant, String name, String json) {
     Team team = parse(name, json);
-    Team before = find(tenant, name).orElse(Team.getDefaultInstance());
+    Team before =
+        find(tenant, name)
+            .orElseGet(() -> isSaved(tenant, name) ? team : Team.getDefaultInstance());
     List<String> namespaced =
         team.getServicesList().stream()
             .filter(one -> one.contains("/"))

@@ -3,15 +3,20 @@ package io.heliograph.query.team;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.heliograph.api.v1.GetStatusResponse;
 import io.heliograph.documentstore.DocumentChange;
 import io.heliograph.documentstore.DocumentKey;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.documentstore.DocumentVersion;
+import io.heliograph.query.admin.ServerStatus;
 import io.heliograph.storage.LogPosition;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -52,6 +57,54 @@ class TeamsTest {
 
       assertThatThrownBy(() -> teams.scope(TENANT, "shop")).hasMessageContaining("unreadable");
     }
+  }
+
+  @Test
+  void saving_an_unreadable_team_does_not_give_it_a_namespace() {
+    String json = "{\"services\": [\"shop/*\"]}";
+    try (DocumentStore store = open()) {
+      Teams teams = new Teams(store);
+      assertThat(teams.withNamespaced(TENANT, "shop", json)).contains("namespaced");
+      assertThat(warnings(store, json, false)).isEmpty();
+
+      put(store, SHOP, "{\"services\": [\"shop/*\"], \"unknown\": 1}");
+
+      assertThat(teams.withNamespaced(TENANT, "shop", json)).isEqualTo(json);
+      assertThat(warnings(store, json, false)).singleElement().asString().contains("shop/*");
+      String explicit = "{\"services\": [\"shop/*\"], \"namespaced\": [\"shop/*\"]}";
+      assertThat(teams.withNamespaced(TENANT, "shop", explicit)).isEqualTo(explicit);
+    }
+  }
+
+  @Test
+  void saving_a_team_that_an_older_server_cannot_read_warns() {
+    try (DocumentStore store = open()) {
+      assertThat(warnings(store, ALL, true)).isEmpty();
+      for (String field : List.of("services", "pods", "hosts")) {
+        String json = "{\"%s\": [\"shop/*\"]}".formatted(field);
+        assertThat(warnings(store, json, true)).singleElement().asString().contains("older");
+        assertThat(warnings(store, json, false)).isEmpty();
+      }
+    }
+  }
+
+  private static List<String> warnings(DocumentStore store, String json, boolean hasOlderServer) {
+    ServerStatus status =
+        new ServerStatus() {
+          @Override
+          public GetStatusResponse of(String tenant) {
+            return GetStatusResponse.getDefaultInstance();
+          }
+
+          @Override
+          public boolean hasOlderServer() {
+            return hasOlderServer;
+          }
+        };
+    List<String> warnings = new ArrayList<>();
+    String stored = new Teams(store).withNamespaced(TENANT, "shop", json);
+    new TeamChanges(store, status).warn(TENANT, SHOP, Optional.of(stored), warnings::add);
+    return warnings;
   }
 
   @Test
