@@ -13,7 +13,6 @@ import { useServiceAccess } from "../app/useOwner";
 import { Accuracy, SERVICE_PERCENTILE_ERROR } from "../controls/Accuracy";
 import { Button } from "../controls/Button";
 import { ChartMenu } from "../dashboards/ChartMenu";
-import { HiddenService } from "../services/HiddenService";
 import { operationId, useHealth } from "../services/useHealth";
 import controls from "../controls/controls.module.css";
 import { plainText } from "../controls/plainText";
@@ -44,6 +43,9 @@ import css from "../services/services.module.css";
 
 const ExplainPanel = lazy(() => import("../explain/ExplainPanel"));
 const DeployPage = lazy(() => import("../deploys/DeployPage"));
+const HiddenService = lazy(async () => ({
+  default: (await import("../services/HiddenService")).HiddenService,
+}));
 const ServiceAlerts = lazy(() => import("./ServiceAlerts"));
 const RuntimePanels = lazy(() => import("../dashboards/ready/RuntimePanels"));
 
@@ -58,13 +60,16 @@ const KEYS = [
 export function ServicePage() {
   const { service } = useParams({ from: "/services/$service" });
   const { version } = useSearch({ from: "/services/$service" });
-  return useServiceAccess().isHidden(service) ? (
-    <HiddenService service={service} />
-  ) : version === undefined ? (
-    <Overview />
-  ) : (
+  const isHidden = useServiceAccess().isHidden(service);
+  return (
     <Suspense>
-      <DeployPage />
+      {isHidden ? (
+        <HiddenService service={service} />
+      ) : version === undefined ? (
+        <Overview />
+      ) : (
+        <DeployPage />
+      )}
     </Suspense>
   );
 }
