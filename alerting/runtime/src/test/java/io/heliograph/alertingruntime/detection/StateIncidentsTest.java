@@ -4,6 +4,7 @@ import static io.heliograph.alertingruntime.detection.DetectionFixture.TENANT;
 import static io.heliograph.alertingruntime.detection.TwoServices.START;
 import static io.heliograph.api.v1.SubjectState.State.STATE_FAILING;
 import static io.heliograph.api.v1.SubjectState.State.STATE_SILENT;
+import static io.heliograph.api.v1.SubjectState.State.STATE_SLOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.alertingruntime.detection.incident.IncidentTitle;
@@ -171,6 +172,43 @@ class StateIncidentsTest {
 
     check(10);
     check(6, state("sync", STATE_FAILING));
+    assertThat(openIncidents()).hasSize(1);
+  }
+
+  private void labelAsNoise(String id) throws InterruptedException {
+    server.receive(new SpanSeries(), now / SECOND);
+    IncidentLabel label =
+        IncidentLabel.newBuilder().setVerdict(IncidentLabel.Verdict.VERDICT_NOISE).build();
+    assertThat(server.queries.label(TENANT, id, label)).isPresent();
+  }
+
+  @Test
+  void labelOfAClosedIncident_leavesALaterFaultOpen() throws Exception {
+    check(6, state("sync", STATE_FAILING));
+    String earlier = openIncidents().getFirst().getId();
+    check(10);
+    SubjectState.Builder later = state("sync", STATE_FAILING);
+    check(6, later);
+
+    labelAsNoise(earlier);
+    check(10, later);
+
+    assertThat(openIncidents()).hasSize(1);
+  }
+
+  @Test
+  void labelOfASlowdown_doesNotCoverErrors() throws Exception {
+    SubjectState.Builder slow = state("sync", STATE_SLOW);
+    check(6, slow);
+    labelAsNoise(openIncidents().getFirst().getId());
+    check(10, slow);
+    // An hourly job is failing only two hours after its first error.
+    SubjectState.Builder failing = state("sync", STATE_FAILING);
+    check(120, slow);
+    assertThat(openIncidents()).isEmpty();
+
+    check(1, failing);
+
     assertThat(openIncidents()).hasSize(1);
   }
 

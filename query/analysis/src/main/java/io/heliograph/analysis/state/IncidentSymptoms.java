@@ -90,7 +90,7 @@ final class IncidentSymptoms {
       return;
     }
     Incident alone = Incident.newBuilder().setId(incident.getId()).addFindings(finding).build();
-    Symptom symptom = symptom(state(finding), alone, start, end);
+    Symptom symptom = symptom(IncidentStates.stateOf(finding), alone, start, end);
     Optional<String> named = IncidentStates.environment(incident);
     Function<String, Reported> of =
         service ->
@@ -138,21 +138,6 @@ final class IncidentSymptoms {
   private Symptom symptom(State state, Incident incident, long start, long end) {
     return new Symptom(
         state, titles.apply(incident), start, end > time ? Symptom.ONGOING : end, incident.getId());
-  }
-
-  private static State state(IncidentFinding finding) {
-    return switch (finding.getSignal()) {
-      case DETECTED_SIGNAL_TRAFFIC -> State.STATE_SILENT;
-      case DETECTED_SIGNAL_ERRORS, DETECTED_SIGNAL_CALL_ERRORS, DETECTED_SIGNAL_INSTANCE_ERRORS ->
-          State.STATE_FAILING;
-      case DETECTED_SIGNAL_DURATION,
-          DETECTED_SIGNAL_TAIL_LATENCY,
-          DETECTED_SIGNAL_CALL_DURATION,
-          DETECTED_SIGNAL_NETWORK_TIME,
-          DETECTED_SIGNAL_INSTANCE_DURATION ->
-          State.STATE_SLOW;
-      default -> State.STATE_ALERTING;
-    };
   }
 
   /**

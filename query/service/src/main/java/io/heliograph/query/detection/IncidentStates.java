@@ -2,6 +2,7 @@ package io.heliograph.query.detection;
 
 import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.IncidentFinding;
+import io.heliograph.api.v1.SubjectState.State;
 import io.heliograph.query.call.Budgets;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.CallShards;
@@ -79,6 +80,22 @@ public final class IncidentStates {
       return finding.getEndUnixNano();
     }
     return finding.getWithinBaseline() ? incident.getUpdatedUnixNano() : end(incident);
+  }
+
+  /** The state that a finding gives its service. */
+  public static State stateOf(IncidentFinding finding) {
+    return switch (finding.getSignal()) {
+      case DETECTED_SIGNAL_TRAFFIC -> State.STATE_SILENT;
+      case DETECTED_SIGNAL_ERRORS, DETECTED_SIGNAL_CALL_ERRORS, DETECTED_SIGNAL_INSTANCE_ERRORS ->
+          State.STATE_FAILING;
+      case DETECTED_SIGNAL_DURATION,
+          DETECTED_SIGNAL_TAIL_LATENCY,
+          DETECTED_SIGNAL_CALL_DURATION,
+          DETECTED_SIGNAL_NETWORK_TIME,
+          DETECTED_SIGNAL_INSTANCE_DURATION ->
+          State.STATE_SLOW;
+      default -> State.STATE_ALERTING;
+    };
   }
 
   /** The services of an incident, starting with its origin. */

@@ -159,16 +159,22 @@ public final class StateIncidents {
     return incident.getClosedUnixNano() == 0 && (isSilenceOfAll || isAbout(incident, state));
   }
 
-  /** A label lasts as long as the state that the user saw. */
+  /** A label lasts as long as the state that the user saw, and covers no other state. */
   private static boolean accepts(Incident incident, SubjectState state) {
     Verdict verdict = incident.getLabel().getVerdict();
     return (verdict == Verdict.VERDICT_EXPECTED || verdict == Verdict.VERDICT_NOISE)
         && state.getSinceUnixNano() <= acceptedUntil(incident)
-        && isAbout(incident, state);
+        && isAbout(incident, state)
+        && incident.getFindingsList().stream()
+            .filter(one -> one.getService().equals(state.getNode().getName()))
+            .anyMatch(one -> IncidentStates.stateOf(one) == state.getState());
   }
 
+  /** Labelling last week's incident today says nothing about a fault that began yesterday. */
   private static long acceptedUntil(Incident incident) {
-    return Math.max(incident.getLabel().getTimeUnixNano(), incident.getUpdatedUnixNano());
+    return incident.getClosedUnixNano() == 0
+        ? Math.max(incident.getLabel().getTimeUnixNano(), incident.getUpdatedUnixNano())
+        : Math.max(incident.getClosedUnixNano(), incident.getUpdatedUnixNano());
   }
 
   /** A state looks back only for hours, so its start would pass the time of the label. */
