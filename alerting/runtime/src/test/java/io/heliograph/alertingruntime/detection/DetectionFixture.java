@@ -170,11 +170,11 @@ final class DetectionFixture implements IncidentNotifier, SpanMetricSteps, AutoC
                 toUnixSeconds * NANOS));
   }
 
-  /** Stores a user's correction of an operation of the service {@code shop}. */
-  void correct(String operation, String treatment) throws InterruptedException {
+  /** Stores a user's correction of an operation. */
+  void correct(String service, String operation, String treatment) throws InterruptedException {
     StateCorrections.Builder all = StateCorrections.newBuilder();
     all.addCorrectionsBuilder()
-        .setService("shop")
+        .setService(service)
         .setOperation(operation)
         .setTreatment(StateCorrection.Treatment.valueOf("TREATMENT_" + treatment));
     var _ =

@@ -17,6 +17,7 @@ import io.heliograph.api.v1.IncidentLabel;
 import io.heliograph.api.v1.SubjectState;
 import io.heliograph.detection.Operation;
 import io.heliograph.detection.Step;
+import io.heliograph.storage.ServiceId;
 import io.heliograph.storage.ServiceScope;
 import java.nio.file.Path;
 import java.util.List;
@@ -249,9 +250,16 @@ class StateIncidentsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"GET /healthz, WORK, 1", "GET /cart, IGNORED, 0"})
-  void correction_overridesTheName(String name, String treatment, int incidents) throws Exception {
-    server.correct(name, treatment);
+  @CsvSource({
+    "shop, GET /healthz, WORK, 1",
+    "shop, GET /cart, IGNORED, 0",
+    "/shop, GET /cart, IGNORED, 0",
+    "other/shop, GET /cart, IGNORED, 1"
+  })
+  void correction_overridesTheName(String service, String name, String treatment, int incidents)
+      throws Exception {
+    server.traces.addService(TENANT, new ServiceId("", "shop"));
+    server.correct(service, name, treatment);
 
     receiveFault(name, "SERVER", true, "GET /other", "SERVER");
 

@@ -10,6 +10,8 @@ import io.heliograph.query.document.DocumentChanges;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.query.spans.Traces;
 import io.heliograph.query.trace.red.RedMessages;
+import io.heliograph.storage.ServiceNames;
+import io.heliograph.storage.TenantScope;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -68,7 +70,12 @@ public final class WorkStates {
    * @param unixNanos a time up to which the spans are indexed
    */
   public Abnormal abnormal(Call call, long unixNanos) {
-    Reading reading = read(call, Optional.empty(), Math.max(Timeline.TIME_MIN, unixNanos));
+    // Corrections select services by name, and only the scope of an API call knows the names.
+    ServiceNames names = traces.serviceNames(call);
+    TenantScope scope =
+        new TenantScope(call.tenant(), call.scope().services().knowing(() -> names));
+    Call named = new Call(scope, call.budget(), call.mayUseCache(), call.shards());
+    Reading reading = read(named, Optional.empty(), Math.max(Timeline.TIME_MIN, unixNanos));
     List<SubjectState> states = reading.services(Optional.empty());
     int active = (int) states.stream().filter(one -> one.getState() != State.STATE_IDLE).count();
     states.removeIf(one -> one.getStateValue() > State.STATE_SLOW_VALUE);

@@ -26,6 +26,10 @@ import io.heliograph.ingestlog.Signal;
 import io.heliograph.query.QueryFixture;
 import io.heliograph.query.ShardedFixture;
 import io.heliograph.query.Telemetry;
+import io.heliograph.query.call.Call;
+import io.heliograph.storage.TenantScope;
+import io.heliograph.storage.budget.MemoryBudget;
+import io.heliograph.storage.budget.SearchBudget;
 import io.opentelemetry.proto.metrics.v1.Metric;
 import io.opentelemetry.proto.metrics.v1.MetricsData;
 import io.opentelemetry.proto.trace.v1.ScopeSpans;
@@ -175,6 +179,32 @@ class StateApiTest {
     assertThat(states(at(0))).contains("ledger FAILING []");
     assertThatThrownBy(() -> correct(serve.setEnvironment("staging")))
         .hasMessageContaining("INVALID_ARGUMENT");
+  }
+
+  /** Reads the states as the leader does for its notifications. */
+  private WorkStates.Abnormal abnormal() {
+    SearchBudget.Limits limits =
+        new SearchBudget.Limits(QueryFixture.TIMEOUT, Long.MAX_VALUE, 1 << 26);
+    try (SearchBudget budget =
+        new SearchBudget(limits, new MemoryBudget(limits.memoryBytes()), System::nanoTime)) {
+      return new WorkStates(
+              front.shards(), front.documents(), front::change, front.server.detection)
+          .abnormal(new Call(TenantScope.all(QueryFixture.TENANT), budget), minute(10));
+    }
+  }
+
+  private List<String> abnormalServices() {
+    return abnormal().states().stream().map(one -> one.getNode().getName()).toList();
+  }
+
+  @Test
+  void correction_by_a_qualified_name_also_applies_to_notifications() {
+    assertThat(abnormalServices()).containsExactlyInAnyOrder("feed", "ledger");
+
+    correct(StateCorrection.newBuilder().setService("/feed"));
+
+    assertThat(states(at(0))).contains("feed IDLE []");
+    assertThat(abnormalServices()).containsExactly("ledger");
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.heliograph.detection.Incident;
 import io.heliograph.detection.Operation;
 import io.heliograph.detection.ServiceAlert;
 import io.heliograph.detection.detector.Detector;
+import io.heliograph.storage.ServiceNames;
 import io.heliograph.wire.trace.SpanWork;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +17,8 @@ import java.util.Optional;
  * housekeeping, and of operations that users ignore. The detector scores these too, so that a
  * user's correction changes no score. Confined to the detector's thread.
  */
-public record WorkFindings(List<StateCorrection> corrections, Detector detector) {
+public record WorkFindings(
+    List<StateCorrection> corrections, ServiceNames names, Detector detector) {
 
   /** Classifies an operation by its name. Span metrics do not say which spans are roots. */
   private static SpanWork workOf(Operation operation) {
@@ -43,7 +45,7 @@ public record WorkFindings(List<StateCorrection> corrections, Detector detector)
         .filter(one ->
             operation.role() == Operation.Role.SPANS
                 && one.getTreatment() != StateCorrection.Treatment.TREATMENT_UNSPECIFIED
-                && one.getService().equals(operation.service())
+                && names.selects(one.getService(), operation.service())
                 && one.getOperation().equals(operation.name()))
         .findAny()
         .map(one -> one.getTreatment() == StateCorrection.Treatment.TREATMENT_WORK)

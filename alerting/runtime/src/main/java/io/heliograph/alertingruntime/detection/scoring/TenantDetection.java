@@ -282,7 +282,7 @@ public final class TenantDetection {
   }
 
   private WorkFindings work() {
-    return new WorkFindings(corrections.all(tenant), detectors.active());
+    return new WorkFindings(corrections.all(tenant), steps.names(), detectors.active());
   }
 
   /** Adds the steps in which nothing was received, from the tenant's first step on. */

@@ -75,6 +75,11 @@ public final class StoredSteps {
     modelled = kept;
   }
 
+  /** The names that {@link #name} has set last. */
+  public ServiceNames names() {
+    return names;
+  }
+
   /** Matches a plain name in a field, if a service's name can stand for it. */
   public static Filter mayBe(Field field, String service) {
     Stream<String> plain = ServiceId.ofQualified(service).stream().map(ServiceId::name);
