@@ -13,6 +13,7 @@ import io.heliograph.alertingruntime.detection.incident.StateIncidents;
 import io.heliograph.analysis.state.WorkStates;
 import io.heliograph.api.v1.GetIncidentResponse;
 import io.heliograph.api.v1.Incident;
+import io.heliograph.api.v1.IncidentFinding;
 import io.heliograph.api.v1.IncidentLabel;
 import io.heliograph.api.v1.SubjectState;
 import io.heliograph.detection.Operation;
@@ -173,6 +174,27 @@ class StateIncidentsTest {
 
     check(10);
     check(6, state("sync", STATE_FAILING));
+    assertThat(openIncidents()).hasSize(1);
+  }
+
+  @Test
+  void runThatWasDueInASilenceOfAll_notifiesOnlyIfTheNextIsMissingToo() throws Exception {
+    GetIncidentResponse.Builder outage = GetIncidentResponse.newBuilder();
+    outage
+        .getIncidentBuilder()
+        .setId("outage")
+        .setStartUnixNano(now)
+        .setClosedUnixNano(now + 20 * MINUTE)
+        .addFindings(IncidentFinding.getDefaultInstance());
+    var _ = server.incidents.change(TENANT, "outage", "", _ -> outage.build());
+    now += 10 * MINUTE;
+    SubjectState.Builder overdue = state("sync", STATE_SILENT).setPeriodNanos(60 * MINUTE);
+    now += 10 * MINUTE;
+
+    check(59, overdue);
+    assertThat(openIncidents()).isEmpty();
+
+    check(1, overdue);
     assertThat(openIncidents()).hasSize(1);
   }
 

@@ -106,7 +106,7 @@ public final class StateIncidents {
         abnormal.stream()
             .filter(state -> now - state.getSinceUnixNano() >= LASTING_NANOS)
             .filter(state -> isSevere(state, isTrained, areMostSilent))
-            .filter(state -> known.stream().noneMatch(one -> reports(one, state)))
+            .filter(state -> known.stream().noneMatch(one -> reports(one, state, now)))
             .limit(Math.max(0, OPEN_MAX - open.size()))
             .toList();
     for (SubjectState state : due) {
@@ -154,9 +154,21 @@ public final class StateIncidents {
             || incident.getEnvironment().equals(state.getEnvironment()));
   }
 
-  private static boolean reports(Incident incident, SubjectState state) {
+  /**
+   * If the Collector is down from 02:55 to 03:10, the spans of every job that runs at 03:00 are
+   * lost. The silence of all therefore also reports such a job, until its next run is due.
+   */
+  private static boolean reports(Incident incident, SubjectState state, long now) {
     boolean isSilenceOfAll = isSilent(state) && Incidents.services(incident).contains("");
-    return incident.getClosedUnixNano() == 0 && (isSilenceOfAll || isAbout(incident, state));
+    long closed = incident.getClosedUnixNano();
+    if (closed == 0) {
+      return isSilenceOfAll || isAbout(incident, state);
+    }
+    long due = state.getSinceUnixNano();
+    return isSilenceOfAll
+        && due >= incident.getStartUnixNano()
+        && due <= closed
+        && now < closed + state.getPeriodNanos();
   }
 
   /** A label lasts as long as the state that the user saw, and covers no other state. */
