@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.encoding.CorruptBytesException;
+import java.util.Arrays;
 
 /** A reader's next entry in a partition. */
 public sealed interface LogEntry {
@@ -85,6 +86,11 @@ public sealed interface LogEntry {
     GapReason(int code, String description) {
       this.code = code;
       this.description = description;
+    }
+
+    /** Whether a query's warning reports a gap. */
+    public static boolean isReportedBy(String warning) {
+      return Arrays.stream(values()).anyMatch(one -> warning.contains(one.description + ": "));
     }
 
     /** The code of this reason on disk; it never changes. */

@@ -1,5 +1,6 @@
 package io.heliograph.tracestore.read;
 
+import io.heliograph.ingestlog.LogEntry;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.SearchStatistics;
 import io.heliograph.storage.budget.Truncation;
@@ -35,6 +36,11 @@ public record ReadOutcome(
 
   public boolean isComplete() {
     return warnings.isEmpty();
+  }
+
+  /** Whether the read lacks at most the frames of gaps in the ingest log. */
+  public boolean isCompleteExceptForGaps() {
+    return warnings.stream().allMatch(LogEntry.GapReason::isReportedBy);
   }
 
   /**

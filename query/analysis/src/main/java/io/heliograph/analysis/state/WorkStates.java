@@ -79,8 +79,9 @@ public final class WorkStates {
     List<SubjectState> states = reading.services(Optional.empty());
     int active = (int) states.stream().filter(one -> one.getState() != State.STATE_IDLE).count();
     states.removeIf(one -> one.getStateValue() > State.STATE_SLOW_VALUE);
-    return new Abnormal(
-        states, reading.isComplete() && reading.reads.outcome().isComplete(), active);
+    // A gap before the last hours stays in the history for days, and no later read can fill it.
+    boolean hasHistory = reading.reads.outcome().isCompleteExceptForGaps();
+    return new Abnormal(states, reading.isComplete() && hasHistory, active);
   }
 
   Corrections corrections() {

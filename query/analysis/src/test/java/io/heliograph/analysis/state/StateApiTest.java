@@ -208,6 +208,17 @@ class StateApiTest {
   }
 
   @Test
+  void only_a_recent_gap_in_the_ingest_log_pauses_notifications() {
+    front.gap(minute(-600), minute(-590));
+    cluster.tick();
+    assertThat(abnormal().isComplete()).isTrue();
+
+    front.gap(minute(5), minute(6));
+    cluster.tick();
+    assertThat(abnormal().isComplete()).isFalse();
+  }
+
+  @Test
   void closure_and_an_expected_incident_explain_a_pause() {
     front.server.detection.closures = time -> time > minute(7);
     assertThat(states(at(0))).contains("feed IDLE []", "ledger FAILING []");
