@@ -14,8 +14,17 @@ import java.util.stream.IntStream;
 /** Judges the time since the last completed work. Times are Unix nanoseconds. Immutable. */
 final class Pause {
 
-  /** A tenant's time zone, and the times at which its calendar expects no work. */
-  record Calendar(ZoneId zone, LongPredicate isClosed) {}
+  /**
+   * A tenant's time zone, and the times at which its calendar expects no work.
+   *
+   * @param retiredAfter the pause after which work without a schedule is no longer expected
+   */
+  record Calendar(ZoneId zone, LongPredicate isClosed, long retiredAfter) {
+
+    Calendar(ZoneId zone, LongPredicate isClosed) {
+      this(zone, isClosed, Timeline.DAY);
+    }
+  }
 
   private static final long HOUR = 60 * MINUTE;
 
@@ -67,6 +76,10 @@ final class Pause {
             .mapToLong(i -> steps.get(i).start() - steps.get(i - 1).end())
             .sorted()
             .toArray();
+    // The history holds only two runs of a weekly job. A failure matters until the next one.
+    if (gaps.length == 1 && kind == WorkKind.RUNS && before.errors().ratio() > Measure.MOST) {
+      return gaps[0];
+    }
     // Wide steps hide the pauses within them.
     long mean = Math.round(1e9 / before.perSecond());
     return gaps.length < 2 ? 0 : Math.max(mean, gaps[gaps.length - 2]);
@@ -88,16 +101,17 @@ final class Pause {
 
   /** Whether the latest work is too old to say anything about the present. */
   boolean isIdle() {
-    return hasStopped() || nanos() > Math.max(IDLE_MIN, 2 * usual);
+    return hasStopped(nanos()) || nanos() > Math.max(IDLE_MIN, 2 * usual);
   }
 
-  /** Whether neither chance, recent pauses nor work in progress explain the pause. */
-  private boolean hasStopped() {
+  /** Whether neither chance, recent pauses nor work in progress explain such a pause. */
+  private boolean hasStopped(long nanos) {
     return interval >= MINUTE / 2
-        ? nanos() >= interval + grace()
+        ? nanos >= interval + grace()
         : steps.size() >= STEADY_STEPS_MIN
-            && nanos() > 2 * Math.max(usual, before.median())
-            && before.perSecond() * (double) nanos() / 1e9 >= Requests.FEW;
+            && before.count() >= Requests.FEW
+            && nanos > 2 * Math.max(usual, before.median())
+            && before.perSecond() * (double) nanos / 1e9 >= Requests.FEW;
   }
 
   /** The time by which a run may be late. */
@@ -110,12 +124,12 @@ final class Pause {
   }
 
   Optional<Symptom> symptom() {
-    // After this time, the work counts as retired.
-    long limit = interval > 0 ? 24 * HOUR + 2 * interval : Math.max(HOUR, 3 * usual);
+    // A silence must be evident by this time, or each night of a quiet service would become one.
+    long evident = interval > 0 ? Timeline.DAY + 2 * interval : Math.max(HOUR, 3 * usual);
     if (!kind.isEvidence()
-        || !hasStopped()
+        || !hasStopped(Math.min(nanos(), evident))
         || nanos() < SILENCE_MIN
-        || nanos() > limit
+        || nanos() > Math.max(evident, calendar.retiredAfter)
         || isClosed()
         || recurs()) {
       return Optional.empty();

@@ -1,5 +1,7 @@
 package io.heliograph.analysis.state;
 
+import static java.util.Objects.requireNonNull;
+
 import io.heliograph.api.v1.FailingCaller;
 import io.heliograph.api.v1.StateCorrection.Treatment;
 import io.heliograph.api.v1.SubjectState.State;
@@ -75,9 +77,33 @@ final class RequestReads {
         }
       });
     }
-    if (!periods.contains(timeline.day)) {
-      return listed();
+    if (periods.contains(timeline.day)) {
+      readWeek(service, corrections, skipped);
     }
+    subjects.keySet().stream().filter(this::isRenamed).toList().forEach(subjects::remove);
+    return listed();
+  }
+
+  /**
+   * A deploy that adds a namespace moves the spans of {@code /api} to {@code shop/api}, so the
+   * former is not silent. The same holds for an environment.
+   */
+  private boolean isRenamed(Subject old) {
+    ServiceWork work = requireNonNull(subjects.get(old));
+    return work.histories().stream().anyMatch(RequestReads::isSilent)
+        && subjects.entrySet().stream()
+            .anyMatch(one ->
+                old.isQualifiedBy(one.getKey())
+                    && !one.getValue().histories().isEmpty()
+                    && one.getValue().succeeds(work));
+  }
+
+  private static boolean isSilent(RequestHistory history) {
+    return history.symptom().filter(one -> one.state() == State.STATE_SILENT).isPresent();
+  }
+
+  private void readWeek(
+      Optional<String> service, Corrections.Of corrections, Map<String, Set<SpanWork>> skipped) {
     Set<String> wanted = rareJobs(service, corrections);
     subjects.forEach((subject, work) -> {
       if (needsWeek(work.histories())) {
@@ -93,7 +119,6 @@ final class RequestReads {
           .filter(one -> wanted.contains(one.service()))
           .forEach(one -> add(one, corrections));
     }
-    return listed();
   }
 
   /**
@@ -122,8 +147,7 @@ final class RequestReads {
             .allMatch(one -> one.kind().isEvidence() && one.samples() < Requests.FEW)
         || histories.stream()
             .anyMatch(one ->
-                (one.kind() == WorkKind.RUNS && one.samples() < Requests.FEW)
-                    || one.symptom().filter(it -> it.state() == State.STATE_SILENT).isPresent());
+                (one.kind() == WorkKind.RUNS && one.samples() < Requests.FEW) || isSilent(one));
   }
 
   /**
@@ -131,8 +155,8 @@ final class RequestReads {
    * slices.
    */
   private Set<String> rareJobs(Optional<String> service, Corrections.Of corrections) {
-    long end = timeline.week.range().endUnixNanos() / Timeline.DAY * Timeline.DAY;
-    Steps days = new Steps(new TimeRange(end - 3 * Timeline.DAY, end), 0);
+    long end = timeline.week.range().endUnixNanos();
+    Steps days = new Steps(new TimeRange((end / Timeline.DAY - 3) * Timeline.DAY, end), 0);
     Set<String> services = new HashSet<>();
     for (WorkSeries one :
         read(
@@ -182,8 +206,13 @@ final class RequestReads {
 
   private void add(
       Subject subject, ServiceWork.Operation operation, List<Step> steps, boolean failLast) {
+    // Only a service's history is long enough to show that a pause recurs each night.
+    Pause.Calendar own =
+        subject.operation().isEmpty()
+            ? calendar
+            : new Pause.Calendar(calendar.zone(), calendar.isClosed(), Timeline.HOUR);
     subjects
-        .computeIfAbsent(subject, _ -> new ServiceWork(timeline, calendar))
+        .computeIfAbsent(subject, _ -> new ServiceWork(timeline, own))
         .add(operation, timeline.completed(steps, failLast));
   }
 

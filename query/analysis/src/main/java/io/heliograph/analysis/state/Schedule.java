@@ -12,6 +12,9 @@ final class Schedule {
 
   private static final int STEPS_MAX = 50;
 
+  /** A few runs within less time can be the instances of a rolling deploy, starting in turn. */
+  private static final long PERIOD_MIN = 30 * RequestHistory.MINUTE;
+
   /** Two consecutive steps that have work. Times are nanoseconds. */
   private record Pair(Requests first, Requests second) {
 
@@ -66,9 +69,12 @@ final class Schedule {
     if (usual.size() < 2 || 2 * longer >= usual.size() || longer > Math.max(2, (end - first) / 7)) {
       return 0;
     }
-    double interval =
-        usual.stream().mapToDouble(Pair::distance).sum()
-            / usual.stream().mapToDouble(Pair::runs).sum();
+    double period = usual.stream().mapToDouble(Pair::distance).sum();
+    double intervals = usual.stream().mapToDouble(Pair::runs).sum();
+    if (period < PERIOD_MIN && intervals + 1 < Requests.FEW) {
+      return 0;
+    }
+    double interval = period / intervals;
     // Runs count at their end, so their durations shift them.
     Durations durations = Requests.sum(0, 0, steps).durations();
     double slack = (double) (durations.quantile(0.9) - durations.quantile(0.1));

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -85,6 +86,20 @@ final class ServiceWork {
 
   boolean hasSpansSince(long time) {
     return operations.values().stream().flatMap(List::stream).anyMatch(one -> one.end() > time);
+  }
+
+  /** Whether its spans began later than another's, and at most an hour before those ended. */
+  boolean succeeds(ServiceWork old) {
+    long first = starts().getMin();
+    LongSummaryStatistics earlier = old.starts();
+    return first > earlier.getMin() && first >= earlier.getMax() - Timeline.HOUR;
+  }
+
+  private LongSummaryStatistics starts() {
+    return operations.values().stream()
+        .flatMap(List::stream)
+        .mapToLong(Requests::start)
+        .summaryStatistics();
   }
 
   private double samples(Predicate<Operation> isWanted) {

@@ -24,6 +24,14 @@ record Subject(GraphNode node, Optional<String> operation, int kind, String envi
     return new Subject(service(service).node, Optional.of(name), kind, "");
   }
 
+  /** Whether another service differs only by a namespace or environment that this one lacks. */
+  boolean isQualifiedBy(Subject other) {
+    String name = node.name();
+    return !equals(other)
+        && (name.startsWith("/") ? other.node.name().endsWith(name) : node.equals(other.node))
+        && (environment.isEmpty() || environment.equals(other.environment));
+  }
+
   Subject in(String otherEnvironment) {
     return new Subject(node, operation, kind, otherEnvironment);
   }

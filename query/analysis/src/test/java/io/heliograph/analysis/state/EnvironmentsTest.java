@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
@@ -54,15 +55,20 @@ class EnvironmentsTest {
   }
 
   private void send(String environment, int minutes, int failingFrom) {
+    send("", environment, 0, minutes, failingFrom);
+  }
+
+  private void send(String namespace, String environment, int from, int minutes, int failingFrom) {
     int perMinute = environment.equals("staging") ? 60 : 30;
     TracesData.Builder data = TracesData.newBuilder();
     var spans =
         data.addResourceSpansBuilder()
             .setResource(
                 Telemetry.resource("checkout").toBuilder()
+                    .addAttributes(Telemetry.text("service.namespace", namespace))
                     .addAttributes(Telemetry.text("deployment.environment.name", environment)))
             .addScopeSpansBuilder();
-    for (int i = 0; i < perMinute * minutes; i++) {
+    for (int i = perMinute * from; i < perMinute * minutes; i++) {
       long start = START + i * MINUTE / perMinute;
       spans
           .addSpansBuilder()
@@ -133,6 +139,76 @@ class EnvironmentsTest {
     assertThat(state(Subjects.SUBJECTS_SERVICES, ""))
         .startsWith("STATE_SILENT [found] production: ");
     assertThat(state(Subjects.SUBJECTS_SERVICES, "staging")).startsWith("STATE_NORMAL []");
+  }
+
+  private void advanceTo(int minute) {
+    cluster.advance(Duration.ofMinutes(minute - 20));
+    cluster.front().server.detection.now = Instant.EPOCH.plusNanos(START + minute * MINUTE);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"20, 100", "240, 1600"})
+  void production_stays_silent_for_a_day(int stop, int now) {
+    advanceTo(now);
+    send("production", stop, now);
+    send("", "staging", now - 20, now, now);
+
+    assertThat(state(Subjects.SUBJECTS_SERVICES, "")).startsWith("STATE_SILENT [] production: ");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    // The environment that stops; the namespace, environment and first minute of the one that runs
+    "'', '', production, 9, false",
+    "'', shop, production, 9, false",
+    "production, shop, production, 9, false",
+    "'', '', production, 0, true",
+    "production, shop, production, 0, true",
+    "production, '', staging, 9, true"
+  })
+  void service_that_gets_a_namespace_or_an_environment_is_not_silent(
+      String stopped, String namespace, String environment, int from, boolean isSilent) {
+    send(stopped, 10, 20);
+    send(namespace, environment, from, 20, 20);
+
+    assertThat(
+            cluster
+                .front()
+                .stub(StateServiceGrpc.StateServiceBlockingStub.class)
+                .listStates(ListStatesRequest.getDefaultInstance())
+                .getStates(0)
+                .getState())
+        .isEqualTo(isSilent ? SubjectState.State.STATE_SILENT : SubjectState.State.STATE_NORMAL);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2", "30", "40", "50", "90"})
+  void weekly_job_that_failed_twice_is_not_normal(int hoursAgo) {
+    int now = 12 * 24 * 60;
+    advanceTo(now);
+    TracesData.Builder data = TracesData.newBuilder();
+    var spans =
+        data.addResourceSpansBuilder()
+            .setResource(Telemetry.resource("checkout"))
+            .addScopeSpansBuilder();
+    for (int hours : new int[] {hoursAgo + 7 * 24, hoursAgo}) {
+      long start = START + (now - 60L * hours) * MINUTE;
+      spans
+          .addSpansBuilder()
+          .setTraceId(Telemetry.traceId(++traces))
+          .setSpanId(ByteString.copyFromUtf8("12345678"))
+          .setName("Report.run")
+          .setKind(Span.SpanKind.SPAN_KIND_INTERNAL)
+          .setStartTimeUnixNano(start)
+          .setEndTimeUnixNano(start + MINUTE / 60)
+          .getStatusBuilder()
+          .setCodeValue(2);
+    }
+    cluster.send(0, Signal.TRACES, QueryFixture.TENANT, data.build());
+    send("", "", now - 10, now, now);
+
+    assertThat(state(Subjects.SUBJECTS_SERVICES, ""))
+        .isEqualTo("STATE_UNKNOWN [] the last 2 runs failed");
   }
 
   @Test

@@ -113,7 +113,9 @@ class StateDecisionTest {
           silence              | 30:100 1:50 2:0                 | SILENT    | 2.5  | no requests in the last 2 min
           silence in a fault   | 30:100 5:100:50 2:0             | SILENT    | 2    | no requests in the last 2 min
           second silence       | 30:100 9:0 5:100 2:0            | SILENT    | 2    | no requests in the last 2 min
-          retired              | 30:100 61:0                     | IDLE      | 0    | no requests in the last 61 min
+          lasting silence      | 30:100 600:0                    | SILENT    | 600  | no requests in the last 10 h
+          retired              | 30:100 1500:0                   | IDLE      | 0    | no requests in the last 25 h
+          quiet night          | 20*1:1+2:0+1:1+14:0 600:0       | IDLE      | 0    | no requests in the last 10 h
           schedule             | 3*4:100+9:0                     | NORMAL    | 0    | ''
           missed schedule      | 1:100 2:0 1:100 2:0 1:100 6:0   | SILENT    | 6    | no requests in the last 6 min
           closes every day     | 3*60:60+1380:0 60:60 10:0       | IDLE      | 0    | no requests in the last 10 min
@@ -139,6 +141,11 @@ class StateDecisionTest {
           late             | 9*1:1+59:0 10:0                        | NORMAL  | 0   | ''
           overdue          | 9*1:1+59:0 21:0                        | SILENT  | 20  | overdue: no runs in the last 80 min, usually one every 60 min
           irregular        | 1:1 9:0 1:1 30:0 1:1 4:0 1:1 50:0 1:1 55:0 | NORMAL | 0 | ''
+          rolling deploy   | 3:1 9:0                                | IDLE    | 0   | no runs in the last 9 min
+          long after it    | 3:1 30:0                               | IDLE    | 0   | no runs in the last 30 min
+          second deploy    | 6:1 200:0 6:1 9:0                      | NORMAL  | 0   | ''
+          every minute     | 20:1 9:0                               | SILENT  | 8   | overdue: no runs in the last 9 min, usually one every 1 min
+          weekly failures  | 1:1:1 10079:0 1:1:1 2880:0             | UNKNOWN | 0   | the last 2 runs failed
           weekend          | 5*1:1+1439:0 2880:0 5*1:1+1439:0 600:0 | IDLE    | 0   | no runs in the last 34 h
           missed a weekday | 5*1:1+1439:0 2880:0 4*1:1+1439:0 121:0 | SILENT  | 120 | overdue: no runs in the last 26 h, usually one every 24 h
           """)
