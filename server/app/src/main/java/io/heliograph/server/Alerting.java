@@ -174,14 +174,12 @@ record Alerting(
     if (detection.isPresent()) {
       WorkStates states =
           new WorkStates(dependencies.shards(), storage.documents(), leased, queries);
+      StateIncidents stateIncidents = new StateIncidents(leaderIncidents, notifier);
+      stateIncidents.register(meter);
       var _ =
           open.add(
               watchStates(
-                  states,
-                  new StateIncidents(leaderIncidents, notifier),
-                  detection.get(),
-                  ruleDependencies.watermark(),
-                  leader));
+                  states, stateIncidents, detection.get(), ruleDependencies.watermark(), leader));
     }
     return new Alerting(rules, rules.tester(), queries, receivers.checkedChanges());
   }
@@ -202,6 +200,8 @@ record Alerting(
           if (watermark.mark(Language.TRACEQL).awaitApplied(INDEXING_WAIT)) {
             Set<String> trained = detection.trainedServices(call.tenant());
             incidents.check(call.tenant(), states.abnormal(call, now), trained::contains, now);
+          } else {
+            incidents.skip(call.tenant(), "indexing of traces lags");
           }
         });
   }

@@ -18,6 +18,7 @@ import java.util.TreeMap;
  * @param symptoms the affected services and signals; receivers are notified again when it changes
  * @param openedAt the time it was opened, in unix milliseconds
  * @param closedAt the time it was closed, in unix milliseconds; 0 while it is open
+ * @param environment empty unless the incident is limited to one
  */
 public record IncidentNotice(
     String id,
@@ -28,9 +29,10 @@ public record IncidentNotice(
     String symptoms,
     long openedAt,
     long closedAt,
-    String namespace) {
+    String namespace,
+    String environment) {
 
-  /** A notice of a service without a namesake. */
+  /** A notice of a service without a namesake, in all environments. */
   public IncidentNotice(
       String id,
       String service,
@@ -40,7 +42,7 @@ public record IncidentNotice(
       String symptoms,
       long openedAt,
       long closedAt) {
-    this(id, service, severity, title, description, symptoms, openedAt, closedAt, "");
+    this(id, service, severity, title, description, symptoms, openedAt, closedAt, "", "");
   }
 
   /** The notice with the labels {@code service} and {@code service_namespace} of a map. */
@@ -54,11 +56,15 @@ public record IncidentNotice(
         symptoms,
         openedAt,
         closedAt,
-        labels.getOrDefault("service_namespace", ""));
+        labels.getOrDefault("service_namespace", ""),
+        environment);
   }
 
   /** The alert name of all incidents in silences, routes and Alertmanagers. */
   public static final String ALERT_NAME = NotifiedAlert.INCIDENT_NAME;
+
+  /** The same label as in span metrics and in the alerts of SLOs. */
+  public static final String ENVIRONMENT_LABEL = "deployment_environment_name";
 
   private static final String SEVERITY = "severity";
   private static final String SYMPTOMS = "symptoms";
@@ -85,7 +91,16 @@ public record IncidentNotice(
 
   IncidentNotice closed(long unixMillis) {
     return new IncidentNotice(
-        id, service, severity, title, description, symptoms, openedAt, unixMillis, namespace);
+        id,
+        service,
+        severity,
+        title,
+        description,
+        symptoms,
+        openedAt,
+        unixMillis,
+        namespace,
+        environment);
   }
 
   Labels labels() {
@@ -97,6 +112,8 @@ public record IncidentNotice(
             service,
             "service_namespace",
             namespace,
+            ENVIRONMENT_LABEL,
+            environment,
             SEVERITY,
             severity));
   }

@@ -149,6 +149,7 @@ public final class DetectionQueries implements Detection {
     } else {
       labels.put("alertname", IncidentNotice.ALERT_NAME);
       labels.put("severity", IncidentMessages.severity(incident));
+      labels.put(IncidentNotice.ENVIRONMENT_LABEL, incident.getEnvironment());
       if (incident.getFindingsCount() > 0) {
         labels.put("service", incident.getFindings(0).getService());
       }

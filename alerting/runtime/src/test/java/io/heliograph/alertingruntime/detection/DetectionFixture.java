@@ -228,7 +228,10 @@ final class DetectionFixture implements IncidentNotifier, SpanMetricSteps, AutoC
 
   @Override
   public String silence(TenantScope scope, Map<String, String> labels) {
-    return labels.getOrDefault("service", "").equals("quiet") ? "night" : "";
+    return labels.getOrDefault("service", "").equals("quiet")
+            || labels.getOrDefault("deployment_environment_name", "").equals("sandbox")
+        ? "night"
+        : "";
   }
 
   @Override

@@ -110,6 +110,24 @@ class SharedDetectionTest {
 
   @Test
   @Tag("slow")
+  void incidentOfTheFormerLeader_closesAlthoughItsOperationIsNowIgnored() throws Exception {
+    TwoServices.receive(first, now, now + 60, 0.3);
+    TwoServices.receive(second, now, now + 60, 0);
+    now += 60;
+    pass(120, 0.3);
+    first.correct("ledger", "Post", "IGNORED");
+    first.epoch = 0;
+    second.epoch = 2;
+    pass(60, 0.3);
+    assertThat(incidents()).singleElement().matches(incident -> incident.getClosedUnixNano() == 0);
+
+    pass(1_800, 0);
+
+    assertThat(incidents()).singleElement().matches(incident -> incident.getClosedUnixNano() > 0);
+  }
+
+  @Test
+  @Tag("slow")
   void labelOnAFollower_trainsBothServersIdentically_evenIfTheOtherIsAhead() throws Exception {
     pass(60, 0.3);
     TwoServices.receive(first, now, now + 20, 0.3);

@@ -20,6 +20,7 @@ import io.heliograph.detection.Operation;
 import io.heliograph.detection.Step;
 import io.heliograph.storage.ServiceId;
 import io.heliograph.storage.ServiceScope;
+import io.heliograph.storage.TenantScope;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -37,6 +38,7 @@ class StateIncidentsTest {
   private static final long MINUTE = 60 * SECOND;
 
   private DetectionFixture server;
+  private StateIncidents checks;
   private long now = START * SECOND;
   private boolean isTrained;
   private int activeCount = 10;
@@ -44,6 +46,11 @@ class StateIncidentsTest {
   @BeforeEach
   void open(@TempDir Path directory) {
     server = new DetectionFixture(directory);
+    restart();
+  }
+
+  private void restart() {
+    checks = new StateIncidents(server.incidents, server);
   }
 
   @AfterEach
@@ -67,10 +74,9 @@ class StateIncidentsTest {
     }
   }
 
-  /** A new instance in each check, as after a restart or on a new leader. */
   private void check(WorkStates.Abnormal states) throws InterruptedException {
     now += MINUTE;
-    new StateIncidents(server.incidents, server).check(TENANT, states, _ -> isTrained, now);
+    checks.check(TENANT, states, _ -> isTrained, now);
   }
 
   private List<Incident> openIncidents() {
@@ -80,7 +86,7 @@ class StateIncidentsTest {
   @Test
   void lastingState_isOneIncident_untilItHasBeenOverForFiveMinutes() throws Exception {
     SubjectState.Builder failing = state("sync", STATE_FAILING);
-    check(4, failing);
+    check(5, failing);
     assertThat(server.notified).isEmpty();
 
     check(1, failing);
@@ -89,10 +95,14 @@ class StateIncidentsTest {
 
     check(3);
     assertThat(openIncidents().getFirst().getEndUnixNano()).isPositive();
+    restart();
     check(60, failing);
+    assertThat(checks.skippedChecks()).isEmpty();
     check(new WorkStates.Abnormal(List.of(), false, 0));
+    assertThat(checks.skippedChecks()).containsEntry(TENANT, 1L);
     assertThat(openIncidents().getFirst().getEndUnixNano()).isZero();
 
+    restart();
     check(6);
     assertThat(server.notified.getLast().getClosedUnixNano()).isEqualTo(now);
     assertThat(server.incidents.all(TENANT)).hasSize(1);
@@ -144,6 +154,51 @@ class StateIncidentsTest {
         .containsExactlyInAnyOrder(
             "sync in staging: 3 runs failed", "sync in production: 3 runs failed");
     assertThat(visible("ledger")).isEmpty();
+  }
+
+  @Test
+  void oldState_notifiesFiveMinutesAfterItIsFirstSeen() throws Exception {
+    SubjectState.Builder overdue = state("sync", STATE_SILENT).setPeriodNanos(60 * MINUTE);
+    now += 20 * MINUTE;
+
+    check(5, overdue);
+    check(1);
+    check(5, overdue);
+    assertThat(server.notified).isEmpty();
+
+    check(1, overdue);
+    assertThat(server.notified).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    // The state, its environment, its first minute, and the incidents. Errors begin in minute 20.
+    "STATE_FAILING, '', 0, 1",
+    "STATE_FAILING, production, 20, 1",
+    "STATE_FAILING, staging, 0, 2",
+    "STATE_SLOW, '', 0, 2"
+  })
+  void detector_doesNotRepeatTheIncidentOfAState(
+      SubjectState.State kind, String environment, int minute, int incidents) throws Exception {
+    now += minute * MINUTE;
+    check(6, state("shop", kind).setEnvironment(environment));
+
+    receiveFault("GET /cart", "SERVER", true, "GET /other", "SERVER");
+
+    assertThat(openIncidents()).hasSize(incidents);
+    assertThat(server.notified.stream().map(Incident::getId).distinct()).hasSize(incidents);
+  }
+
+  @Test
+  void silenceOfAnEnvironment_coversOnlyItsIncidents() throws Exception {
+    check(
+        6,
+        state("sync", STATE_FAILING).setEnvironment("sandbox"),
+        state("sync", STATE_FAILING).setEnvironment("production"));
+
+    assertThat(server.queries.incidents(TenantScope.all(TENANT)))
+        .map(one -> one.getIncident().getEnvironment() + ":" + one.getIncident().getSilence())
+        .containsExactlyInAnyOrder("sandbox:night", "production:");
   }
 
   private List<String> visible(String service) {

@@ -48,6 +48,8 @@ public final class AlertIncidentNotifier implements IncidentNotifier {
         incident.getSummary(),
         FindingFormatter.symptoms(incident.getFindingsList()),
         incident.getOpenedUnixNano() / NANOS_PER_MILLI,
-        incident.getClosedUnixNano() / NANOS_PER_MILLI);
+        incident.getClosedUnixNano() / NANOS_PER_MILLI,
+        "",
+        incident.getEnvironment());
   }
 }

@@ -6,6 +6,7 @@ import io.heliograph.alertingruntime.detection.step.StoredSteps;
 import io.heliograph.alertingruntime.detection.step.VersionChange;
 import io.heliograph.alertingruntime.incident.Incidents;
 import io.heliograph.api.v1.GetIncidentResponse;
+import io.heliograph.api.v1.IncidentFinding;
 import io.heliograph.detection.Incident;
 import io.heliograph.detection.ServiceAlert;
 import io.heliograph.query.detection.IncidentStates;
@@ -69,10 +70,10 @@ public final class IncidentWriter {
       List<Incident> changed, long endUnixSeconds, ServiceVersions versions, WorkFindings work) {
     for (Incident incident : changed) {
       Optional<Incident> shown = work.of(incident);
-      // An incident that was stored before a correction must still close.
-      if (shown.isPresent()
-          || waiting.containsKey(incident.id())
-          || incidents.find(tenant, incident.id()).isPresent()) {
+      // A stored incident must still close, also if another leader has given it its ID.
+      if (waiting.containsKey(incident.id())
+          || incidents.find(tenant, name(incident)).isPresent()
+          || shown.filter(one -> !isReported(one)).isPresent()) {
         waiting
             .computeIfAbsent(incident.id(), _ -> new ArrayList<>())
             .add(update(shown.orElse(incident), endUnixSeconds, versions));
@@ -80,6 +81,15 @@ public final class IncidentWriter {
     }
     changed.forEach(incident -> waitingSince.remove(incident.id()));
     markLocal(changed);
+  }
+
+  /** Whether the incidents of lasting states have already notified of all its findings. */
+  private boolean isReported(Incident incident) {
+    List<IncidentFinding> findings = IncidentMessages.incident(incident).getFindingsList();
+    return !findings.isEmpty()
+        && findings.stream()
+            .allMatch(finding ->
+                incidents.stream(tenant).anyMatch(one -> StateIncidents.covers(one, finding)));
   }
 
   private static IncidentUpdate update(

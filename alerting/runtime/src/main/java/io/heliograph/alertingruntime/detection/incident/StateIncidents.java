@@ -16,11 +16,20 @@ import io.heliograph.api.v1.SubjectState;
 import io.heliograph.detection.detector.Detector;
 import io.heliograph.detection.model.SparseRun;
 import io.heliograph.query.detection.IncidentStates;
+import io.opentelemetry.api.common.AttributeKey;
+import io.opentelemetry.api.common.Attributes;
+import io.opentelemetry.api.metrics.Meter;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Opens an incident for a service whose abnormal state lasts, if the detector has not. Thread-safe.
@@ -28,12 +37,14 @@ import java.util.function.Predicate;
  * <p>The detector compares steps of ten seconds with a baseline. An hourly job fills one step in
  * 360, and a service that has failed since its first request has failure as its baseline. The
  * states judge both, so they decide here too: a job that fails at 01:00, 02:00 and 03:00 is failing
- * from its third run, and gets its incident with the next check.
+ * from its third run, and gets its incident five minutes later.
  *
  * <p>The states know no daily pattern, and show changes that need not wake anybody. A state
  * therefore notifies only if it is severe, and not where the detector knows better.
  */
 public final class StateIncidents {
+
+  private static final Logger log = LoggerFactory.getLogger(StateIncidents.class);
 
   /** The time between two checks of a tenant. */
   public static final Duration INTERVAL = Duration.ofMinutes(1);
@@ -58,12 +69,46 @@ public final class StateIncidents {
   private final Incidents incidents;
   private final IncidentNotifier notifier;
 
+  /** By tenant, service and environment: since when this server has seen an abnormal state. */
+  private final Map<String, Map<List<String>, Long>> firstSeen = new ConcurrentHashMap<>();
+
+  private final Map<String, Long> skipped = new ConcurrentHashMap<>();
+
+  /** The tenants whose last check was skipped. */
+  private final Set<String> paused = ConcurrentHashMap.newKeySet();
+
   /**
    * @param incidents writes through the leader's log
    */
   public StateIncidents(Incidents incidents, IncidentNotifier notifier) {
     this.incidents = incidents;
     this.notifier = notifier;
+  }
+
+  /** Registers the metric of skipped checks. */
+  public void register(Meter meter) {
+    meter
+        .counterBuilder("heliograph.detection.state_checks.skipped")
+        .setDescription("Checks of lasting states that were skipped because spans were unreadable")
+        .setUnit("{check}")
+        .buildWithCallback(measurement ->
+            skippedChecks()
+                .forEach((tenant, count) ->
+                    measurement.record(
+                        count, Attributes.of(AttributeKey.stringKey("tenant"), tenant))));
+  }
+
+  /** By tenant, since this server started. */
+  public Map<String, Long> skippedChecks() {
+    return Map.copyOf(skipped);
+  }
+
+  /** Counts a check that cannot run, and logs the first of a series. */
+  public void skip(String tenant, String reason) {
+    skipped.merge(tenant, 1L, Long::sum);
+    if (paused.add(tenant)) {
+      log.warn("incidents of lasting states are paused for tenant {}: {}", tenant, reason);
+    }
   }
 
   /**
@@ -76,9 +121,14 @@ public final class StateIncidents {
       String tenant, WorkStates.Abnormal states, Predicate<String> isTrained, long unixNanos)
       throws InterruptedException {
     if (!states.isComplete()) {
+      skip(tenant, "some spans could not be read; `heliograph services` shows why");
       return;
     }
+    if (paused.remove(tenant)) {
+      log.info("incidents of lasting states have resumed for tenant {}", tenant);
+    }
     long now = unixNanos - unixNanos % StoredSteps.NANOS_PER_SECOND;
+    Map<List<String>, Long> seen = observe(tenant, states.states(), now);
     List<Incident> known = incidents.stream(tenant).toList();
     List<Incident> open =
         known.stream()
@@ -105,6 +155,7 @@ public final class StateIncidents {
     List<SubjectState> due =
         abnormal.stream()
             .filter(state -> now - state.getSinceUnixNano() >= LASTING_NANOS)
+            .filter(state -> now - seen.getOrDefault(subject(state), now) >= LASTING_NANOS)
             .filter(state -> isSevere(state, isTrained, areMostSilent))
             .filter(state -> known.stream().noneMatch(one -> reports(one, state, now)))
             .limit(Math.max(0, OPEN_MAX - open.size()))
@@ -112,6 +163,39 @@ public final class StateIncidents {
     for (SubjectState state : due) {
       write(tenant, opened(state, now), now);
     }
+  }
+
+  /**
+   * A state can be old when it is first seen. A run that was due at 03:00 is overdue since then,
+   * although after a restart at 03:20 its span may still be in a Collector's queue.
+   */
+  private Map<List<String>, Long> observe(String tenant, List<SubjectState> states, long now) {
+    Map<List<String>, Long> before = firstSeen.getOrDefault(tenant, Map.of());
+    Map<List<String>, Long> seen = new HashMap<>();
+    states.forEach(one -> seen.put(subject(one), before.getOrDefault(subject(one), now)));
+    firstSeen.put(tenant, seen);
+    return seen;
+  }
+
+  private static List<String> subject(SubjectState state) {
+    return List.of(state.getNode().getName(), state.getEnvironment());
+  }
+
+  /**
+   * Whether the incident of a state reports the same fault as a finding of the detector. Findings
+   * have no environment, so errors that begin during an incident of staging may be production's.
+   */
+  static boolean covers(Incident incident, IncidentFinding finding) {
+    long latestStart =
+        incident.getEnvironment().isEmpty()
+            ? IncidentStates.end(incident)
+            : incident.getOpenedUnixNano();
+    return IncidentStates.isOfState(incident)
+        && incident.getFindings(0).getService().equals(finding.getService())
+        && IncidentStates.stateOf(incident.getFindings(0)) == IncidentStates.stateOf(finding)
+        && finding.getStartUnixNano() <= latestStart
+        && (finding.getEndUnixNano() == 0
+            || finding.getEndUnixNano() > incident.getStartUnixNano());
   }
 
   private static DetectedSignal signal(SubjectState state) {

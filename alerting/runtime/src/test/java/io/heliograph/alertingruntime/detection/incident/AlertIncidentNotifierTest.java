@@ -22,6 +22,13 @@ class AlertIncidentNotifierTest {
   }
 
   @Test
+  void environment_isPassedToTheNotice() {
+    Incident incident = Incident.newBuilder().setEnvironment("staging").build();
+
+    assertThat(AlertIncidentNotifier.notice(incident).environment()).isEqualTo("staging");
+  }
+
+  @Test
   void manyErrorsOrNoTraffic_areCritical() {
     assertThat(notice(DetectedSignal.DETECTED_SIGNAL_ERRORS, 0.1))
         .isEqualTo(

@@ -1,0 +1,24 @@
+package io.heliograph.alerting.notification;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class IncidentNoticeTest {
+
+  private static Map<String, String> labels(String environment) {
+    return new IncidentNotice("i", "shop/api", "warning", "", "", "", 1, 0, "", environment)
+        .labelled(Map.of("service", "api", "service_namespace", "shop"))
+        .closed(2)
+        .labels()
+        .toMap();
+  }
+
+  @Test
+  void environment_isALabelOnlyIfTheIncidentHasOne() {
+    assertThat(labels("staging")).containsEntry("deployment_environment_name", "staging");
+    assertThat(labels(""))
+        .containsOnlyKeys("alertname", "service", "service_namespace", "severity");
+  }
+}
