@@ -91,6 +91,7 @@ record PrometheusConnection(String url, Map<String, String> headers, SSLSocketFa
       String text = body == null ? "" : new String(body.readNBytes(ERROR_BYTES_MAX), UTF_8);
       failure = ("HTTP " + status + " " + text.replaceAll("[\\s\\p{Cc}]+", " ")).strip();
     }
+    RemoteRead.checkEncodingError(failure);
     if (status == TOO_MANY_REQUESTS || status >= HttpURLConnection.HTTP_INTERNAL_ERROR) {
       throw new IOException(failure);
     }

@@ -15,6 +15,7 @@ import java.io.InputStream;
 import java.net.URLEncoder;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -33,6 +34,10 @@ final class PrometheusHistory {
   private final List<List<LabelMatcher>> selectors;
   private final List<String> droppedLabels;
   private final Retries retries;
+
+  /** From the last call of {@link #sizes}. */
+  private final Map<String, Long> histogramMillis = new HashMap<>();
+
   private SourceConfiguration configuration = SourceConfiguration.UNKNOWN;
 
   PrometheusHistory(
@@ -61,7 +66,11 @@ final class PrometheusHistory {
 
   /** See {@link RemoteRead#sizes}. */
   SortedMap<String, Long> sizes(Period period) throws IOException, InterruptedException {
-    return send(READ, RemoteRead.request(stored(), period, true), RemoteRead::sizes);
+    histogramMillis.clear();
+    return send(
+        READ,
+        RemoteRead.request(stored(), period, true),
+        body -> RemoteRead.sizes(body, histogramMillis));
   }
 
   /** The samples of the selected series that also satisfy a matcher. */
@@ -72,13 +81,13 @@ final class PrometheusHistory {
             .map(selector -> Stream.concat(selector.stream(), Stream.of(matcher)).toList())
             .toList();
     try {
-      return send(
+      List<SourceSeries> found =
+          send(
               READ,
               RemoteRead.request(narrowed, period, false),
-              body -> RemoteRead.series(all(body)))
-          .stream()
-          .map(this::withoutDroppedLabels)
-          .toList();
+              body -> RemoteRead.series(all(body)));
+      RemoteRead.requireHistograms(found, period, histogramMillis);
+      return SourceSeries.merged(found).stream().map(this::withoutDroppedLabels).toList();
     } catch (TransferException e) {
       if (period.lengthMillis() == 1
           || !String.valueOf(e.getMessage()).contains("exceeded sample limit")) {

@@ -41,6 +41,7 @@ final class Prompb {
   static final int EXEMPLAR_TIMESTAMP = 3 << BITS | VARINT;
 
   static final int CHUNKED_SERIES_CHUNKS = 2 << BITS | LENGTH_DELIMITED;
+  static final int CHUNK_MIN_TIME = 1 << BITS | VARINT;
   static final int CHUNK_TYPE = 3 << BITS | VARINT;
   static final int CHUNK_DATA = 4 << BITS | LENGTH_DELIMITED;
 

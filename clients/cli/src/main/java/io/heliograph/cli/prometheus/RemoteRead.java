@@ -1,9 +1,12 @@
 package io.heliograph.cli.prometheus;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.google.common.primitives.Shorts;
 import com.google.protobuf.CodedInputStream;
 import io.heliograph.cli.prometheus.SourceSeries.Item;
 import io.heliograph.cli.prometheus.SourceSeries.Kind;
+import io.heliograph.cli.transfer.TransferException;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.promql.syntax.LabelMatcher;
 import io.heliograph.snappy.Snappy;
@@ -21,6 +24,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.zip.CRC32C;
 
 /**
@@ -38,6 +42,8 @@ final class RemoteRead {
 
   private static final int STREAMED_CHUNKS = 1;
   private static final int XOR = 1;
+  private static final int HISTOGRAM = 2;
+  private static final int FLOAT_HISTOGRAM = 3;
   private static final int XOR2 = 4;
 
   /** A chunk starts with its sample count in two bytes. Some encodings keep flags above it. */
@@ -49,7 +55,47 @@ final class RemoteRead {
   /** The approximate growth of a histogram's buckets when they are decoded. */
   private static final int BUCKET_EXPANSION = 16;
 
+  private static final String HISTOGRAM_ADVICE =
+      "upgrade Prometheus, or exclude its native histograms with --match";
+
   private RemoteRead() {}
+
+  /**
+   * Prometheus 2.42 cannot stream a recorded histogram whose counts decrease. It responds with 500,
+   * or appends the error to the stream. Both look transient, but every retry fails too.
+   */
+  static void checkEncodingError(String response) {
+    if (response.contains("chunk while re-encoding")) {
+      throw new TransferException(
+          "the source cannot encode a native histogram for remote read; " + HISTOGRAM_ADVICE);
+    }
+  }
+
+  /**
+   * Prometheus 2.42 returns a series of native histograms without its samples, and without an
+   * error. Only its chunks show that it has some.
+   *
+   * @param histogramMillis see {@link #sizes}
+   */
+  static void requireHistograms(
+      List<SourceSeries> response, Period period, Map<String, Long> histogramMillis) {
+    if (response.stream()
+        .flatMap(series -> series.items().stream())
+        .anyMatch(item -> item.kind() == Kind.HISTOGRAM)) {
+      return;
+    }
+    for (SourceSeries series : response) {
+      String name = series.labels().metricName();
+      Long time = histogramMillis.get(name);
+      if (time != null && period.startMillis() <= time && time < period.endMillis()) {
+        throw new TransferException(
+            "the source's remote read omits the native histograms of "
+                + name
+                + "; "
+                + HISTOGRAM_ADVICE);
+      }
+    }
+  }
 
   /** A compressed request with one query per selector. */
   static byte[] request(List<List<LabelMatcher>> selectors, Period period, boolean isStreamed) {
@@ -82,7 +128,7 @@ final class RemoteRead {
     };
   }
 
-  /** Reads a response with samples. A series that several queries return is listed once. */
+  /** Reads a response with samples. A series may be empty, or be listed once per query. */
   static List<SourceSeries> series(byte[] compressed) throws IOException {
     byte[] bytes = Snappy.decode(compressed, RESPONSE_BYTES_MAX);
     List<SourceSeries> found = new ArrayList<>();
@@ -98,7 +144,7 @@ final class RemoteRead {
     } catch (MalformedOtlpException e) {
       throw malformed(e);
     }
-    return SourceSeries.merged(found);
+    return found;
   }
 
   private static List<Item> items(Slice series) {
@@ -128,8 +174,13 @@ final class RemoteRead {
     return new Item(kind, unixMillis, value, message);
   }
 
-  /** Reads a stream of chunks, and estimates the bytes of each metric's samples, by its name. */
-  static SortedMap<String, Long> sizes(InputStream stream) throws IOException {
+  /**
+   * Reads a stream of chunks, and estimates the bytes of each metric's samples, by its name.
+   *
+   * @param histogramMillis gets the time of one sample of each metric that has native histograms
+   */
+  static SortedMap<String, Long> sizes(InputStream stream, Map<String, Long> histogramMillis)
+      throws IOException {
     SortedMap<String, Long> sizes = new TreeMap<>();
     DataInputStream in = new DataInputStream(stream);
     for (int first = in.read(); first >= 0; first = in.read()) {
@@ -137,7 +188,10 @@ final class RemoteRead {
         forEach(
             frame(first, in),
             Prompb.SERIES,
-            series -> sizes.merge(labels(series).metricName(), size(series), Long::sum));
+            series -> {
+              String name = labels(series).metricName();
+              sizes.merge(name, size(series, time -> histogramMillis.put(name, time)), Long::sum);
+            });
       } catch (MalformedOtlpException e) {
         throw malformed(e);
       }
@@ -156,31 +210,38 @@ final class RemoteRead {
     CRC32C checksum = new CRC32C();
     checksum.update(frame);
     if (frame.length < length || (int) checksum.getValue() != expected) {
+      checkEncodingError(new String(frame, UTF_8));
       throw new IOException("a frame of the response is truncated or corrupt");
     }
     return new Slice().wrap(frame, 0, length);
   }
 
-  private static long size(Slice series) {
+  private static long size(Slice series, LongConsumer histogramTimes) {
     long bytes = series.length();
     for (WireCursor field = new WireCursor().reset(series); field.nextField(); ) {
       if (field.tag() == Prompb.CHUNKED_SERIES_CHUNKS) {
-        bytes += decodedSize(new Slice().wrap(field));
+        bytes += decodedSize(new Slice().wrap(field), histogramTimes);
       }
     }
     return bytes;
   }
 
-  private static long decodedSize(Slice chunk) {
+  private static long decodedSize(Slice chunk, LongConsumer histogramTimes) {
+    long firstMillis = 0;
     long type = 0;
     long samples = 0;
     for (WireCursor field = new WireCursor().reset(chunk); field.nextField(); ) {
       if (field.tag() == Prompb.CHUNK_TYPE) {
         type = field.varint();
+      } else if (field.tag() == Prompb.CHUNK_MIN_TIME) {
+        firstMillis = field.varint();
       } else if (field.tag() == Prompb.CHUNK_DATA && field.length() >= 2) {
         Slice data = new Slice().wrap(field);
         samples = Shorts.fromBytes(data.byteAt(0), data.byteAt(1)) & SAMPLE_COUNT_MASK;
       }
+    }
+    if (type == HISTOGRAM || type == FLOAT_HISTOGRAM) {
+      histogramTimes.accept(firstMillis);
     }
     return type == XOR || type == XOR2
         ? samples * FLOAT_BYTES

@@ -13,6 +13,7 @@ import io.heliograph.testkit.prometheus.RemoteWrite;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -58,9 +59,9 @@ final class PrometheusResponseRandomizedTest {
 
   private static void read(byte[] input) {
     attempt(() -> requireWritable(RemoteRead.series(Snappy.encode(input, input.length))));
-    attempt(() -> RemoteRead.sizes(new ByteArrayInputStream(input)));
+    attempt(() -> RemoteRead.sizes(new ByteArrayInputStream(input), new HashMap<>()));
     attempt(() ->
-        assertThat(RemoteRead.sizes(new ByteArrayInputStream(FakePrometheus.frame(input))).values())
+        assertThat(RemoteRead.sizes(new ByteArrayInputStream(FakePrometheus.frame(input)), new HashMap<>()).values())
             .allMatch(size -> size >= 0));
     attempt(() -> requireWritable(PrometheusJson.exemplars(input)));
     attempt(() -> PrometheusJson.metadata(input));
