@@ -68,6 +68,7 @@ public final class MetricStore extends StoredMetrics implements AutoCloseable {
     super(
         catalog::tenant,
         ingest::limitHistory,
+        ingest::omissions,
         new ReadSession.Environment(
             indexes,
             new SelectionCache(config.indexCacheBytes() / 4),

@@ -8,7 +8,7 @@ import java.util.Map;
  * Acknowledged items that a tenant's metrics lack. The times are the end times of spans, and the
  * receive times of points.
  *
- * @param reason {@code late_span}, {@code series_limit} or {@code too_new}
+ * @param reason {@code late_span}, {@code series_limit}, {@code held_sample} or {@code too_new}
  * @param name the service of spans, or the metric of points; empty for all untracked names
  */
 public record Omission(

@@ -2,6 +2,7 @@ package io.heliograph.metricstore;
 
 import io.heliograph.metricstore.copy.SeriesCopies;
 import io.heliograph.metricstore.head.LimitHistory;
+import io.heliograph.metricstore.head.Omissions;
 import io.heliograph.metricstore.read.ReadMetricNames;
 import io.heliograph.metricstore.read.ReadSession;
 import io.heliograph.metricstore.read.ReadStatistics;
@@ -34,6 +35,7 @@ public sealed class StoredMetrics permits MetricStore {
 
   private final Function<String, Optional<Tenant>> tenants;
   private final Supplier<LimitHistory> limits;
+  private final Supplier<Omissions> omissions;
   private final ReadSession.Environment environment;
 
   /** Only tenants with points have an entry, which bounds the size. */
@@ -42,10 +44,12 @@ public sealed class StoredMetrics permits MetricStore {
   StoredMetrics(
       Function<String, Optional<Tenant>> tenants,
       Supplier<LimitHistory> limits,
+      Supplier<Omissions> omissions,
       ReadSession.Environment environment,
       Map<String, ReadMetricNames> reads) {
     this.tenants = tenants;
     this.limits = limits;
+    this.omissions = omissions;
     this.environment = environment;
     this.reads = reads;
   }
@@ -55,14 +59,14 @@ public sealed class StoredMetrics permits MetricStore {
    * is in both is read as one, and the shares of span metrics are added.
    */
   public StoredMetrics with(SeriesOwnership own, Optional<SeriesCopies> copies) {
-    return new StoredMetrics(tenants, limits, environment.with(own, copies), reads);
+    return new StoredMetrics(tenants, limits, omissions, environment.with(own, copies), reads);
   }
 
   /**
    * Returns a reader of the series that satisfy a condition. It is as thread-safe as the condition.
    */
   public StoredMetrics matching(Predicate<SeriesParts> condition) {
-    return new StoredMetrics(tenants, limits, environment.matching(condition), reads);
+    return new StoredMetrics(tenants, limits, omissions, environment.matching(condition), reads);
   }
 
   /** Returns a reader of copies alone. */
@@ -70,6 +74,7 @@ public sealed class StoredMetrics permits MetricStore {
     return new StoredMetrics(
         _ -> Optional.empty(),
         LimitHistory::new,
+        Omissions::new,
         environment.with(SeriesOwnership.ALL, Optional.of(copies)).with((_, _) -> List.of()),
         reads);
   }
@@ -86,8 +91,12 @@ public sealed class StoredMetrics permits MetricStore {
   }
 
   private SeriesScan scan(TenantScope scope, ReadSession session) {
+    long start = session.startUnixNanos();
+    long end = session.endUnixNanos();
     return new SeriesScan(
-        session, limits.get().in(scope.tenant(), session.startUnixNanos(), session.endUnixNanos()));
+        session,
+        limits.get().in(scope.tenant(), start, end),
+        omissions.get().lacksHeldSamples(scope.tenant(), start, end));
   }
 
   /** The metrics among {@code names} that may have been read since startup. */

@@ -38,11 +38,13 @@ import java.util.stream.Stream;
  */
 public final class OtlpReceiver implements AutoCloseable {
 
+  private static final Duration HELD_SAMPLES_TIMEOUT = Duration.ofSeconds(5);
+
   private final Ingestion ingestion;
   private final ReceiverThreads threads;
   private final GrpcIngestServer grpc;
   private final HttpIngestServer http;
-  private final Optional<HaTracker> haTracker;
+  private final RemoteWriteProtocol remoteWrite;
   private final Duration drainTimeout;
 
   private OtlpReceiver(
@@ -56,7 +58,7 @@ public final class OtlpReceiver implements AutoCloseable {
     this.threads = threads;
     this.grpc = grpc;
     this.http = http;
-    this.haTracker = haTracker;
+    this.remoteWrite = new RemoteWriteProtocol(ingestion, haTracker);
     this.drainTimeout = drainTimeout;
   }
 
@@ -177,7 +179,7 @@ public final class OtlpReceiver implements AutoCloseable {
     }
     mount(routes, "/prometheus/api/v1/otlp", Signal.METRICS);
     mount(routes, "/loki/otlp", Signal.LOGS);
-    mount(routes, RemoteWriteProtocol.PATH, new RemoteWriteProtocol(ingestion, haTracker));
+    mount(routes, RemoteWriteProtocol.PATH, remoteWrite);
     mount(routes, ZipkinProtocol.PATH_2, ZipkinProtocol.version2(ingestion::nowUnixNanos));
     mount(routes, ZipkinProtocol.PATH_1, ZipkinProtocol.version1(ingestion::nowUnixNanos));
     mount(routes, LokiProtocol.PATH, new LokiProtocol());
@@ -221,7 +223,14 @@ public final class OtlpReceiver implements AutoCloseable {
     return ingestion.inFlight().reservedBytes();
   }
 
-  /** Stops accepting requests, completes those in flight, then closes the ports. */
+  /** Stores the held samples of Prometheus replicas that are due, for at most about this long. */
+  public void storeHeldSamples(Duration timeout) {
+    remoteWrite.storeHeld(timeout, false);
+  }
+
+  /**
+   * Stops accepting requests, completes those in flight, closes the ports, and stores held samples.
+   */
   @Override
   public void close() {
     try {
@@ -232,5 +241,6 @@ public final class OtlpReceiver implements AutoCloseable {
     }
     http.close();
     threads.end();
+    remoteWrite.storeHeld(HELD_SAMPLES_TIMEOUT, true);
   }
 }

@@ -1,5 +1,7 @@
 package io.heliograph.metricstore.head;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.google.common.util.concurrent.AtomicLongMap;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.store.FrameReader;
@@ -18,6 +20,7 @@ import io.heliograph.wire.SliceList;
 import io.heliograph.wire.WireWriter;
 import io.heliograph.wire.metric.ExponentialHistogramPointView;
 import io.heliograph.wire.metric.HistogramPointView;
+import io.heliograph.wire.metric.LostSamples;
 import io.heliograph.wire.metric.MetricView;
 import io.heliograph.wire.metric.MetricVisitor;
 import io.heliograph.wire.metric.NumberPointView;
@@ -56,6 +59,8 @@ public final class FrameApplier {
    * @param endsGeneration whether a backfill needs a new generation after this frame
    */
   public record Applied(long points, long beyondLimits, long tooOld, boolean endsGeneration) {}
+
+  private static final byte[] LOST_SAMPLES = LostSamples.METRIC.getBytes(UTF_8);
 
   private final FrameReader frames;
   private final AtomicLongMap<String> rejected;
@@ -133,6 +138,13 @@ public final class FrameApplier {
     /** The flag of the last accepted point: {@link Presence#SHARE} or 0. */
     private int share;
 
+    /**
+     * Whether the resource has no attributes. A token that is limited to services cannot send it.
+     */
+    private boolean isOfServer;
+
+    private boolean isLossReport;
+
     void begin(Generation into, Bounds frameBounds, Records ofTenant, IngestFrame frame) {
       finder.begin(into, frameBounds.limits());
       generation = into;
@@ -199,6 +211,7 @@ public final class FrameApplier {
 
     @Override
     public void resource(ResourceView resource) {
+      isOfServer = resource.attributes().size() == 0;
       finder.resource(resource);
     }
 
@@ -211,11 +224,29 @@ public final class FrameApplier {
     public void metric(MetricView metric) {
       countLimited();
       metricName.wrap(metric.name());
+      isLossReport = isOfServer && metricName.contentEquals(LOST_SAMPLES);
       finder.metric(metric);
+    }
+
+    /**
+     * See {@link LostSamples}. The times count as changed, because cached results lack the warning.
+     */
+    private void recordLoss(NumberPointView report) {
+      long first = Math.max(report.startUnixNanos(), bounds.times().startUnixNanos());
+      long last = Math.min(report.timeUnixNanos(), bounds.times().endUnixNanos());
+      if (report.intValue() > 0 && first <= last && !bounds.isRepeated()) {
+        Omissions.Items items = new Omissions.Items(report.intValue(), first, last);
+        records.omissions().add(tenant, Omissions.HELD_SAMPLE, "", items);
+        written.add(first, last);
+      }
     }
 
     @Override
     public void numberPoint(NumberPointView point) {
+      if (isLossReport) {
+        recordLoss(point);
+        return;
+      }
       int series = seriesOf(point);
       if (series == SeriesFinder.NONE) {
         return;

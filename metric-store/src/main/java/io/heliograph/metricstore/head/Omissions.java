@@ -22,6 +22,13 @@ public final class Omissions {
   /** The reason of spans that arrived too late for the span metrics. */
   public static final String LATE_SPAN = "late_span";
 
+  /** The reason of samples of Prometheus replicas that a receiver held and could not store. */
+  public static final String HELD_SAMPLE = "held_sample";
+
+  /** It has no times or counts, like the warnings of {@link LimitEffect}. */
+  public static final String HELD_SAMPLES_WARNING =
+      "held samples of Prometheus replicas were dropped, so series may have gaps";
+
   /** Limits the number and length of a tenant's tracked names, because exporters control them. */
   private static final int NAMES_MAX = 1_000;
 
@@ -63,6 +70,16 @@ public final class Omissions {
   public synchronized Map<Key, Items> of(String tenant) {
     return ImmutableSortedMap.copyOfSorted(
         tenants.getOrDefault(tenant, Collections.emptySortedMap()));
+  }
+
+  /** Whether held samples in {@code [startUnixNanos, endUnixNanos)} may have been dropped. */
+  public synchronized boolean lacksHeldSamples(
+      String tenant, long startUnixNanos, long endUnixNanos) {
+    Map<Key, Items> omitted = tenants.get(tenant);
+    Items items = omitted == null ? null : omitted.get(new Key(HELD_SAMPLE, ""));
+    return items != null
+        && items.firstUnixNanos() < endUnixNanos
+        && items.lastUnixNanos() >= startUnixNanos;
   }
 
   /** Removes the entries whose last item has expired. */

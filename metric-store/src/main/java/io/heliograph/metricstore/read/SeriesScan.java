@@ -2,6 +2,7 @@ package io.heliograph.metricstore.read;
 
 import io.heliograph.metricstore.copy.SeriesCopyBatch;
 import io.heliograph.metricstore.head.LimitEffect;
+import io.heliograph.metricstore.head.Omissions;
 import io.heliograph.metricstore.index.PartKind;
 import io.heliograph.metricstore.index.SeriesFilter;
 import io.heliograph.metricstore.index.SeriesIndex;
@@ -37,17 +38,23 @@ public final class SeriesScan implements AutoCloseable {
 
   private final ReadSession session;
   private final List<LimitEffect> limits;
+  private final boolean lacksHeldSamples;
 
   /**
    * @param limits the effects of series limits in the session's range
+   * @param lacksHeldSamples whether a receiver has dropped samples in that range, of any metric
    */
-  public SeriesScan(ReadSession session, List<LimitEffect> limits) {
+  public SeriesScan(ReadSession session, List<LimitEffect> limits, boolean lacksHeldSamples) {
+    this.lacksHeldSamples = lacksHeldSamples;
     this.session = session;
     this.limits = limits;
   }
 
-  /** Adds warnings if series limits have affected some of the wanted metrics in the range. */
+  /** Adds warnings if series limits or lost samples may affect the wanted metrics in the range. */
   public void warnOfLimits(Predicate<Metric> isWanted) {
+    if (lacksHeldSamples) {
+      session.warn(Omissions.HELD_SAMPLES_WARNING);
+    }
     LimitEffect.warnings(
             limits.stream()
                 .filter(one -> one.metric().map(isWanted::test).orElse(true))

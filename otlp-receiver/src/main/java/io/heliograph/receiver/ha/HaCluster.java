@@ -3,14 +3,15 @@ package io.heliograph.receiver.ha;
 import static io.heliograph.receiver.ha.SeriesOwner.SCRAPE_INTERVAL_MILLIS;
 
 import io.heliograph.receiver.ingest.RetryLaterException;
+import io.heliograph.storage.ServiceScope;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Decides which samples of the Prometheus replicas with equal cluster labels are duplicates.
@@ -47,8 +48,6 @@ import org.slf4j.LoggerFactory;
  */
 final class HaCluster {
 
-  private static final Logger LOG = LoggerFactory.getLogger(HaCluster.class);
-
   /**
    * The state that a server's clusters share.
    *
@@ -59,8 +58,7 @@ final class HaCluster {
       Supplier<HaTracker.Peers> peers,
       long timeoutMillis,
       long heldBytesMax,
-      AtomicLong freeBytes,
-      AtomicLong droppedSamples) {}
+      AtomicLong freeBytes) {}
 
   final String tenant;
   final String name;
@@ -196,20 +194,29 @@ final class HaCluster {
   }
 
   /**
-   * Removes a request that has only released samples left. A token of other teams may not be
-   * allowed to write them, so it gets them only if no other request has come for a while.
+   * Removes a request that has only released samples left, so that they join a new request. The
+   * scopes must be equal, because the new request's scope decides which samples are dropped.
    */
-  synchronized Optional<HeldRequest> take(String scope, long nowMillis) {
+  synchronized Optional<HeldRequest> take(ServiceScope scope) {
     Optional<HeldRequest> oldest =
         held.stream()
-            .filter(request -> request.undecided.isEmpty())
-            .filter(request ->
-                scope.isEmpty()
-                    || scope.equals(request.scope)
-                    || nowMillis - request.receivedMillis > 5 * SCRAPE_INTERVAL_MILLIS)
+            .filter(request -> request.undecided.isEmpty() && !request.isStoredAlone)
+            .filter(request -> scope.equals(request.scope()))
             .findFirst();
-    oldest.ifPresent(request -> drop(request::equals));
+    oldest.ifPresent(this::remove);
     return oldest;
+  }
+
+  /** The requests that have only released samples left. */
+  synchronized List<HeldRequest> decided() {
+    return held.stream().filter(request -> request.undecided.isEmpty()).toList();
+  }
+
+  /** Returns false if another thread has taken the request. */
+  synchronized boolean remove(HeldRequest request) {
+    boolean wasHeld = held.remove(request);
+    shared.freeBytes.addAndGet(wasHeld ? request.sizeBytes() : 0);
+    return wasHeld;
   }
 
   private List<HeldRequest> heldOf(Predicate<String> replicas) {
@@ -279,18 +286,39 @@ final class HaCluster {
     shared.freeBytes.addAndGet(bytesBefore - request.sizeBytes());
   }
 
-  /** Drops the requests from before a time, and returns whether none has arrived since. */
-  synchronized boolean expire(long unixMillis) {
-    Predicate<HeldRequest> isOld = request -> request.receivedMillis < unixMillis;
-    long lost = held.stream().filter(isOld).mapToLong(HeldRequest::releasedCount).sum();
-    if (lost > 0) {
-      shared.droppedSamples.addAndGet(lost);
-      LOG.warn(
-          "tenant {}: dropped {} held samples, because their Prometheus replicas stopped sending to this server",
-          tenant,
-          lost);
+  /**
+   * Decides on all samples of the requests from before a time, which cannot wait any longer.
+   *
+   * <p>A healthy standby always has undecided samples. Storing them would put two close scrapes
+   * into every series, which can look like a counter reset. Samples are therefore released only if
+   * the owner has missed a scrape. With scrapes every 15 s and samples stored up to 0 s, a sample
+   * at 7 s alone repeats the last scrape, but samples at 7 and 22 s are both released.
+   */
+  synchronized void decideNow(long beforeMillis) {
+    List<HeldRequest> requests =
+        held.stream().filter(request -> request.receivedMillis < beforeMillis).toList();
+    Map<SeriesOwner, String> successors = new HashMap<>();
+    for (HeldRequest request : requests) {
+      for (ReplicaSample sample : request.undecided) {
+        if (!sample.isExemplar() && sample.series().isAfterNextScrape(sample.scrapeMillis())) {
+          successors.putIfAbsent(sample.series(), request.sender().replica());
+        }
+      }
     }
-    drop(isOld);
-    return usedMillis < unixMillis;
+    for (HeldRequest request : requests) {
+      long bytesBefore = request.sizeBytes();
+      request.undecided.stream()
+          .filter(sample -> request.sender().replica().equals(successors.get(sample.series())))
+          .filter(sample -> !sample.series().covers(sample.scrapeMillis()))
+          .forEach(request::release);
+      request.undecided.clear();
+      shared.freeBytes.addAndGet(bytesBefore - request.sizeBytes());
+    }
+    drop(request -> request.undecided.isEmpty() && request.releasedCount() == 0);
+  }
+
+  /** Whether it holds nothing, and no request has arrived since a time. */
+  synchronized boolean isIdleSince(long unixMillis) {
+    return held.isEmpty() && usedMillis < unixMillis;
   }
 }

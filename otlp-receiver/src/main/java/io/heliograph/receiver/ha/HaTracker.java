@@ -3,9 +3,12 @@ package io.heliograph.receiver.ha;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.hash.Hashing;
+import io.heliograph.receiver.ingest.IngestOutcome;
 import io.heliograph.receiver.ingest.RetryLaterException;
+import io.heliograph.storage.ServiceScope;
 import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.wire.metric.LostSamples;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -17,15 +20,23 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The {@link HaCluster}s that send to this server, and the owners of series. Thread-safe. */
 public final class HaTracker {
+
+  private static final Logger LOG = LoggerFactory.getLogger(HaTracker.class);
 
   /** Per tenant. Further clusters share one election, which only makes their failovers slower. */
   private static final int CLUSTERS_MAX = 1_000;
 
   private static final int TOTAL_CLUSTERS_MAX = 10_000;
   private static final Duration IDLE_TIME_MAX = Duration.ofHours(1);
+
+  /** Leaves ten minutes for retries before a held request is dropped. */
+  private static final Duration UNDECIDED_TIME_MAX = IDLE_TIME_MAX.minusMinutes(10);
+
   private static final Duration SERIES_IDLE_TIME_MAX = Duration.ofMinutes(15);
   private static final long SERIES_EXPIRY_INTERVAL_MILLIS = 60_000;
 
@@ -49,12 +60,26 @@ public final class HaTracker {
     OLDER
   }
 
+  /** Writes to the ingest log, and waits for the result. */
+  public interface Output {
+    /** Stores the released samples of a request. */
+    IngestOutcome store(String tenant, HeldRequest request);
+
+    /** Returns whether the report is durable. */
+    boolean report(String tenant, LostSamples lost);
+  }
+
   private final Config config;
   private final HaCluster.Shared shared;
   private final AtomicLong freeSeries;
   private final Map<String, Map<String, HaCluster>> byTenant = new HashMap<>();
   private final Map<String, SeriesOwners> owners = new ConcurrentHashMap<>();
   private final Queue<ByteOutput> announcements = new ConcurrentLinkedQueue<>();
+  private final AtomicLong droppedSamples = new AtomicLong();
+
+  /** By tenant. Its lock is held while held requests are stored. */
+  private final Map<String, LostSamples> unreported = new HashMap<>();
+
   private volatile long seriesExpiredMillis;
 
   /**
@@ -68,8 +93,7 @@ public final class HaTracker {
             peers,
             config.failoverTimeout.toMillis(),
             config.heldBytesMax,
-            new AtomicLong(config.heldBytesMax),
-            new AtomicLong());
+            new AtomicLong(config.heldBytesMax));
     this.freeSeries = new AtomicLong(config.seriesBytesMax / SeriesOwners.SERIES_BYTES);
   }
 
@@ -80,13 +104,15 @@ public final class HaTracker {
   /**
    * Begins a sender's part of a request.
    *
-   * @param scope the teams of the request's token; empty if it may write all services
+   * @param scope the services that the request's token may write
    */
-  public ReplicaWrite begin(String tenant, String scope, HaLabels.Sender sender, long nowMillis)
+  public ReplicaWrite begin(
+      String tenant, ServiceScope scope, HaLabels.Sender sender, long nowMillis)
       throws RetryLaterException {
     Peers peers = shared.peers().get();
     // Release 080d914 has an election per scope, and all servers must use the same.
-    String name = nameOf(tenant, peers == Peers.OLDER ? scope : "", sender.cluster());
+    String teams = peers == Peers.OLDER ? String.join(",", scope.teams()) : "";
+    String name = nameOf(tenant, teams, sender.cluster());
     return new ReplicaWrite(
         cluster(tenant, name, nowMillis), owners(tenant), peers, sender, scope, nowMillis);
   }
@@ -125,9 +151,9 @@ public final class HaTracker {
     owners(announcement.string()).announced(announcement, shared.timeoutMillis(), nowMillis);
   }
 
-  /** The number of held samples that were no duplicates, but found no request to join. */
+  /** The number of held samples that were no duplicates, but could not be stored. */
   public long droppedSamples() {
-    return shared.droppedSamples().get();
+    return droppedSamples.get();
   }
 
   /** The interval at which {@link #publish} must run. */
@@ -137,7 +163,7 @@ public final class HaTracker {
 
   /** Decides on held samples, stores the elected replicas' progress, and forgets what is idle. */
   public void publish(long nowMillis) throws RetryLaterException {
-    long idleMillis = nowMillis - IDLE_TIME_MAX.plus(config.failoverTimeout).toMillis();
+    long idleMillis = ago(IDLE_TIME_MAX, nowMillis);
     Map<String, UnaryOperator<Election>> changes = new HashMap<>();
     for (HaCluster cluster : usedSince(idleMillis)) {
       Election election = cluster.current(shared.elections().read(cluster.name), nowMillis);
@@ -153,10 +179,60 @@ public final class HaTracker {
     shared.elections().expire(idleMillis);
   }
 
+  /**
+   * Stores the released samples that have joined no request, and reports those that are lost. A
+   * request that is rejected with a retryable error stays held for up to an hour.
+   *
+   * @param isStopping whether this is the last attempt for all held samples
+   */
+  public void storeHeld(Output output, long nowMillis, boolean isStopping) {
+    synchronized (unreported) {
+      for (HaCluster cluster : usedSince(Long.MIN_VALUE)) {
+        cluster.decideNow(isStopping ? Long.MAX_VALUE : ago(UNDECIDED_TIME_MAX, nowMillis));
+        for (HeldRequest request : cluster.decided()) {
+          if (cluster.remove(request)) {
+            boolean mayWait =
+                !isStopping && request.receivedMillis >= ago(IDLE_TIME_MAX, nowMillis);
+            complete(cluster, request, output.store(cluster.tenant, request), mayWait);
+          }
+        }
+      }
+      unreported.entrySet().removeIf(lost -> output.report(lost.getKey(), lost.getValue()));
+    }
+  }
+
+  private long ago(Duration time, long nowMillis) {
+    return nowMillis - time.plus(config.failoverTimeout).toMillis();
+  }
+
+  private void complete(
+      HaCluster cluster, HeldRequest request, IngestOutcome outcome, boolean mayWait) {
+    if (mayWait
+        && (outcome instanceof IngestOutcome.Rejected
+            || outcome instanceof IngestOutcome.Limited)) {
+      cluster.putBack(request);
+      return;
+    }
+    long lost =
+        outcome instanceof IngestOutcome.Accepted accepted
+            ? accepted.rejected()
+            : request.releasedCount();
+    if (lost > 0) {
+      droppedSamples.addAndGet(lost);
+      unreported.merge(cluster.tenant, request.lost(lost), LostSamples::plus);
+      LOG.warn(
+          "tenant {}: dropped {} held samples of Prometheus replicas: {}",
+          cluster.tenant,
+          lost,
+          outcome instanceof IngestOutcome.Accepted ? "too old, or in the future" : outcome);
+    }
+  }
+
   private synchronized List<HaCluster> usedSince(long unixMillis) {
     byTenant
         .values()
-        .forEach(clusters -> clusters.values().removeIf(cluster -> cluster.expire(unixMillis)));
+        .forEach(
+            clusters -> clusters.values().removeIf(cluster -> cluster.isIdleSince(unixMillis)));
     byTenant.values().removeIf(Map::isEmpty);
     return byTenant.values().stream().flatMap(clusters -> clusters.values().stream()).toList();
   }

@@ -1,8 +1,12 @@
 package io.heliograph.receiver.ha;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
 import com.github.luben.zstd.Zstd;
+import io.heliograph.storage.ServiceScope;
 import io.heliograph.storage.page.ByteHash;
 import io.heliograph.wire.Slice;
+import io.heliograph.wire.metric.LostSamples;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -38,22 +42,25 @@ public final class HeldRequest {
     }
   }
 
-  /** The teams of its token. */
-  final String scope;
+  /** Set after a request that it had joined failed permanently, possibly because of its size. */
+  boolean isStoredAlone;
 
   final long receivedMillis;
   final List<ReplicaSample> undecided;
   private final HaLabels.Sender sender;
+  private final ServiceScope scope;
   private final Body body;
   private final int bodyBytes;
   private final Set<Long> released = new HashSet<>();
+  private long firstReleasedMillis = Long.MAX_VALUE;
+  private long lastReleasedMillis;
 
   /**
    * @param bodyBytes its share of the body, which can also be held for other senders
    */
   HeldRequest(
       HaLabels.Sender sender,
-      String scope,
+      ServiceScope scope,
       long receivedMillis,
       List<ReplicaSample> undecided,
       Body body,
@@ -70,6 +77,11 @@ public final class HeldRequest {
     return sender;
   }
 
+  /** The services that its token could write. */
+  public ServiceScope scope() {
+    return scope;
+  }
+
   public Body body() {
     return body;
   }
@@ -80,6 +92,14 @@ public final class HeldRequest {
 
   void release(ReplicaSample sample) {
     released.add(ByteHash.hash(sample.unixMillis(), sample.series().key));
+    firstReleasedMillis = Math.min(firstReleasedMillis, sample.scrapeMillis());
+    lastReleasedMillis = Math.max(lastReleasedMillis, sample.scrapeMillis());
+  }
+
+  /** Describes the loss of so many of the released samples. */
+  LostSamples lost(long count) {
+    return new LostSamples(
+        count, MILLISECONDS.toNanos(firstReleasedMillis), MILLISECONDS.toNanos(lastReleasedMillis));
   }
 
   int releasedCount() {

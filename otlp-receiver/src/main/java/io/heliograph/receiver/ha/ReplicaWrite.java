@@ -2,6 +2,7 @@ package io.heliograph.receiver.ha;
 
 import io.heliograph.receiver.ingest.IngestOutcome;
 import io.heliograph.receiver.ingest.RetryLaterException;
+import io.heliograph.storage.ServiceScope;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +17,7 @@ public final class ReplicaWrite {
   private final HaCluster cluster;
   private final SeriesOwners owners;
   private final HaLabels.Sender sender;
-  private final String scope;
+  private final ServiceScope scope;
   private final long nowMillis;
   private final Election election;
   private final boolean isElected;
@@ -37,7 +38,7 @@ public final class ReplicaWrite {
       SeriesOwners owners,
       HaTracker.Peers peers,
       HaLabels.Sender sender,
-      String scope,
+      ServiceScope scope,
       long nowMillis)
       throws RetryLaterException {
     this.cluster = cluster;
@@ -91,7 +92,7 @@ public final class ReplicaWrite {
 
   /** Removes a held request whose released samples this request must store. */
   public Optional<HeldRequest> takeReleased() {
-    Optional<HeldRequest> request = hasSamples ? cluster.take(scope, nowMillis) : Optional.empty();
+    Optional<HeldRequest> request = hasSamples ? cluster.take(scope) : Optional.empty();
     request.ifPresent(taken::add);
     return request;
   }
@@ -111,7 +112,6 @@ public final class ReplicaWrite {
   }
 
   public void complete(IngestOutcome outcome) {
-    // A held request that is too large must not fail all later ones.
     if (outcome instanceof IngestOutcome.Rejected || outcome instanceof IngestOutcome.Limited) {
       taken.forEach(cluster::putBack);
       // The replica sends these samples again.
@@ -121,6 +121,10 @@ public final class ReplicaWrite {
       if (isElected) {
         cluster.observe(election, ScrapeTimes.of(newestMillis), nowMillis);
       }
+    } else {
+      // A held request that is too large must not fail all later ones.
+      taken.forEach(request -> request.isStoredAlone = true);
+      taken.forEach(cluster::putBack);
     }
     if (hasDuplicates) {
       cluster.sawDuplicate(nowMillis);

@@ -8,6 +8,7 @@ import io.heliograph.storage.UnixNanos;
 import io.heliograph.wire.MalformedOtlpException;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -62,6 +63,14 @@ public final class Ingestion {
   /** The timestamps that a tenant's data points may have now. */
   public PointTimes pointTimes(String tenant) {
     return policy.pointTimes().of(tenant, nowUnixNanos());
+  }
+
+  /**
+   * Appends a request of the server itself, without limits. The result is whether it is durable.
+   */
+  public CompletableFuture<Boolean> appendInternal(Signal signal, String tenant, byte[] request) {
+    return InternalRequests.append(log, signal, tenant, nowUnixNanos(), request)
+        .thenApply(Optional::isEmpty);
   }
 
   /** Validates and appends. Runs on the caller's thread up to the append. */

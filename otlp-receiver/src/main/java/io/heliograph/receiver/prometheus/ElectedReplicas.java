@@ -8,6 +8,7 @@ import io.heliograph.receiver.ha.ScrapeTimes;
 import io.heliograph.receiver.ingest.IngestOutcome;
 import io.heliograph.receiver.ingest.RetryLaterException;
 import io.heliograph.receiver.translation.LabelSet;
+import io.heliograph.storage.ServiceScope;
 import io.heliograph.wire.Slice;
 import java.io.IOException;
 import java.util.HashMap;
@@ -25,7 +26,7 @@ final class ElectedReplicas implements ReplicaHandling {
   private final HaTracker tracker;
   private final HaLabels labels;
   private final String tenant;
-  private final String scope;
+  private final ServiceScope scope;
   private final long nowMillis;
 
   /** A federating Prometheus sends the series of several replicas. */
@@ -42,7 +43,7 @@ final class ElectedReplicas implements ReplicaHandling {
   /**
    * @param scope see {@link HaTracker#begin}
    */
-  ElectedReplicas(HaTracker tracker, String tenant, String scope, long nowMillis) {
+  ElectedReplicas(HaTracker tracker, String tenant, ServiceScope scope, long nowMillis) {
     this.tracker = tracker;
     this.labels = tracker.newLabels();
     this.tenant = tenant;
@@ -108,7 +109,8 @@ final class ElectedReplicas implements ReplicaHandling {
         return;
       }
       HeldRequest.Body body = request.body();
-      output.add(RemoteWriteVersion.valueOf(body.format()), body.message(), new Released(request));
+      output.add(
+          RemoteWriteVersion.valueOf(body.format()), body.message(), new Released(labels, request));
     }
   }
 
@@ -128,12 +130,14 @@ final class ElectedReplicas implements ReplicaHandling {
   }
 
   /** Selects the released samples of a held request. */
-  private final class Released implements SampleFilter {
+  static final class Released implements SampleFilter {
+    private final HaLabels labels;
     private final HeldRequest request;
     private boolean isOwnSeries;
     private long seriesKey;
 
-    Released(HeldRequest request) {
+    Released(HaLabels labels, HeldRequest request) {
+      this.labels = labels;
       this.request = request;
     }
 

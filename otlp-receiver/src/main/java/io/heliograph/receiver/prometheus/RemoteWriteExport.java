@@ -68,7 +68,7 @@ final class RemoteWriteExport {
   }
 
   DroppedItems translate(Slice body, RequestBuffer target) throws IOException {
-    translate(version, body, target, tally, replicas);
+    translate(version, scope, families, body, target, tally, replicas);
     replicas.finish(
         version,
         body,
@@ -81,14 +81,31 @@ final class RemoteWriteExport {
           @Override
           public void add(RemoteWriteVersion format, Slice message, SampleFilter filter)
               throws IOException {
-            translate(format, message, target, new WriteTally(PointTimes.ALL), filter);
+            translateHeld(format, scope, families, message, target, filter);
           }
         });
     return tally.omitted().withWarning(replicas.notice());
   }
 
-  private void translate(
+  /**
+   * Translates a message again, in the scope in which it arrived. Its invalid series, and those
+   * outside the scope, were reported then.
+   */
+  static void translateHeld(
       RemoteWriteVersion format,
+      TenantScope scope,
+      MetricFamilies families,
+      Slice body,
+      RequestBuffer target,
+      SampleFilter filter)
+      throws IOException {
+    translate(format, scope, families, body, target, new WriteTally(PointTimes.ALL), filter);
+  }
+
+  private static void translate(
+      RemoteWriteVersion format,
+      TenantScope scope,
+      MetricFamilies families,
       Slice body,
       RequestBuffer target,
       WriteTally counts,

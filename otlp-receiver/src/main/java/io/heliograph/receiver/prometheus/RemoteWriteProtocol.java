@@ -11,6 +11,7 @@ import io.heliograph.receiver.translation.PushProtocol;
 import io.heliograph.receiver.translation.UnsupportedContentException;
 import io.heliograph.storage.ServiceScope;
 import io.heliograph.storage.TenantScope;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -38,6 +39,15 @@ public final class RemoteWriteProtocol implements PushProtocol {
     this.haTracker = haTracker;
   }
 
+  /** See {@link HaTracker#storeHeld}. */
+  public void storeHeld(Duration timeout, boolean isStopping) {
+    haTracker.ifPresent(tracker ->
+        tracker.storeHeld(
+            new HeldOutput(ingestion, families, tracker.newLabels(), timeout),
+            ingestion.nowUnixNanos() / SampleTime.NANOS_PER_MILLI,
+            isStopping));
+  }
+
   @Override
   public HttpExport export(RequestHeaders headers, String tenant)
       throws UnsupportedContentException {
@@ -60,8 +70,7 @@ public final class RemoteWriteProtocol implements PushProtocol {
     long nowMillis = ingestion.nowUnixNanos() / SampleTime.NANOS_PER_MILLI;
     ReplicaHandling replicas =
         haTracker.isPresent()
-            ? new ElectedReplicas(
-                haTracker.get(), tenant, String.join(",", scope.services().teams()), nowMillis)
+            ? new ElectedReplicas(haTracker.get(), tenant, scope.services(), nowMillis)
             : new AllReplicas(pairs, tenant, nowMillis);
     return new RemoteWriteExport(
             version,

@@ -12,6 +12,7 @@ import io.heliograph.receiver.ha.ScrapeTimes;
 import io.heliograph.receiver.ingest.IngestOutcome;
 import io.heliograph.receiver.ingest.RetryLaterException;
 import io.heliograph.testkit.prometheus.PrometheusSeries;
+import io.heliograph.wire.metric.LostSamples;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -221,15 +222,77 @@ class ElectedReplicasTest {
 
   @Test
   void replicaWhoseTokenChangesTeams_isTheSameReplica() throws IOException {
+    job = "shop";
     for (int seconds = 0; seconds < 60; seconds += 15) {
       scope = seconds < 30 ? "" : "shop";
       send(first, seconds, "a");
-      scope = seconds < 15 ? "" : "ledger";
+      scope = seconds < 15 ? "" : "sho";
       send(second, seconds + 7, "b");
     }
 
     assertThat(stored()).containsExactly("a@0", "a@15", "a@30", "a@45");
     assertThat(servers.elections).hasSize(1);
+  }
+
+  /** Leaves b's samples at 22 and 37 s undecided, after those of a at 0 and 15 s. */
+  private void holdTwoSamples() throws IOException {
+    send(first, 0, "a");
+    send(first, 15, "a");
+    send(first, 22, "b");
+    send(first, 28, "a:other");
+    send(first, 37, "b");
+  }
+
+  @Test
+  void heldSamples_doNotJoinTheRequestOfAnotherTeam_butAreStoredAlone() throws IOException {
+    job = "shop";
+    scope = "shop";
+    holdTwoSamples();
+    job = "ledger";
+    scope = "ledger";
+    for (int seconds = 45; seconds < 450; seconds += 15) {
+      send(first, seconds, "a:ledger");
+    }
+    servers.storeHeld(first, START + 450_000, false, ACCEPTED);
+
+    assertThat(stored()).containsOnlyOnce("b@22", "b@37");
+  }
+
+  @Test
+  void heldSamples_whoseRequestWasTooLarge_areStoredAlone() throws IOException {
+    holdTwoSamples();
+    outcome = new IngestOutcome.TooLarge(1);
+    send(first, 52, "b");
+    outcome = ACCEPTED;
+    send(first, 67, "b");
+    assertThat(stored()).doesNotContain("b@22");
+    servers.storeHeld(first, START + 70_000, false, ACCEPTED);
+
+    assertThat(stored()).containsOnlyOnce("b@22", "b@37");
+  }
+
+  @Test
+  void shutdown_storesHeldSamples_onlyIfTheOwnerMissedAScrape() throws IOException {
+    holdTwoSamples();
+    send(first, 38, "b:other");
+    servers.storeHeld(first, START + 39_000, true, ACCEPTED);
+
+    assertThat(stored()).containsExactly("a@0", "a@15", "a:other@28", "b@22", "b@37");
+    assertThat(servers.reported).isEmpty();
+  }
+
+  @Test
+  void heldSamples_thatAreRejectedForAnHour_areReportedOnce() throws IOException {
+    holdTwoSamples();
+    servers.storeHeld(first, START + 3_500_000, false, REJECTED);
+    assertThat(servers.reported).isEmpty();
+    servers.storeHeld(first, START + 3_700_000, false, REJECTED);
+    servers.storeHeld(first, START + 3_705_000, false, REJECTED);
+
+    assertThat(servers.reported)
+        .containsExactly(
+            new LostSamples(2, (START + 22_000) * 1_000_000, (START + 37_000) * 1_000_000));
+    assertThat(first.droppedSamples()).isEqualTo(2);
   }
 
   @Test

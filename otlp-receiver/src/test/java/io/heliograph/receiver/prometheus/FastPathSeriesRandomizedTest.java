@@ -8,6 +8,7 @@ import io.heliograph.receiver.prometheus.RemoteWriteTag.Sample;
 import io.heliograph.receiver.prometheus.RemoteWriteTag.TimeSeries;
 import io.heliograph.receiver.translation.DefectException;
 import io.heliograph.receiver.translation.LabelSet;
+import io.heliograph.storage.ServiceScope;
 import io.heliograph.testkit.Seeds;
 import io.heliograph.wire.MalformedOtlpException;
 import io.heliograph.wire.Slice;
@@ -73,7 +74,10 @@ final class FastPathSeriesRandomizedTest {
     HaTracker.Config config =
         new HaTracker.Config("container", List.of(), Duration.ofSeconds(15), 1 << 20, 1 << 20);
     return new ElectedReplicas(
-        new HaTracker(config, servers, () -> HaTracker.Peers.NONE), "default", "", 100);
+        new HaTracker(config, servers, () -> HaTracker.Peers.NONE),
+        "default",
+        ServiceScope.ALL,
+        100);
   }
 
   private static V1LabelReader plain() {

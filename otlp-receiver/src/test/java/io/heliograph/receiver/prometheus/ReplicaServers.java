@@ -5,21 +5,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.heliograph.receiver.ha.Election;
 import io.heliograph.receiver.ha.Elections;
 import io.heliograph.receiver.ha.HaTracker;
+import io.heliograph.receiver.ha.HeldRequest;
 import io.heliograph.receiver.ingest.InFlightBytes;
 import io.heliograph.receiver.ingest.IngestOutcome;
 import io.heliograph.receiver.ingest.PointTimes;
 import io.heliograph.receiver.ingest.RequestBuffer;
 import io.heliograph.receiver.ingest.RetryLaterException;
+import io.heliograph.storage.ServiceScope;
 import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.testkit.prometheus.PrometheusSeries;
 import io.heliograph.testkit.prometheus.RemoteWrite;
 import io.heliograph.wire.Slice;
+import io.heliograph.wire.metric.LostSamples;
 import io.opentelemetry.proto.metrics.v1.Metric;
 import io.opentelemetry.proto.metrics.v1.MetricsData;
 import io.opentelemetry.proto.metrics.v1.NumberDataPoint;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -39,6 +43,7 @@ final class ReplicaServers implements Elections {
 
   final Map<String, Election> elections = new HashMap<>();
   final List<Stored> stored = new ArrayList<>();
+  final List<LostSamples> reported = new ArrayList<>();
   HaTracker.Peers peers = HaTracker.Peers.CURRENT;
   private final List<HaTracker> servers = new ArrayList<>();
 
@@ -52,7 +57,11 @@ final class ReplicaServers implements Elections {
     return servers.getLast();
   }
 
-  /** Returns the notice for the ingest feed. */
+  /**
+   * Returns the notice for the ingest feed.
+   *
+   * @param scope a team, which owns the services that start with its name; empty for all services
+   */
   String send(
       HaTracker server,
       String scope,
@@ -61,12 +70,14 @@ final class ReplicaServers implements Elections {
       IngestOutcome outcome)
       throws IOException {
     byte[] body = RemoteWrite.version2(series);
-    ElectedReplicas replicas = new ElectedReplicas(server, "shop", scope, now);
+    ServiceScope services =
+        scope.isEmpty() ? ServiceScope.ALL : ServiceScope.of(List.of(scope), List.of(scope + "*"));
+    ElectedReplicas replicas = new ElectedReplicas(server, "shop", services, now);
     try (RequestBuffer target = new RequestBuffer(new InFlightBytes(Long.MAX_VALUE), 1 << 20)) {
       var _ =
           new RemoteWriteExport(
                   RemoteWriteVersion.V2,
-                  TenantScope.all("shop"),
+                  new TenantScope("shop", services),
                   new MetricFamilies(),
                   PointTimes.ALL,
                   replicas,
@@ -74,13 +85,49 @@ final class ReplicaServers implements Elections {
               .translate(new Slice().wrap(body, 0, body.length), target);
       replicas.complete(outcome);
       if (outcome.equals(ACCEPTED)) {
-        MetricsData.parser()
-            .parseFrom(target.bytes(), 0, target.length())
-            .getResourceMetricsList()
-            .forEach(resource -> resource.getScopeMetrics(0).getMetricsList().forEach(this::store));
+        store(target);
       }
     }
     return replicas.notice();
+  }
+
+  /** Stores the released samples that have joined no request, if the outcome allows it. */
+  void storeHeld(HaTracker server, long now, boolean isStopping, IngestOutcome outcome) {
+    HaTracker.Output output =
+        new HaTracker.Output() {
+          @Override
+          public IngestOutcome store(String tenant, HeldRequest held) {
+            try (RequestBuffer target =
+                new RequestBuffer(new InFlightBytes(Long.MAX_VALUE), 1 << 20)) {
+              RemoteWriteExport.translateHeld(
+                  RemoteWriteVersion.V2,
+                  new TenantScope(tenant, held.scope()),
+                  new MetricFamilies(),
+                  held.body().message(),
+                  target,
+                  new ElectedReplicas.Released(server.newLabels(), held));
+              if (outcome.equals(ACCEPTED)) {
+                ReplicaServers.this.store(target);
+              }
+              return outcome;
+            } catch (IOException e) {
+              throw new UncheckedIOException(e);
+            }
+          }
+
+          @Override
+          public boolean report(String tenant, LostSamples lost) {
+            return reported.add(lost);
+          }
+        };
+    server.storeHeld(output, now, isStopping);
+  }
+
+  private void store(RequestBuffer request) throws IOException {
+    MetricsData.parser()
+        .parseFrom(request.bytes(), 0, request.length())
+        .getResourceMetricsList()
+        .forEach(resource -> resource.getScopeMetrics(0).getMetricsList().forEach(this::store));
   }
 
   private void store(Metric metric) {

@@ -101,6 +101,8 @@ class ReplicasRandomizedTest {
       trackers.forEach(server -> servers.announce(server, now));
       if (second % 5 < trackers.size()) {
         servers.publish(trackers.get(second % 5), now);
+        servers.storeHeld(
+            trackers.get(second % 5), now, false, random.nextInt(20) > 0 ? ACCEPTED : REJECTED);
       }
     }
     Map<String, List<Stored>> stored = servers.stored.stream().collect(groupingBy(Stored::metric));
@@ -109,12 +111,8 @@ class ReplicasRandomizedTest {
         .collect(groupingBy(Stored::metric))
         .forEach((metric, samples) ->
             check(round, samples, stored.getOrDefault(metric, List.of()), replicas, lost));
-    // A replica can fail while a server that no other one sends to holds its first samples.
-    for (HaTracker server : trackers) {
-      server.publish(START + 1_000L * (SECONDS + 7_200));
-    }
-    long reported = trackers.stream().mapToLong(HaTracker::droppedSamples).sum();
-    assertThat(lost).hasSizeLessThanOrEqualTo(trackers.size() == 1 ? 0 : (int) reported);
+    assertThat(lost).isEmpty();
+    assertThat(servers.reported).isEmpty();
   }
 
   private static void addSite(int site, SplittableRandom random, int servers, List<Replica> all) {

@@ -265,9 +265,10 @@ public final class HeliographServer implements WarmUp.ScratchServer {
     StoredElections elections =
         new StoredElections(storage.documents(), backend.documents(), backend::areDocumentsReady);
     Optional<Membership> cluster = backend.running().sharedLog().map(Mode.SharedLog::membership);
-    Optional<HaTracker> haTracker =
+    Optional<HaTracking> tracking =
         HaTracking.start(settings, elections, cluster, ServerClock.of(backend.clock()))
-            .map(tracking -> open.add(tracking).register(backend.meter()).tracker());
+            .map(started -> open.add(started).register(backend.meter()));
+    Optional<HaTracker> haTracker = tracking.map(HaTracking::tracker);
     if (haTracker.isPresent() && cluster.isPresent()) {
       open.add(SampleAnnouncer.start(haTracker.get(), backend.ingestLog(), backend.clock()));
     }
@@ -284,6 +285,7 @@ public final class HeliographServer implements WarmUp.ScratchServer {
             },
             backend.clock(),
             settings.duration(ConfigKey.DRAIN_TIMEOUT));
+    tracking.ifPresent(started -> started.storeThrough(receiver));
     return new Ingest(open.add(receiver), feed, ledger);
   }
 

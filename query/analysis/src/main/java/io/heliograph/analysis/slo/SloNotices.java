@@ -100,6 +100,7 @@ final class SloNotices {
           case LATE_SPAN -> "Spans that arrived more than 5 minutes late";
           case "series_limit" -> "Data points that were dropped at a cardinality limit";
           case "too_new" -> "Data points that were dropped for a timestamp in the future";
+          case "held_sample" -> "Held samples of Prometheus replicas that were dropped";
           default -> "Items that were dropped as " + reason;
         };
     return "%s may be missing from the budget: up to %d, the last at %s."

@@ -9,6 +9,7 @@ import io.heliograph.api.v1.QueriedSeries;
 import io.heliograph.api.v1.ReadSamplesRequest;
 import io.heliograph.api.v1.ReadSamplesResponse;
 import io.heliograph.metricstore.head.LimitEffect;
+import io.heliograph.metricstore.head.Omissions;
 import io.heliograph.promql.histogram.BucketCounts;
 import io.heliograph.promql.histogram.CounterResetHint;
 import io.heliograph.promql.histogram.FloatHistogram;
@@ -83,7 +84,10 @@ public final class SampleReads {
       Collection<QueriedSeries> series, Set<String> warnings) {
     Map<Boolean, List<String>> areOfLimits =
         warnings.stream()
-            .collect(partitioningBy(warning -> warning.startsWith(LimitEffect.WARNING_PREFIX)));
+            .collect(
+                partitioningBy(warning ->
+                    warning.startsWith(LimitEffect.WARNING_PREFIX)
+                        || warning.equals(Omissions.HELD_SAMPLES_WARNING)));
     return ReadSamplesResponse.newBuilder()
         .addAllSeries(series)
         .addAllWarnings(areOfLimits.get(false))

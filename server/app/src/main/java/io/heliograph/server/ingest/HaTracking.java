@@ -2,6 +2,7 @@ package io.heliograph.server.ingest;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.heliograph.cluster.Membership;
+import io.heliograph.receiver.OtlpReceiver;
 import io.heliograph.receiver.ha.Elections;
 import io.heliograph.receiver.ha.HaTracker;
 import io.heliograph.receiver.ingest.RetryLaterException;
@@ -32,6 +33,7 @@ public final class HaTracking implements AutoCloseable {
       Thread.ofPlatform().name("ha-tracker").daemon().unstarted(this::run);
 
   private volatile HaTracker.Peers peers;
+  private volatile Optional<OtlpReceiver> receiver = Optional.empty();
 
   private HaTracking(
       HaTracker.Config config,
@@ -93,11 +95,21 @@ public final class HaTracking implements AutoCloseable {
     return tracker;
   }
 
+  /** Sets the receiver that stores held samples; opening it requires the tracker. */
+  public void storeThrough(OtlpReceiver opened) {
+    receiver = Optional.of(opened);
+  }
+
   private void run() {
     while (clock.awaitNextRound(closing, tracker.publishInterval())) {
       try {
         peers = peersIn(cluster);
-        tracker.publish(clock.millis());
+        try {
+          tracker.publish(clock.millis());
+        } finally {
+          // A longer wait would delay the elections, and other servers would fail over.
+          receiver.ifPresent(open -> open.storeHeldSamples(tracker.publishInterval().dividedBy(5)));
+        }
       } catch (RetryLaterException | RuntimeException e) {
         // Outermost loop of the thread.
         LOG.warn("cannot store the progress of Prometheus replicas; retrying: {}", e.toString());
