@@ -61,7 +61,10 @@ final class PrometheusResponseRandomizedTest {
     attempt(() -> requireWritable(RemoteRead.series(Snappy.encode(input, input.length))));
     attempt(() -> RemoteRead.sizes(new ByteArrayInputStream(input), new HashMap<>()));
     attempt(() ->
-        assertThat(RemoteRead.sizes(new ByteArrayInputStream(FakePrometheus.frame(input)), new HashMap<>()).values())
+        assertThat(
+                RemoteRead.sizes(
+                        new ByteArrayInputStream(FakePrometheus.frame(input)), new HashMap<>())
+                    .values())
             .allMatch(size -> size >= 0));
     attempt(() -> requireWritable(PrometheusJson.exemplars(input)));
     attempt(() -> PrometheusJson.metadata(input));

@@ -42,7 +42,8 @@ class RemoteReadTest {
             new ByteArrayInputStream(FakePrometheus.frame(chunks.toByteArray())), histogramMillis);
     List<SourceSeries> empty = List.of(new SourceSeries(WAIT, List.of()));
 
-    assertThatThrownBy(() -> RemoteRead.requireHistograms(empty, new Period(100, 200), histogramMillis))
+    assertThatThrownBy(
+            () -> RemoteRead.requireHistograms(empty, new Period(100, 200), histogramMillis))
         .hasMessageContaining("omits the native histograms of wait");
     assertThatCode(() -> RemoteRead.requireHistograms(empty, new Period(0, 150), histogramMillis))
         .doesNotThrowAnyException();
