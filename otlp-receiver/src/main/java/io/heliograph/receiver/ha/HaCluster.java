@@ -116,7 +116,9 @@ final class HaCluster {
 
   /*
    * Silence alone proves nothing, because a Prometheus with few targets is silent between scrapes.
-   * The replica must also have waited with samples that are newer than all stored ones.
+   * The replica must also have waited with samples that are newer than all stored ones, and the
+   * elected replica's next scrape must be due. With scrapes at 23 and 53 s, another replica's sample
+   * at 29 s would otherwise cause a failover at 40 s, and the replicas could take turns forever.
    */
   private synchronized boolean isDue(Election election, String replica, long nowMillis) {
     long silentMillis =
@@ -138,7 +140,7 @@ final class HaCluster {
         }
         isAhead |=
             hasWaited
-                && (series.isOwnedByElected() || !series.isOwned())
+                && (series.isOwnedByElected() ? series.mayBeOverdue(nowMillis) : !series.isOwned())
                 && sample.scrapeMillis() > election.stored().newestMillis();
       }
     }

@@ -40,6 +40,9 @@ final class SeriesOwner {
 
   private long intervalMillis = SCRAPE_INTERVAL_MILLIS;
 
+  /** Whether two consecutive samples of one replica have been stored. */
+  private boolean isIntervalKnown;
+
   /** The arrival of the owner's latest sample, even if its request was rejected. */
   private long seenMillis;
 
@@ -128,6 +131,11 @@ final class SeriesOwner {
     return unixMillis >= newestMillis + intervalMillis;
   }
 
+  /** Whether the next scrape is due, or its time is unknown. */
+  synchronized boolean mayBeOverdue(long nowMillis) {
+    return !isIntervalKnown || isAfterNextScrape(nowMillis);
+  }
+
   /** Whether a sample is its owner's, and later than those of the previous owner. */
   synchronized boolean isContinuedBy(long sender, long unixMillis) {
     return isSameReplica(sender, rank) && ScrapeTimes.follows(unixMillis, fromMillis);
@@ -144,6 +152,7 @@ final class SeriesOwner {
       long distance = newestRank == NOBODY ? intervalMillis : unixMillis - newestMillis;
       intervalMillis =
           isSameReplica(sender, newestRank) ? distance : Math.max(intervalMillis, distance);
+      isIntervalKnown |= newestRank != NOBODY && isSameReplica(sender, newestRank);
       newestMillis = unixMillis;
       newestRank = sender;
     }

@@ -122,7 +122,7 @@ class ReplicasRandomizedTest {
     String prefix = random.nextBoolean() ? "prometheus-" : "site" + site + "-";
     int lateStart = random.nextInt(CHECKED_SECONDS / 2);
     for (int i = random.nextInt(3); i >= 0; i--) {
-      // One replica of a site never fails, so that held samples get a request to join.
+      // One replica of a site never fails, so that it can take over.
       double failures = i == 0 ? 0 : 0.5;
       String shared = "site" + site + (areAgents ? "_node" + i : "");
       List<Target> targets =
