@@ -25,7 +25,6 @@ import io.heliograph.query.cache.CachedTraceql;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.CallRunner;
-import io.heliograph.query.call.CallScope;
 import io.heliograph.query.call.Principal;
 import io.heliograph.query.call.Rpcs;
 import io.heliograph.query.detection.Detection;
@@ -36,6 +35,7 @@ import io.heliograph.query.feature.QueryContext;
 import io.heliograph.query.feature.QueryFeature;
 import io.heliograph.query.team.DocumentOwners;
 import io.heliograph.query.team.Teams;
+import io.heliograph.storage.ServiceScope;
 import io.heliograph.storage.TenantScope;
 import java.time.InstantSource;
 import java.util.List;
@@ -78,9 +78,11 @@ public final class SloApi implements BindableService {
 
   private static DocumentCheck check(QueryContext context) {
     Teams teams = new Teams(context.documents());
-    return (_, key, json) ->
-        json.filter(_ -> key.kind().equals(AlertDocuments.SLO))
-            .ifPresent(text -> ScopedSlos.checkSaved(AlertDocuments.slo(text), teams));
+    return (_, key, json) -> {
+      if (json.isPresent() && key.kind().equals(AlertDocuments.SLO)) {
+        ScopedSlos.checkSaved(AlertDocuments.slo(json.get()), teams);
+      }
+    };
   }
 
   @Override
@@ -97,22 +99,19 @@ public final class SloApi implements BindableService {
     SloReports reports = reports(call);
     TimeRange range = TimeRange.newBuilder().setEndUnixNano(request.getEndUnixNano()).build();
     ListSlosResponse.Builder response = ListSlosResponse.newBuilder();
+    ServiceScope scope = call.scope().services();
     new TreeMap<>(documents.all(call.tenant()))
         .forEach((name, slo) -> {
-          if (isSelected(slo, request) && ScopedSlos.isVisible(slo, call.scope().services())) {
+          if (isSelected(slo, request, scope) && ScopedSlos.isVisible(slo, scope)) {
             response.addSlos(reports.status(name, slo, range));
           }
         });
     return response.setStatistics(reports.statistics()).build();
   }
 
-  private static boolean isSelected(Slo slo, ListSlosRequest request) {
+  private static boolean isSelected(Slo slo, ListSlosRequest request, ServiceScope scope) {
     return (request.getService().isEmpty()
-            || CallScope.current()
-                .services()
-                .names()
-                .get()
-                .selects(request.getService(), slo.getService()))
+            || scope.names().get().selects(request.getService(), slo.getService()))
         && (request.getEnvironment().isEmpty()
             || slo.getEnvironment().isEmpty()
             || request.getEnvironment().equals(slo.getEnvironment()));
