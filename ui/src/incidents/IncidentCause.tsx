@@ -34,6 +34,13 @@ export function CauseFeedback({ incident }: { readonly incident: Incident }) {
   const label = useChange((service: string) => labelRootCause(http, incident.id, service));
   const owner = useIncidentOwners(incident).toLabel;
   const { isHidden, missingOwner } = useServiceAccess();
+  // A label needs the write permission for the incident and for the service that it names.
+  // A suspect that is listed, but in none of the user's teams, is a dependency.
+  const suspects = incident.rootCause?.suspects.filter((one) => !one.outsideScope) ?? [];
+  const ownerToName = (service: string) =>
+    service === "" || (isHidden(service) && suspects.some((one) => one.service === service))
+      ? owner
+      : (missingOwner([service]) ?? owner);
   const trueCause = incident.rootCauseLabel?.service ?? "";
   return (
     <div className={css.feedback}>
@@ -41,19 +48,17 @@ export function CauseFeedback({ incident }: { readonly incident: Incident }) {
       {trueCause === "" ? (
         <>
           <div>
-            {incident.rootCause?.suspects
-              .filter((one) => !one.outsideScope)
-              .map(({ service }, index) => (
-                <GuardedButton
-                  key={index}
-                  needs="write"
-                  owner={owner ?? (isHidden(service) ? undefined : missingOwner([service]))}
-                  aria-label={`Confirm ${plainText(service)} as the root cause`}
-                  onClick={() => label.mutate(service)}
-                >
-                  <span className="cut">Confirm {plainText(service)}</span>
-                </GuardedButton>
-              ))}
+            {suspects.map(({ service }, index) => (
+              <GuardedButton
+                key={index}
+                needs="write"
+                owner={ownerToName(service)}
+                aria-label={`Confirm ${plainText(service)} as the root cause`}
+                onClick={() => label.mutate(service)}
+              >
+                <span className="cut">Confirm {plainText(service)}</span>
+              </GuardedButton>
+            ))}
           </div>
           <form
             onSubmit={(event) => {
@@ -69,11 +74,7 @@ export function CauseFeedback({ incident }: { readonly incident: Incident }) {
               maxLength={200}
               required
             />
-            <GuardedButton
-              needs="write"
-              owner={owner ?? (other ? missingOwner([other.trim()]) : undefined)}
-              type="submit"
-            >
+            <GuardedButton needs="write" owner={ownerToName(other.trim())} type="submit">
               Set as cause
             </GuardedButton>
           </form>
