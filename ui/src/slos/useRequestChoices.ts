@@ -2,12 +2,20 @@ import { useQuery } from "@tanstack/react-query";
 import { getOperationFigures, listServiceFigures, type SpanKind } from "../api/red";
 import { useSession } from "../app/session";
 import { isJob } from "../services/serviceSpans";
+import { DAY, unixNanos } from "../time/units";
 
 const OPERATIONS_MAX = 200;
 
-/** The services and operations in the time range, and the span kind of the chosen ones' requests. */
+/**
+ * The services and operations to choose from, and the span kind of the chosen ones' requests.
+ *
+ * A page shows 15 minutes by default, in which an hourly job may have no span. The choices
+ * therefore come from at least a day.
+ */
 export function useRequestChoices(service: string, operation: string) {
-  const { http, range, listKey } = useSession();
+  const { http, range: shown, listKey } = useSession();
+  const dayBefore = unixNanos(shown.end - BigInt(DAY));
+  const range = { start: shown.start < dayBefore ? shown.start : dayBefore, end: shown.end };
   const services =
     useQuery({
       queryKey: ["slo services", ...listKey],
