@@ -1,6 +1,7 @@
 package io.heliograph.detection.model;
 
 import io.heliograph.detection.DetectionSignal;
+import io.heliograph.detection.DetectorSettings;
 
 /** Scores failed calls against their baseline ratio, given the number of calls. */
 sealed class ErrorModel extends WindowedModel permits TailModel {
@@ -132,8 +133,10 @@ sealed class ErrorModel extends WindowedModel permits TailModel {
     return run;
   }
 
-  final void reportRun(boolean isReported, boolean isInTraining) {
-    reportsRun = isReported;
+  /** A model with 1.2 times the standard threshold reports a run only from an evidence of 1.2. */
+  final void reportRun(boolean isReported, boolean isInTraining, DetectorSettings settings) {
+    double factor = settings.aloneDeviations() / DetectorSettings.STANDARD.aloneDeviations();
+    reportsRun = isReported && (factor <= 1 || run.evidence(weight.weight()) >= factor);
     hasShortHistory = isInTraining;
   }
 

@@ -99,19 +99,19 @@ final class GrossFailures {
     scoreStall(threshold, areProducersSteady);
     tolerate(errors, isStarting);
     tolerate(tail, isStarting || hasUnfamiliarLoad(tail.run().observed(), ageSeconds));
-    errors.reportRun(true, true);
-    tail.reportRun(true, true);
+    errors.reportRun(true, true, settings);
+    tail.reportRun(true, true, settings);
   }
 
   /**
    * After training, only rare failures still need a run. The scores would learn the first of them
    * as drift, because an operation that never fails has nothing else to measure its drift by.
    */
-  void stepTrained(boolean isStarting) {
+  void stepTrained(boolean isStarting, DetectorSettings settings) {
     clear();
     tolerate(errors, isStarting);
-    errors.reportRun(errors.run().isOfRareFailures(), false);
-    tail.reportRun(false, false);
+    errors.reportRun(errors.run().isOfRareFailures(), false, settings);
+    tail.reportRun(false, false, settings);
   }
 
   /**

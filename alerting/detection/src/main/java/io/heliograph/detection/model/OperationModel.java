@@ -120,7 +120,7 @@ public final class OperationModel extends Monitor {
       DetectorSettings settings,
       DoublePredicate areProducersSteady) {
     if (role == Operation.Role.NETWORK || isTrained(unixSeconds, settings.learningSeconds())) {
-      gross.stepTrained(isStarting);
+      gross.stepTrained(isStarting, settings);
     } else {
       gross.step(unixSeconds - firstUnixSeconds(), isStarting, settings, areProducersSteady);
     }
