@@ -1,6 +1,6 @@
 import { useMemo } from "react";
 import { plainText } from "../controls/plainText";
-import { useZoom } from "../dashboards/useZoom";
+import { useZoom } from "../series/useZoom";
 import { TimeChart } from "../series/TimeChart";
 import { formatStep } from "../time/format";
 import { coveredBy } from "./evaluate";

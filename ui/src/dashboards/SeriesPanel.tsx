@@ -23,7 +23,7 @@ import { titleOf } from "./panelTitle";
 import { PanelWarnings } from "./PanelWarnings";
 import { LEVEL_TEXTS, levelOf, useLimits } from "./thresholds";
 import { usePanelSeries } from "./usePanelSeries";
-import { useZoom } from "./useZoom";
+import { useZoom } from "../series/useZoom";
 import {
   supportsBaseline,
   type Mapping,

@@ -3,7 +3,7 @@ import type { HostDetails } from "../api/hosts";
 import { useSession } from "../app/session";
 import { usePalette } from "../app/theme";
 import { ChartMenu } from "../dashboards/ChartMenu";
-import { useZoom } from "../dashboards/useZoom";
+import { useZoom } from "../series/useZoom";
 import { TimeChart } from "../series/TimeChart";
 import { CHARTS, unitOf } from "./measures";
 import css from "./hosts.module.css";

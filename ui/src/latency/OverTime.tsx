@@ -10,7 +10,7 @@ import { usePalette } from "../app/theme";
 import { Accuracy } from "../controls/Accuracy";
 import { Failure, LoadingBar } from "../controls/states";
 import { ChartMenu } from "../dashboards/ChartMenu";
-import { useZoom } from "../dashboards/useZoom";
+import { useZoom } from "../series/useZoom";
 import explain from "../explain/explain.module.css";
 import { TimeChart } from "../series/TimeChart";
 import { formatStep } from "../time/format";

@@ -2,7 +2,7 @@ import { useMemo } from "react";
 import { useSession } from "../app/session";
 import { Accuracy, ExactSwitch } from "../controls/Accuracy";
 import { Failure } from "../controls/states";
-import { useZoom } from "../dashboards/useZoom";
+import { useZoom } from "../series/useZoom";
 import { hasPercentiles, isExact, withExact } from "../query/exactHint";
 import { MAKES_SECONDS } from "../query/traceqlUnit";
 import { ListedChart } from "../series/ListedChart";
