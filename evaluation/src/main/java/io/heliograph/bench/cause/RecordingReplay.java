@@ -9,7 +9,7 @@ import io.heliograph.bench.cause.RecordedDay.PointRow;
 import io.heliograph.bench.cause.RecordedDay.SpanRow;
 import io.heliograph.bench.load.OtlpTarget;
 import io.heliograph.ingestlog.Signal;
-import io.heliograph.storage.page.ByteHash;
+import io.heliograph.storage.encoding.ByteHash;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.logs.v1.LogRecord;

@@ -1,7 +1,7 @@
 package io.heliograph.logindex.record;
 
+import io.heliograph.storage.encoding.ByteHash;
 import io.heliograph.storage.origin.OriginEncoder;
-import io.heliograph.storage.page.ByteHash;
 import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.page.ValueGroups;
 import io.heliograph.storage.sample.Importance;

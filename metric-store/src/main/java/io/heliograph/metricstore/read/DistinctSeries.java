@@ -4,7 +4,7 @@ import io.heliograph.metricstore.index.PartKind;
 import io.heliograph.metricstore.index.SeriesIndex;
 import io.heliograph.storage.budget.Reservation;
 import io.heliograph.storage.budget.SearchBudget;
-import io.heliograph.storage.page.ByteHash;
+import io.heliograph.storage.encoding.ByteHash;
 import io.heliograph.storage.table.LongMap;
 
 /**

@@ -1,8 +1,8 @@
 package io.heliograph.metricstore.span;
 
+import io.heliograph.storage.encoding.ByteHash;
 import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
-import io.heliograph.storage.page.ByteHash;
 import java.util.TreeMap;
 import java.util.TreeSet;
 

@@ -2,7 +2,7 @@ package io.heliograph.metricstore.state;
 
 import io.heliograph.metricstore.block.BlockIndex;
 import io.heliograph.metricstore.index.PartKind;
-import io.heliograph.storage.page.ByteHash;
+import io.heliograph.storage.encoding.ByteHash;
 import io.heliograph.storage.table.LongMap;
 import java.util.List;
 

@@ -4,7 +4,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import com.github.luben.zstd.Zstd;
 import io.heliograph.storage.ServiceScope;
-import io.heliograph.storage.page.ByteHash;
+import io.heliograph.storage.encoding.ByteHash;
 import io.heliograph.wire.Slice;
 import io.heliograph.wire.metric.LostSamples;
 import java.util.Arrays;

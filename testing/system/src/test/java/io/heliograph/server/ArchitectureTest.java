@@ -192,9 +192,10 @@ class ArchitectureTest {
             .dependOnClassesThat(
                 inAnyOf(
                     "io.heliograph.storage.*..",
+                    "io.heliograph.storage.encoding",
                     "io.heliograph.storage.file",
                     "io.heliograph.storage.shard"))
-            .because("of the storage core the receiver knows only names, files and the shard map"));
+            .because("the receiver needs only names, bytes, files and the shard map"));
   }
 
   @Test

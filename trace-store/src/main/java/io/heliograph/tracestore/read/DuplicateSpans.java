@@ -1,7 +1,7 @@
 package io.heliograph.tracestore.read;
 
+import io.heliograph.storage.encoding.ByteHash;
 import io.heliograph.storage.origin.OriginEncoder;
-import io.heliograph.storage.page.ByteHash;
 import io.heliograph.storage.page.LongColumn;
 import io.heliograph.tracestore.page.SpanEncoder;
 import io.heliograph.tracestore.page.SpanPage;

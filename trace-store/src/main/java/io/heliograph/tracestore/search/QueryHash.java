@@ -1,9 +1,9 @@
 package io.heliograph.tracestore.search;
 
+import io.heliograph.storage.encoding.ByteHash;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.FilterHash;
 import io.heliograph.storage.filter.Value;
-import io.heliograph.storage.page.ByteHash;
 import io.heliograph.storage.page.Bytes;
 
 /**

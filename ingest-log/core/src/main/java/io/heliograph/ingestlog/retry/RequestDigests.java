@@ -3,8 +3,8 @@ package io.heliograph.ingestlog.retry;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.heliograph.ingestlog.IngestFrame;
+import io.heliograph.storage.encoding.ByteHash;
 import io.heliograph.storage.encoding.Checksum;
-import io.heliograph.storage.page.ByteHash;
 import java.util.UUID;
 
 /**

@@ -2,8 +2,8 @@ package io.heliograph.query.promql;
 
 import io.heliograph.metricstore.read.SeriesScan;
 import io.heliograph.metricstore.series.SeriesParts;
+import io.heliograph.storage.encoding.ByteHash;
 import io.heliograph.storage.filter.Filter;
-import io.heliograph.storage.page.ByteHash;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;

@@ -2,6 +2,7 @@ package io.heliograph.storage.page;
 
 import static java.util.Objects.checkIndex;
 
+import io.heliograph.storage.encoding.ByteHash;
 import io.heliograph.storage.encoding.Growth;
 import io.heliograph.storage.table.SlotTable;
 import java.security.SecureRandom;

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
 import com.google.common.collect.Iterables;
+import io.heliograph.storage.encoding.ByteHash;
 import io.heliograph.storage.file.ReadableFile;
 import java.lang.ref.SoftReference;
 import java.time.Duration;

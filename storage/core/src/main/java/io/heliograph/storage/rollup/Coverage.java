@@ -1,10 +1,10 @@
 package io.heliograph.storage.rollup;
 
+import io.heliograph.storage.encoding.ByteHash;
 import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.index.PageAddress;
 import io.heliograph.storage.index.PageSummary;
-import io.heliograph.storage.page.ByteHash;
 import io.heliograph.storage.partition.PartitionReader;
 import io.heliograph.storage.partition.format.PartitionState;
 import java.util.List;

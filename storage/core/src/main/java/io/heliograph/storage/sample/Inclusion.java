@@ -1,6 +1,6 @@
 package io.heliograph.storage.sample;
 
-import io.heliograph.storage.page.ByteHash;
+import io.heliograph.storage.encoding.ByteHash;
 
 /**
  * Decides which rows a sample has, and what they count for.

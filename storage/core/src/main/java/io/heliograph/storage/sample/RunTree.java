@@ -1,9 +1,9 @@
 package io.heliograph.storage.sample;
 
+import io.heliograph.storage.encoding.ByteHash;
 import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.index.PageAddress;
-import io.heliograph.storage.page.ByteHash;
 import io.heliograph.storage.partition.format.PartitionState;
 import io.heliograph.storage.rollup.Coverage;
 import io.heliograph.storage.rollup.PartitionPages;

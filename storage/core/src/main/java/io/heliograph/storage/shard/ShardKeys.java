@@ -2,7 +2,7 @@ package io.heliograph.storage.shard;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.heliograph.storage.page.ByteHash;
+import io.heliograph.storage.encoding.ByteHash;
 import io.heliograph.wire.AnyValueView;
 import io.heliograph.wire.AttributesView;
 import io.heliograph.wire.KeyValueView;

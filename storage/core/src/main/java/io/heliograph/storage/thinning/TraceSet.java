@@ -3,9 +3,9 @@ package io.heliograph.storage.thinning;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.primitives.Longs;
+import io.heliograph.storage.encoding.ByteHash;
 import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.encoding.ByteOutput;
-import io.heliograph.storage.page.ByteHash;
 import java.util.Arrays;
 
 /**

@@ -3,7 +3,7 @@ package io.heliograph.analysis.explain.compare;
 import static java.util.Objects.requireNonNull;
 
 import io.heliograph.storage.count.ValueCodes;
-import io.heliograph.storage.page.ByteHash;
+import io.heliograph.storage.encoding.ByteHash;
 import io.heliograph.storage.page.BytesColumn;
 import java.util.Arrays;
 

@@ -1,4 +1,4 @@
-package io.heliograph.storage.page;
+package io.heliograph.storage.encoding;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
