@@ -198,7 +198,8 @@ describe.skipIf(!hasChromium)("incidents", () => {
       await route.fulfill({ json });
     });
     const expectEnabled = async (teams: string[], expected: boolean[]) => {
-      const grants = [{ tenants: ["default"], rights: ["RIGHT_WRITE"], teams }];
+      const services = teams.length > 0 ? ["ledger", "order-router"] : [];
+      const grants = [{ tenants: ["default"], rights: ["RIGHT_WRITE"], teams, services }];
       server.identity = { requiresAuthentication: true, principal: "Anna", grants };
       await openIncident();
       await button("Anna").waitFor();
