@@ -42,6 +42,27 @@ class SmallShareTest {
     return changed;
   }
 
+  /** Feeds four spans per 90 s, each of which represents 64 calls. Every so many spans fail. */
+  private List<Incident> feedSampled(int spans, int failingPeriod) {
+    List<Incident> changed = new ArrayList<>();
+    for (int i = 0; i < spans / 4; i++) {
+      for (int stepSpans : new int[] {1, 0, 0, 0, 3, 0, 0, 0, 0}) {
+        callsPerStep = stepSpans;
+        long calls = 64L * stepSpans;
+        List<Step.Counts> counts =
+            calls == 0
+                ? List.of()
+                : List.of(
+                    new Step.Counts(
+                        QUOTE, calls, 64 * hits(failingPeriod), (double) calls * Math.log(20)));
+        changed.addAll(detector.step(new Step(now, counts, List.of(), List.of())));
+        callCount += stepSpans;
+        now += Step.SECONDS;
+      }
+    }
+    return changed;
+  }
+
   private long hits(int period) {
     return period == 0 ? 0 : (callCount + callsPerStep) / period - callCount / period;
   }
@@ -96,6 +117,21 @@ class SmallShareTest {
     feed(15 * MINUTE, 0, 0);
 
     assertThat(feed(20 * HOUR, 35, 0)).isEmpty();
+  }
+
+  @Test
+  void sampledHistory_countsAsItsSpans_soSixFailedSpansAreNoFault() {
+    feedSampled(280, 0);
+
+    assertThat(feedSampled(120, 20)).isEmpty();
+  }
+
+  @Test
+  void sampledFault_opensAnIncident_onceEnoughSpansHaveFailed() {
+    feedSampled(280, 0);
+
+    feedSampled(120, 10);
+    assertThat(worst().signal()).isEqualTo(DetectionSignal.ERRORS);
   }
 
   @Test

@@ -32,6 +32,9 @@ sealed class ErrorModel extends WindowedModel permits TailModel {
    */
   private static final double CALL_WEIGHT_MAX = 2.4;
 
+  /** The baseline's prior is one error in this many calls. */
+  static final double PRIOR_CALLS = 200;
+
   private final SpanWeight weight;
   private final SparseRun run = new SparseRun();
 
@@ -40,7 +43,7 @@ sealed class ErrorModel extends WindowedModel permits TailModel {
 
   private boolean hasShortHistory;
 
-  /** The baseline counts. The prior is one error in 200 calls. */
+  /** The baseline counts, without the prior. */
   private double baselineErrors;
 
   private double baselineCalls;
@@ -68,7 +71,7 @@ sealed class ErrorModel extends WindowedModel permits TailModel {
 
   /** The baseline error ratio. */
   final double baselineShare() {
-    return (baselineErrors + 1) / (baselineCalls + 200);
+    return (baselineErrors + 1) / (baselineCalls + PRIOR_CALLS);
   }
 
   /** The number of calls that the baseline was trained on, with a half-life of a day. */
@@ -119,7 +122,7 @@ sealed class ErrorModel extends WindowedModel permits TailModel {
 
   /** Resets the baseline to the given ratio. */
   final void restart(double share) {
-    baselineErrors = share * (baselineCalls + 200);
+    baselineErrors = share * (baselineCalls + PRIOR_CALLS);
     run.restart(baselineCalls, share);
     resetScore();
   }

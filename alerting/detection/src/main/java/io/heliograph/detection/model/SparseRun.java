@@ -74,7 +74,7 @@ public final class SparseRun {
       }
       baselineShare = Math.max(step.baseline() / step.calls(), historyShare());
     }
-    double ratio = logLikelihoodRatio(step) / callsPerSpan;
+    double ratio = logLikelihoodRatio(step, callsPerSpan) / callsPerSpan;
     sum = Math.min(SUM_MAX, sum + Math.min(STEP_MAX, ratio));
     observed =
         observed.plus(new Observation(1, step.calls(), step.seen(), step.calls() * baselineShare));
@@ -95,10 +95,19 @@ public final class SparseRun {
   }
 
   /** Failures that occur in health can double by drift. The prior of the baseline does not. */
-  private double logLikelihoodRatio(Observation step) {
-    double healthy = baselineShare + historyShare();
+  private double logLikelihoodRatio(Observation step, double callsPerSpan) {
+    double healthy = baselineShare + historyShare() + shareHiddenBySampling(callsPerSpan);
     double faulty = Math.max(FAULTY_SHARE_MIN, FAULTY_FACTOR * healthy);
     return step.seen() * StrictMath.log(faulty / healthy) - step.calls() * (faulty - healthy);
+  }
+
+  /**
+   * The baseline's prior is one failed call, but a sampled history can miss a whole failed span.
+   * This is the share of that span's other calls. With 1-in-64 sampling, 17,920 calls without a
+   * failure are only 280 spans, so the healthy share is 0.2% and not 0.006%.
+   */
+  private double shareHiddenBySampling(double callsPerSpan) {
+    return (callsPerSpan - 1) / (history.calls() + ErrorModel.PRIOR_CALLS * callsPerSpan);
   }
 
   /** Whether more calls of the same kind would hardly change the evidence. */
