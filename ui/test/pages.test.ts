@@ -91,7 +91,7 @@ describe.skipIf(!hasChromium)("pages", () => {
       name: "traces-series",
       path: () =>
         `/traces?lang=traceql&q=${encodeURIComponent("{} | rate() by (resource.service.name)")}`,
-      ready: "td",
+      ready: "[aria-label=Series] [data-drawn]",
     },
     {
       name: "services",
