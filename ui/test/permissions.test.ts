@@ -255,13 +255,26 @@ describe.skipIf(!hasChromium || !hasPrograms)("members of teams", () => {
     await page.close();
   });
 
+  // The walk below saves only webhooks, whose address is no secret.
+  test("a team's administrator stores the secret of a Slack receiver", async () => {
+    const { page, controls, denied, changes } = await logIn("shop-administrator");
+    await controls.open("/alerts?view=receivers");
+    await page.getByRole("button", { name: "New receiver" }).click();
+    await page.getByRole("combobox", { name: "Receiver type" }).selectOption("TYPE_SLACK");
+    await page.getByRole("textbox", { name: "Address" }).fill(`${server.url}/slack`);
+    await page.getByRole("button", { name: "Save receiver" }).click();
+    await expect.poll(() => [...changes]).toEqual(["PutSecret", "PutDocument"]);
+    expect(denied).toEqual([]);
+    await page.close();
+  });
+
   test.for([
     { user: "a viewer", groups: ["shop-viewer"], expected: [] },
     { user: "an editor", groups: ["shop-editor"], expected: EDITS },
     {
       user: "a viewer of one team who administers another",
       groups: ["bank-viewer", "shop-administrator"],
-      expected: [...EDITS, "PutSecret", "TestReceiver"],
+      expected: [...EDITS, "TestReceiver"],
     },
   ])(
     "$user is offered no control that is denied",
