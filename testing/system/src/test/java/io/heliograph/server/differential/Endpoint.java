@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** A client of one server, or of the front server of a cluster. */
@@ -42,6 +43,9 @@ public final class Endpoint implements AutoCloseable {
 
   /** Stands for a log record's ID, which differs between endpoints, by its observed time. */
   private static final Pattern RECORD = Pattern.compile("record-\\d+");
+
+  private static final Pattern HIDDEN_SERVICE =
+      Pattern.compile("the service (.+) is outside your scope, so its data is hidden");
 
   private static final long DEADLINE_SECONDS = 60;
 
@@ -128,13 +132,41 @@ public final class Endpoint implements AutoCloseable {
       do {
         String page = cursor.isEmpty() ? request : request + " cursor: '" + cursor + "'";
         List<Message> messages = Lists.newArrayList(open(rpc, page, isStrong));
-        pages.add(trees.of(messages));
+        pages.add(trees.of(scope.isAll() ? messages : Lists.transform(messages, this::unmarked)));
         cursor = messages.isEmpty() ? "" : text(messages.getLast(), "next_cursor");
       } while (!cursor.isEmpty());
       return Map.of("pages", pages);
     } catch (StatusRuntimeException e) {
       return Map.of("failure", new ResponseTrees.Failure(e.getStatus()));
     }
+  }
+
+  /**
+   * Removes the marks that only a scoped response has: that an error group is shared, and the
+   * warning about a hidden service. A warning about a visible service stays, and is a difference.
+   */
+  private Message unmarked(Message response) {
+    Message.Builder result = response.toBuilder();
+    Descriptors.Descriptor type = response.getDescriptorForType();
+    if (type.getName().equals("GetErrorGroupResponse")) {
+      result.clearField(type.findFieldByName("shared"));
+    }
+    Descriptors.FieldDescriptor statistics = type.findFieldByName("statistics");
+    if (statistics != null && response.hasField(statistics)) {
+      result.setField(statistics, unmarked((Message) response.getField(statistics)));
+    }
+    Descriptors.FieldDescriptor warnings = type.findFieldByName("warnings");
+    if (warnings != null) {
+      List<?> all = (List<?>) response.getField(warnings);
+      result.setField(
+          warnings, all.stream().filter(one -> !isAboutHiddenService(one.toString())).toList());
+    }
+    return result.build();
+  }
+
+  private boolean isAboutHiddenService(String warning) {
+    Matcher hidden = HIDDEN_SERVICE.matcher(warning);
+    return hidden.matches() && !scope.contains(hidden.group(1));
   }
 
   /** Returns a string field, or an empty string if the message's type doesn't have it. */
