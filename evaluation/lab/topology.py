@@ -100,7 +100,11 @@ CUSTOMERS = {
         for number, percent in enumerate([2, 3, 4, 5, 6, 8, 10, *[1] * 62], 101)
     },
     "destination.country": dict(
-        zip("NZ PT IE AT SE NL FR DE US".split(), [2, 3, 4, 5, 6, 8, 10, 30, 32], strict=True)
+        zip(
+            ["NZ", "PT", "IE", "AT", "SE", "NL", "FR", "DE", "US"],
+            [2, 3, 4, 5, 6, 8, 10, 30, 32],
+            strict=True,
+        )
     ),
 }
 """For each attribute, the percentage of the portal's requests with each value.
