@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A service's name depends on whether it has a namesake, and must be the same for any time range
  * and on any page. Reading all rollups for each query would be too slow, so this class reads them
- * once per period, and is told of the services that appear in between. A service whose spans have
- * all expired or been deleted is forgotten after two periods.
+ * once per period, and is notified of the services that appear in between. A service whose spans
+ * have all expired or been deleted is forgotten after two periods.
  */
 public final class KnownServices {
 

@@ -79,7 +79,7 @@ final class RequestHistory {
     return first;
   }
 
-  /** Whether a separate slowdown of this size was under way a day ago, as at a market's opening. */
+  /** Whether a separate slowdown of this size was active a day ago, as at a market's opening. */
   private boolean isDaily(Faults found) {
     List<Fault> earlier = found.all().subList(0, found.all().size() - 1);
     return found.measure() != Measure.ERRORS
