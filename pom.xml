@@ -17,11 +17,13 @@
     <module>proto</module>
     <module>otlp</module>
     <module>testing/testkit</module>
-    <module>storage/regex</module>
-    <module>storage/core</module>
+    <module>base</module>
     <module>ingest-log/core</module>
     <module>testing/kafka-brokers</module>
     <module>ingest-log/kafka</module>
+    <module>storage/regex</module>
+    <module>storage/core</module>
+    <module>storage/consumer</module>
     <module>storage/cluster</module>
     <module>storage/object-store</module>
     <module>storage/archive</module>

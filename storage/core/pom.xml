@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <parent><groupId>io.heliograph</groupId><artifactId>heliograph</artifactId><version>0.1.0-SNAPSHOT</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>heliograph-storage-core</artifactId>
-  <description>What all stores share: framed files, columnar pages, the Lucene page index, partitions, retention, memory budget</description>
+  <description>What all stores share: columnar pages, the Lucene page index, partitions, retention, memory budget</description>
 
   <properties>
     <test.forks>2</test.forks>
@@ -11,6 +11,7 @@
 
   <dependencies>
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-otlp</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-base</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-regex</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>org.apache.lucene</groupId><artifactId>lucene-core</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>

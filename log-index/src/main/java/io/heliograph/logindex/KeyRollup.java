@@ -1,9 +1,9 @@
 package io.heliograph.logindex;
 
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.logindex.KeySummary.TypedKey;
 import io.heliograph.logindex.record.RecordPage;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.rollup.PageSlices;
 import io.heliograph.storage.rollup.RollupKind;

@@ -1,8 +1,9 @@
 package io.heliograph.logindex;
 
+import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.consumer.PageStoreConsumer;
+import io.heliograph.consumer.PublishedFrames;
 import io.heliograph.ingestlog.Signal;
-import io.heliograph.ingestlog.store.PageStoreConsumer;
-import io.heliograph.ingestlog.store.PublishedFrames;
 import io.heliograph.logindex.facet.FacetCounts;
 import io.heliograph.logindex.facet.PartialFacets;
 import io.heliograph.logindex.pattern.PartialPatterns;
@@ -36,7 +37,6 @@ import io.heliograph.logindex.search.SampledReads;
 import io.heliograph.logindex.search.Sampling;
 import io.heliograph.logindex.search.TimeBuckets;
 import io.heliograph.logindex.search.TimeCounts;
-import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.UnitSize;
 import io.heliograph.storage.aggregate.Accumulator;
 import io.heliograph.storage.budget.SearchBudget;
@@ -177,7 +177,7 @@ public final class LogIndex implements AutoCloseable {
    * @throws IllegalArgumentException if the cursor or a regular expression is malformed, or a field
    *     is unknown
    * @throws io.heliograph.storage.paging.StoreBehindException if the cursor is ahead of the index
-   * @throws io.heliograph.storage.file.CapacityExceededException if the result exceeds the budget's
+   * @throws io.heliograph.base.file.CapacityExceededException if the result exceeds the budget's
    *     memory limit
    */
   public LogSearchResult search(TenantScope scope, LogSearch search, SearchBudget budget) {
@@ -309,7 +309,7 @@ public final class LogIndex implements AutoCloseable {
    *
    * @param before maximum number of earlier records, 0 to 1,000
    * @param after maximum number of later records, 0 to 1,000
-   * @throws io.heliograph.storage.file.StorageException if the record is evicted and can't be read
+   * @throws io.heliograph.base.file.StorageException if the record is evicted and can't be read
    */
   public Optional<LogContext> context(
       TenantScope scope, LogRecordId id, int before, int after, SearchBudget budget) {

@@ -1,5 +1,8 @@
 package io.heliograph.logindex;
 
+import io.heliograph.base.file.StorageUnavailableException;
+import io.heliograph.base.log.LogEnds;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.logindex.result.LogContext;
 import io.heliograph.logindex.result.LogRecordId;
 import io.heliograph.logindex.result.LogSearchResult;
@@ -15,11 +18,8 @@ import io.heliograph.logindex.search.RecordQuery;
 import io.heliograph.logindex.search.RecordRanking;
 import io.heliograph.logindex.search.RecordSource;
 import io.heliograph.logindex.search.RecordsInOrder;
-import io.heliograph.storage.LogEnds;
-import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
-import io.heliograph.storage.file.StorageUnavailableException;
 import io.heliograph.storage.paging.Cursor;
 import io.heliograph.storage.search.SearchSnapshot;
 import io.heliograph.storage.search.TimeRange;

@@ -2,8 +2,8 @@ package io.heliograph.logindex;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.logindex.search.LogQueryHash;
-import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Value;
 import io.heliograph.storage.page.Bytes;

@@ -4,12 +4,12 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.common.base.Throwables;
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.heliograph.base.log.LogEnds;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.ingestlog.Watermark;
 import io.heliograph.logindex.record.OpenPages;
 import io.heliograph.logindex.result.LogBatch;
 import io.heliograph.logindex.search.RecordQuery;
-import io.heliograph.storage.LogEnds;
-import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
 import io.heliograph.storage.engine.PageStore;
@@ -128,7 +128,7 @@ public final class LogTail {
    *
    * @param budget the search budget for this call; once it is exceeded, the next call needs a new
    *     one
-   * @throws io.heliograph.storage.file.StorageUnavailableException if the backlog includes evicted
+   * @throws io.heliograph.base.file.StorageUnavailableException if the backlog includes evicted
    *     records that cannot be read; the position is unchanged
    */
   public Arrived next(Duration timeout, SearchBudget budget) throws InterruptedException {

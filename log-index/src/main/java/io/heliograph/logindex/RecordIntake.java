@@ -2,14 +2,14 @@ package io.heliograph.logindex;
 
 import static java.util.Objects.requireNonNull;
 
+import io.heliograph.base.log.LogPosition;
+import io.heliograph.consumer.FrameReader;
+import io.heliograph.consumer.PageStoreConsumer;
 import io.heliograph.ingestlog.IngestFrame;
-import io.heliograph.ingestlog.store.FrameReader;
-import io.heliograph.ingestlog.store.PageStoreConsumer;
 import io.heliograph.logindex.record.OpenPages;
 import io.heliograph.logindex.record.RecordRows;
 import io.heliograph.logindex.search.RecordDeletion;
 import io.heliograph.logindex.search.RecordQuery;
-import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.engine.LanePart;
 import io.heliograph.storage.engine.lane.Lane;
 import io.heliograph.storage.engine.stripe.Stripe;

@@ -7,10 +7,10 @@ import static io.heliograph.logindex.Requests.bodies;
 import static io.heliograph.logindex.Requests.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.logindex.result.LogSearchResult;
 import io.heliograph.logindex.searchbox.SearchBox;
 import io.heliograph.logindex.searchbox.SearchBoxException;
-import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.search.TimeRange;
 import io.opentelemetry.proto.common.v1.AnyValue;

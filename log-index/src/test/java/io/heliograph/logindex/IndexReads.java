@@ -1,5 +1,6 @@
 package io.heliograph.logindex;
 
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.logindex.pattern.LogPatterns;
 import io.heliograph.logindex.pattern.PartialPatterns;
 import io.heliograph.logindex.result.LogExtent;
@@ -8,7 +9,6 @@ import io.heliograph.logindex.result.ResultStatistics;
 import io.heliograph.logindex.search.RecordPredicate;
 import io.heliograph.logindex.search.Sampling;
 import io.heliograph.logindex.search.TimeBuckets;
-import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;

@@ -2,9 +2,9 @@ package io.heliograph.logindex;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.logindex.result.KnownLogKeys;
 import io.heliograph.logindex.search.Sampling;
-import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.count.AttributeKey;
 import io.heliograph.storage.search.TimeRange;

@@ -3,9 +3,9 @@ package io.heliograph.logindex;
 import static io.heliograph.logindex.LogIndexFixture.TENANT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.logindex.result.ResultStatistics;
 import io.heliograph.logindex.search.Sampling;
-import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;

@@ -2,11 +2,11 @@ package io.heliograph.logindex;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.logindex.facet.FieldFacet;
 import io.heliograph.logindex.facet.FieldFacet.ValueCount;
 import io.heliograph.logindex.facet.LogFacets;
 import io.heliograph.logindex.search.Sampling;
-import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;

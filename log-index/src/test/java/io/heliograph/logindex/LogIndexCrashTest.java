@@ -3,12 +3,12 @@ package io.heliograph.logindex;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.heliograph.base.file.StorageException;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.ingestlog.RollBackException;
 import io.heliograph.logindex.result.LogRecordId;
 import io.heliograph.logindex.result.LogSearchResult;
-import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
-import io.heliograph.storage.file.StorageException;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.testkit.Rounds;

@@ -1,16 +1,16 @@
 package io.heliograph.logindex;
 
+import io.heliograph.base.log.LogPosition;
+import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.consumer.RowDeletion;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.Lanes;
-import io.heliograph.ingestlog.RowDeletion;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.logindex.result.LogRecordId;
 import io.heliograph.logindex.result.ResultStatistics;
 import io.heliograph.logindex.search.PageMatcher;
 import io.heliograph.logindex.search.RecordsInOrder;
-import io.heliograph.storage.LogPosition;
-import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.deletion.DeletedRows;

@@ -2,6 +2,7 @@ package io.heliograph.logindex;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.logindex.LogSearch.Order;
 import io.heliograph.logindex.facet.FieldFacet;
 import io.heliograph.logindex.facet.LogFacets;
@@ -10,7 +11,6 @@ import io.heliograph.logindex.result.LogSearchResult;
 import io.heliograph.logindex.result.LogStream;
 import io.heliograph.logindex.result.ResultStatistics;
 import io.heliograph.logindex.search.Sampling;
-import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.engine.deletion.DeletedRows;
 import io.heliograph.storage.filter.Field;

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.logindex.facet.FieldFacet;
 import io.heliograph.logindex.facet.LogFacets;
 import io.heliograph.logindex.pattern.LogPatterns;
@@ -12,7 +13,6 @@ import io.heliograph.logindex.record.RecordFields;
 import io.heliograph.logindex.result.LogKeys;
 import io.heliograph.logindex.result.LogStreams;
 import io.heliograph.logindex.search.Sampling;
-import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.SearchStatistics;
 import io.heliograph.storage.filter.Field;

@@ -5,7 +5,7 @@ import static io.heliograph.logindex.Requests.at;
 import static io.heliograph.logindex.Requests.bodies;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.heliograph.storage.TenantScope;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
 import java.nio.file.Path;

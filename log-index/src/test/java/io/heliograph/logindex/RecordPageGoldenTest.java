@@ -2,10 +2,10 @@ package io.heliograph.logindex;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.file.ReadableFile;
+import io.heliograph.base.log.LogPosition;
 import io.heliograph.logindex.record.RecordEncoder;
 import io.heliograph.logindex.record.RecordPage;
-import io.heliograph.storage.LogPosition;
-import io.heliograph.storage.file.ReadableFile;
 import io.heliograph.storage.page.DecodeMeter;
 import io.heliograph.storage.page.EncodedPage;
 import io.opentelemetry.proto.logs.v1.LogRecord;

@@ -3,9 +3,9 @@ package io.heliograph.logindex;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.logindex.record.RecordPage;
 import io.heliograph.logindex.result.LogRecordId;
-import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.page.PageReader;

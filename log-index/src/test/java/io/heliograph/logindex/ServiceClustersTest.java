@@ -4,12 +4,12 @@ import static io.heliograph.logindex.LogIndexFixture.TENANT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.logindex.facet.LogFacets;
 import io.heliograph.logindex.record.RecordPageMerger;
 import io.heliograph.logindex.result.LogBatch;
 import io.heliograph.logindex.result.LogContext;
 import io.heliograph.logindex.search.Sampling;
-import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Value;

@@ -6,10 +6,10 @@ import static io.heliograph.logindex.Requests.attribute;
 import static io.heliograph.logindex.Requests.bodies;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.logindex.result.LogSearchResult;
 import io.heliograph.logindex.searchbox.SearchBox;
 import io.heliograph.logindex.searchbox.SearchBoxException;
-import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.remote.MemoryObjects;
 import io.heliograph.storage.search.TimeRange;

@@ -1,12 +1,12 @@
 package io.heliograph.metricstore;
 
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.encoding.CorruptBytesException;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.TimeFrames;
 import io.heliograph.metricstore.manifest.SeriesBudget;
 import io.heliograph.metricstore.manifest.SeriesCapacity;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
-import io.heliograph.storage.encoding.CorruptBytesException;
 import java.util.Optional;
 
 /**

@@ -1,5 +1,6 @@
 package io.heliograph.metricstore;
 
+import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.metricstore.read.ReadSession;
 import io.heliograph.metricstore.read.SelectedSeries;
 import io.heliograph.metricstore.read.StoredExemplar;
@@ -9,7 +10,6 @@ import io.heliograph.metricstore.series.Series;
 import io.heliograph.metricstore.series.SeriesId;
 import io.heliograph.metricstore.series.SeriesPoints;
 import io.heliograph.storage.budget.SearchBudget;
-import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.wire.metric.ExemplarView;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

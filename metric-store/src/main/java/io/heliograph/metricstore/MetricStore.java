@@ -1,6 +1,8 @@
 package io.heliograph.metricstore;
 
 import com.google.common.collect.SetMultimap;
+import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.ingestlog.LogConsumer;
 import io.heliograph.ingestlog.LogEntry;
 import io.heliograph.ingestlog.Outcomes;
@@ -20,8 +22,6 @@ import io.heliograph.metricstore.write.SeriesShares;
 import io.heliograph.storage.RetentionGuard;
 import io.heliograph.storage.UnitSize;
 import io.heliograph.storage.change.ChangeTracker;
-import io.heliograph.storage.file.CorruptFileException;
-import io.heliograph.storage.file.StorageUnavailableException;
 import io.heliograph.storage.remote.RemoteObjects;
 import io.heliograph.storage.remote.RemoteReadException;
 import io.heliograph.storage.remote.SealedStore;

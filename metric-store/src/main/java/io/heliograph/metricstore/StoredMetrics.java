@@ -1,5 +1,6 @@
 package io.heliograph.metricstore;
 
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.metricstore.copy.SeriesCopies;
 import io.heliograph.metricstore.head.LimitHistory;
 import io.heliograph.metricstore.head.Omissions;
@@ -11,7 +12,6 @@ import io.heliograph.metricstore.read.SeriesScan;
 import io.heliograph.metricstore.series.OtlpBytes;
 import io.heliograph.metricstore.series.SeriesParts;
 import io.heliograph.metricstore.state.Tenant;
-import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
@@ -150,7 +150,7 @@ public sealed class StoredMetrics permits MetricStore {
    * Reads the selected series, sorted by metric, resource, scope and attributes.
    *
    * @throws IllegalArgumentException if the filter has an invalid regular expression
-   * @throws io.heliograph.storage.file.CapacityExceededException if the budget's memory limit is
+   * @throws io.heliograph.base.file.CapacityExceededException if the budget's memory limit is
    *     exceeded
    */
   public SeriesReadResult readSeries(

@@ -2,12 +2,12 @@ package io.heliograph.metricstore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.time.UnixNanos;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.metricstore.manifest.ManifestFile;
 import io.heliograph.metricstore.manifest.SeriesBudget;
 import io.heliograph.metricstore.manifest.SeriesCapacity;
 import io.heliograph.storage.Retention;
-import io.heliograph.storage.UnixNanos;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Value;

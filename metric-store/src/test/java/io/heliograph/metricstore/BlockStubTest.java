@@ -4,12 +4,12 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.heliograph.base.encoding.Checksum;
+import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.file.UnknownVersionException;
 import io.heliograph.metricstore.block.BlockReader;
 import io.heliograph.metricstore.block.BlockStub;
 import io.heliograph.metricstore.state.BlockFormat;
-import io.heliograph.storage.encoding.Checksum;
-import io.heliograph.storage.file.CorruptFileException;
-import io.heliograph.storage.file.UnknownVersionException;
 import io.heliograph.storage.remote.RemoteObject;
 import io.heliograph.testkit.Seeds;
 import io.heliograph.testkit.fs.FaultFileSystem;

@@ -2,6 +2,7 @@ package io.heliograph.metricstore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.metricstore.read.SelectedSeries;
 import io.heliograph.metricstore.read.SeriesScan;
 import io.heliograph.metricstore.read.SeriesView;
@@ -9,7 +10,6 @@ import io.heliograph.metricstore.series.MetricType;
 import io.heliograph.metricstore.series.NumberBuffer;
 import io.heliograph.metricstore.series.SeriesParts;
 import io.heliograph.metricstore.series.TimeWindows;
-import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.testkit.Seeds;
 import io.heliograph.testkit.fs.FaultFileSystem;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.metricstore.CardinalityReport.AttributeEntry;
 import io.heliograph.metricstore.CardinalityReport.KeyEntry;
-import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.testkit.Seeds;
 import io.heliograph.testkit.fs.FaultFileSystem;

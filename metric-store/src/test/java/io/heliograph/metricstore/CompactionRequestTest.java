@@ -2,12 +2,12 @@ package io.heliograph.metricstore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.file.DiskSpace;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.ingestlog.SizeCutoff;
 import io.heliograph.metricstore.manifest.SeriesCapacity;
 import io.heliograph.metricstore.state.BlockCatalog;
 import io.heliograph.metricstore.write.HeadWriter;
-import io.heliograph.storage.DiskSpace;
 import io.heliograph.storage.RetentionGuard;
 import io.heliograph.storage.remote.RemoteObjects;
 import java.nio.file.Path;

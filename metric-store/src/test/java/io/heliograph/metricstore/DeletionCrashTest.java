@@ -2,7 +2,7 @@ package io.heliograph.metricstore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.heliograph.storage.file.StorageUnavailableException;
+import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Value;

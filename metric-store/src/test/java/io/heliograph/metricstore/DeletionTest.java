@@ -2,10 +2,10 @@ package io.heliograph.metricstore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.metricstore.manifest.ManifestFile;
 import io.heliograph.metricstore.series.OtlpBytes;
 import io.heliograph.metricstore.write.DeletedSeries;
-import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Value;

@@ -5,12 +5,12 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.heliograph.base.log.LogPosition;
+import io.heliograph.consumer.FrameReader;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.TimeFrames;
-import io.heliograph.ingestlog.store.FrameReader;
 import io.heliograph.metricstore.span.SpanSteps;
-import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.wire.WireWriter;
 import io.opentelemetry.proto.common.v1.KeyValue;

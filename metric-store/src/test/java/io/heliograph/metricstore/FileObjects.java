@@ -1,6 +1,6 @@
 package io.heliograph.metricstore;
 
-import io.heliograph.storage.file.ReadableFile;
+import io.heliograph.base.file.ReadableFile;
 import io.heliograph.storage.remote.PackedUnit;
 import io.heliograph.storage.remote.RemoteObject;
 import io.heliograph.storage.remote.RemoteObjects;

@@ -3,8 +3,8 @@ package io.heliograph.metricstore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.heliograph.base.file.StorageException;
 import io.heliograph.metricstore.state.BlockVerifier;
-import io.heliograph.storage.file.StorageException;
 import io.heliograph.testkit.fs.FaultFileSystem;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,9 +3,9 @@ package io.heliograph.metricstore;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.log.LogPosition;
 import io.heliograph.ingestlog.TimeFrames;
 import io.heliograph.metricstore.manifest.SeriesAllowance;
-import io.heliograph.storage.LogPosition;
 import io.heliograph.testkit.VirtualClock;
 import io.heliograph.testkit.fs.FaultFileSystem;
 import io.opentelemetry.proto.metrics.v1.MetricsData;

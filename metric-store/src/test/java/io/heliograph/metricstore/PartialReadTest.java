@@ -2,12 +2,12 @@ package io.heliograph.metricstore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.metricstore.read.SelectedSeries;
 import io.heliograph.metricstore.read.SeriesScan;
 import io.heliograph.metricstore.series.OtlpSeriesWriter;
 import io.heliograph.metricstore.series.Series;
 import io.heliograph.metricstore.series.SeriesPoints;
-import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.testkit.fs.FaultFileSystem;
 import io.heliograph.wire.OtlpTag;

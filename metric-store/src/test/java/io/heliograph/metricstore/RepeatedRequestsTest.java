@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.heliograph.base.time.UnixNanos;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.retry.JoinedRequests;
 import io.heliograph.ingestlog.retry.RequestDigests;
 import io.heliograph.storage.Retention;
-import io.heliograph.storage.UnixNanos;
 import io.heliograph.testkit.fs.FaultFileSystem;
 import io.heliograph.testkit.otlp.OtlpValues;
 import io.opentelemetry.proto.metrics.v1.MetricsData;

@@ -2,6 +2,7 @@ package io.heliograph.metricstore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.metricstore.copy.CopyDetail;
 import io.heliograph.metricstore.copy.SeriesCopies;
 import io.heliograph.metricstore.read.SelectedSeries;
@@ -9,7 +10,6 @@ import io.heliograph.metricstore.read.SeriesCopier;
 import io.heliograph.metricstore.read.SeriesScan;
 import io.heliograph.metricstore.series.OtlpBytes;
 import io.heliograph.metricstore.series.OtlpSeriesWriter;
-import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.testkit.Rounds;
 import io.heliograph.testkit.Seeds;

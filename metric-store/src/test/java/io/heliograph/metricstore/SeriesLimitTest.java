@@ -2,10 +2,10 @@ package io.heliograph.metricstore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.log.LogPosition;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.metricstore.series.OtlpSeriesWriter;
-import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.Retention;
-import io.heliograph.storage.TenantScope;
 import io.heliograph.testkit.fs.FaultFileSystem;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.common.v1.KeyValue;

@@ -3,9 +3,9 @@ package io.heliograph.metricstore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.metricstore.read.ReadMetricNames;
 import io.heliograph.metricstore.read.SeriesScan;
-import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Value;

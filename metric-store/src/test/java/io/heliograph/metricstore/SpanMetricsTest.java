@@ -3,9 +3,9 @@ package io.heliograph.metricstore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.metricstore.series.OtlpBytes;
 import io.heliograph.metricstore.series.OtlpSeriesWriter;
-import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.testkit.fs.FaultFileSystem;
 import io.heliograph.wire.trace.SqlDriverStep;

@@ -2,10 +2,10 @@ package io.heliograph.metricstore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.log.LogPosition;
 import io.heliograph.metricstore.compaction.Windows;
 import io.heliograph.metricstore.deletion.SeriesRules;
 import io.heliograph.metricstore.deletion.SeriesThinning;
-import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.RetentionGuard;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;

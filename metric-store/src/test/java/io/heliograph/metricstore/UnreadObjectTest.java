@@ -5,6 +5,7 @@ import static io.heliograph.metricstore.StoreHarness.budget;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.metricstore.read.SelectedSeries;
 import io.heliograph.metricstore.read.SeriesScan;
 import io.heliograph.metricstore.read.SummaryRequest;
@@ -12,7 +13,6 @@ import io.heliograph.metricstore.series.OtlpBytes;
 import io.heliograph.metricstore.series.Series;
 import io.heliograph.metricstore.series.SeriesPoints;
 import io.heliograph.metricstore.write.DeletedSeries;
-import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;

@@ -3,6 +3,7 @@ package io.heliograph.receiver;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.receiver.ingest.InFlightBytes;
 import io.heliograph.receiver.ingest.IngestListener;
@@ -11,7 +12,6 @@ import io.heliograph.receiver.ingest.IngestRequest;
 import io.heliograph.receiver.ingest.Ingestion;
 import io.heliograph.receiver.ingest.RequestBuffer;
 import io.heliograph.receiver.ingest.RequestLimits;
-import io.heliograph.storage.ServiceScope;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.heliograph.receiver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.heliograph.storage.budget.LowPriorityThreads;
+import io.heliograph.base.process.LowPriorityThreads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package io.heliograph.receiver;
 
+import io.heliograph.base.log.LogPosition;
 import io.heliograph.ingestlog.AppendListener;
 import io.heliograph.ingestlog.AppendResult;
 import io.heliograph.ingestlog.FrameKind;
@@ -7,7 +8,6 @@ import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.LogReader;
 import io.heliograph.ingestlog.LogStatistics;
-import io.heliograph.storage.LogPosition;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.heliograph.retention;
 
 import io.heliograph.api.v1.KeptTrace;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.metricstore.SeriesThinningStatus;
 import io.heliograph.metricstore.deletion.SeriesThinning;
 import io.heliograph.query.call.Call;
@@ -10,7 +11,6 @@ import io.heliograph.query.shard.Shards;
 import io.heliograph.retention.Policy.Stage;
 import io.heliograph.retention.RetentionPlanner.Decision;
 import io.heliograph.retention.Schedule.Run;
-import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.search.TimeRange;

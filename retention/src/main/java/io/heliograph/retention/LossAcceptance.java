@@ -5,6 +5,8 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.heliograph.api.v1.AcceptDocumentLossRequest;
 import io.heliograph.api.v1.AcceptDocumentLossResponse;
+import io.heliograph.base.shard.ShardMap;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.documentstore.DocumentKey;
 import io.heliograph.documentstore.DocumentLoss;
 import io.heliograph.documentstore.DocumentStore;
@@ -12,9 +14,7 @@ import io.heliograph.query.call.Call;
 import io.heliograph.query.call.CallShards;
 import io.heliograph.query.call.Principal;
 import io.heliograph.query.feature.QueryContext;
-import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
-import io.heliograph.storage.shard.ShardMap;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -1,8 +1,8 @@
 package io.heliograph.retention;
 
 import io.heliograph.api.v1.Slo;
+import io.heliograph.base.blocker.Blocker;
 import io.heliograph.metricstore.deletion.SeriesThinning;
-import io.heliograph.storage.Blocker;
 import io.heliograph.storage.SizePressure;
 import io.heliograph.storage.thinning.Thinning;
 import java.time.Duration;

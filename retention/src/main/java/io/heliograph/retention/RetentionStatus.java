@@ -1,12 +1,12 @@
 package io.heliograph.retention;
 
 import com.google.common.collect.Streams;
+import io.heliograph.base.blocker.Blocker;
+import io.heliograph.base.blocker.Remedy;
 import io.heliograph.metricstore.SeriesThinningStatus;
 import io.heliograph.query.shard.Partial;
 import io.heliograph.retention.ShardRetention.State;
 import io.heliograph.retention.ShardRetention.States;
-import io.heliograph.storage.Blocker;
-import io.heliograph.storage.Remedy;
 import io.heliograph.storage.search.TimeRange;
 import java.time.Duration;
 import java.util.ArrayList;

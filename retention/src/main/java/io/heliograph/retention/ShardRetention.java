@@ -2,6 +2,8 @@ package io.heliograph.retention;
 
 import com.google.common.collect.Streams;
 import io.grpc.Status;
+import io.heliograph.base.blocker.Blocker;
+import io.heliograph.base.blocker.Remedy;
 import io.heliograph.metricstore.SeriesThinningStatus;
 import io.heliograph.metricstore.deletion.SeriesRules;
 import io.heliograph.metricstore.deletion.SeriesThinning;
@@ -13,8 +15,6 @@ import io.heliograph.query.shard.Partials;
 import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.query.shard.Shards;
-import io.heliograph.storage.Blocker;
-import io.heliograph.storage.Remedy;
 import io.heliograph.storage.SizePressure;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.storage.thinning.Thinning;

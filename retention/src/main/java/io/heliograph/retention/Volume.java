@@ -1,12 +1,12 @@
 package io.heliograph.retention;
 
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.metricstore.MetricStoreStatistics;
 import io.heliograph.metricstore.SeriesUsage;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.LocalShard;
 import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.Shards;
-import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.storage.usage.PageUsage;
 import io.heliograph.storage.view.StorageTotals;

@@ -1,9 +1,9 @@
 package io.heliograph.tracestore;
 
+import io.heliograph.base.log.LogPosition;
+import io.heliograph.consumer.FrameReader;
+import io.heliograph.consumer.PageStoreConsumer;
 import io.heliograph.ingestlog.IngestFrame;
-import io.heliograph.ingestlog.store.FrameReader;
-import io.heliograph.ingestlog.store.PageStoreConsumer;
-import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.engine.LanePart;
 import io.heliograph.storage.engine.PageStore;
 import io.heliograph.storage.engine.stripe.Stripe;

@@ -1,12 +1,12 @@
 package io.heliograph.tracestore;
 
+import io.heliograph.base.log.LogEnds;
+import io.heliograph.base.tenant.ServiceId;
+import io.heliograph.base.tenant.ServiceNames;
+import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.consumer.PageStoreConsumer;
+import io.heliograph.consumer.PublishedFrames;
 import io.heliograph.ingestlog.Signal;
-import io.heliograph.ingestlog.store.PageStoreConsumer;
-import io.heliograph.ingestlog.store.PublishedFrames;
-import io.heliograph.storage.LogEnds;
-import io.heliograph.storage.ServiceId;
-import io.heliograph.storage.ServiceNames;
-import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.UnitSize;
 import io.heliograph.storage.aggregate.Accumulator;
 import io.heliograph.storage.aggregate.Aggregation;
@@ -114,7 +114,7 @@ import java.util.function.Predicate;
  * <p>{@link #close} is confined to the consumer's thread; all other methods are thread-safe. An
  * unknown tenant gets empty results. A read that exceeds its time or byte limit returns a partial
  * result, flagged as incomplete. A read that exceeds its memory limit fails with {@link
- * io.heliograph.storage.file.CapacityExceededException}.
+ * io.heliograph.base.file.CapacityExceededException}.
  */
 public final class TraceStore implements AutoCloseable {
 

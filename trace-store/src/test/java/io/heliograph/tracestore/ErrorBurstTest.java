@@ -2,7 +2,7 @@ package io.heliograph.tracestore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.heliograph.storage.TenantScope;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.estimate.SampledSum;
 import io.heliograph.storage.index.Candidates;

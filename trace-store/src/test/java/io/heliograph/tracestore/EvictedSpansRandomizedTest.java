@@ -3,13 +3,13 @@ package io.heliograph.tracestore;
 import static io.heliograph.tracestore.TestStore.TENANT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.heliograph.ingestlog.store.EvictedResults;
-import io.heliograph.ingestlog.store.EvictedResults.Answer;
-import io.heliograph.storage.TenantScope;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.deletion.DeletedRows;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.remote.EvictedResults;
+import io.heliograph.storage.remote.EvictedResults.Answer;
 import io.heliograph.storage.remote.MemoryObjects;
 import io.heliograph.storage.remote.SealedStore;
 import io.heliograph.storage.remote.SealedUnit;

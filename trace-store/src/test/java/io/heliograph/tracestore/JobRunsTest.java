@@ -3,8 +3,8 @@ package io.heliograph.tracestore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.heliograph.storage.ServiceNames;
-import io.heliograph.storage.TenantScope;
+import io.heliograph.base.tenant.ServiceNames;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;

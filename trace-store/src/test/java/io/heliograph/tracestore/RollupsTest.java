@@ -4,7 +4,7 @@ import static io.heliograph.tracestore.TestSpans.text;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.heliograph.storage.TenantScope;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Value;

@@ -3,9 +3,9 @@ package io.heliograph.tracestore;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.tenant.ServiceScope;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.storage.Retention;
-import io.heliograph.storage.ServiceScope;
-import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;

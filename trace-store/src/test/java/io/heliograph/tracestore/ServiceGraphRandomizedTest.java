@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.Maps;
-import io.heliograph.storage.TenantScope;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
-import io.heliograph.storage.encoding.CheckedFile;
-import io.heliograph.storage.file.StorageException;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.encoding.CheckedFile;
+import io.heliograph.base.file.StorageException;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Value;

@@ -3,7 +3,7 @@ package io.heliograph.tracestore;
 import static io.heliograph.tracestore.SampledStore.seconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.heliograph.storage.ServiceScope;
+import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.storage.sample.Sample;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.testkit.Rounds;

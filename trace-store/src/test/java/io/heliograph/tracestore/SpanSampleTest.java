@@ -4,7 +4,7 @@ import static io.heliograph.tracestore.SampledStore.LEAF_ROWS;
 import static io.heliograph.tracestore.SampledStore.seconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.heliograph.storage.TenantScope;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.sample.Sample;
 import io.heliograph.storage.search.TimeRange;

@@ -3,7 +3,7 @@ package io.heliograph.tracestore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.heliograph.storage.TenantScope;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.search.TimeRange;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.primitives.Longs;
 import com.google.protobuf.ByteString;
-import io.heliograph.storage.TenantScope;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.testkit.fs.FaultFileSystem;
 import io.heliograph.tracestore.catalogue.Dependency;

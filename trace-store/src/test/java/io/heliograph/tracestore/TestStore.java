@@ -1,14 +1,14 @@
 package io.heliograph.tracestore;
 
 import com.google.protobuf.ByteString;
+import io.heliograph.base.log.LogPosition;
+import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.consumer.RowDeletion;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.Lanes;
-import io.heliograph.ingestlog.RowDeletion;
 import io.heliograph.ingestlog.Signal;
-import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.Retention;
-import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.deletion.DeletedRows;

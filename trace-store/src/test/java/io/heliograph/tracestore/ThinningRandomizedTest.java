@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Range;
+import io.heliograph.base.file.StorageException;
 import io.heliograph.storage.Retention;
-import io.heliograph.storage.file.StorageException;
 import io.heliograph.storage.remote.MemoryObjects;
 import io.heliograph.storage.remote.SealedUnit;
 import io.heliograph.storage.search.TimeRange;

@@ -2,9 +2,9 @@ package io.heliograph.tracestore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.storage.Retention;
-import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.ThinnedRange;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;

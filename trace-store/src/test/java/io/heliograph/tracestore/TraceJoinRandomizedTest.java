@@ -3,7 +3,7 @@ package io.heliograph.tracestore;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.heliograph.storage.TenantScope;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.attribute.Values;
 import io.heliograph.storage.filter.ColumnResolver;

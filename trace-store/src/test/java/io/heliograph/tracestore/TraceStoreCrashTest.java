@@ -3,8 +3,8 @@ package io.heliograph.tracestore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.heliograph.storage.TenantScope;
-import io.heliograph.storage.file.StorageException;
+import io.heliograph.base.file.StorageException;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.testkit.Rounds;

@@ -8,13 +8,13 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import io.heliograph.base.file.CapacityExceededException;
+import io.heliograph.base.file.StorageException;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.ingestlog.RollBackException;
 import io.heliograph.storage.Retention;
-import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.budget.SearchBudget;
-import io.heliograph.storage.file.CapacityExceededException;
-import io.heliograph.storage.file.StorageException;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Value;

@@ -2,20 +2,20 @@ package io.heliograph.bench.history;
 
 import static com.google.common.base.Preconditions.checkState;
 
+import io.heliograph.base.log.LogPosition;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.bench.data.DataSet;
 import io.heliograph.bench.data.Requests;
+import io.heliograph.consumer.PageStoreConsumer;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.Signal;
-import io.heliograph.ingestlog.store.PageStoreConsumer;
 import io.heliograph.objectstore.Content;
 import io.heliograph.objectstore.DirectoryObjectStore;
 import io.heliograph.objectstore.ObjectStore;
 import io.heliograph.objectstore.RequestCounts;
 import io.heliograph.objectstore.cache.BlockCache;
-import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.Retention;
-import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.directory.PartitionFormat;

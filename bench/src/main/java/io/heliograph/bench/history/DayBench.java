@@ -2,17 +2,17 @@ package io.heliograph.bench.history;
 
 import static io.heliograph.bench.history.Archived.TENANT;
 
+import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.base.time.UnixNanos;
 import io.heliograph.bench.data.DataSet;
 import io.heliograph.bench.data.History;
 import io.heliograph.bench.data.Requests;
 import io.heliograph.bench.result.Figure;
 import io.heliograph.bench.result.Section;
+import io.heliograph.consumer.PageStoreConsumer;
 import io.heliograph.ingestlog.Signal;
-import io.heliograph.ingestlog.store.PageStoreConsumer;
 import io.heliograph.logindex.LogIndex;
 import io.heliograph.logindex.LogIndexConfig;
-import io.heliograph.storage.TenantScope;
-import io.heliograph.storage.UnixNanos;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;

@@ -3,7 +3,7 @@ package io.heliograph.bench.history;
 import static com.google.common.base.Preconditions.checkState;
 
 import io.heliograph.bench.data.History;
-import io.heliograph.ingestlog.store.PageStoreConsumer;
+import io.heliograph.consumer.PageStoreConsumer;
 import io.heliograph.storage.remote.SealedStore;
 import io.heliograph.storage.remote.SealedUnit;
 import io.heliograph.testkit.fs.FaultFileSystem;

@@ -1,6 +1,6 @@
 package io.heliograph.bench.micro;
 
-import io.heliograph.storage.file.ReadableFile;
+import io.heliograph.base.file.ReadableFile;
 import io.heliograph.storage.page.DecodeMeter;
 import io.heliograph.storage.page.EncodedPage;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package io.heliograph.bench.micro;
 
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.metricstore.codec.Effort;
 import io.heliograph.metricstore.codec.VectorDecoder;
 import io.heliograph.metricstore.codec.VectorEncoder;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntToDoubleFunction;

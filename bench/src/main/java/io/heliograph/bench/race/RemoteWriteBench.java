@@ -1,5 +1,6 @@
 package io.heliograph.bench.race;
 
+import io.heliograph.base.log.LogPosition;
 import io.heliograph.bench.data.Otlpload;
 import io.heliograph.bench.ingest.PeerProgram;
 import io.heliograph.bench.process.DirectoryTree;
@@ -12,7 +13,6 @@ import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.metricstore.MetricStore;
 import io.heliograph.metricstore.MetricStoreConfig;
-import io.heliograph.storage.LogPosition;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

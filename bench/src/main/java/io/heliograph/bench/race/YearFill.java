@@ -1,12 +1,12 @@
 package io.heliograph.bench.race;
 
 import com.github.luben.zstd.Zstd;
+import io.heliograph.base.log.LogPosition;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.ingestlog.TimeFrames;
 import io.heliograph.metricstore.MetricStore;
 import io.heliograph.metricstore.MetricStoreConfig;
-import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.Retention;
 import io.heliograph.wire.WireWriter;
 import java.io.IOException;

@@ -1,16 +1,16 @@
 package io.heliograph.bench.series;
 
 import com.sun.management.OperatingSystemMXBean;
+import io.heliograph.base.log.LogPosition;
+import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.base.time.UnixNanos;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.metricstore.MetricStore;
 import io.heliograph.metricstore.MetricStoreConfig;
 import io.heliograph.metricstore.MetricStoreStatistics;
 import io.heliograph.metricstore.SeriesQuery;
-import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.Retention;
-import io.heliograph.storage.TenantScope;
-import io.heliograph.storage.UnixNanos;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;

@@ -1,6 +1,7 @@
 package io.heliograph.bench.shards;
 
 import io.heliograph.api.v1.TimeRange;
+import io.heliograph.base.time.UnixNanos;
 import io.heliograph.bench.data.DataSet;
 import io.heliograph.bench.data.RequestFile;
 import io.heliograph.bench.data.Traffic;
@@ -12,7 +13,6 @@ import io.heliograph.bench.shards.HostedCluster.Machines;
 import io.heliograph.bench.shards.ScanQueries.Scan;
 import io.heliograph.client.HeliographClient;
 import io.heliograph.ingestlog.Signal;
-import io.heliograph.storage.UnixNanos;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package io.heliograph.ingestlog;
 
 import static java.util.Objects.requireNonNull;
 
-import io.heliograph.storage.LogPosition;
+import io.heliograph.base.log.LogPosition;
 
 /** The state of a consumer agent. */
 public sealed interface AgentState {

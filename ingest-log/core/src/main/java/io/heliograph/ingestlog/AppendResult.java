@@ -2,7 +2,7 @@ package io.heliograph.ingestlog;
 
 import static java.util.Objects.requireNonNull;
 
-import io.heliograph.storage.LogPosition;
+import io.heliograph.base.log.LogPosition;
 import java.time.Duration;
 
 /** The outcome of one append. */

@@ -2,12 +2,12 @@ package io.heliograph.ingestlog;
 
 import com.google.common.base.Throwables;
 import com.google.common.util.concurrent.Uninterruptibles;
-import io.heliograph.storage.file.CapacityExceededException;
-import io.heliograph.storage.file.FileLinks;
-import io.heliograph.storage.file.HumanUnits;
-import io.heliograph.storage.file.StorageException;
-import io.heliograph.storage.file.StorageUnavailableException;
-import io.heliograph.storage.file.StoreSnapshot;
+import io.heliograph.base.file.CapacityExceededException;
+import io.heliograph.base.file.FileLinks;
+import io.heliograph.base.file.HumanUnits;
+import io.heliograph.base.file.StorageException;
+import io.heliograph.base.file.StorageUnavailableException;
+import io.heliograph.base.file.StoreSnapshot;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;

@@ -1,8 +1,8 @@
 package io.heliograph.ingestlog;
 
-import io.heliograph.storage.LogTime;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.log.LogTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +39,7 @@ public final class ConsumerLogState {
   /**
    * Reads the bytes that {@link #encode} wrote.
    *
-   * @throws io.heliograph.storage.encoding.CorruptBytesException if the bytes are corrupt
+   * @throws io.heliograph.base.encoding.CorruptBytesException if the bytes are corrupt
    */
   public static ConsumerLogState decode(ByteInput in) {
     UUID incarnation = in.u8() == 0 ? null : in.uuid();

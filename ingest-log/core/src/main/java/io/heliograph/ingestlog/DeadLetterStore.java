@@ -1,6 +1,6 @@
 package io.heliograph.ingestlog;
 
-import io.heliograph.storage.LogPosition;
+import io.heliograph.base.log.LogPosition;
 import java.util.Optional;
 
 /**
@@ -38,7 +38,7 @@ public interface DeadLetterStore {
    * Stores a frame durably.
    *
    * @param error the exception that the consumer threw
-   * @throws io.heliograph.storage.file.StorageUnavailableException on a disk error
+   * @throws io.heliograph.base.file.StorageUnavailableException on a disk error
    */
   void add(String consumer, LogPosition position, IngestFrame frame, Throwable error);
 }

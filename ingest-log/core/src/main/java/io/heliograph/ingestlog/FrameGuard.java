@@ -1,11 +1,11 @@
 package io.heliograph.ingestlog;
 
 import com.google.common.base.Throwables;
+import io.heliograph.base.file.StorageException;
+import io.heliograph.base.log.LogPosition;
 import io.heliograph.ingestlog.LogEntry.Delivered;
 import io.heliograph.ingestlog.LogEntry.Gap;
 import io.heliograph.ingestlog.LogEntry.GapReason;
-import io.heliograph.storage.LogPosition;
-import io.heliograph.storage.file.StorageException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

@@ -2,7 +2,7 @@ package io.heliograph.ingestlog;
 
 import static java.util.Objects.requireNonNull;
 
-import io.heliograph.storage.TenantName;
+import io.heliograph.base.tenant.TenantName;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,9 @@
 package io.heliograph.ingestlog;
 
 import com.google.common.primitives.Ints;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
-import io.heliograph.storage.engine.lane.LaneRule;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.log.LaneRule;
 
 /**
  * The payload of a {@link FrameKind#LANES} frame: how subsequent frames are divided among lanes
@@ -38,7 +38,7 @@ public final class Lanes {
    * Returns the rule that a frame sets.
    *
    * @throws IllegalArgumentException if a number is out of range
-   * @throws io.heliograph.storage.encoding.CorruptBytesException if the payload is malformed
+   * @throws io.heliograph.base.encoding.CorruptBytesException if the payload is malformed
    */
   public static LaneRule rule(IngestFrame frame) {
     ByteInput in = new ByteInput(frame.payload(), frame.payloadOffset(), frame.payloadLength());

@@ -1,9 +1,9 @@
 package io.heliograph.ingestlog;
 
-import io.heliograph.storage.LogPosition;
-import io.heliograph.storage.budget.CpuPriority;
-import io.heliograph.storage.file.FileLinks;
-import io.heliograph.storage.file.StoreSnapshot;
+import io.heliograph.base.file.FileLinks;
+import io.heliograph.base.file.StoreSnapshot;
+import io.heliograph.base.log.LogPosition;
+import io.heliograph.base.process.CpuPriority;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -64,8 +64,8 @@ public interface LogConsumer {
    * Applies one frame. The payload is valid until the call returns; the consumer must copy any
    * bytes that it keeps.
    *
-   * <p>{@link io.heliograph.storage.file.StorageUnavailableException} and {@link
-   * io.heliograph.storage.file.CapacityExceededException} mean that the frame was not applied: the
+   * <p>{@link io.heliograph.base.file.StorageUnavailableException} and {@link
+   * io.heliograph.base.file.CapacityExceededException} mean that the frame was not applied: the
    * agent stalls and retries it. Any other exception indicates a bug or corruption that a retry
    * will not fix: the frame is dead-lettered and the consumer must {@link #rollBack}. If it cannot,
    * or if too many frames have been dead-lettered, the agent stops at this frame and reports

@@ -2,8 +2,8 @@ package io.heliograph.ingestlog;
 
 import static java.util.Objects.requireNonNull;
 
-import io.heliograph.storage.LogPosition;
-import io.heliograph.storage.encoding.CorruptBytesException;
+import io.heliograph.base.encoding.CorruptBytesException;
+import io.heliograph.base.log.LogPosition;
 import java.util.Arrays;
 
 /** A reader's next entry in a partition. */

@@ -17,7 +17,7 @@ public interface LogReader extends AutoCloseable {
    *
    * <p>An interrupt ends the wait with {@link LogEntry.Nothing} and leaves the interrupt flag set.
    *
-   * @throws io.heliograph.storage.file.StorageUnavailableException if the log is temporarily
+   * @throws io.heliograph.base.file.StorageUnavailableException if the log is temporarily
    *     unreadable; the next poll retries at the same offset
    */
   LogEntry poll(Duration timeout);

@@ -1,6 +1,6 @@
 package io.heliograph.ingestlog;
 
-import io.heliograph.storage.DiskSpace;
+import io.heliograph.base.file.DiskSpace;
 
 /**
  * A log's size and health. Counters start when the log is opened.

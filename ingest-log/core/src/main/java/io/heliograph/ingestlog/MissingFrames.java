@@ -1,10 +1,10 @@
 package io.heliograph.ingestlog;
 
 import com.google.common.collect.Iterables;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.ingestlog.LogEntry.Gap;
 import io.heliograph.ingestlog.LogEntry.GapReason;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.heliograph.ingestlog;
 import com.github.luben.zstd.Zstd;
 import com.github.luben.zstd.ZstdCompressCtx;
 import com.github.luben.zstd.ZstdException;
-import io.heliograph.storage.budget.ProcessBudget;
+import io.heliograph.base.process.ProcessBudget;
 import java.util.Arrays;
 import java.util.concurrent.ArrayBlockingQueue;
 import org.jspecify.annotations.Nullable;

@@ -1,13 +1,13 @@
 package io.heliograph.ingestlog;
 
-import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.base.encoding.ByteOutput;
 import java.util.Optional;
 
 /**
  * Makes a store drop a tenant's oldest sealed data, because the tenant exceeds its size limit in
  * all shards together. It is the payload of a time frame.
  *
- * @param unixNanos the newest {@link io.heliograph.storage.UnitSize#newestUnixNanos} to drop
+ * @param unixNanos partitions and blocks whose newest data is not later than this are dropped
  */
 public record SizeCutoff(Signal signal, String tenant, long unixNanos) {
 

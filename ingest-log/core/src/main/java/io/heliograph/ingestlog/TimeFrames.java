@@ -1,11 +1,11 @@
 package io.heliograph.ingestlog;
 
 import com.google.common.util.concurrent.Uninterruptibles;
-import io.heliograph.storage.ServerClock;
-import io.heliograph.storage.UnixNanos;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
-import io.heliograph.storage.encoding.CorruptBytesException;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.encoding.CorruptBytesException;
+import io.heliograph.base.time.ServerClock;
+import io.heliograph.base.time.UnixNanos;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -82,7 +82,7 @@ public final class TimeFrames implements AutoCloseable {
    * @param tenant names the type of the message
    * @return empty if the frame has no valid message of this type and signal
    */
-  static <T> Optional<T> message(
+  public static <T> Optional<T> message(
       IngestFrame frame, String tenant, Signal signal, Function<ByteInput, T> decoder) {
     if (!frame.tenant().equals(tenant)) {
       return Optional.empty();

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.reflect.Reflection;
+import io.heliograph.base.file.CapacityExceededException;
+import io.heliograph.base.log.LogPosition;
 import io.heliograph.ingestlog.file.FileIngestLog;
 import io.heliograph.ingestlog.file.FileIngestLogConfig;
 import io.heliograph.ingestlog.file.PayloadCompression;
-import io.heliograph.storage.LogPosition;
-import io.heliograph.storage.file.CapacityExceededException;
 import io.heliograph.testkit.fs.FaultFileSystem;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,10 +2,10 @@ package io.heliograph.ingestlog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.ingestlog.LogEntry.Gap;
 import io.heliograph.ingestlog.LogEntry.GapReason;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
 import java.time.Duration;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;

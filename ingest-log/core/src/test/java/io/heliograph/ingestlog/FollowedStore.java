@@ -2,13 +2,13 @@ package io.heliograph.ingestlog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.log.LogPosition;
 import io.heliograph.ingestlog.LogConsumerContractTest.OpenStore;
 import io.heliograph.ingestlog.file.FileIngestLog;
 import io.heliograph.ingestlog.file.FileIngestLogConfig;
 import io.heliograph.ingestlog.file.PayloadCompression;
 import io.heliograph.ingestlog.retry.JoinedRequests;
 import io.heliograph.ingestlog.retry.RequestDigests;
-import io.heliograph.storage.LogPosition;
 import io.heliograph.testkit.VirtualClock;
 import io.heliograph.testkit.fs.DiskFault;
 import io.heliograph.testkit.fs.FaultFileSystem;

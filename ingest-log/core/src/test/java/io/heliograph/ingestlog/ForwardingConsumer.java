@@ -1,6 +1,6 @@
 package io.heliograph.ingestlog;
 
-import io.heliograph.storage.LogPosition;
+import io.heliograph.base.log.LogPosition;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;

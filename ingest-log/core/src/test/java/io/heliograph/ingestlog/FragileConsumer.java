@@ -2,7 +2,7 @@ package io.heliograph.ingestlog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.heliograph.storage.LogPosition;
+import io.heliograph.base.log.LogPosition;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

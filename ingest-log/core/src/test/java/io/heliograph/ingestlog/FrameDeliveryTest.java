@@ -3,10 +3,10 @@ package io.heliograph.ingestlog;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.heliograph.base.file.CapacityExceededException;
+import io.heliograph.base.log.LogPosition;
 import io.heliograph.ingestlog.file.FileIngestLog;
 import io.heliograph.ingestlog.file.FileIngestLogConfig;
-import io.heliograph.storage.LogPosition;
-import io.heliograph.storage.file.CapacityExceededException;
 import io.heliograph.testkit.VirtualClock;
 import io.heliograph.testkit.fs.FaultFileSystem;
 import java.time.Duration;

@@ -3,11 +3,11 @@ package io.heliograph.ingestlog;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.heliograph.base.file.StorageUnavailableException;
+import io.heliograph.base.log.LogPosition;
 import io.heliograph.ingestlog.aside.DeadLetterDirectory;
 import io.heliograph.ingestlog.file.FileIngestLog;
 import io.heliograph.ingestlog.file.FileIngestLogConfig;
-import io.heliograph.storage.LogPosition;
-import io.heliograph.storage.file.StorageUnavailableException;
 import io.heliograph.testkit.fs.DiskFault;
 import io.heliograph.testkit.fs.FaultFileSystem;
 import java.time.Duration;

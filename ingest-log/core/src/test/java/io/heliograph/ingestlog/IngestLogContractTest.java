@@ -3,10 +3,10 @@ package io.heliograph.ingestlog;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.heliograph.base.log.LogPosition;
 import io.heliograph.ingestlog.AppendResult.Appended;
 import io.heliograph.ingestlog.AppendResult.Reason;
 import io.heliograph.ingestlog.AppendResult.Rejected;
-import io.heliograph.storage.LogPosition;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;

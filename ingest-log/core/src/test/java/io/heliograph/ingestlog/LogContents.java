@@ -1,6 +1,6 @@
 package io.heliograph.ingestlog;
 
-import io.heliograph.storage.LogPosition;
+import io.heliograph.base.log.LogPosition;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.heliograph.ingestlog;
 
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.file.DurableFiles;
+import io.heliograph.base.file.StorageUnavailableException;
+import io.heliograph.base.log.LogPosition;
 import io.heliograph.ingestlog.LogConsumerContractTest.OpenStore;
 import io.heliograph.ingestlog.retry.JoinedRequests;
 import io.heliograph.ingestlog.retry.RetryFilter;
-import io.heliograph.storage.LogPosition;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
-import io.heliograph.storage.file.DurableFiles;
-import io.heliograph.storage.file.StorageUnavailableException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.heliograph.ingestlog;
 
-import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.testkit.VirtualClock;
 import java.nio.file.Path;
 

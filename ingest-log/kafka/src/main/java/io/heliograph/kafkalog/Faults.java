@@ -1,7 +1,7 @@
 package io.heliograph.kafkalog;
 
-import io.heliograph.storage.Blocker;
-import io.heliograph.storage.Remedy;
+import io.heliograph.base.blocker.Blocker;
+import io.heliograph.base.blocker.Remedy;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

@@ -2,6 +2,8 @@ package io.heliograph.kafkalog;
 
 import static java.util.Objects.requireNonNull;
 
+import io.heliograph.base.blocker.Blocker;
+import io.heliograph.base.blocker.Remedy;
 import io.heliograph.ingestlog.AppendListener;
 import io.heliograph.ingestlog.AppendResult;
 import io.heliograph.ingestlog.FrameKind;
@@ -10,8 +12,6 @@ import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.LogReader;
 import io.heliograph.ingestlog.LogStatistics;
 import io.heliograph.ingestlog.PayloadCompressor;
-import io.heliograph.storage.Blocker;
-import io.heliograph.storage.Remedy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -78,7 +78,7 @@ public final class KafkaIngestLog implements IngestLog {
    *     the consumers have data, they must have consumed their whole local log
    * @throws TopicException if Kafka does not respond, or the consumers cannot use the topic as
    *     their log
-   * @throws io.heliograph.storage.file.StorageException if the file cannot be read or written
+   * @throws io.heliograph.base.file.StorageException if the file cannot be read or written
    */
   public static KafkaIngestLog open(KafkaLogConfig config, Path bookmarkFile, Progress progress) {
     Deque<Runnable> closers = new ArrayDeque<>();
@@ -121,7 +121,7 @@ public final class KafkaIngestLog implements IngestLog {
   /**
    * Verifies the bookmark file, if it exists.
    *
-   * @throws io.heliograph.storage.file.StorageException if it is corrupt
+   * @throws io.heliograph.base.file.StorageException if it is corrupt
    */
   public static void verify(Path bookmarkFile) {
     var _ = TopicBookmark.read(bookmarkFile);

@@ -1,13 +1,13 @@
 package io.heliograph.kafkalog;
 
+import io.heliograph.base.blocker.Blocker;
+import io.heliograph.base.blocker.Remedy;
+import io.heliograph.base.file.StorageUnavailableException;
+import io.heliograph.base.log.LogPosition;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.LogEntry;
 import io.heliograph.ingestlog.LogReader;
-import io.heliograph.storage.Blocker;
-import io.heliograph.storage.LogPosition;
-import io.heliograph.storage.Remedy;
-import io.heliograph.storage.file.StorageUnavailableException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;

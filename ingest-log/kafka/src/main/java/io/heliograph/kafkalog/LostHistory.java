@@ -1,12 +1,12 @@
 package io.heliograph.kafkalog;
 
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.log.LogPosition;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.LogEntry;
 import io.heliograph.ingestlog.TimeFrames;
-import io.heliograph.storage.LogPosition;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
 import java.time.Duration;
 import java.time.Instant;
 

@@ -1,13 +1,13 @@
 package io.heliograph.kafkalog;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.heliograph.base.blocker.Blocker;
+import io.heliograph.base.blocker.Remedy;
 import io.heliograph.ingestlog.AppendListener;
 import io.heliograph.ingestlog.AppendResult;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.PayloadCompressor;
 import io.heliograph.ingestlog.ShardWriter;
-import io.heliograph.storage.Blocker;
-import io.heliograph.storage.Remedy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.heliograph.kafkalog;
 
 import static java.util.Objects.requireNonNull;
 
-import io.heliograph.storage.file.HumanUnits;
+import io.heliograph.base.file.HumanUnits;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;

@@ -2,8 +2,8 @@ package io.heliograph.kafkalog;
 
 import com.google.common.base.Throwables;
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.ingestlog.FrameKind;
-import io.heliograph.storage.file.StorageUnavailableException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package io.heliograph.kafkalog;
 
 import com.google.common.base.Throwables;
+import io.heliograph.base.log.LogPosition;
 import io.heliograph.ingestlog.AppendListener;
 import io.heliograph.ingestlog.AppendResult;
 import io.heliograph.ingestlog.FsyncLatency;
 import io.heliograph.ingestlog.IngestFrame;
-import io.heliograph.storage.LogPosition;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

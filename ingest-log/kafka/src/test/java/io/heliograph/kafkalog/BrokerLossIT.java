@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.heliograph.base.blocker.Blocker;
 import io.heliograph.ingestlog.AppendResult;
 import io.heliograph.ingestlog.LogContents;
 import io.heliograph.ingestlog.TestFrames;
 import io.heliograph.kafkabrokers.LocalBrokers;
-import io.heliograph.storage.Blocker;
 import io.heliograph.testkit.Rounds;
 import java.nio.file.Path;
 import java.time.Duration;

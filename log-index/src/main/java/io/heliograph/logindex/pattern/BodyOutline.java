@@ -2,8 +2,8 @@ package io.heliograph.logindex.pattern;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.logindex.body.JsonBodyText;
-import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.wire.AnyValueView;
 import io.heliograph.wire.ArrayView;
 import io.heliograph.wire.AttributesView;

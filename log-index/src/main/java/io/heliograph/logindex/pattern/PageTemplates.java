@@ -2,9 +2,9 @@ package io.heliograph.logindex.pattern;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.logindex.record.BodiesOfType;
 import io.heliograph.logindex.record.RecordPage;
-import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.storage.page.BytesColumn;
 import io.heliograph.storage.page.BytesDictionary;
 import java.util.function.IntConsumer;

@@ -1,8 +1,8 @@
 package io.heliograph.logindex.pattern;
 
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.logindex.record.RecordPage;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.rollup.PageSlices;
 import io.heliograph.storage.rollup.RollupKind;

@@ -1,9 +1,9 @@
 package io.heliograph.logindex.pattern;
 
+import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.logindex.pattern.PatternSummary.Group;
 import io.heliograph.logindex.record.RecordFields;
 import io.heliograph.logindex.record.SingleRecordPage;
-import io.heliograph.storage.ServiceScope;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Field;

@@ -1,10 +1,10 @@
 package io.heliograph.logindex.pattern;
 
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.logindex.result.SeverityRange;
 import io.heliograph.logindex.search.MatchedPage;
 import io.heliograph.logindex.search.RecordKey;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.storage.table.Counts;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,9 @@
 package io.heliograph.logindex.pattern;
 
 import com.google.common.primitives.Longs;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
-import io.heliograph.storage.encoding.CorruptBytesException;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.encoding.CorruptBytesException;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.page.BytesDictionary;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package io.heliograph.logindex.record;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.logindex.body.JsonBodyText;
-import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.storage.filter.VisibleText;
 import io.heliograph.wire.OtlpTag;
 import io.heliograph.wire.WireCursor;

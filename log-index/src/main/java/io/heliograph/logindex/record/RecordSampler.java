@@ -1,6 +1,6 @@
 package io.heliograph.logindex.record;
 
-import io.heliograph.storage.encoding.ByteHash;
+import io.heliograph.base.encoding.ByteHash;
 import io.heliograph.storage.origin.OriginEncoder;
 import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.page.ValueGroups;

@@ -1,6 +1,6 @@
 package io.heliograph.logindex.record;
 
-import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.storage.page.BytesDictionary;
 import io.heliograph.storage.table.LongMap;
 import java.lang.invoke.MethodHandles;

@@ -1,6 +1,6 @@
 package io.heliograph.logindex.result;
 
-import io.heliograph.storage.LogEnds;
+import io.heliograph.base.log.LogEnds;
 
 /**
  * The result of a log search.

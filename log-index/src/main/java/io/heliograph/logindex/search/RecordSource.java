@@ -1,10 +1,10 @@
 package io.heliograph.logindex.search;
 
+import io.heliograph.base.log.LogEnds;
 import io.heliograph.logindex.record.RecordIndexedFields;
 import io.heliograph.logindex.record.RecordPage;
 import io.heliograph.logindex.result.Aggregated;
 import io.heliograph.logindex.result.ResultStatistics;
-import io.heliograph.storage.LogEnds;
 import io.heliograph.storage.aggregate.Accumulator;
 import io.heliograph.storage.aggregate.Aggregation;
 import io.heliograph.storage.aggregate.PageInput;

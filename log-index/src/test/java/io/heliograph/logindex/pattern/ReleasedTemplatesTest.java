@@ -2,8 +2,8 @@ package io.heliograph.logindex.pattern;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.logindex.search.RecordKey;
-import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.testkit.release.ReleasedBytes;
 import java.io.IOException;

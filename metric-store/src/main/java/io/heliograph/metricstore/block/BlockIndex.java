@@ -1,5 +1,6 @@
 package io.heliograph.metricstore.block;
 
+import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.metricstore.codec.VectorColumns;
 import io.heliograph.metricstore.codec.VectorDecoder;
 import io.heliograph.metricstore.index.PartKind;
@@ -7,7 +8,6 @@ import io.heliograph.metricstore.index.SeriesIndex;
 import io.heliograph.metricstore.index.SortedTerms;
 import io.heliograph.metricstore.index.TermLookup;
 import io.heliograph.metricstore.series.SeriesParts;
-import io.heliograph.storage.encoding.ByteInput;
 import java.util.Arrays;
 import java.util.BitSet;
 

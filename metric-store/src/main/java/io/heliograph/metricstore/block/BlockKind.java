@@ -1,6 +1,6 @@
 package io.heliograph.metricstore.block;
 
-import io.heliograph.storage.encoding.CorruptBytesException;
+import io.heliograph.base.encoding.CorruptBytesException;
 
 /** The kind of a block file, which determines its dependencies. The code is stored on disk. */
 public enum BlockKind {

@@ -1,15 +1,15 @@
 package io.heliograph.metricstore.block;
 
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.Checksum;
+import io.heliograph.base.encoding.Decoding;
+import io.heliograph.base.encoding.Decompression;
+import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.file.ReadableFile;
+import io.heliograph.base.file.StorageUnavailableException;
+import io.heliograph.base.file.UnknownVersionException;
 import io.heliograph.metricstore.block.BlockLayout.Section;
 import io.heliograph.metricstore.codec.VectorDecoder;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.Checksum;
-import io.heliograph.storage.encoding.Decoding;
-import io.heliograph.storage.encoding.Decompression;
-import io.heliograph.storage.file.CorruptFileException;
-import io.heliograph.storage.file.ReadableFile;
-import io.heliograph.storage.file.StorageUnavailableException;
-import io.heliograph.storage.file.UnknownVersionException;
 import io.heliograph.storage.remote.RemoteObject;
 import io.heliograph.storage.remote.RemoteObjects;
 import java.io.IOException;

@@ -2,14 +2,14 @@ package io.heliograph.metricstore.block;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
-import io.heliograph.storage.encoding.Checksum;
-import io.heliograph.storage.encoding.Decoding;
-import io.heliograph.storage.file.CorruptFileException;
-import io.heliograph.storage.file.DurableFiles;
-import io.heliograph.storage.file.HumanUnits;
-import io.heliograph.storage.file.ReadableFile;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.encoding.Checksum;
+import io.heliograph.base.encoding.Decoding;
+import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.file.DurableFiles;
+import io.heliograph.base.file.HumanUnits;
+import io.heliograph.base.file.ReadableFile;
 import io.heliograph.storage.remote.RemoteObject;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,11 +1,11 @@
 package io.heliograph.metricstore.block;
 
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.metricstore.codec.Effort;
 import io.heliograph.metricstore.codec.VectorEncoder;
 import io.heliograph.metricstore.series.PointShape;
 import io.heliograph.metricstore.series.PointSummary;
 import io.heliograph.metricstore.series.SeriesPoints;
-import io.heliograph.storage.encoding.ByteOutput;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,9 @@
 package io.heliograph.metricstore.block;
 
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.encoding.Checksum;
+import io.heliograph.base.file.DurableFiles;
+import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.metricstore.codec.Effort;
 import io.heliograph.metricstore.codec.VectorColumns;
 import io.heliograph.metricstore.codec.VectorEncoder;
@@ -7,10 +11,6 @@ import io.heliograph.metricstore.index.GrowingTerms;
 import io.heliograph.metricstore.index.PartKind;
 import io.heliograph.metricstore.index.TermExtractor;
 import io.heliograph.metricstore.series.SeriesPoints;
-import io.heliograph.storage.encoding.ByteOutput;
-import io.heliograph.storage.encoding.Checksum;
-import io.heliograph.storage.file.DurableFiles;
-import io.heliograph.storage.file.StorageUnavailableException;
 import io.heliograph.wire.Longs;
 import java.io.IOException;
 import java.nio.ByteBuffer;

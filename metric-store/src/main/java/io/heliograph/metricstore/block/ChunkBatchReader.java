@@ -1,9 +1,9 @@
 package io.heliograph.metricstore.block;
 
+import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.metricstore.codec.VectorDecoder;
 import io.heliograph.metricstore.series.PointShape;
 import io.heliograph.metricstore.series.SeriesPoints;
-import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.search.TimeRange;
 import java.util.List;
 

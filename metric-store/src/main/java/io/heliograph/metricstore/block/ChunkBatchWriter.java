@@ -1,8 +1,8 @@
 package io.heliograph.metricstore.block;
 
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.metricstore.codec.Effort;
 import io.heliograph.metricstore.series.SeriesPoints;
-import io.heliograph.storage.encoding.ByteOutput;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.heliograph.metricstore.block;
 
+import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.metricstore.codec.VectorColumns;
 import io.heliograph.metricstore.codec.VectorDecoder;
 import io.heliograph.metricstore.codec.VectorEncoder;
@@ -8,7 +9,6 @@ import io.heliograph.metricstore.series.PointShape;
 import io.heliograph.metricstore.series.PointShape.Column;
 import io.heliograph.metricstore.series.PointShape.Presence;
 import io.heliograph.metricstore.series.SeriesPoints;
-import io.heliograph.storage.encoding.ByteInput;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.IntFunction;

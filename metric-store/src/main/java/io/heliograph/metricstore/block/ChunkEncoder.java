@@ -1,5 +1,6 @@
 package io.heliograph.metricstore.block;
 
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.metricstore.block.TimeColumnWriter.Match;
 import io.heliograph.metricstore.codec.Effort;
 import io.heliograph.metricstore.codec.VectorColumns;
@@ -7,7 +8,6 @@ import io.heliograph.metricstore.codec.VectorEncoder;
 import io.heliograph.metricstore.series.PointShape;
 import io.heliograph.metricstore.series.PointShape.Column;
 import io.heliograph.metricstore.series.SeriesPoints;
-import io.heliograph.storage.encoding.ByteOutput;
 
 /** Encodes the points of a series as a chunk. Confined to one thread. */
 final class ChunkEncoder {

@@ -1,6 +1,6 @@
 package io.heliograph.metricstore.block;
 
-import io.heliograph.storage.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteInput;
 import java.util.function.IntConsumer;
 
 /**

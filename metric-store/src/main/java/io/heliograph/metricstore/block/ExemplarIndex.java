@@ -1,8 +1,8 @@
 package io.heliograph.metricstore.block;
 
+import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.metricstore.codec.VectorColumns;
 import io.heliograph.metricstore.codec.VectorDecoder;
-import io.heliograph.storage.encoding.ByteInput;
 import java.util.Arrays;
 import java.util.BitSet;
 

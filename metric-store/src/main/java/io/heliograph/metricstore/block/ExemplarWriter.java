@@ -1,12 +1,12 @@
 package io.heliograph.metricstore.block;
 
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.metricstore.codec.ColumnWriter;
 import io.heliograph.metricstore.codec.Effort;
 import io.heliograph.metricstore.codec.VectorColumns;
 import io.heliograph.metricstore.codec.VectorEncoder;
 import io.heliograph.metricstore.series.SeriesPoints;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.wire.Longs;
 import io.heliograph.wire.metric.ExemplarView;
 import java.io.IOException;

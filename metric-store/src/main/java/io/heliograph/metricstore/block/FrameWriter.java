@@ -1,9 +1,9 @@
 package io.heliograph.metricstore.block;
 
 import com.github.luben.zstd.Zstd;
-import io.heliograph.storage.encoding.ByteOutput;
-import io.heliograph.storage.encoding.Checksum;
-import io.heliograph.storage.file.DurableFiles;
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.encoding.Checksum;
+import io.heliograph.base.file.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -1,12 +1,12 @@
 package io.heliograph.metricstore.block;
 
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.CorruptBytesException;
 import io.heliograph.metricstore.codec.VectorColumns;
 import io.heliograph.metricstore.codec.VectorDecoder;
 import io.heliograph.metricstore.codec.VectorEncoder;
 import io.heliograph.metricstore.series.PointShape;
 import io.heliograph.metricstore.series.PointShape.ListKind;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.CorruptBytesException;
 import java.util.Arrays;
 
 /** Decodes the output of {@link ListEncoder}. Confined to one thread. */

@@ -1,11 +1,11 @@
 package io.heliograph.metricstore.block;
 
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.metricstore.codec.Effort;
 import io.heliograph.metricstore.codec.VectorColumns;
 import io.heliograph.metricstore.codec.VectorEncoder;
 import io.heliograph.metricstore.series.PointShape.ListKind;
 import io.heliograph.metricstore.series.SeriesPoints;
-import io.heliograph.storage.encoding.ByteOutput;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

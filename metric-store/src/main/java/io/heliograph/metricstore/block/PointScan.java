@@ -3,13 +3,13 @@ package io.heliograph.metricstore.block;
 import static io.heliograph.metricstore.block.BlockLayout.FRAME_HEADER_BYTES;
 
 import com.google.common.base.Suppliers;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.metricstore.codec.VectorDecoder;
 import io.heliograph.metricstore.series.NumberBuffer;
 import io.heliograph.metricstore.series.PointShape;
 import io.heliograph.metricstore.series.PointSummary;
 import io.heliograph.metricstore.series.SeriesPoints;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -104,7 +104,7 @@ public final class PointScan {
   /**
    * Reads the points of a series' row.
    *
-   * @throws io.heliograph.storage.file.CorruptFileException if the bytes are corrupt
+   * @throws io.heliograph.base.file.CorruptFileException if the bytes are corrupt
    */
   public SeriesPoints read(int row, PointShape shape, boolean withExemplars) {
     return read(row, shape, withExemplars, Long.MIN_VALUE, Long.MAX_VALUE);
@@ -113,7 +113,7 @@ public final class PointScan {
   /**
    * Reads the points of a series' row in {@code [startUnixNanos, endUnixNanos)}.
    *
-   * @throws io.heliograph.storage.file.CorruptFileException if the bytes are corrupt
+   * @throws io.heliograph.base.file.CorruptFileException if the bytes are corrupt
    */
   public SeriesPoints read(
       int row, PointShape shape, boolean withExemplars, long startUnixNanos, long endUnixNanos) {
@@ -132,7 +132,7 @@ public final class PointScan {
   /**
    * Appends the numbers of a series' row in {@code [startUnixNanos, endUnixNanos)} to a buffer.
    *
-   * @throws io.heliograph.storage.file.CorruptFileException if the bytes are corrupt; nothing was
+   * @throws io.heliograph.base.file.CorruptFileException if the bytes are corrupt; nothing was
    *     appended then
    */
   public void readNumbers(int row, long startUnixNanos, long endUnixNanos, NumberBuffer into) {
@@ -198,7 +198,7 @@ public final class PointScan {
   /**
    * Reads the timestamps of a series' row. Series share the array, so it must not be modified.
    *
-   * @throws io.heliograph.storage.file.CorruptFileException if the bytes are corrupt
+   * @throws io.heliograph.base.file.CorruptFileException if the bytes are corrupt
    */
   public long[] times(int row) {
     long offset = index.pageOffsets[index.pages[row]];
@@ -209,7 +209,7 @@ public final class PointScan {
    * Reads the hourly summaries of a series' row, oldest first; empty if the block has none. If the
    * values decrease anywhere, {@link PointSummary#fallen} is NaN.
    *
-   * @throws io.heliograph.storage.file.CorruptFileException if the bytes are corrupt
+   * @throws io.heliograph.base.file.CorruptFileException if the bytes are corrupt
    */
   public List<PointSummary> summaries(int row) {
     long offset = index.summaryOffsets[index.pages[row]];

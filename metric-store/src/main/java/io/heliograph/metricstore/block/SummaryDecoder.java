@@ -1,8 +1,8 @@
 package io.heliograph.metricstore.block;
 
+import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.metricstore.codec.VectorDecoder;
 import io.heliograph.metricstore.series.PointSummary;
-import io.heliograph.storage.encoding.ByteInput;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;

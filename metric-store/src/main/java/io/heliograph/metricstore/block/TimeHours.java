@@ -1,11 +1,11 @@
 package io.heliograph.metricstore.block;
 
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.metricstore.codec.VectorColumns;
 import io.heliograph.metricstore.codec.VectorDecoder;
 import io.heliograph.metricstore.codec.VectorEncoder;
 import io.heliograph.metricstore.series.PointSummary;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
 import java.util.Arrays;
 import java.util.Optional;
 

@@ -1,6 +1,6 @@
 package io.heliograph.metricstore.codec;
 
-import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.base.encoding.ByteOutput;
 
 /**
  * Encodes a column of integers incrementally, to limit memory use. Read by {@link VectorColumns}.

@@ -1,8 +1,8 @@
 package io.heliograph.metricstore.codec;
 
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.metricstore.codec.MiniBlocks.Form;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
 import java.util.Arrays;
 
 /**

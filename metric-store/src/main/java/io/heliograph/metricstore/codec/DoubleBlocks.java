@@ -1,9 +1,9 @@
 package io.heliograph.metricstore.codec;
 
+import io.heliograph.base.encoding.BitPacking;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ZigZag;
 import io.heliograph.metricstore.codec.MiniBlocks.Form;
-import io.heliograph.storage.encoding.BitPacking;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ZigZag;
 
 /**
  * Decodes mini-blocks of integers directly to the bits of the doubles that they represent. An extra

@@ -1,9 +1,9 @@
 package io.heliograph.metricstore.codec;
 
-import io.heliograph.storage.encoding.BitPacking;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
-import io.heliograph.storage.encoding.ZigZag;
+import io.heliograph.base.encoding.BitPacking;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.encoding.ZigZag;
 import java.util.Arrays;
 import java.util.Objects;
 

@@ -1,6 +1,6 @@
 package io.heliograph.metricstore.codec;
 
-import io.heliograph.storage.encoding.CorruptBytesException;
+import io.heliograph.base.encoding.CorruptBytesException;
 
 /** How a vector is encoded. The code is in the low four bits of its first byte. */
 enum Scheme {

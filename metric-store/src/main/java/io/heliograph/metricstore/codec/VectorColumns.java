@@ -1,7 +1,7 @@
 package io.heliograph.metricstore.codec;
 
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import java.util.Arrays;
 
 /** Encodes columns of any length as a sequence of vectors. */

@@ -1,7 +1,7 @@
 package io.heliograph.metricstore.codec;
 
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.CorruptBytesException;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.CorruptBytesException;
 import java.util.Arrays;
 
 /** Decodes the output of {@link VectorEncoder}. Confined to one thread. */

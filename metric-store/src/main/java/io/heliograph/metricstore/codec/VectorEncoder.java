@@ -1,7 +1,7 @@
 package io.heliograph.metricstore.codec;
 
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.metricstore.codec.MiniBlocks.Form;
-import io.heliograph.storage.encoding.ByteOutput;
 
 /**
  * Encodes vectors of up to 1,024 longs or double bits, each with the cheapest scheme.

@@ -1,8 +1,8 @@
 package io.heliograph.metricstore.deletion;
 
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.metricstore.series.SeriesPoints;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
 import java.util.List;
 import java.util.function.Predicate;
 

@@ -1,9 +1,9 @@
 package io.heliograph.metricstore.deletion;
 
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.TimeFrames;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Value;
@@ -52,7 +52,7 @@ public record SeriesThinning(
   /**
    * The decision in a time frame; empty if the frame has another purpose.
    *
-   * @throws io.heliograph.storage.encoding.CorruptBytesException if the payload is corrupt
+   * @throws io.heliograph.base.encoding.CorruptBytesException if the payload is corrupt
    */
   public static Optional<SeriesThinning> in(IngestFrame frame) {
     if (!frame.tenant().equals(FRAME_TENANT)) {

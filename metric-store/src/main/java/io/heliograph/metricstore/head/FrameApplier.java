@@ -3,13 +3,13 @@ package io.heliograph.metricstore.head;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.util.concurrent.AtomicLongMap;
+import io.heliograph.base.log.LogPosition;
+import io.heliograph.consumer.FrameReader;
 import io.heliograph.ingestlog.IngestFrame;
-import io.heliograph.ingestlog.store.FrameReader;
 import io.heliograph.metricstore.index.PartKind;
 import io.heliograph.metricstore.series.Metric;
 import io.heliograph.metricstore.series.PointReader;
 import io.heliograph.metricstore.series.PointShape.Presence;
-import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.change.WrittenTimes;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.wire.OtlpTag;

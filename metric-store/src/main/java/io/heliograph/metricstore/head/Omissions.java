@@ -4,8 +4,8 @@ import static java.util.Comparator.comparing;
 
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Multimaps;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.storage.page.Bytes;
 import java.util.Collection;
 import java.util.Collections;

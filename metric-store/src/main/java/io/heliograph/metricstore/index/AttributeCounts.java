@@ -1,8 +1,8 @@
 package io.heliograph.metricstore.index;
 
 import com.google.common.collect.Comparators;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package io.heliograph.metricstore.index;
 
-import io.heliograph.storage.encoding.ByteHash;
-import io.heliograph.storage.file.HumanUnits;
+import io.heliograph.base.encoding.ByteHash;
+import io.heliograph.base.file.HumanUnits;
 import io.heliograph.storage.table.SlotTable;
 import java.security.SecureRandom;
 import java.util.Arrays;

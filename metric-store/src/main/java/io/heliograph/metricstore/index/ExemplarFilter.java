@@ -2,8 +2,8 @@ package io.heliograph.metricstore.index;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.storage.attribute.Level;
-import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.PageFilter;

@@ -2,9 +2,9 @@ package io.heliograph.metricstore.index;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.storage.attribute.ValueType;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.storage.filter.Value;
 import io.heliograph.storage.filter.ValuePredicate;
 import io.heliograph.wire.AnyValueView;

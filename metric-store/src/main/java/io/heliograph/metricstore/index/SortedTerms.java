@@ -1,8 +1,8 @@
 package io.heliograph.metricstore.index;
 
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
-import io.heliograph.storage.encoding.CorruptBytesException;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.encoding.CorruptBytesException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;

@@ -2,9 +2,9 @@ package io.heliograph.metricstore.index;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.metricstore.series.SeriesParts;
 import io.heliograph.storage.attribute.ValueType;
-import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.storage.origin.OriginEntry;
 import io.heliograph.wire.AttributesView;
 import io.heliograph.wire.KeyValueView;

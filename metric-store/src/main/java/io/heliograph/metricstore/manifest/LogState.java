@@ -1,9 +1,9 @@
 package io.heliograph.metricstore.manifest;
 
 import com.google.common.collect.ImmutableSortedMap;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.ingestlog.ConsumerLogState;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.storage.page.Bytes;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,14 +1,14 @@
 package io.heliograph.metricstore.manifest;
 
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.encoding.Checksum;
+import io.heliograph.base.encoding.Decoding;
+import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.file.DurableFiles;
+import io.heliograph.base.file.StorageUnavailableException;
+import io.heliograph.base.file.UnknownVersionException;
 import io.heliograph.metricstore.deletion.RuleCompiler;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
-import io.heliograph.storage.encoding.Checksum;
-import io.heliograph.storage.encoding.Decoding;
-import io.heliograph.storage.file.CorruptFileException;
-import io.heliograph.storage.file.DurableFiles;
-import io.heliograph.storage.file.StorageUnavailableException;
-import io.heliograph.storage.file.UnknownVersionException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

@@ -3,12 +3,12 @@ package io.heliograph.metricstore.manifest;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.collect.ImmutableSortedMap;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.encoding.CorruptBytesException;
+import io.heliograph.base.shard.ShardMap;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.TimeFrames;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
-import io.heliograph.storage.encoding.CorruptBytesException;
-import io.heliograph.storage.shard.ShardMap;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -3,8 +3,8 @@ package io.heliograph.metricstore.manifest;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import com.google.common.collect.ImmutableSortedMap;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

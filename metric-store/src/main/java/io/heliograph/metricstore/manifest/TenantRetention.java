@@ -2,13 +2,13 @@ package io.heliograph.metricstore.manifest;
 
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Maps;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.metricstore.compaction.Windows;
 import io.heliograph.metricstore.deletion.SeriesRules;
 import io.heliograph.metricstore.deletion.SeriesThinning;
 import io.heliograph.storage.budget.ThinnedRange;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.storage.search.TimeRange;
 import java.time.Duration;
 import java.util.ArrayList;

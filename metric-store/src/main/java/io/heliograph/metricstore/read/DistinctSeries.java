@@ -1,10 +1,10 @@
 package io.heliograph.metricstore.read;
 
+import io.heliograph.base.encoding.ByteHash;
 import io.heliograph.metricstore.index.PartKind;
 import io.heliograph.metricstore.index.SeriesIndex;
 import io.heliograph.storage.budget.Reservation;
 import io.heliograph.storage.budget.SearchBudget;
-import io.heliograph.storage.encoding.ByteHash;
 import io.heliograph.storage.table.LongMap;
 
 /**

@@ -1,7 +1,7 @@
 package io.heliograph.metricstore.read;
 
+import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.metricstore.block.BlockReader;
-import io.heliograph.storage.file.CorruptFileException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.heliograph.metricstore.read;
 
 import com.google.common.primitives.Bytes;
+import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.metricstore.index.PartKind;
 import io.heliograph.metricstore.index.SeriesIndex;
 import io.heliograph.metricstore.index.TermLookup;
-import io.heliograph.storage.ServiceScope;
 import java.util.BitSet;
 
 /**

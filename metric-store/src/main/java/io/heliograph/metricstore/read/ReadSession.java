@@ -1,6 +1,8 @@
 package io.heliograph.metricstore.read;
 
 import com.google.common.collect.Maps;
+import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.metricstore.block.BlockReader;
 import io.heliograph.metricstore.block.PointScan;
 import io.heliograph.metricstore.copy.SeriesCopies;
@@ -22,11 +24,9 @@ import io.heliograph.metricstore.state.GenerationView;
 import io.heliograph.metricstore.state.OpenBlock;
 import io.heliograph.metricstore.state.Tenant;
 import io.heliograph.metricstore.state.TenantView;
-import io.heliograph.storage.ServiceScope;
 import io.heliograph.storage.budget.Reservation;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
-import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.remote.RemoteReadException;
 import java.util.ArrayList;

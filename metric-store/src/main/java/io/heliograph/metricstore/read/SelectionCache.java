@@ -3,7 +3,7 @@ package io.heliograph.metricstore.read;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.primitives.Ints;
-import io.heliograph.storage.ServiceScope;
+import io.heliograph.base.tenant.ServiceScope;
 import java.time.Duration;
 import java.util.List;
 

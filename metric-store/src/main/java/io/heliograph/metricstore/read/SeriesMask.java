@@ -2,13 +2,13 @@ package io.heliograph.metricstore.read;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.heliograph.base.tenant.ServiceId;
+import io.heliograph.base.tenant.ServiceScope;
+import io.heliograph.base.tenant.TeamDetails;
 import io.heliograph.metricstore.index.PartKind;
 import io.heliograph.metricstore.index.TermExtractor;
 import io.heliograph.metricstore.series.SeriesParts;
 import io.heliograph.metricstore.span.SpanShares;
-import io.heliograph.storage.ServiceId;
-import io.heliograph.storage.ServiceScope;
-import io.heliograph.storage.TeamDetails;
 import io.heliograph.wire.AnyValueType;
 import io.heliograph.wire.AttributesView;
 import io.heliograph.wire.metric.MetricView;

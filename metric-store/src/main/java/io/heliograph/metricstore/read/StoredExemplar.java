@@ -1,7 +1,7 @@
 package io.heliograph.metricstore.read;
 
+import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.metricstore.series.SeriesPoints;
-import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.wire.metric.ExemplarView;
 import java.util.function.Consumer;
 

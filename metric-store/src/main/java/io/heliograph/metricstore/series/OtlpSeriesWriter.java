@@ -1,7 +1,7 @@
 package io.heliograph.metricstore.series;
 
+import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.metricstore.series.PointShape.Presence;
-import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.wire.OtlpTag;
 import io.heliograph.wire.WireCursor;
 import io.heliograph.wire.WireWriter;

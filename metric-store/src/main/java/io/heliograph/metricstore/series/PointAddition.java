@@ -1,7 +1,7 @@
 package io.heliograph.metricstore.series;
 
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.metricstore.series.PointShape.Presence;
-import io.heliograph.storage.encoding.ByteOutput;
 
 /**
  * Sums points of one series and timestamp that are shares of one value, such as the deltas of

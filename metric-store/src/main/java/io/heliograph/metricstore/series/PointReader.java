@@ -1,7 +1,7 @@
 package io.heliograph.metricstore.series;
 
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.metricstore.series.PointShape.Presence;
-import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.wire.Doubles;
 import io.heliograph.wire.Slice;
 import io.heliograph.wire.SliceList;

@@ -1,7 +1,7 @@
 package io.heliograph.metricstore.span;
 
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 
 /** The calls from one service to another in one step. Confined to one thread. */
 final class CallSums {

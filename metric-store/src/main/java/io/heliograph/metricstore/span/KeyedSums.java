@@ -2,8 +2,8 @@ package io.heliograph.metricstore.span;
 
 import static java.util.Objects.requireNonNull;
 
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.page.BytesDictionary;
 import io.heliograph.wire.Slice;

@@ -1,7 +1,7 @@
 package io.heliograph.metricstore.span;
 
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 
 /**
  * The count of durations and the sum of their logarithms, which together give the geometric mean.

@@ -1,7 +1,7 @@
 package io.heliograph.metricstore.span;
 
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.storage.table.LongMap;
 
 /** The running sums of a ten-second step. Spans count by end time. Confined to one thread. */

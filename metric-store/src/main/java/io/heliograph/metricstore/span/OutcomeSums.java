@@ -1,7 +1,7 @@
 package io.heliograph.metricstore.span;
 
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 
 /** The durations of spans that succeeded and of spans that failed. Confined to one thread. */
 record OutcomeSums(LogSums succeeded, LogSums failed) {

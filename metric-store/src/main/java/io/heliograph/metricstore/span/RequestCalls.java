@@ -1,6 +1,6 @@
 package io.heliograph.metricstore.span;
 
-import io.heliograph.storage.encoding.ByteHash;
+import io.heliograph.base.encoding.ByteHash;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.page.BytesDictionary;
 import io.heliograph.storage.table.LongMap;

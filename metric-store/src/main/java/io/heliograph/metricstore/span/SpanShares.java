@@ -1,10 +1,10 @@
 package io.heliograph.metricstore.span;
 
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.metricstore.series.OtlpBytes;
 import io.heliograph.metricstore.series.SeriesParts;
 import io.heliograph.metricstore.series.SeriesPoints;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Value;

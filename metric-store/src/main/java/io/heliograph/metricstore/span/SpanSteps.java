@@ -2,12 +2,12 @@ package io.heliograph.metricstore.span;
 
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.SetMultimap;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.log.LogPosition;
+import io.heliograph.consumer.FrameReader;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
-import io.heliograph.ingestlog.store.FrameReader;
-import io.heliograph.storage.LogPosition;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.wire.WireWriter;
 import io.heliograph.wire.validation.ItemValidator;
@@ -82,7 +82,7 @@ public final class SpanSteps {
   /**
    * Decodes the output of {@link #encode}. Empty input means that no step is open.
    *
-   * @throws io.heliograph.storage.encoding.CorruptBytesException if the input is corrupt
+   * @throws io.heliograph.base.encoding.CorruptBytesException if the input is corrupt
    */
   public static SpanSteps decode(Bytes encoded) {
     SpanSteps steps = new SpanSteps();

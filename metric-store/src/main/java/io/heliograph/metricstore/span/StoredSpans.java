@@ -1,6 +1,6 @@
 package io.heliograph.metricstore.span;
 
-import io.heliograph.storage.ServiceId;
+import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.wire.Slice;
 

@@ -1,8 +1,8 @@
 package io.heliograph.metricstore.span;
 
-import io.heliograph.storage.encoding.ByteHash;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.base.encoding.ByteHash;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.storage.table.SlotTable;
 import java.security.SecureRandom;
 import java.util.ArrayList;

@@ -1,5 +1,10 @@
 package io.heliograph.metricstore.state;
 
+import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.file.DurableFiles;
+import io.heliograph.base.file.FileLinks;
+import io.heliograph.base.file.StorageUnavailableException;
+import io.heliograph.base.file.StoreSnapshot;
 import io.heliograph.metricstore.block.BlockReader;
 import io.heliograph.metricstore.block.BlockStub;
 import io.heliograph.metricstore.deletion.PointDeletion;
@@ -13,11 +18,6 @@ import io.heliograph.metricstore.manifest.SeriesCapacity;
 import io.heliograph.metricstore.manifest.TenantDay;
 import io.heliograph.storage.TenantDirectory;
 import io.heliograph.storage.change.ChangeTracker;
-import io.heliograph.storage.file.CorruptFileException;
-import io.heliograph.storage.file.DurableFiles;
-import io.heliograph.storage.file.FileLinks;
-import io.heliograph.storage.file.StorageUnavailableException;
-import io.heliograph.storage.file.StoreSnapshot;
 import io.heliograph.storage.remote.RemoteObjects;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -96,7 +96,7 @@ public final class BlockCatalog implements AutoCloseable {
    * quarantined.
    *
    * @param capacity this server's series capacity
-   * @throws io.heliograph.storage.file.UnknownVersionException if a file's format version is not
+   * @throws io.heliograph.base.file.UnknownVersionException if a file's format version is not
    *     supported; nothing is changed in that case
    */
   public static BlockCatalog open(

@@ -2,12 +2,12 @@ package io.heliograph.metricstore.state;
 
 import static java.util.Objects.requireNonNull;
 
+import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.file.DurableFiles;
+import io.heliograph.base.file.FileLinks;
+import io.heliograph.base.file.ReadableFile;
 import io.heliograph.metricstore.block.BlockStub;
 import io.heliograph.metricstore.manifest.BlockEntry;
-import io.heliograph.storage.file.CorruptFileException;
-import io.heliograph.storage.file.DurableFiles;
-import io.heliograph.storage.file.FileLinks;
-import io.heliograph.storage.file.ReadableFile;
 import io.heliograph.storage.remote.RemoteObject;
 import io.heliograph.storage.remote.UnitFormat;
 import java.io.IOException;

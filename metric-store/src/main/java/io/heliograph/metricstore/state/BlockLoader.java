@@ -1,5 +1,6 @@
 package io.heliograph.metricstore.state;
 
+import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.metricstore.block.BlockIndex;
 import io.heliograph.metricstore.block.BlockKind;
 import io.heliograph.metricstore.block.BlockReader;
@@ -10,7 +11,6 @@ import io.heliograph.metricstore.manifest.BlockEntry;
 import io.heliograph.metricstore.manifest.FrameRange;
 import io.heliograph.metricstore.manifest.Manifest;
 import io.heliograph.storage.TenantDirectory;
-import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.storage.remote.RemoteObjects;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -48,7 +48,7 @@ final class BlockLoader {
   /**
    * Loads the tenants by name. Leaves no files open on failure.
    *
-   * @throws io.heliograph.storage.file.UnknownVersionException if a block's format version is not
+   * @throws io.heliograph.base.file.UnknownVersionException if a block's format version is not
    *     supported
    */
   static Map<String, Tenant> load(Path directory, Manifest manifest, RemoteObjects objects) {

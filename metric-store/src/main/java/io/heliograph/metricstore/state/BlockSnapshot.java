@@ -1,11 +1,11 @@
 package io.heliograph.metricstore.state;
 
+import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.file.FileLinks;
+import io.heliograph.base.file.StoreSnapshot;
 import io.heliograph.metricstore.manifest.BlockEntry;
 import io.heliograph.metricstore.manifest.ManifestFile;
 import io.heliograph.storage.TenantDirectory;
-import io.heliograph.storage.file.CorruptFileException;
-import io.heliograph.storage.file.FileLinks;
-import io.heliograph.storage.file.StoreSnapshot;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

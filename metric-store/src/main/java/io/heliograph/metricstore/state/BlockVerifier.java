@@ -1,10 +1,10 @@
 package io.heliograph.metricstore.state;
 
+import io.heliograph.base.file.StorageException;
 import io.heliograph.metricstore.block.BlockReader;
 import io.heliograph.metricstore.manifest.BlockEntry;
 import io.heliograph.metricstore.manifest.ManifestFile;
 import io.heliograph.storage.TenantDirectory;
-import io.heliograph.storage.file.StorageException;
 import io.heliograph.storage.remote.RemoteObjects;
 import java.nio.file.Path;
 import java.util.List;

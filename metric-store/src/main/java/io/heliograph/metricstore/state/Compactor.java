@@ -1,10 +1,10 @@
 package io.heliograph.metricstore.state;
 
+import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.metricstore.compaction.Windows;
 import io.heliograph.metricstore.manifest.FrameRange;
 import io.heliograph.storage.Retention;
 import io.heliograph.storage.RetentionGuard;
-import io.heliograph.storage.file.CorruptFileException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;

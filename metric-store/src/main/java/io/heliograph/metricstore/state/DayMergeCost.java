@@ -1,8 +1,8 @@
 package io.heliograph.metricstore.state;
 
+import io.heliograph.base.encoding.ByteHash;
 import io.heliograph.metricstore.block.BlockIndex;
 import io.heliograph.metricstore.index.PartKind;
-import io.heliograph.storage.encoding.ByteHash;
 import io.heliograph.storage.table.LongMap;
 import java.util.List;
 

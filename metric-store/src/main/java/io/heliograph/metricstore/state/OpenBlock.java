@@ -1,5 +1,6 @@
 package io.heliograph.metricstore.state;
 
+import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.metricstore.block.BlockKind;
 import io.heliograph.metricstore.block.BlockReader;
 import io.heliograph.metricstore.block.BlockSummary;
@@ -8,7 +9,6 @@ import io.heliograph.metricstore.manifest.BlockEntry;
 import io.heliograph.metricstore.manifest.FrameRange;
 import io.heliograph.metricstore.manifest.TenantDay;
 import io.heliograph.storage.TenantDirectory;
-import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.storage.remote.RemoteObjects;
 import java.nio.file.Files;
 import java.nio.file.Path;

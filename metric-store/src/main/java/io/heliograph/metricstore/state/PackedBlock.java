@@ -1,7 +1,7 @@
 package io.heliograph.metricstore.state;
 
+import io.heliograph.base.file.ReadableFile;
 import io.heliograph.metricstore.block.BlockReader;
-import io.heliograph.storage.file.ReadableFile;
 import io.heliograph.storage.remote.PackedUnit;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicBoolean;

@@ -1,8 +1,8 @@
 package io.heliograph.metricstore.state;
 
+import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.metricstore.compaction.Windows;
 import io.heliograph.metricstore.manifest.TenantDay;
-import io.heliograph.storage.file.CorruptFileException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

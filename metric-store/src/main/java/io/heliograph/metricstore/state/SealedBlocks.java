@@ -1,10 +1,10 @@
 package io.heliograph.metricstore.state;
 
+import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.metricstore.block.BlockReader;
 import io.heliograph.metricstore.block.BlockStub;
 import io.heliograph.metricstore.block.BlockSummary;
 import io.heliograph.metricstore.compaction.Windows;
-import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.storage.remote.PackedUnit;
 import io.heliograph.storage.remote.RemoteObject;
 import io.heliograph.storage.remote.SealedStore;

@@ -1,6 +1,7 @@
 package io.heliograph.metricstore.write;
 
 import com.google.common.collect.Streams;
+import io.heliograph.base.log.LogPosition;
 import io.heliograph.ingestlog.ConsumerLogState;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
@@ -14,7 +15,6 @@ import io.heliograph.metricstore.manifest.RetentionState;
 import io.heliograph.metricstore.manifest.SeriesBudget;
 import io.heliograph.metricstore.manifest.TenantRetention;
 import io.heliograph.metricstore.span.SpanSteps;
-import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.Retention;
 import io.heliograph.storage.page.Bytes;
 import java.time.Duration;

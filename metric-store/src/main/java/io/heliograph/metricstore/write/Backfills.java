@@ -1,8 +1,8 @@
 package io.heliograph.metricstore.write;
 
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.metricstore.head.Backfill;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.storage.page.Bytes;
 import java.util.Comparator;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.heliograph.metricstore.write;
 
-import io.heliograph.storage.file.StorageException;
+import io.heliograph.base.file.StorageException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;

@@ -2,6 +2,8 @@ package io.heliograph.metricstore.write;
 
 import static java.util.stream.Collectors.joining;
 
+import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.ingestlog.SizeCutoff;
 import io.heliograph.metricstore.manifest.LogState;
 import io.heliograph.metricstore.state.BlockCatalog;
@@ -10,8 +12,6 @@ import io.heliograph.metricstore.state.Compactor;
 import io.heliograph.metricstore.state.Tenant;
 import io.heliograph.storage.Retention;
 import io.heliograph.storage.RetentionGuard;
-import io.heliograph.storage.file.CorruptFileException;
-import io.heliograph.storage.file.StorageUnavailableException;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;

@@ -1,6 +1,8 @@
 package io.heliograph.metricstore.write;
 
 import com.google.common.collect.Comparators;
+import io.heliograph.base.encoding.CorruptBytesException;
+import io.heliograph.base.log.LogPosition;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.RetentionExtension;
 import io.heliograph.ingestlog.Signal;
@@ -12,10 +14,8 @@ import io.heliograph.metricstore.manifest.RetentionState;
 import io.heliograph.metricstore.manifest.TenantRetention;
 import io.heliograph.metricstore.state.BlockCatalog;
 import io.heliograph.metricstore.state.Tenant;
-import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.Retention;
 import io.heliograph.storage.RetentionGuard;
-import io.heliograph.storage.encoding.CorruptBytesException;
 import java.time.Duration;
 import java.util.Optional;
 import org.slf4j.Logger;

@@ -1,5 +1,6 @@
 package io.heliograph.metricstore.write;
 
+import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.metricstore.block.BlockReader;
 import io.heliograph.metricstore.deletion.DeletedPoints;
 import io.heliograph.metricstore.deletion.PointDeletion;
@@ -8,7 +9,6 @@ import io.heliograph.metricstore.state.BlockSeries;
 import io.heliograph.metricstore.state.Tenant;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
-import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.storage.remote.RemoteReadException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package io.heliograph.metricstore.write;
 
+import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.metricstore.deletion.DeletedPoints;
 import io.heliograph.metricstore.deletion.PointDeletion;
 import io.heliograph.metricstore.head.Generation;
@@ -10,7 +11,6 @@ import io.heliograph.metricstore.state.BlockSeries;
 import io.heliograph.metricstore.state.GenerationView;
 import io.heliograph.metricstore.state.Tenant;
 import io.heliograph.metricstore.state.TenantView;
-import io.heliograph.storage.file.CorruptFileException;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;

@@ -2,9 +2,9 @@ package io.heliograph.metricstore.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
-import io.heliograph.storage.encoding.CorruptBytesException;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.encoding.CorruptBytesException;
 import io.heliograph.testkit.Seeds;
 import java.util.Arrays;
 import java.util.SplittableRandom;

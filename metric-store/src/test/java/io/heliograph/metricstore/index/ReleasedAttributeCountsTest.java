@@ -3,9 +3,9 @@ package io.heliograph.metricstore.index;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.storage.attribute.ValueType;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.testkit.release.ReleasedBytes;
 import java.io.IOException;
 import java.util.Map;

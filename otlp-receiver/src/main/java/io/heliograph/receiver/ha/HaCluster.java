@@ -2,8 +2,8 @@ package io.heliograph.receiver.ha;
 
 import static io.heliograph.receiver.ha.SeriesOwner.SCRAPE_INTERVAL_MILLIS;
 
+import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.receiver.ingest.RetryLaterException;
-import io.heliograph.storage.ServiceScope;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.heliograph.receiver.ha;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.heliograph.base.encoding.ByteHash;
 import io.heliograph.receiver.translation.LabelSet;
 import io.heliograph.receiver.translation.PushLabel;
-import io.heliograph.storage.encoding.ByteHash;
 import io.heliograph.wire.Slice;
 import java.util.List;
 import java.util.Optional;

@@ -3,11 +3,11 @@ package io.heliograph.receiver.ha;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.hash.Hashing;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.receiver.ingest.IngestOutcome;
 import io.heliograph.receiver.ingest.RetryLaterException;
-import io.heliograph.storage.ServiceScope;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.wire.metric.LostSamples;
 import java.time.Duration;
 import java.util.HashMap;

@@ -3,8 +3,8 @@ package io.heliograph.receiver.ha;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import com.github.luben.zstd.Zstd;
-import io.heliograph.storage.ServiceScope;
-import io.heliograph.storage.encoding.ByteHash;
+import io.heliograph.base.encoding.ByteHash;
+import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.wire.Slice;
 import io.heliograph.wire.metric.LostSamples;
 import java.util.Arrays;

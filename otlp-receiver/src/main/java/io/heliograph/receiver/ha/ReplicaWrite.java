@@ -1,8 +1,8 @@
 package io.heliograph.receiver.ha;
 
+import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.receiver.ingest.IngestOutcome;
 import io.heliograph.receiver.ingest.RetryLaterException;
-import io.heliograph.storage.ServiceScope;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

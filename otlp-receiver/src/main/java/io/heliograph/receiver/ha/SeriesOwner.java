@@ -2,7 +2,7 @@ package io.heliograph.receiver.ha;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.heliograph.storage.encoding.ByteHash;
+import io.heliograph.base.encoding.ByteHash;
 
 /**
  * The replica whose samples of one series are stored, and how far they reach. {@link HaCluster}

@@ -1,8 +1,8 @@
 package io.heliograph.receiver.ha;
 
 import com.google.common.collect.Lists;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;

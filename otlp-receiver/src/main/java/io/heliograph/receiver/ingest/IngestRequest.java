@@ -1,8 +1,8 @@
 package io.heliograph.receiver.ingest;
 
+import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.Signal;
-import io.heliograph.storage.ServiceScope;
 
 /**
  * A request that has been received.

@@ -1,9 +1,9 @@
 package io.heliograph.receiver.ingest;
 
 import com.google.common.base.Ascii;
+import io.heliograph.base.tenant.ServiceId;
+import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.ingestlog.Signal;
-import io.heliograph.storage.ServiceId;
-import io.heliograph.storage.ServiceScope;
 import io.heliograph.wire.AnyValueType;
 import io.heliograph.wire.AttributesView;
 import io.heliograph.wire.KeyValueView;

@@ -1,6 +1,6 @@
 package io.heliograph.receiver.ingest;
 
-import io.heliograph.storage.TenantName;
+import io.heliograph.base.tenant.TenantName;
 import java.util.Optional;
 
 /** Determines a request's tenant: the one named by a header, or else the default tenant. */

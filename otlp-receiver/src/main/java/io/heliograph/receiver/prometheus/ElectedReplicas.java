@@ -1,5 +1,6 @@
 package io.heliograph.receiver.prometheus;
 
+import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.receiver.ha.HaLabels;
 import io.heliograph.receiver.ha.HaTracker;
 import io.heliograph.receiver.ha.HeldRequest;
@@ -8,7 +9,6 @@ import io.heliograph.receiver.ha.ScrapeTimes;
 import io.heliograph.receiver.ingest.IngestOutcome;
 import io.heliograph.receiver.ingest.RetryLaterException;
 import io.heliograph.receiver.translation.LabelSet;
-import io.heliograph.storage.ServiceScope;
 import io.heliograph.wire.Slice;
 import java.io.IOException;
 import java.util.HashMap;

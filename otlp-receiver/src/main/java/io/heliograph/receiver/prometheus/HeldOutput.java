@@ -2,6 +2,7 @@ package io.heliograph.receiver.prometheus;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.receiver.ha.HaLabels;
 import io.heliograph.receiver.ha.HaTracker;
@@ -11,7 +12,6 @@ import io.heliograph.receiver.ingest.IngestOutcome;
 import io.heliograph.receiver.ingest.IngestRequest;
 import io.heliograph.receiver.ingest.Ingestion;
 import io.heliograph.receiver.ingest.RequestBuffer;
-import io.heliograph.storage.TenantScope;
 import io.heliograph.wire.metric.LostSamples;
 import java.io.IOException;
 import java.time.Duration;

@@ -2,6 +2,8 @@ package io.heliograph.receiver.prometheus;
 
 import com.linecorp.armeria.common.HttpHeaderNames;
 import com.linecorp.armeria.common.RequestHeaders;
+import io.heliograph.base.tenant.ServiceScope;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.receiver.ha.HaTracker;
 import io.heliograph.receiver.ha.PairNotice;
 import io.heliograph.receiver.http.HttpExport;
@@ -9,8 +11,6 @@ import io.heliograph.receiver.ingest.Ingestion;
 import io.heliograph.receiver.ingest.SenderScopes;
 import io.heliograph.receiver.translation.PushProtocol;
 import io.heliograph.receiver.translation.UnsupportedContentException;
-import io.heliograph.storage.ServiceScope;
-import io.heliograph.storage.TenantScope;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -1,5 +1,6 @@
 package io.heliograph.receiver.prometheus;
 
+import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.receiver.ingest.FullException;
 import io.heliograph.receiver.ingest.RequestBuffer;
 import io.heliograph.receiver.ingest.RetryLaterException;
@@ -9,7 +10,6 @@ import io.heliograph.receiver.prometheus.RemoteWriteTag.TimeSeries;
 import io.heliograph.receiver.translation.DefectException;
 import io.heliograph.receiver.translation.LabelSet;
 import io.heliograph.receiver.translation.RequestPieces;
-import io.heliograph.storage.ServiceScope;
 import io.heliograph.wire.Slice;
 import io.heliograph.wire.WireCursor;
 

@@ -3,11 +3,11 @@ package io.heliograph.receiver.prometheus;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import io.heliograph.base.tenant.ServiceId;
+import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.receiver.translation.DefectException;
 import io.heliograph.receiver.translation.LabelSet;
 import io.heliograph.receiver.translation.PushLabel;
-import io.heliograph.storage.ServiceId;
-import io.heliograph.storage.ServiceScope;
 import io.heliograph.wire.Longs;
 import io.heliograph.wire.OtlpTag;
 import io.heliograph.wire.Slice;

@@ -4,13 +4,13 @@ import static io.heliograph.receiver.routing.RequestLevels.METRIC;
 import static io.heliograph.receiver.routing.RequestLevels.RESOURCE;
 import static io.heliograph.receiver.routing.RequestLevels.SCOPE;
 
+import io.heliograph.base.shard.Period;
+import io.heliograph.base.shard.Periods;
+import io.heliograph.base.shard.ShardKeys;
+import io.heliograph.base.shard.ShardMap;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.retry.RequestDigests;
-import io.heliograph.storage.shard.Period;
-import io.heliograph.storage.shard.Periods;
-import io.heliograph.storage.shard.ShardKeys;
-import io.heliograph.storage.shard.ShardMap;
 import io.heliograph.wire.OtlpId;
 import io.heliograph.wire.OtlpTag;
 import io.heliograph.wire.ResourceView;

@@ -1,5 +1,9 @@
 package io.heliograph.receiver.routing;
 
+import io.heliograph.base.shard.Period;
+import io.heliograph.base.shard.Shard;
+import io.heliograph.base.shard.ShardKeys;
+import io.heliograph.base.shard.ShardMap;
 import io.heliograph.ingestlog.AppendListener;
 import io.heliograph.ingestlog.AppendResult;
 import io.heliograph.ingestlog.ForwardingLog;
@@ -7,10 +11,6 @@ import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.ShardWriter;
-import io.heliograph.storage.shard.Period;
-import io.heliograph.storage.shard.Shard;
-import io.heliograph.storage.shard.ShardKeys;
-import io.heliograph.storage.shard.ShardMap;
 import io.heliograph.wire.OtlpTag;
 import io.heliograph.wire.Slice;
 import io.heliograph.wire.WireCursor;

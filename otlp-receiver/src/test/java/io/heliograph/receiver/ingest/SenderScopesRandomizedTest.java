@@ -2,8 +2,8 @@ package io.heliograph.receiver.ingest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.ingestlog.Signal;
-import io.heliograph.storage.ServiceScope;
 import io.heliograph.testkit.Seeds;
 import io.opentelemetry.proto.collector.logs.v1.ExportLogsServiceRequest;
 import io.opentelemetry.proto.common.v1.KeyValue;

@@ -2,13 +2,13 @@ package io.heliograph.receiver.prometheus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.receiver.ha.HaTracker;
 import io.heliograph.receiver.prometheus.RemoteWriteTag.Labels;
 import io.heliograph.receiver.prometheus.RemoteWriteTag.Sample;
 import io.heliograph.receiver.prometheus.RemoteWriteTag.TimeSeries;
 import io.heliograph.receiver.translation.DefectException;
 import io.heliograph.receiver.translation.LabelSet;
-import io.heliograph.storage.ServiceScope;
 import io.heliograph.testkit.Seeds;
 import io.heliograph.wire.MalformedOtlpException;
 import io.heliograph.wire.Slice;

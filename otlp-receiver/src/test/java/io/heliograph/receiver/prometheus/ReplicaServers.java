@@ -2,6 +2,10 @@ package io.heliograph.receiver.prometheus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.tenant.ServiceScope;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.receiver.ha.Election;
 import io.heliograph.receiver.ha.Elections;
 import io.heliograph.receiver.ha.HaTracker;
@@ -11,10 +15,6 @@ import io.heliograph.receiver.ingest.IngestOutcome;
 import io.heliograph.receiver.ingest.PointTimes;
 import io.heliograph.receiver.ingest.RequestBuffer;
 import io.heliograph.receiver.ingest.RetryLaterException;
-import io.heliograph.storage.ServiceScope;
-import io.heliograph.storage.TenantScope;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.testkit.prometheus.PrometheusSeries;
 import io.heliograph.testkit.prometheus.RemoteWrite;
 import io.heliograph.wire.Slice;

@@ -1,6 +1,7 @@
 package io.heliograph.receiver.prometheus;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.receiver.ha.PairNotice;
 import io.heliograph.receiver.ingest.FullException;
 import io.heliograph.receiver.ingest.InFlightBytes;
@@ -9,7 +10,6 @@ import io.heliograph.receiver.ingest.RequestBuffer;
 import io.heliograph.receiver.ingest.RequestBuffer.Fill;
 import io.heliograph.receiver.ingest.RetryLaterException;
 import io.heliograph.receiver.translation.LabelSet;
-import io.heliograph.storage.ServiceScope;
 import io.heliograph.testkit.prometheus.PrometheusSeries;
 import io.heliograph.testkit.prometheus.RemoteWrite;
 import io.heliograph.wire.Slice;

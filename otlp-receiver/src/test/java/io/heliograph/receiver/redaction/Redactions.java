@@ -4,13 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.receiver.ingest.FullException;
 import io.heliograph.receiver.ingest.InFlightBytes;
 import io.heliograph.receiver.ingest.IngestRequest;
 import io.heliograph.receiver.ingest.Redaction;
 import io.heliograph.receiver.ingest.RequestBuffer;
-import io.heliograph.storage.ServiceScope;
 import io.heliograph.testkit.prometheus.ProtobufMessage;
 import io.opentelemetry.proto.collector.logs.v1.ExportLogsServiceRequest;
 import java.io.UncheckedIOException;

@@ -17,6 +17,7 @@ import io.heliograph.api.v1.CorrelationServiceGrpc.CorrelationServiceBlockingStu
 import io.heliograph.api.v1.FindRootCauseRequest;
 import io.heliograph.api.v1.FindRootCauseResponse;
 import io.heliograph.api.v1.RootCause;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.query.QueryFixture;
@@ -24,7 +25,6 @@ import io.heliograph.query.ShardedFixture;
 import io.heliograph.query.Telemetry;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.document.Notes;
-import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;

@@ -1,7 +1,7 @@
 package io.heliograph.analysis;
 
+import io.heliograph.consumer.ThinningPart;
 import io.heliograph.ingestlog.Signal;
-import io.heliograph.ingestlog.ThinningPart;
 import io.heliograph.ingestlog.TimeFrames;
 import io.heliograph.logindex.search.RecordQuery;
 import io.heliograph.query.QueryFixture;

@@ -1,9 +1,9 @@
 package io.heliograph.query;
 
+import io.heliograph.consumer.RowDeletion;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.Outcomes;
-import io.heliograph.ingestlog.RowDeletion;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.logindex.LogIndex;
 import io.heliograph.metricstore.MetricStore;

@@ -4,9 +4,9 @@ import static io.heliograph.query.Telemetry.text;
 
 import com.google.common.primitives.Longs;
 import com.google.protobuf.ByteString;
+import io.heliograph.consumer.RowDeletion;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
-import io.heliograph.ingestlog.RowDeletion;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;

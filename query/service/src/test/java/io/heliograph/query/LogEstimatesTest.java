@@ -22,7 +22,7 @@ import io.heliograph.api.v1.QueriedSeries;
 import io.heliograph.api.v1.QueryLogsRequest;
 import io.heliograph.api.v1.QueryLogsResponse;
 import io.heliograph.api.v1.QueryStatistics;
-import io.heliograph.storage.ServiceScope;
+import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.testkit.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,8 +2,8 @@ package io.heliograph.access;
 
 import io.grpc.Context;
 import io.heliograph.api.team.OwnerPermissions;
-import io.heliograph.storage.ServiceScope;
-import io.heliograph.storage.TeamDetails;
+import io.heliograph.base.tenant.ServiceScope;
+import io.heliograph.base.tenant.TeamDetails;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.heliograph.access;
 
 import io.heliograph.api.v1.Team;
-import io.heliograph.storage.ServiceScope;
-import io.heliograph.storage.TeamDetails;
+import io.heliograph.base.tenant.ServiceScope;
+import io.heliograph.base.tenant.TeamDetails;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package io.heliograph.access;
 
 import io.heliograph.api.v1.Team;
-import io.heliograph.storage.TeamDetails;
+import io.heliograph.base.tenant.TeamDetails;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,6 +2,8 @@ package io.heliograph.server;
 
 import com.google.common.base.Suppliers;
 import io.heliograph.alerting.notification.OutageNotice;
+import io.heliograph.base.process.ProcessBudget;
+import io.heliograph.base.time.ServerClock;
 import io.heliograph.cluster.Membership;
 import io.heliograph.cluster.ShardingReport;
 import io.heliograph.documentstore.DocumentStore;
@@ -38,8 +40,6 @@ import io.heliograph.server.storage.StorageMetrics;
 import io.heliograph.server.storage.StorageThreads;
 import io.heliograph.server.storage.ThinningThread;
 import io.heliograph.server.telemetry.SelfTelemetry;
-import io.heliograph.storage.ServerClock;
-import io.heliograph.storage.budget.ProcessBudget;
 import io.heliograph.storage.budget.TenantBuckets;
 import io.heliograph.storage.remote.RemoteObjects;
 import io.opentelemetry.api.metrics.Meter;

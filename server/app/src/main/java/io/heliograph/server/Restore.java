@@ -1,10 +1,10 @@
 package io.heliograph.server;
 
+import io.heliograph.base.time.UnixNanos;
 import io.heliograph.server.archive.Restoration;
 import io.heliograph.server.config.ConfigException;
 import io.heliograph.server.config.ConfigKey;
 import io.heliograph.server.config.Settings;
-import io.heliograph.storage.UnixNanos;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;

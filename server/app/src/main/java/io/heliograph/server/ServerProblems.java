@@ -2,10 +2,10 @@ package io.heliograph.server;
 
 import io.heliograph.alerting.notification.OutageNotice.Kind;
 import io.heliograph.api.v1.ServerProblem;
+import io.heliograph.base.blocker.Blocker;
 import io.heliograph.cluster.Member;
 import io.heliograph.cluster.ShardingReport;
 import io.heliograph.server.mode.Mode;
-import io.heliograph.storage.Blocker;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package io.heliograph.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.heliograph.storage.Remedy;
+import io.heliograph.base.blocker.Remedy;
 import io.heliograph.testkit.Repository;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.heliograph.archive;
 
-import io.heliograph.storage.Blocker;
+import io.heliograph.base.blocker.Blocker;
 import io.heliograph.storage.remote.SealedUnit;
 import java.time.Instant;
 import java.util.Map;

@@ -2,10 +2,10 @@ package io.heliograph.archive;
 
 import io.heliograph.archive.layout.ArchiveKeys;
 import io.heliograph.archive.layout.Hold;
+import io.heliograph.base.blocker.Remedy;
 import io.heliograph.objectstore.Content;
 import io.heliograph.objectstore.ObjectStore;
 import io.heliograph.objectstore.StoredObject;
-import io.heliograph.storage.Remedy;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

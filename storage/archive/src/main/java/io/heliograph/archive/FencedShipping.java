@@ -2,8 +2,8 @@ package io.heliograph.archive;
 
 import io.heliograph.archive.layout.Timeline;
 import io.heliograph.archive.log.LogShipper;
+import io.heliograph.base.blocker.Remedy;
 import io.heliograph.objectstore.ObjectStore;
-import io.heliograph.storage.Remedy;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;

@@ -2,12 +2,12 @@ package io.heliograph.archive;
 
 import io.heliograph.archive.layout.ArchiveKeys;
 import io.heliograph.archive.layout.SnapshotCommit;
+import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.time.UnixNanos;
 import io.heliograph.cluster.snapshot.SnapshotList;
 import io.heliograph.cluster.snapshot.Snapshots;
 import io.heliograph.objectstore.ObjectStore;
 import io.heliograph.storage.Intervals;
-import io.heliograph.storage.UnixNanos;
-import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.storage.remote.RemoteObject;
 import java.io.IOException;
 import java.time.Duration;

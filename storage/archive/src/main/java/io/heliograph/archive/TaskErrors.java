@@ -1,9 +1,9 @@
 package io.heliograph.archive;
 
 import com.google.common.collect.ImmutableMap;
-import io.heliograph.storage.Blocker;
-import io.heliograph.storage.Remedy;
-import io.heliograph.storage.file.StorageException;
+import io.heliograph.base.blocker.Blocker;
+import io.heliograph.base.blocker.Remedy;
+import io.heliograph.base.file.StorageException;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.util.Map;

@@ -8,7 +8,7 @@ import com.google.common.hash.Hashing;
 import io.heliograph.archive.layout.ArchiveKeys;
 import io.heliograph.archive.layout.UnitCommit;
 import io.heliograph.archive.layout.UnitObject;
-import io.heliograph.storage.file.CorruptFileException;
+import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.storage.remote.PackedUnit;
 import io.heliograph.storage.remote.RemoteObject;
 import java.io.IOException;

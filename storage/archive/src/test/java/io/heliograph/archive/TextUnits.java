@@ -2,9 +2,9 @@ package io.heliograph.archive;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.heliograph.base.file.FileLinks;
+import io.heliograph.base.file.ReadableFile;
 import io.heliograph.objectstore.ObjectStore;
-import io.heliograph.storage.file.FileLinks;
-import io.heliograph.storage.file.ReadableFile;
 import io.heliograph.storage.remote.PackedUnit;
 import io.heliograph.storage.remote.RemoteObject;
 import io.heliograph.storage.remote.SealedStore;

@@ -1,8 +1,8 @@
 package io.heliograph.cluster;
 
 import com.google.common.base.Ascii;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,9 +1,9 @@
 package io.heliograph.cluster;
 
+import io.heliograph.base.log.LogPosition;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.LogEntry;
 import io.heliograph.ingestlog.LogReader;
-import io.heliograph.storage.LogPosition;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Set;

@@ -1,6 +1,8 @@
 package io.heliograph.cluster;
 
 import com.google.common.collect.Sets;
+import io.heliograph.base.file.StorageException;
+import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.ingestlog.AgentState;
 import io.heliograph.ingestlog.Checkpoints;
 import io.heliograph.ingestlog.ConsumerAgent;
@@ -8,8 +10,6 @@ import io.heliograph.ingestlog.ForwardingLog;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.LogReader;
-import io.heliograph.storage.file.StorageException;
-import io.heliograph.storage.file.StorageUnavailableException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

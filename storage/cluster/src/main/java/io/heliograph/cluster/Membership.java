@@ -1,11 +1,11 @@
 package io.heliograph.cluster;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.heliograph.base.log.LogPosition;
+import io.heliograph.base.time.ServerClock;
+import io.heliograph.base.time.UnixNanos;
 import io.heliograph.ingestlog.AppendResult;
 import io.heliograph.ingestlog.IngestLog;
-import io.heliograph.storage.LogPosition;
-import io.heliograph.storage.ServerClock;
-import io.heliograph.storage.UnixNanos;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Comparator;

@@ -2,8 +2,8 @@ package io.heliograph.cluster;
 
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Maps;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -1,5 +1,7 @@
 package io.heliograph.storage;
 
+import io.heliograph.base.file.DiskSpace;
+import io.heliograph.base.time.UnixNanos;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -2,8 +2,8 @@ package io.heliograph.storage;
 
 import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableTable;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

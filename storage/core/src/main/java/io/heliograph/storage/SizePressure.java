@@ -1,5 +1,7 @@
 package io.heliograph.storage;
 
+import io.heliograph.base.blocker.Blocker;
+import io.heliograph.base.blocker.Remedy;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -1,6 +1,6 @@
 package io.heliograph.storage;
 
-import io.heliograph.storage.file.StorageUnavailableException;
+import io.heliograph.base.file.StorageUnavailableException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,11 +1,10 @@
 /**
- * Code shared by all stores: positions in the ingest log, and, in the subpackages, pages, the
- * index, partitions and the storage engine.
+ * Code shared by all stores: retention settings and tenant directories, and, in the subpackages,
+ * pages, the index, partitions and the storage engine.
  *
- * <p>Starting points: {@link io.heliograph.storage.LogPosition}, then the packages in data flow
- * order: {@code file}, {@code page}, {@code attribute}, {@code index}, {@code origin}, {@code
- * partition}, {@code engine}; for reading {@code filter}, {@code view}, {@code search}, {@code
- * paging} and {@code budget}.
+ * <p>Starting points: the packages in data flow order: {@code page}, {@code attribute}, {@code
+ * index}, {@code origin}, {@code partition}, {@code engine}; for reading {@code filter}, {@code
+ * view}, {@code search}, {@code paging} and {@code budget}.
  */
 @NullMarked
 package io.heliograph.storage;

@@ -1,9 +1,9 @@
 package io.heliograph.documentstore;
 
+import io.heliograph.base.encoding.CorruptBytesException;
+import io.heliograph.consumer.RowDeletion;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.Outcomes;
-import io.heliograph.ingestlog.RowDeletion;
-import io.heliograph.storage.encoding.CorruptBytesException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

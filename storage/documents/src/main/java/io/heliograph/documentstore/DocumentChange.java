@@ -2,11 +2,11 @@ package io.heliograph.documentstore;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.encoding.CorruptBytesException;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
-import io.heliograph.storage.encoding.CorruptBytesException;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 

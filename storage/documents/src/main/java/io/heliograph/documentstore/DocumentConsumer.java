@@ -1,15 +1,15 @@
 package io.heliograph.documentstore;
 
+import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.file.DiskSpace;
+import io.heliograph.base.file.FileLinks;
+import io.heliograph.base.file.StoreSnapshot;
+import io.heliograph.base.log.LogPosition;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.LogConsumer;
 import io.heliograph.ingestlog.LogEntry;
 import io.heliograph.ingestlog.Outcomes;
-import io.heliograph.storage.DiskSpace;
-import io.heliograph.storage.LogPosition;
-import io.heliograph.storage.file.CorruptFileException;
-import io.heliograph.storage.file.FileLinks;
-import io.heliograph.storage.file.StoreSnapshot;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

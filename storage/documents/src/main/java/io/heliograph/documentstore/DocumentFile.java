@@ -1,10 +1,10 @@
 package io.heliograph.documentstore;
 
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.Decoding;
+import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.documentstore.FileCatalogue.Entry;
 import io.heliograph.documentstore.FileCatalogue.Forgotten;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.Decoding;
-import io.heliograph.storage.file.CorruptFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

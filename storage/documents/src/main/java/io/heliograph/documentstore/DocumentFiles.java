@@ -1,14 +1,14 @@
 package io.heliograph.documentstore;
 
+import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.file.DurableFiles;
+import io.heliograph.base.file.FileLinks;
+import io.heliograph.base.file.StorageException;
+import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.documentstore.DocumentFile.Span;
 import io.heliograph.documentstore.FileCatalogue.Entry;
 import io.heliograph.documentstore.FileCatalogue.Forgotten;
 import io.heliograph.documentstore.Rejections.RejectedChange;
-import io.heliograph.storage.file.CorruptFileException;
-import io.heliograph.storage.file.DurableFiles;
-import io.heliograph.storage.file.FileLinks;
-import io.heliograph.storage.file.StorageException;
-import io.heliograph.storage.file.StorageUnavailableException;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -77,8 +77,8 @@ final class DocumentFiles {
    * Opens a directory and removes the leftovers of an interrupted commit.
    *
    * @param documents receives the content of the files
-   * @throws io.heliograph.storage.file.UnknownVersionException if another version of the program
-   *     wrote one of them
+   * @throws io.heliograph.base.file.UnknownVersionException if another version of the program wrote
+   *     one of them
    */
   static DocumentFiles open(Path directory, DocumentState documents) {
     DocumentFiles opened = new DocumentFiles(directory);

@@ -1,8 +1,8 @@
 package io.heliograph.documentstore;
 
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.ingestlog.ConsumerLogState;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

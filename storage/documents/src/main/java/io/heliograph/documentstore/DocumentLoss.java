@@ -1,7 +1,7 @@
 package io.heliograph.documentstore;
 
-import io.heliograph.storage.Blocker;
-import io.heliograph.storage.Remedy;
+import io.heliograph.base.blocker.Blocker;
+import io.heliograph.base.blocker.Remedy;
 
 /**
  * Consecutive commits of one server that no readable file contains. Immutable.

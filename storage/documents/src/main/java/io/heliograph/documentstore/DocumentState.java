@@ -2,11 +2,11 @@ package io.heliograph.documentstore;
 
 import static java.util.stream.Collectors.toUnmodifiableSet;
 
+import io.heliograph.base.encoding.CorruptBytesException;
 import io.heliograph.documentstore.FileCatalogue.Forgotten;
 import io.heliograph.documentstore.Rejections.RejectedChange;
 import io.heliograph.documentstore.TenantDocuments.Decision;
 import io.heliograph.ingestlog.IngestFrame;
-import io.heliograph.storage.encoding.CorruptBytesException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.heliograph.documentstore;
 
+import io.heliograph.base.file.DiskSpace;
+import io.heliograph.consumer.RowDeletion;
 import io.heliograph.ingestlog.LogConsumer;
 import io.heliograph.ingestlog.Outcomes;
-import io.heliograph.ingestlog.RowDeletion;
-import io.heliograph.storage.DiskSpace;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +36,7 @@ public final class DocumentStore implements AutoCloseable {
    * Opens the store in {@code directory} at its last commit, creating the directory if necessary.
    *
    * @param nanoTime monotonic clock that paces the commits
-   * @throws io.heliograph.storage.file.StorageException if the directory can't be used
+   * @throws io.heliograph.base.file.StorageException if the directory can't be used
    */
   public static DocumentStore open(Path directory, LongSupplier nanoTime) {
     return open(
@@ -87,7 +87,7 @@ public final class DocumentStore implements AutoCloseable {
   /**
    * A version of a document with its JSON; empty if it is not retained.
    *
-   * @throws io.heliograph.storage.file.CorruptFileException if it is corrupt
+   * @throws io.heliograph.base.file.CorruptFileException if it is corrupt
    */
   public Optional<Document> read(String tenant, DocumentKey key, long version) {
     return history(tenant, key).stream()
@@ -164,7 +164,7 @@ public final class DocumentStore implements AutoCloseable {
    * Durably accepts a loss on this server. The documents stay as they are.
    *
    * @return false if the store does not have exactly this loss
-   * @throws io.heliograph.storage.file.StorageException if the disk fails; it can be retried
+   * @throws io.heliograph.base.file.StorageException if the disk fails; it can be retried
    */
   public boolean accept(DocumentLoss loss) {
     return consumer.accept(loss);

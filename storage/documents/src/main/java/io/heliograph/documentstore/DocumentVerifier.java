@@ -1,8 +1,8 @@
 package io.heliograph.documentstore;
 
+import io.heliograph.base.file.StorageException;
 import io.heliograph.documentstore.DocumentFile.Span;
 import io.heliograph.documentstore.FileCatalogue.Forgotten;
-import io.heliograph.storage.file.StorageException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,12 +3,12 @@ package io.heliograph.documentstore;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.github.luben.zstd.Zstd;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.Checksum;
-import io.heliograph.storage.encoding.Decoding;
-import io.heliograph.storage.encoding.Decompression;
-import io.heliograph.storage.file.CorruptFileException;
-import io.heliograph.storage.file.StorageUnavailableException;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.Checksum;
+import io.heliograph.base.encoding.Decoding;
+import io.heliograph.base.encoding.Decompression;
+import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.file.StorageUnavailableException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package io.heliograph.documentstore;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.heliograph.storage.file.CorruptFileException;
-import io.heliograph.storage.file.StorageException;
+import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.file.StorageException;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -61,7 +61,7 @@ final class StoredVersion {
   /**
    * The version with its JSON.
    *
-   * @throws io.heliograph.storage.file.CorruptFileException if the JSON is corrupt
+   * @throws io.heliograph.base.file.CorruptFileException if the JSON is corrupt
    */
   Document read() {
     if (version.isDeleted()) {

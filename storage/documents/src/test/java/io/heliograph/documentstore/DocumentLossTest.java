@@ -5,9 +5,9 @@ import static io.heliograph.documentstore.FedStore.dashboard;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.heliograph.base.file.FileLinks;
+import io.heliograph.base.file.StoreSnapshot;
 import io.heliograph.documentstore.DocumentFile.Span;
-import io.heliograph.storage.file.FileLinks;
-import io.heliograph.storage.file.StoreSnapshot;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

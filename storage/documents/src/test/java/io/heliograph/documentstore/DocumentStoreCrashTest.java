@@ -3,8 +3,8 @@ package io.heliograph.documentstore;
 import static io.heliograph.documentstore.FedStore.TENANT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.file.StorageException;
 import io.heliograph.ingestlog.IngestFrame;
-import io.heliograph.storage.file.StorageException;
 import io.heliograph.testkit.Rounds;
 import io.heliograph.testkit.Seeds;
 import io.heliograph.testkit.fs.DiskFault;

@@ -1,7 +1,7 @@
 package io.heliograph.documentstore;
 
+import io.heliograph.base.log.LogPosition;
 import io.heliograph.ingestlog.IngestFrame;
-import io.heliograph.storage.LogPosition;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;

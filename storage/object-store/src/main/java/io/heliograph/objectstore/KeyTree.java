@@ -2,7 +2,7 @@ package io.heliograph.objectstore;
 
 import static java.util.Objects.requireNonNull;
 
-import io.heliograph.storage.file.DurableFiles;
+import io.heliograph.base.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryNotEmptyException;

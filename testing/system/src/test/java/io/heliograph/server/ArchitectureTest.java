@@ -48,6 +48,7 @@ class ArchitectureTest {
   private static final String ALERTING = "io.heliograph.alerting..";
   private static final String RUNTIME = "io.heliograph.alertingruntime..";
   private static final String STORAGE = "io.heliograph.storage..";
+  private static final String BASE = "io.heliograph.base..";
   private static final String REGEX = "io.heliograph.regex..";
   private static final String WIRE = "io.heliograph.wire..";
   private static final String TESTKIT = "io.heliograph.testkit..";
@@ -126,6 +127,8 @@ class ArchitectureTest {
         new String[] {
           "api.v1",
           "wire",
+          "base",
+          "consumer",
           "regex",
           "storage",
           "ingestlog",
@@ -183,25 +186,15 @@ class ArchitectureTest {
         METRICS,
         DOCUMENTS,
         QUERY,
+        STORAGE,
         "io.heliograph.api..");
-    check(
-        noClasses()
-            .that()
-            .resideInAPackage(RECEIVER)
-            .should()
-            .dependOnClassesThat(
-                inAnyOf(
-                    "io.heliograph.storage.*..",
-                    "io.heliograph.storage.encoding",
-                    "io.heliograph.storage.file",
-                    "io.heliograph.storage.shard"))
-            .because("the receiver needs only names, bytes, files and the shard map"));
   }
 
   @Test
   void log_depends_on_no_consumer_and_no_producer() {
     forbid(
         noClasses().that().resideInAPackage(LOG),
+        STORAGE,
         TRACES,
         LOGS,
         METRICS,
@@ -341,6 +334,7 @@ class ArchitectureTest {
   void promql_depends_on_no_store() {
     forbid(
         noClasses().that().resideInAPackage(PROMQL),
+        BASE,
         STORAGE,
         "org.apache.lucene..",
         TRACES,
@@ -364,6 +358,7 @@ class ArchitectureTest {
         QUERY,
         GATEWAY,
         LOG,
+        BASE,
         STORAGE);
   }
 
@@ -441,6 +436,7 @@ class ArchitectureTest {
         DOCUMENTS,
         RECEIVER,
         LOG,
+        BASE,
         STORAGE);
   }
 
@@ -567,11 +563,5 @@ class ArchitectureTest {
 
   private static void check(ArchRule rule) {
     rule.check(classes);
-  }
-
-  private static DescribedPredicate<JavaClass> inAnyOf(String packages, String... except) {
-    return JavaClass.Predicates.resideInAPackage(packages)
-        .and(DescribedPredicate.not(JavaClass.Predicates.resideInAnyPackage(except)))
-        .as("in " + packages + " but not in " + String.join(", ", except));
   }
 }

@@ -3,12 +3,12 @@ package io.heliograph.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.heliograph.base.log.LogPosition;
 import io.heliograph.ingestlog.ForwardingConsumer;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.LogConsumer;
 import io.heliograph.server.storage.DirectoryVerifier;
-import io.heliograph.storage.LogPosition;
 import io.opentelemetry.proto.trace.v1.ResourceSpans;
 import io.opentelemetry.proto.trace.v1.Span;
 import java.net.URI;

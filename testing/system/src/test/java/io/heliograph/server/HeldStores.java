@@ -1,10 +1,10 @@
 package io.heliograph.server;
 
+import io.heliograph.base.log.LogPosition;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.ingestlog.ForwardingConsumer;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.LogConsumer;
-import io.heliograph.storage.LogPosition;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.UnaryOperator;

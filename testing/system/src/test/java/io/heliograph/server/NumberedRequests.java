@@ -2,9 +2,9 @@ package io.heliograph.server;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import io.heliograph.consumer.RowDeletion;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
-import io.heliograph.ingestlog.RowDeletion;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.logindex.LogFields;
 import io.heliograph.storage.filter.Field;

@@ -2,12 +2,12 @@ package io.heliograph.server;
 
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.server.differential.CaseFile;
 import io.heliograph.server.differential.CaseFile.Block;
 import io.heliograph.server.differential.Comparison;
 import io.heliograph.server.differential.Shop;
 import io.heliograph.server.storage.Closeables;
-import io.heliograph.storage.ServiceScope;
 import io.heliograph.testkit.Seeds;
 import io.heliograph.testkit.VirtualClock;
 import java.nio.file.Path;

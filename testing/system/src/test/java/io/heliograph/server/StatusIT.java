@@ -8,7 +8,7 @@ import io.heliograph.api.v1.GetStatusResponse;
 import io.heliograph.api.v1.GetWatermarkRequest;
 import io.heliograph.api.v1.GetWatermarkResponse;
 import io.heliograph.api.v1.StoreStatus;
-import io.heliograph.storage.Remedy;
+import io.heliograph.base.blocker.Remedy;
 import io.heliograph.testkit.Seeds;
 import io.heliograph.testkit.otlp.OtlpTruth;
 import java.net.URI;

@@ -1,7 +1,7 @@
 package io.heliograph.tracestore.catalogue;
 
-import io.heliograph.storage.ServiceId;
-import io.heliograph.storage.ServiceNames;
+import io.heliograph.base.tenant.ServiceId;
+import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.Truncation;
 import io.heliograph.storage.filter.Filter;

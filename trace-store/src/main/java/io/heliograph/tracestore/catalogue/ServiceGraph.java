@@ -2,7 +2,7 @@ package io.heliograph.tracestore.catalogue;
 
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.SetMultimap;
-import io.heliograph.storage.ServiceNames;
+import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.tracestore.red.GraphNode;
 import io.heliograph.tracestore.red.Red;
 import io.heliograph.tracestore.red.RedKey;

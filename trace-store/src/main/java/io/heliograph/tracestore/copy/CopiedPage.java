@@ -1,9 +1,9 @@
 package io.heliograph.tracestore.copy;
 
 import com.google.common.base.Preconditions;
+import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.file.ReadableFile;
 import io.heliograph.storage.budget.SearchBudget;
-import io.heliograph.storage.file.CorruptFileException;
-import io.heliograph.storage.file.ReadableFile;
 import io.heliograph.storage.index.PageSummary;
 import io.heliograph.storage.page.EncodedPage;
 import io.heliograph.storage.page.PageReader;

@@ -1,6 +1,6 @@
 package io.heliograph.tracestore.copy;
 
-import io.heliograph.storage.LogEnds;
+import io.heliograph.base.log.LogEnds;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.span.TraceId;
 import java.util.Collection;

@@ -1,6 +1,6 @@
 package io.heliograph.tracestore.dependency;
 
-import io.heliograph.storage.ServiceScope;
+import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.storage.filter.CandidateDerivation;
 import io.heliograph.storage.filter.SharedPageFilter;
 import io.heliograph.storage.index.Candidates;

@@ -1,7 +1,7 @@
 package io.heliograph.tracestore.dependency;
 
 import com.google.common.math.LongMath;
-import io.heliograph.storage.encoding.ByteHash;
+import io.heliograph.base.encoding.ByteHash;
 import io.heliograph.tracestore.page.PageCall;
 import io.heliograph.tracestore.page.PageRelations;
 import io.heliograph.tracestore.page.PageStrings;

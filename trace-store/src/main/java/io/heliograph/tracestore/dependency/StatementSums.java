@@ -1,7 +1,7 @@
 package io.heliograph.tracestore.dependency;
 
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.storage.rollup.SliceDeletion;
 import io.heliograph.storage.rollup.SummaryEntry;
 import io.heliograph.tracestore.red.KeyDeletion;

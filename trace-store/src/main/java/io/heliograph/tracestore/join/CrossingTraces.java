@@ -1,7 +1,7 @@
 package io.heliograph.tracestore.join;
 
 import com.google.common.collect.Range;
-import io.heliograph.storage.file.ReadableFile;
+import io.heliograph.base.file.ReadableFile;
 import io.heliograph.storage.index.PageAddress;
 import io.heliograph.storage.index.UncommittedPage;
 import io.heliograph.storage.page.RowSet;

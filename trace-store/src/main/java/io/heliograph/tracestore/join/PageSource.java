@@ -1,6 +1,6 @@
 package io.heliograph.tracestore.join;
 
-import io.heliograph.storage.file.CorruptFileException;
+import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.search.PageScan;
 import io.heliograph.storage.search.PageSelector;

@@ -2,7 +2,7 @@ package io.heliograph.tracestore.join;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
-import io.heliograph.storage.encoding.ByteHash;
+import io.heliograph.base.encoding.ByteHash;
 import io.heliograph.storage.search.PageKey;
 import io.heliograph.storage.search.ScannedPage;
 import io.heliograph.tracestore.page.TraceRows;

@@ -1,6 +1,6 @@
 package io.heliograph.tracestore.live;
 
-import io.heliograph.storage.ServiceId;
+import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.storage.engine.lane.Lane;
 import io.heliograph.storage.origin.OriginEntry;
 import io.heliograph.tracestore.span.TraceId;

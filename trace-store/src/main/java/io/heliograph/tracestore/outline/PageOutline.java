@@ -1,6 +1,6 @@
 package io.heliograph.tracestore.outline;
 
-import io.heliograph.storage.encoding.ByteHash;
+import io.heliograph.base.encoding.ByteHash;
 import io.heliograph.tracestore.copy.CopiedExtents;
 import io.heliograph.tracestore.page.SpanPage;
 import io.heliograph.tracestore.page.SpanPage.RowRange;

@@ -36,7 +36,7 @@ public final class TenantOutlines {
    * @param sourceRowsMax the maximum number of spans that other shards may have to read for it
    * @throws SearchBudgetExceededException if the budget is exhausted, or other shards would exceed
    *     that number
-   * @throws io.heliograph.storage.file.CapacityExceededException if the outlines exceed the memory
+   * @throws io.heliograph.base.file.CapacityExceededException if the outlines exceed the memory
    *     limit
    */
   public Map<PageKey, PageOutline> of(TraceReads reads, TimeRange range, long sourceRowsMax) {

@@ -1,6 +1,6 @@
 package io.heliograph.tracestore.page;
 
-import io.heliograph.storage.ServiceScope;
+import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.storage.page.PageOptions;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.tracestore.page.SpanPage.RowRange;

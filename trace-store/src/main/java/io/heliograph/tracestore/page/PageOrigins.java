@@ -1,6 +1,6 @@
 package io.heliograph.tracestore.page;
 
-import io.heliograph.storage.ServiceId;
+import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.storage.attribute.AttributeColumns;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.attribute.ValueType;

@@ -1,6 +1,6 @@
 package io.heliograph.tracestore.page;
 
-import io.heliograph.storage.ServiceId;
+import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.tracestore.red.CallSite;
 import java.util.ArrayList;

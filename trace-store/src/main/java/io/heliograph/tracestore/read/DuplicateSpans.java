@@ -1,6 +1,6 @@
 package io.heliograph.tracestore.read;
 
-import io.heliograph.storage.encoding.ByteHash;
+import io.heliograph.base.encoding.ByteHash;
 import io.heliograph.storage.origin.OriginEncoder;
 import io.heliograph.storage.page.LongColumn;
 import io.heliograph.tracestore.page.SpanEncoder;

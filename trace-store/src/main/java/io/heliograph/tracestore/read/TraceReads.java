@@ -1,12 +1,12 @@
 package io.heliograph.tracestore.read;
 
 import com.google.common.math.LongMath;
-import io.heliograph.storage.LogEnds;
+import io.heliograph.base.file.CapacityExceededException;
+import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.log.LogEnds;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
 import io.heliograph.storage.budget.Truncation;
-import io.heliograph.storage.file.CapacityExceededException;
-import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.index.RowCounts;
 import io.heliograph.storage.rollup.RollupReader;
@@ -239,8 +239,7 @@ public final class TraceReads {
   /**
    * Reserves memory for the result.
    *
-   * @throws io.heliograph.storage.file.CapacityExceededException if the read exceeds its memory
-   *     limit
+   * @throws io.heliograph.base.file.CapacityExceededException if the read exceeds its memory limit
    */
   public void reserve(long bytes) {
     budget.reserve(bytes);

@@ -1,8 +1,8 @@
 package io.heliograph.tracestore.read;
 
+import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.storage.budget.Reservation;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
-import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.tracestore.page.SpanPage;
 import io.heliograph.tracestore.page.SpanPage.RowRange;
 import io.heliograph.tracestore.page.SpanParts;

@@ -1,6 +1,6 @@
 package io.heliograph.tracestore.red;
 
-import io.heliograph.storage.ServiceId;
+import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.wire.trace.SpanPeer;
 
 /**

@@ -1,7 +1,7 @@
 package io.heliograph.tracestore.red;
 
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 
 /** Encodes non-negative doubles that are mostly integers: a varint of 2n, or 1 and the bits. */
 final class CompactDoubles {

@@ -1,11 +1,11 @@
 package io.heliograph.tracestore.red;
 
-import io.heliograph.storage.ServiceId;
-import io.heliograph.storage.ServiceNames;
-import io.heliograph.storage.ServiceScope;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
-import io.heliograph.storage.encoding.CorruptBytesException;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.encoding.CorruptBytesException;
+import io.heliograph.base.tenant.ServiceId;
+import io.heliograph.base.tenant.ServiceNames;
+import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.wire.trace.SpanPeer;
 import java.util.Comparator;
 

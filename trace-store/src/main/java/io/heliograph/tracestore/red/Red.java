@@ -1,8 +1,8 @@
 package io.heliograph.tracestore.red;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import java.util.function.LongConsumer;
 
 /**

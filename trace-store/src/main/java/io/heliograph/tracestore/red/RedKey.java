@@ -1,10 +1,10 @@
 package io.heliograph.tracestore.red;
 
-import io.heliograph.storage.ServiceId;
-import io.heliograph.storage.ServiceScope;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
-import io.heliograph.storage.encoding.CorruptBytesException;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.encoding.CorruptBytesException;
+import io.heliograph.base.tenant.ServiceId;
+import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.wire.trace.OtherNames;
 import io.heliograph.wire.trace.SpanWork;

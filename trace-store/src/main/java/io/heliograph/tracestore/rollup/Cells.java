@@ -1,7 +1,7 @@
 package io.heliograph.tracestore.rollup;
 
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.storage.rollup.SliceTable;
 import io.heliograph.storage.table.IndexSort;
 import io.heliograph.tracestore.red.Red;

@@ -1,8 +1,8 @@
 package io.heliograph.tracestore.rollup;
 
 import com.google.common.collect.Sets;
-import io.heliograph.storage.ServiceId;
-import io.heliograph.storage.ServiceNames;
+import io.heliograph.base.tenant.ServiceId;
+import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.rollup.RollupSelection;
 import io.heliograph.storage.search.SearchSnapshot;

@@ -3,9 +3,9 @@ package io.heliograph.tracestore.rollup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.hash.Hashing;
-import io.heliograph.storage.encoding.CheckedFile;
-import io.heliograph.storage.file.StorageException;
-import io.heliograph.storage.file.UnknownVersionException;
+import io.heliograph.base.encoding.CheckedFile;
+import io.heliograph.base.file.StorageException;
+import io.heliograph.base.file.UnknownVersionException;
 import io.heliograph.storage.rollup.RollupDirectory;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,9 +3,9 @@ package io.heliograph.tracestore.rollup;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.Sets;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
-import io.heliograph.storage.file.CorruptFileException;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.storage.index.PageAddress;
 import io.heliograph.storage.index.PageSummary;
 import io.heliograph.storage.partition.PartitionReader;

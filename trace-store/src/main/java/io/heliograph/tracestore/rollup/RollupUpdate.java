@@ -1,8 +1,8 @@
 package io.heliograph.tracestore.rollup;
 
+import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
-import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.storage.index.PageAddress;
 import io.heliograph.storage.partition.PartitionReader;
 import io.heliograph.storage.rollup.Coverage;

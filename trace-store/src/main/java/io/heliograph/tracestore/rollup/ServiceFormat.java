@@ -1,9 +1,9 @@
 package io.heliograph.tracestore.rollup;
 
 import com.google.common.collect.Lists;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
-import io.heliograph.storage.encoding.CheckedFile;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.encoding.CheckedFile;
 import io.heliograph.storage.rollup.Rollup;
 import io.heliograph.storage.rollup.RollupFormat;
 import io.heliograph.storage.rollup.Summaries;

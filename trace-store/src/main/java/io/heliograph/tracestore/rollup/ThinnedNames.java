@@ -1,6 +1,6 @@
 package io.heliograph.tracestore.rollup;
 
-import io.heliograph.storage.file.CorruptFileException;
+import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.storage.partition.PartitionReader;
 import io.heliograph.storage.partition.maintenance.PageEdit;
 import io.heliograph.storage.rollup.FrozenDeletion;

@@ -3,11 +3,11 @@ package io.heliograph.tracestore.search;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.base.Utf8;
+import io.heliograph.base.file.HumanUnits;
 import io.heliograph.storage.attribute.AttributeVisitor;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.attribute.ValueType;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
-import io.heliograph.storage.file.HumanUnits;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Value;

@@ -1,6 +1,6 @@
 package io.heliograph.tracestore.search;
 
-import io.heliograph.storage.encoding.ByteHash;
+import io.heliograph.base.encoding.ByteHash;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.FilterHash;
 import io.heliograph.storage.filter.Value;

@@ -1,6 +1,6 @@
 package io.heliograph.tracestore.search;
 
-import io.heliograph.storage.LogEnds;
+import io.heliograph.base.log.LogEnds;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.index.PageSummary;
 import io.heliograph.storage.page.EncodedPage;

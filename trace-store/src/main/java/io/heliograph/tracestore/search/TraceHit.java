@@ -1,6 +1,6 @@
 package io.heliograph.tracestore.search;
 
-import io.heliograph.storage.LogEnds;
+import io.heliograph.base.log.LogEnds;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.paging.Cursor;
 import io.heliograph.tracestore.span.TraceId;

@@ -1,9 +1,9 @@
 package io.heliograph.tracestore.search;
 
 import com.google.common.annotations.VisibleForTesting;
+import io.heliograph.base.file.CapacityExceededException;
 import io.heliograph.storage.aggregate.Aggregation;
 import io.heliograph.storage.budget.Truncation;
-import io.heliograph.storage.file.CapacityExceededException;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.search.PageKey;
 import io.heliograph.storage.search.PageScan;

@@ -1,7 +1,7 @@
 package io.heliograph.tracestore.search;
 
+import io.heliograph.base.file.CapacityExceededException;
 import io.heliograph.storage.budget.Reservation;
-import io.heliograph.storage.file.CapacityExceededException;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.search.ScannedPage;
 import io.heliograph.storage.search.TimeRange;

@@ -2,8 +2,8 @@ package io.heliograph.tracestore.search;
 
 import static java.util.Objects.requireNonNull;
 
+import io.heliograph.base.file.CapacityExceededException;
 import io.heliograph.storage.budget.Reservation;
-import io.heliograph.storage.file.CapacityExceededException;
 import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.page.PageOptions;
 import io.heliograph.storage.page.RowSet;

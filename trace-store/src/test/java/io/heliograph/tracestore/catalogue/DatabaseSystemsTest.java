@@ -2,7 +2,7 @@ package io.heliograph.tracestore.catalogue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.heliograph.storage.ServiceNames;
+import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.tracestore.red.GraphNode;
 import io.heliograph.tracestore.red.Red;
 import io.heliograph.tracestore.red.RedKey;

@@ -2,7 +2,7 @@ package io.heliograph.tracestore.red;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.testkit.release.ReleasedBytes;
 import java.io.IOException;
 import java.util.Map;

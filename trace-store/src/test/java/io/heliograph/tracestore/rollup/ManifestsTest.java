@@ -2,9 +2,9 @@ package io.heliograph.tracestore.rollup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.heliograph.storage.encoding.ByteOutput;
-import io.heliograph.storage.encoding.CheckedFile;
-import io.heliograph.storage.file.FileLinks;
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.encoding.CheckedFile;
+import io.heliograph.base.file.FileLinks;
 import io.heliograph.testkit.fs.FaultFileSystem;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.heliograph.alertingruntime.incident;
 
 import io.heliograph.api.v1.GetIncidentResponse;
 import io.heliograph.api.v1.Incident;
-import io.heliograph.storage.UnixNanos;
+import io.heliograph.base.time.UnixNanos;
 import java.time.Instant;
 
 /** Changes the acknowledgement in an incident's document. A repeated request changes nothing. */

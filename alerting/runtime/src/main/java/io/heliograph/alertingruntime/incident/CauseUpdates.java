@@ -8,7 +8,7 @@ import io.heliograph.api.v1.RootCause;
 import io.heliograph.api.v1.RootCause.MissingData;
 import io.heliograph.api.v1.RootCauseLabel;
 import io.heliograph.api.v1.Suspect;
-import io.heliograph.storage.UnixNanos;
+import io.heliograph.base.time.UnixNanos;
 import java.time.Instant;
 import java.util.List;
 

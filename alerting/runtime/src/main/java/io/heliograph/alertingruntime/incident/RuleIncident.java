@@ -3,7 +3,7 @@ package io.heliograph.alertingruntime.incident;
 import io.heliograph.api.v1.FiredRule;
 import io.heliograph.api.v1.GetIncidentResponse;
 import io.heliograph.api.v1.Incident;
-import io.heliograph.storage.UnixNanos;
+import io.heliograph.base.time.UnixNanos;
 import java.time.Instant;
 
 /**

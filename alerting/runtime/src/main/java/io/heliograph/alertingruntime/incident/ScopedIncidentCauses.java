@@ -2,8 +2,8 @@ package io.heliograph.alertingruntime.incident;
 
 import io.heliograph.analysis.cause.ScopedCauses;
 import io.heliograph.api.v1.Incident;
+import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.query.detection.AlertServices;
-import io.heliograph.storage.ServiceScope;
 
 /** Restricts the root cause of an incident, and a user's label of it, to a scope. */
 public final class ScopedIncidentCauses {

@@ -1,9 +1,9 @@
 package io.heliograph.alertingruntime.leader;
 
+import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.base.time.ServerClock;
+import io.heliograph.base.time.UnixNanos;
 import io.heliograph.query.call.Call;
-import io.heliograph.storage.ServerClock;
-import io.heliograph.storage.TenantScope;
-import io.heliograph.storage.UnixNanos;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import java.time.Duration;

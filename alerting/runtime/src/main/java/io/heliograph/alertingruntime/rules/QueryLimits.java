@@ -1,10 +1,10 @@
 package io.heliograph.alertingruntime.rules;
 
 import io.grpc.Status;
+import io.heliograph.base.file.CapacityExceededException;
 import io.heliograph.query.call.Call;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
 import io.heliograph.storage.budget.Truncation;
-import io.heliograph.storage.file.CapacityExceededException;
 import java.util.Collection;
 import java.util.Optional;
 

@@ -4,7 +4,7 @@ import io.heliograph.alerting.evaluation.Alert;
 import io.heliograph.alerting.evaluation.RuleAlerts;
 import io.heliograph.alerting.notification.CauseLookup;
 import io.heliograph.alertingruntime.incident.IncidentCauses;
-import io.heliograph.storage.TenantScope;
+import io.heliograph.base.tenant.TenantScope;
 
 /** The root causes of one tenant's incidents, as a scope sees them. Thread-safe. */
 public record TenantCauses(IncidentCauses causes, TenantScope scope) implements CauseLookup {

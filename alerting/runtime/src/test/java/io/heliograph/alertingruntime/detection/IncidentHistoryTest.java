@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.api.v1.GetIncidentResponse;
 import io.heliograph.api.v1.Incident;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.detection.Operation;
 import io.heliograph.detection.Step;
-import io.heliograph.storage.TenantScope;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;

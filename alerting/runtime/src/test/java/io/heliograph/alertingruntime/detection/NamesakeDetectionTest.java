@@ -3,9 +3,9 @@ package io.heliograph.alertingruntime.detection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.alertingruntime.incident.Incidents;
+import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.detection.Operation;
 import io.heliograph.detection.Step;
-import io.heliograph.storage.ServiceId;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

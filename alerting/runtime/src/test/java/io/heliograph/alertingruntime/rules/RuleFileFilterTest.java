@@ -2,13 +2,13 @@ package io.heliograph.alertingruntime.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.file.DiskSpace;
+import io.heliograph.base.log.LogPosition;
 import io.heliograph.documentstore.DocumentChange;
 import io.heliograph.documentstore.DocumentFilter;
 import io.heliograph.documentstore.DocumentKey;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.query.alert.AlertDocuments;
-import io.heliograph.storage.DiskSpace;
-import io.heliograph.storage.LogPosition;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;

@@ -3,6 +3,7 @@ package io.heliograph.alertingruntime.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.heliograph.base.log.LogPosition;
 import io.heliograph.documentstore.ChangeResult;
 import io.heliograph.documentstore.DocumentChange;
 import io.heliograph.documentstore.DocumentKey;
@@ -10,7 +11,6 @@ import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.documentstore.DocumentVersion;
 import io.heliograph.query.alert.AlertDocuments;
 import io.heliograph.query.document.DocumentChanges;
-import io.heliograph.storage.LogPosition;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.heliograph.ingestlog.aside;
 
+import io.heliograph.base.file.DurableFiles;
+import io.heliograph.base.file.StorageException;
+import io.heliograph.base.file.StorageUnavailableException;
+import io.heliograph.base.log.LogPosition;
 import io.heliograph.ingestlog.DeadLetterStore;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.LogConsumer;
-import io.heliograph.storage.LogPosition;
-import io.heliograph.storage.file.DurableFiles;
-import io.heliograph.storage.file.StorageException;
-import io.heliograph.storage.file.StorageUnavailableException;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

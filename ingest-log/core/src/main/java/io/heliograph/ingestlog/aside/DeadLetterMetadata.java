@@ -1,8 +1,8 @@
 package io.heliograph.ingestlog.aside;
 
-import io.heliograph.storage.LogPosition;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.log.LogPosition;
 import java.util.UUID;
 
 /**

@@ -3,6 +3,7 @@ package io.heliograph.ingestlog.file;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.ingestlog.AppendListener;
 import io.heliograph.ingestlog.AppendResult;
 import io.heliograph.ingestlog.AppendResult.Reason;
@@ -15,7 +16,6 @@ import io.heliograph.ingestlog.file.chain.SegmentChain;
 import io.heliograph.ingestlog.file.chain.SpareFiles;
 import io.heliograph.ingestlog.file.excerpt.Excerpts;
 import io.heliograph.ingestlog.file.segment.Quarantine;
-import io.heliograph.storage.file.StorageUnavailableException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -81,8 +81,7 @@ public final class FileIngestLog implements IngestLog {
    *     frames that it reported as durable
    * @param random source of the segment markers; must be unpredictable to clients
    * @param nanoTime monotonic clock
-   * @throws io.heliograph.storage.file.CorruptFileException if the newest segment cannot be
-   *     identified
+   * @throws io.heliograph.base.file.CorruptFileException if the newest segment cannot be identified
    * @throws StorageUnavailableException if the directory cannot be read or written
    */
   public static FileIngestLog open(

@@ -1,6 +1,7 @@
 package io.heliograph.ingestlog.file;
 
 import com.github.luben.zstd.ZstdDecompressCtx;
+import io.heliograph.base.log.LogPosition;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.LogEntry;
@@ -15,7 +16,6 @@ import io.heliograph.ingestlog.file.chain.SegmentChain;
 import io.heliograph.ingestlog.file.segment.FrameHeader;
 import io.heliograph.ingestlog.file.segment.Quarantine;
 import io.heliograph.ingestlog.file.segment.SegmentCursor;
-import io.heliograph.storage.LogPosition;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Set;

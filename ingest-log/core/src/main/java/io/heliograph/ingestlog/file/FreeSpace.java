@@ -1,6 +1,6 @@
 package io.heliograph.ingestlog.file;
 
-import io.heliograph.storage.DiskSpace;
+import io.heliograph.base.file.DiskSpace;
 import java.util.function.LongSupplier;
 
 /**

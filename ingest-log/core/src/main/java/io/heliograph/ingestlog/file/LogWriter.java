@@ -1,5 +1,8 @@
 package io.heliograph.ingestlog.file;
 
+import io.heliograph.base.file.DiskSpace;
+import io.heliograph.base.file.HumanUnits;
+import io.heliograph.base.log.LogPosition;
 import io.heliograph.ingestlog.AppendResult;
 import io.heliograph.ingestlog.AppendResult.Reason;
 import io.heliograph.ingestlog.FrameKind;
@@ -9,9 +12,6 @@ import io.heliograph.ingestlog.file.chain.Segment;
 import io.heliograph.ingestlog.file.chain.SegmentChain;
 import io.heliograph.ingestlog.file.segment.SegmentHeader;
 import io.heliograph.ingestlog.file.segment.SegmentLayout;
-import io.heliograph.storage.DiskSpace;
-import io.heliograph.storage.LogPosition;
-import io.heliograph.storage.file.HumanUnits;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.FileStore;

@@ -1,14 +1,14 @@
 package io.heliograph.ingestlog.file;
 
+import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.file.DiskSpace;
+import io.heliograph.base.file.DurableFiles;
 import io.heliograph.ingestlog.file.chain.Segment;
 import io.heliograph.ingestlog.file.segment.Quarantine;
 import io.heliograph.ingestlog.file.segment.SegmentBytes;
 import io.heliograph.ingestlog.file.segment.SegmentHeader;
 import io.heliograph.ingestlog.file.segment.SegmentHeader.Predecessor;
 import io.heliograph.ingestlog.file.segment.SegmentLayout;
-import io.heliograph.storage.DiskSpace;
-import io.heliograph.storage.file.CorruptFileException;
-import io.heliograph.storage.file.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

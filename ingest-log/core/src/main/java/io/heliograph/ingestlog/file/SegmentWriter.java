@@ -1,10 +1,10 @@
 package io.heliograph.ingestlog.file;
 
+import io.heliograph.base.file.DurableFiles;
 import io.heliograph.ingestlog.file.segment.FrameHeader;
 import io.heliograph.ingestlog.file.segment.FrameLayout;
 import io.heliograph.ingestlog.file.segment.SegmentHeader;
 import io.heliograph.ingestlog.file.segment.SegmentLayout;
-import io.heliograph.storage.file.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

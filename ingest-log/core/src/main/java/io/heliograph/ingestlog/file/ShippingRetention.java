@@ -1,7 +1,7 @@
 package io.heliograph.ingestlog.file;
 
+import io.heliograph.base.file.HumanUnits;
 import io.heliograph.ingestlog.file.chain.SegmentChain;
-import io.heliograph.storage.file.HumanUnits;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,9 +1,9 @@
 package io.heliograph.ingestlog.retry;
 
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.encoding.CorruptBytesException;
 import io.heliograph.ingestlog.IngestFrame;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
-import io.heliograph.storage.encoding.CorruptBytesException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -2,9 +2,9 @@ package io.heliograph.ingestlog.retry;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.heliograph.base.encoding.ByteHash;
+import io.heliograph.base.encoding.Checksum;
 import io.heliograph.ingestlog.IngestFrame;
-import io.heliograph.storage.encoding.ByteHash;
-import io.heliograph.storage.encoding.Checksum;
 import java.util.UUID;
 
 /**

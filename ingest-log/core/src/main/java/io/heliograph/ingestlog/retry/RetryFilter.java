@@ -1,14 +1,14 @@
 package io.heliograph.ingestlog.retry;
 
 import com.google.common.util.concurrent.AtomicLongMap;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.encoding.CorruptBytesException;
+import io.heliograph.base.log.LogPosition;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.LogEntry;
-import io.heliograph.ingestlog.RowDeletion;
-import io.heliograph.storage.LogPosition;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
-import io.heliograph.storage.encoding.CorruptBytesException;
+import io.heliograph.ingestlog.Signal;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashSet;
@@ -113,7 +113,9 @@ public final class RetryFilter {
 
   private void invalidate(IngestFrame deletion) {
     try {
-      DigestWindow window = windows.get(FrameKind.of(RowDeletion.of(deletion).signal()));
+      ByteInput in =
+          new ByteInput(deletion.payload(), deletion.payloadOffset(), deletion.payloadLength());
+      DigestWindow window = windows.get(FrameKind.of(Signal.ofCode(in.u8())));
       if (window != null) {
         window.invalidate(deletion.tenant());
       }

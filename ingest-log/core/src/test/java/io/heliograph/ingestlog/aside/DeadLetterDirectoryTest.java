@@ -2,6 +2,9 @@ package io.heliograph.ingestlog.aside;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.file.StorageException;
+import io.heliograph.base.log.LogPosition;
 import io.heliograph.ingestlog.AppendResult;
 import io.heliograph.ingestlog.FragileConsumer;
 import io.heliograph.ingestlog.FrameKind;
@@ -11,9 +14,6 @@ import io.heliograph.ingestlog.LogEntry;
 import io.heliograph.ingestlog.TestFrames;
 import io.heliograph.ingestlog.file.FileIngestLog;
 import io.heliograph.ingestlog.file.FileIngestLogConfig;
-import io.heliograph.storage.LogPosition;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.file.StorageException;
 import io.heliograph.testkit.fs.DiskFault;
 import io.heliograph.testkit.fs.FaultFileSystem;
 import java.io.IOException;

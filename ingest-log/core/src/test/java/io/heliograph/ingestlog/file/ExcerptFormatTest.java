@@ -4,12 +4,12 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.heliograph.base.file.UnknownVersionException;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.TestFrames;
 import io.heliograph.ingestlog.file.excerpt.Bookmark;
 import io.heliograph.ingestlog.file.excerpt.Excerpt;
 import io.heliograph.ingestlog.file.excerpt.ExcerptReader;
-import io.heliograph.storage.file.UnknownVersionException;
 import io.heliograph.testkit.fs.FaultFileSystem;
 import java.io.IOException;
 import java.io.InputStream;

@@ -3,6 +3,8 @@ package io.heliograph.ingestlog.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.file.UnknownVersionException;
 import io.heliograph.ingestlog.LogContents;
 import io.heliograph.ingestlog.LogEntry.Gap;
 import io.heliograph.ingestlog.LogEntry.GapReason;
@@ -10,8 +12,6 @@ import io.heliograph.ingestlog.TestFrames;
 import io.heliograph.ingestlog.file.segment.FrameLayout;
 import io.heliograph.ingestlog.file.segment.Quarantine;
 import io.heliograph.ingestlog.file.segment.SegmentLayout;
-import io.heliograph.storage.file.CorruptFileException;
-import io.heliograph.storage.file.UnknownVersionException;
 import io.heliograph.testkit.Seeds;
 import io.heliograph.testkit.fs.FaultFileSystem;
 import java.io.IOException;

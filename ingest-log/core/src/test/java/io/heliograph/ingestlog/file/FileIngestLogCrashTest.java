@@ -2,12 +2,12 @@ package io.heliograph.ingestlog.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.file.StorageException;
+import io.heliograph.base.log.LogPosition;
 import io.heliograph.ingestlog.AppendResult;
 import io.heliograph.ingestlog.AppendResult.Appended;
 import io.heliograph.ingestlog.LogContents;
 import io.heliograph.ingestlog.TestFrames;
-import io.heliograph.storage.LogPosition;
-import io.heliograph.storage.file.StorageException;
 import io.heliograph.testkit.Rounds;
 import io.heliograph.testkit.Seeds;
 import io.heliograph.testkit.fs.DiskFault;

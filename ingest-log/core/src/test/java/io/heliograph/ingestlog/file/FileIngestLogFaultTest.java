@@ -2,6 +2,8 @@ package io.heliograph.ingestlog.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.file.StorageException;
+import io.heliograph.base.log.LogPosition;
 import io.heliograph.ingestlog.AppendResult;
 import io.heliograph.ingestlog.AppendResult.Appended;
 import io.heliograph.ingestlog.AppendResult.Reason;
@@ -9,8 +11,6 @@ import io.heliograph.ingestlog.AppendResult.Rejected;
 import io.heliograph.ingestlog.LogContents;
 import io.heliograph.ingestlog.TestFrames;
 import io.heliograph.ingestlog.TimeFrames;
-import io.heliograph.storage.LogPosition;
-import io.heliograph.storage.file.StorageException;
 import io.heliograph.testkit.Seeds;
 import io.heliograph.testkit.fs.DiskFault;
 import io.heliograph.testkit.fs.FaultFileSystem;

@@ -1,12 +1,12 @@
 package io.heliograph.ingestlog.file;
 
+import io.heliograph.base.log.LogPosition;
 import io.heliograph.ingestlog.AppendResult;
 import io.heliograph.ingestlog.AppendResult.Appended;
 import io.heliograph.ingestlog.AppendResult.Rejected;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.TestFrames;
 import io.heliograph.ingestlog.file.segment.SegmentLayout;
-import io.heliograph.storage.LogPosition;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -3,17 +3,13 @@ package io.heliograph.ingestlog.retry;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.log.LogPosition;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.LogEntry.Gap;
 import io.heliograph.ingestlog.LogEntry.GapReason;
-import io.heliograph.ingestlog.RowDeletion;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.ingestlog.TimeFrames;
-import io.heliograph.storage.LogPosition;
-import io.heliograph.storage.filter.Field;
-import io.heliograph.storage.filter.Filter;
-import io.heliograph.storage.filter.Value;
 import io.heliograph.testkit.Rounds;
 import io.heliograph.testkit.Seeds;
 import java.time.Duration;
@@ -183,10 +179,8 @@ class RetryFilterTest {
   }
 
   private IngestFrame deletion() {
-    Filter all = Filter.equal(Field.intrinsic("service"), Value.of("a"));
-    byte[] payload = new RowDeletion(Signal.TRACES, all, 0, 1).toPayload();
-    return new IngestFrame(
-        FrameKind.DELETION, "t", unixNanos, RowDeletion.FORMAT, payload, 0, payload.length, null);
+    byte[] payload = {(byte) Signal.TRACES.code()};
+    return new IngestFrame(FrameKind.DELETION, "t", unixNanos, 1, payload, 0, payload.length, null);
   }
 
   private IngestFrame request(String payload) {

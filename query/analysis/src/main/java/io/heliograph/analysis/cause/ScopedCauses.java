@@ -5,7 +5,7 @@ import io.heliograph.api.v1.Evidence;
 import io.heliograph.api.v1.GraphNode;
 import io.heliograph.api.v1.RootCause;
 import io.heliograph.api.v1.Suspect;
-import io.heliograph.storage.ServiceScope;
+import io.heliograph.base.tenant.ServiceScope;
 
 /**
  * Restricts the result of an analysis of all services to a scope. Only the ranking remains: a

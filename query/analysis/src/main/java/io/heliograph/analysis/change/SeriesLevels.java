@@ -3,6 +3,7 @@ package io.heliograph.analysis.change;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.Lists;
+import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.metricstore.copy.CopyDetail;
 import io.heliograph.metricstore.read.SelectedSeries;
 import io.heliograph.metricstore.read.SeriesScan;
@@ -11,7 +12,6 @@ import io.heliograph.metricstore.series.SeriesId;
 import io.heliograph.metricstore.series.SeriesParts;
 import io.heliograph.query.promql.OrderedParallelEvaluator;
 import io.heliograph.query.series.OwnedSeries;
-import io.heliograph.storage.budget.ProcessBudget;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;

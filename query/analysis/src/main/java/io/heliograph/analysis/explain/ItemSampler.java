@@ -3,7 +3,7 @@ package io.heliograph.analysis.explain;
 import io.heliograph.analysis.explain.compare.ItemCount;
 import io.heliograph.analysis.explain.compare.ItemPage;
 import io.heliograph.analysis.explain.compare.PackedCounts;
-import io.heliograph.storage.encoding.ByteHash;
+import io.heliograph.base.encoding.ByteHash;
 import io.heliograph.storage.estimate.Estimation;
 import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.search.ParallelPageEvaluator;

@@ -1,10 +1,10 @@
 package io.heliograph.analysis.host;
 
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.storage.attribute.AttributeColumns;
 import io.heliograph.storage.attribute.AttributeSubset;
 import io.heliograph.storage.attribute.Level;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.storage.origin.OriginColumns;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.page.PageReader;

@@ -1,12 +1,12 @@
 package io.heliograph.analysis.latency;
 
+import io.heliograph.base.log.LogEnds;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.LocalShard;
 import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.spancopy.ShardCopySources;
 import io.heliograph.query.spancopy.SpanCopyCalls;
 import io.heliograph.query.traceql.SpanIntervals;
-import io.heliograph.storage.LogEnds;
 import io.heliograph.storage.aggregate.Accumulator;
 import io.heliograph.storage.aggregate.Aggregation;
 import io.heliograph.storage.budget.SearchBudget;

@@ -2,14 +2,14 @@ package io.heliograph.analysis.slo;
 
 import io.heliograph.api.v1.FiredRule;
 import io.heliograph.api.v1.Slo;
+import io.heliograph.base.tenant.ServiceId;
+import io.heliograph.base.tenant.ServiceScope;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.CallScope;
 import io.heliograph.query.call.CallShards;
 import io.heliograph.query.call.HiddenServices;
 import io.heliograph.query.team.Teams;
-import io.heliograph.storage.ServiceId;
-import io.heliograph.storage.ServiceScope;
-import io.heliograph.storage.TenantScope;
 import java.util.Optional;
 
 /** Decides which SLOs a team sees, and which it can own. */

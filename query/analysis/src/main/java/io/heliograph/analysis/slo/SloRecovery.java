@@ -5,6 +5,7 @@ import io.heliograph.analysis.slo.objective.BurnRules;
 import io.heliograph.analysis.slo.objective.Objective;
 import io.heliograph.api.v1.FiredRule;
 import io.heliograph.api.v1.Slo;
+import io.heliograph.base.file.CapacityExceededException;
 import io.heliograph.promql.evaluation.EvaluationException;
 import io.heliograph.query.alert.AlertDocuments;
 import io.heliograph.query.call.Call;
@@ -13,7 +14,6 @@ import io.heliograph.query.document.MessageDocuments;
 import io.heliograph.query.feature.QueryContext;
 import io.heliograph.query.team.Teams;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
-import io.heliograph.storage.file.CapacityExceededException;
 
 /** Finds the alerts of SLOs that have stopped burning their budgets. Thread-safe. */
 public final class SloRecovery implements RecoveryCheck {

@@ -3,7 +3,7 @@ package io.heliograph.analysis.state;
 import static io.heliograph.analysis.state.RequestHistory.MINUTE;
 
 import io.heliograph.api.v1.SubjectState.State;
-import io.heliograph.storage.UnixNanos;
+import io.heliograph.base.time.UnixNanos;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;

@@ -6,7 +6,7 @@ import io.heliograph.api.v1.FiredRule;
 import io.heliograph.api.v1.Slo;
 import io.heliograph.api.v1.SloRatio;
 import io.heliograph.api.v1.SloRequests;
-import io.heliograph.storage.ServiceScope;
+import io.heliograph.base.tenant.ServiceScope;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,7 @@
 package io.heliograph.gateway.zipkin;
 
 import com.google.protobuf.CodedInputStream;
+import io.heliograph.base.log.LogPosition;
 import io.heliograph.ingestlog.AppendListener;
 import io.heliograph.ingestlog.AppendResult;
 import io.heliograph.ingestlog.FrameKind;
@@ -10,7 +11,6 @@ import io.heliograph.ingestlog.LogReader;
 import io.heliograph.ingestlog.LogStatistics;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.query.QueryFixture;
-import io.heliograph.storage.LogPosition;
 import io.opentelemetry.proto.trace.v1.TracesData;
 import java.io.IOException;
 import java.io.UncheckedIOException;

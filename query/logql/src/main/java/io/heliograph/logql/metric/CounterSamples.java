@@ -1,10 +1,10 @@
 package io.heliograph.logql.metric;
 
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.logql.page.LinePosition;
 import io.heliograph.logql.page.LinePositions;
 import io.heliograph.logql.syntax.RangeAggregation;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -2,11 +2,11 @@ package io.heliograph.logql.metric;
 
 import static java.util.Objects.requireNonNull;
 
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.logql.page.LinePosition;
 import io.heliograph.logql.page.LinePositions;
 import io.heliograph.logql.syntax.RangeAggregation;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
 import org.jspecify.annotations.Nullable;
 
 /** The value of the first or last line, for first_over_time and last_over_time. */

@@ -51,8 +51,8 @@ public record MetricSearch(
    * @throws io.heliograph.promql.evaluation.EvaluationException if evaluation fails
    * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the time limit is
    *     exceeded
-   * @throws io.heliograph.storage.file.CapacityExceededException if there are too many series, or
-   *     not enough memory
+   * @throws io.heliograph.base.file.CapacityExceededException if there are too many series, or not
+   *     enough memory
    */
   public PromqlResult run(LogSource source, PipelineExecution execution) {
     return run(MetricSource.of(source, execution), execution, warning -> {});

@@ -1,5 +1,8 @@
 package io.heliograph.logql.metric;
 
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.file.CapacityExceededException;
 import io.heliograph.logql.page.LinePage;
 import io.heliograph.logql.page.LinePositions;
 import io.heliograph.logql.pipeline.LabelsCodec;
@@ -13,9 +16,6 @@ import io.heliograph.promql.series.Labels;
 import io.heliograph.storage.aggregate.GroupNumbers;
 import io.heliograph.storage.budget.Reservation;
 import io.heliograph.storage.budget.SearchBudget;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
-import io.heliograph.storage.file.CapacityExceededException;
 import io.heliograph.storage.search.TimeRange;
 import java.util.HashMap;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.heliograph.logql.metric;
 
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.logql.page.LinePositions;
 import io.heliograph.logql.syntax.RangeAggregation;
 import io.heliograph.promql.histogram.CompensatedSum;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
 
 /**
  * The count, sum, extremes and variance of values. The sum is compensated, so the order in which

@@ -1,9 +1,9 @@
 package io.heliograph.logql.metric;
 
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.logql.page.LinePositions;
 import io.heliograph.logql.syntax.RangeAggregation;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
 
 /** A count of lines or bytes. */
 final class Total implements PartialAggregate {

@@ -1,7 +1,7 @@
 package io.heliograph.logql.page;
 
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import java.util.Comparator;
 
 /**

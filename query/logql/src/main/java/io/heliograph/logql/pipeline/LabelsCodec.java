@@ -1,8 +1,8 @@
 package io.heliograph.logql.pipeline;
 
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.promql.series.Labels;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
 import java.util.HashMap;
 import java.util.Map;
 

@@ -30,7 +30,7 @@ public record LineSearch(
    *
    * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the time limit is
    *     exceeded
-   * @throws io.heliograph.storage.file.CapacityExceededException if there is not enough memory
+   * @throws io.heliograph.base.file.CapacityExceededException if there is not enough memory
    */
   public List<LogqlEntry> run(LogSource source, PipelineExecution execution) {
     return run((scan, sink) -> scan.read(source, execution, sink), execution);

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.heliograph.base.file.CapacityExceededException;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
-import io.heliograph.storage.file.CapacityExceededException;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -3,6 +3,7 @@ package io.heliograph.logql.metric;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.heliograph.base.file.CapacityExceededException;
 import io.heliograph.logql.pipeline.MemoryLogs;
 import io.heliograph.logql.syntax.MetricExpr;
 import io.heliograph.logql.syntax.Parser;
@@ -10,7 +11,6 @@ import io.heliograph.promql.evaluation.EvaluationSteps;
 import io.heliograph.promql.evaluation.PromqlResult;
 import io.heliograph.promql.evaluation.SeriesValues;
 import io.heliograph.promql.evaluation.StepValues;
-import io.heliograph.storage.file.CapacityExceededException;
 import io.heliograph.testkit.Seeds;
 import java.util.ArrayList;
 import java.util.Arrays;

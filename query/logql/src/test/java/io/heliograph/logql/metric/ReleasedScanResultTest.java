@@ -2,11 +2,11 @@ package io.heliograph.logql.metric;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.logql.pipeline.MemoryLogs;
 import io.heliograph.logql.syntax.MetricExpr;
 import io.heliograph.logql.syntax.Parser;
 import io.heliograph.promql.evaluation.EvaluationSteps;
-import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.testkit.release.ReleasedBytes;
 import java.io.IOException;
 import java.util.HashMap;

@@ -1,13 +1,13 @@
 package io.heliograph.query.admin;
 
 import com.google.common.collect.SetMultimap;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.metricstore.AttributeValueList;
 import io.heliograph.metricstore.MetricStore;
 import io.heliograph.metricstore.SeriesQuery;
 import io.heliograph.metricstore.span.SpanSeriesFilter;
 import io.heliograph.metricstore.write.DeletedSeries;
 import io.heliograph.query.call.Budgets;
-import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.SearchBudgetExceededException;

@@ -1,7 +1,7 @@
 package io.heliograph.query.admin;
 
 import io.grpc.Status;
-import io.heliograph.storage.file.StorageException;
+import io.heliograph.base.file.StorageException;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;

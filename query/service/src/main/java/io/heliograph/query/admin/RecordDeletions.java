@@ -2,6 +2,7 @@ package io.heliograph.query.admin;
 
 import io.heliograph.api.v1.DeleteLogRecordsRequest;
 import io.heliograph.api.v1.DeleteLogRecordsResponse;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.metricstore.write.DeletedSeries;
 import io.heliograph.query.call.Budgets;
 import io.heliograph.query.call.Call;
@@ -11,7 +12,6 @@ import io.heliograph.query.records.Logs;
 import io.heliograph.query.shard.LocalShard;
 import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.Shards;
-import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.deletion.DeletedRows;
 import io.heliograph.storage.filter.Filter;

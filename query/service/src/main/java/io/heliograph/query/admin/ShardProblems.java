@@ -1,6 +1,8 @@
 package io.heliograph.query.admin;
 
 import io.heliograph.api.v1.ServerProblem;
+import io.heliograph.base.shard.ShardMap;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.query.call.Budgets;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.CallShards;
@@ -8,9 +10,7 @@ import io.heliograph.query.shard.Partials;
 import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.query.shard.Shards;
-import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
-import io.heliograph.storage.shard.ShardMap;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

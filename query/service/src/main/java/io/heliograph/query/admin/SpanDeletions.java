@@ -2,13 +2,13 @@ package io.heliograph.query.admin;
 
 import io.grpc.Status;
 import io.heliograph.api.v1.DeleteSpansResponse;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.metricstore.write.DeletedSeries;
 import io.heliograph.query.call.Budgets;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.LocalShard;
 import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.Shards;
-import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.deletion.DeletedRows;
 import io.heliograph.storage.filter.Filter;

@@ -1,5 +1,6 @@
 package io.heliograph.query.alert;
 
+import io.heliograph.base.log.LogEnds;
 import io.heliograph.promql.engine.QueryEvaluation;
 import io.heliograph.promql.evaluation.EvaluationSteps;
 import io.heliograph.promql.evaluation.PromqlQuery;
@@ -19,7 +20,6 @@ import io.heliograph.query.records.Logs;
 import io.heliograph.query.series.Metrics;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.query.traceql.SpanWindows;
-import io.heliograph.storage.LogEnds;
 import io.heliograph.tracestore.search.EndedSpanScan;
 import java.time.Duration;
 import java.time.InstantSource;

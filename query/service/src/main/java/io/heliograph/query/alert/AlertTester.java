@@ -4,9 +4,9 @@ import io.heliograph.api.v1.AlertReceiver;
 import io.heliograph.api.v1.AlertRule;
 import io.heliograph.api.v1.PreviewRuleResponse;
 import io.heliograph.api.v1.TestReceiverResponse;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.documentstore.DocumentKey;
 import io.heliograph.query.call.Call;
-import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.search.TimeRange;
 import java.util.Set;
 

@@ -1,11 +1,11 @@
 package io.heliograph.query.cache;
 
 import com.google.common.collect.RangeSet;
+import io.heliograph.base.file.CapacityExceededException;
 import io.heliograph.query.cache.CachedResults.Entry;
 import io.heliograph.query.cache.ReusePlan.Run;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.Shards;
-import io.heliograph.storage.file.CapacityExceededException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;

@@ -1,6 +1,6 @@
 package io.heliograph.query.call;
 
-import io.heliograph.storage.TenantScope;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 
 /**

@@ -2,7 +2,7 @@ package io.heliograph.query.call;
 
 import com.google.protobuf.Message;
 import io.grpc.Context;
-import io.heliograph.storage.TenantScope;
+import io.heliograph.base.tenant.TenantScope;
 
 /**
  * The properties of a call that are known before it runs.

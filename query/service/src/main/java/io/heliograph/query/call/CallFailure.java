@@ -2,13 +2,13 @@ package io.heliograph.query.call;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.heliograph.base.file.CapacityExceededException;
+import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.file.StorageException;
+import io.heliograph.base.file.StorageUnavailableException;
+import io.heliograph.base.file.UnknownVersionException;
 import io.heliograph.promql.evaluation.EvaluationException;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
-import io.heliograph.storage.file.CapacityExceededException;
-import io.heliograph.storage.file.CorruptFileException;
-import io.heliograph.storage.file.StorageException;
-import io.heliograph.storage.file.StorageUnavailableException;
-import io.heliograph.storage.file.UnknownVersionException;
 import io.heliograph.storage.paging.StoreBehindException;
 import io.heliograph.storage.remote.RemoteReadException;
 import org.slf4j.Logger;

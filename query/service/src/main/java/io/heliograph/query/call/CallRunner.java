@@ -7,7 +7,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
-import io.heliograph.storage.TenantScope;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.syntax.GoDuration;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.heliograph.query.call;
 
-import io.heliograph.storage.TenantScope;
+import io.heliograph.base.tenant.TenantScope;
 
 /** Gives the caller's scope to an RPC that runs without a {@link Call}. */
 public final class CallScope {

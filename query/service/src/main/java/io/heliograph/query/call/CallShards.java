@@ -2,8 +2,8 @@ package io.heliograph.query.call;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.heliograph.storage.LogEnds;
-import io.heliograph.storage.LogPosition;
+import io.heliograph.base.log.LogEnds;
+import io.heliograph.base.log.LogPosition;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.ThinnedRange;
 import java.util.HashMap;

@@ -120,8 +120,7 @@ final class QuerySlots {
    * @param sizeBytes the serialized size of the request
    * @throws io.grpc.StatusRuntimeException RESOURCE_EXHAUSTED if the queue is full or the wait
    *     times out; CANCELLED if the client disconnects
-   * @throws io.heliograph.storage.file.CapacityExceededException if there is no memory for the
-   *     request
+   * @throws io.heliograph.base.file.CapacityExceededException if there is no memory for the request
    */
   Slot take(String tenantName, long sizeBytes, Client client, Duration timeout)
       throws InterruptedException {

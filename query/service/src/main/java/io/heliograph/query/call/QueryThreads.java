@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.common.base.Throwables;
 import io.grpc.Status;
-import io.heliograph.storage.budget.LowPriorityThreads;
-import io.heliograph.storage.budget.ProcessBudget;
+import io.heliograph.base.process.LowPriorityThreads;
+import io.heliograph.base.process.ProcessBudget;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;

@@ -1,6 +1,6 @@
 package io.heliograph.query.call;
 
-import io.heliograph.storage.LogEnds;
+import io.heliograph.base.log.LogEnds;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.heliograph.query.call;
 
-import io.heliograph.storage.LogEnds;
-import io.heliograph.storage.LogPosition;
+import io.heliograph.base.log.LogEnds;
+import io.heliograph.base.log.LogPosition;
 import io.heliograph.storage.paging.Cursor;
 import io.heliograph.storage.paging.SearchableFrames;
 import io.heliograph.storage.paging.StoreBehindException;

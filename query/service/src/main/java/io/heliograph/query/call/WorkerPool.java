@@ -1,6 +1,6 @@
 package io.heliograph.query.call;
 
-import io.heliograph.storage.budget.LowPriorityThreads;
+import io.heliograph.base.process.LowPriorityThreads;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Queue;

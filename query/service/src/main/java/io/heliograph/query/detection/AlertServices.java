@@ -1,7 +1,7 @@
 package io.heliograph.query.detection;
 
 import io.heliograph.api.v1.FiredRule;
-import io.heliograph.storage.ServiceNames;
+import io.heliograph.base.tenant.ServiceNames;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;

@@ -3,8 +3,8 @@ package io.heliograph.query.detection;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.ListIncidentsRequest;
 import io.heliograph.api.v1.TimeRange;
+import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.query.call.ApiErrors;
-import io.heliograph.storage.ServiceNames;
 import java.util.Comparator;
 
 /**

@@ -1,8 +1,8 @@
 package io.heliograph.query.export;
 
+import io.heliograph.base.log.LogEnds;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.LocalShard;
-import io.heliograph.storage.LogEnds;
 import io.heliograph.storage.search.TimeRange;
 import java.util.List;
 

@@ -1,6 +1,8 @@
 package io.heliograph.query.export;
 
 import com.google.common.math.LongMath;
+import io.heliograph.base.file.CapacityExceededException;
+import io.heliograph.base.log.LogEnds;
 import io.heliograph.metricstore.StoredMetrics;
 import io.heliograph.metricstore.copy.CopyDetail;
 import io.heliograph.metricstore.read.SelectedSeries;
@@ -15,8 +17,6 @@ import io.heliograph.query.promql.SeriesSelection;
 import io.heliograph.query.series.Metrics;
 import io.heliograph.query.series.OwnedSeries;
 import io.heliograph.query.shard.LocalShard;
-import io.heliograph.storage.LogEnds;
-import io.heliograph.storage.file.CapacityExceededException;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Value;

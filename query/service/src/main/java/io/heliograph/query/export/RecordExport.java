@@ -1,5 +1,6 @@
 package io.heliograph.query.export;
 
+import io.heliograph.base.log.LogEnds;
 import io.heliograph.logindex.record.RecordEncoder;
 import io.heliograph.logindex.record.RecordPage;
 import io.heliograph.logindex.search.MatchedPage;
@@ -12,7 +13,6 @@ import io.heliograph.query.call.Call;
 import io.heliograph.query.records.line.LineFilters;
 import io.heliograph.query.records.line.LinePredicate;
 import io.heliograph.query.shard.LocalShard;
-import io.heliograph.storage.LogEnds;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.origin.OriginEncoder;
 import io.heliograph.storage.page.RowSet;

@@ -1,10 +1,10 @@
 package io.heliograph.query.export;
 
+import io.heliograph.base.log.LogEnds;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.LocalShard;
 import io.heliograph.query.spancopy.ShardCopySources;
 import io.heliograph.query.traceql.SpanMatcher;
-import io.heliograph.storage.LogEnds;
 import io.heliograph.storage.aggregate.Aggregation;
 import io.heliograph.storage.origin.OriginEncoder;
 import io.heliograph.storage.page.LongColumn;

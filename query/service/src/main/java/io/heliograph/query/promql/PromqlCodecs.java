@@ -1,13 +1,13 @@
 package io.heliograph.query.promql;
 
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.promql.evaluation.StepValues;
 import io.heliograph.promql.histogram.BucketCounts;
 import io.heliograph.promql.histogram.BucketSchema;
 import io.heliograph.promql.histogram.FloatHistogram;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.query.shard.codec.ShardCodecs;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.IntStream;

@@ -1,9 +1,9 @@
 package io.heliograph.query.promql;
 
+import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.metricstore.series.OtlpBytes;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.query.call.StoredOtlp;
-import io.heliograph.storage.ServiceScope;
 import io.opentelemetry.proto.resource.v1.Resource;
 import java.util.List;
 import java.util.Map;

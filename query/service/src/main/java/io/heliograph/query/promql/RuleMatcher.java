@@ -1,5 +1,6 @@
 package io.heliograph.query.promql;
 
+import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.metricstore.deletion.SeriesRule;
 import io.heliograph.metricstore.deletion.SeriesRules;
 import io.heliograph.metricstore.read.SeriesMask;
@@ -8,7 +9,6 @@ import io.heliograph.metricstore.span.SpanShares;
 import io.heliograph.promql.syntax.LabelMatcher;
 import io.heliograph.promql.syntax.Parser;
 import io.heliograph.query.promql.sample.SeriesPart;
-import io.heliograph.storage.ServiceScope;
 import io.heliograph.storage.thinning.TraceSet;
 import java.util.IdentityHashMap;
 import java.util.List;

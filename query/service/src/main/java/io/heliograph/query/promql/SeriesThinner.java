@@ -1,5 +1,6 @@
 package io.heliograph.query.promql;
 
+import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.metricstore.MetricStoreStatistics;
 import io.heliograph.metricstore.SeriesUsage;
 import io.heliograph.metricstore.StoredMetrics;
@@ -12,7 +13,6 @@ import io.heliograph.metricstore.series.Metric;
 import io.heliograph.metricstore.series.OtlpBytes;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.LocalShard;
-import io.heliograph.storage.ServiceScope;
 import io.heliograph.storage.search.TimeRange;
 import java.util.ArrayList;
 import java.util.List;

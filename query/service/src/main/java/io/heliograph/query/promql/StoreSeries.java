@@ -1,6 +1,7 @@
 package io.heliograph.query.promql;
 
 import com.google.common.collect.Lists;
+import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.metricstore.StoredMetrics;
 import io.heliograph.metricstore.copy.CopyDetail;
 import io.heliograph.metricstore.read.SeriesScan;
@@ -10,7 +11,6 @@ import io.heliograph.promql.series.SeriesSource;
 import io.heliograph.promql.series.StoredSeries;
 import io.heliograph.promql.syntax.LabelMatcher;
 import io.heliograph.query.series.OwnedSeries;
-import io.heliograph.storage.budget.ProcessBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
 import io.heliograph.storage.budget.Truncation;

@@ -1,8 +1,8 @@
 package io.heliograph.query.promql;
 
+import io.heliograph.base.encoding.ByteHash;
 import io.heliograph.metricstore.read.SeriesScan;
 import io.heliograph.metricstore.series.SeriesParts;
-import io.heliograph.storage.encoding.ByteHash;
 import io.heliograph.storage.filter.Filter;
 import java.util.HashMap;
 import java.util.IdentityHashMap;

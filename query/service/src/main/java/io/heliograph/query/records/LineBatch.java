@@ -1,11 +1,11 @@
 package io.heliograph.query.records;
 
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.logql.pipeline.LabelsCodec;
 import io.heliograph.logql.pipeline.LogLine;
 import io.heliograph.logql.pipeline.LogqlEntry;
 import io.heliograph.promql.series.Labels;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

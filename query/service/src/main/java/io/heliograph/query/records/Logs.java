@@ -1,6 +1,7 @@
 package io.heliograph.query.records;
 
 import com.google.common.collect.Iterables;
+import io.heliograph.base.log.LogPosition;
 import io.heliograph.logindex.LogSearch;
 import io.heliograph.logindex.facet.LogFacets;
 import io.heliograph.logindex.pattern.LogPatterns;
@@ -20,7 +21,6 @@ import io.heliograph.query.promql.AttributeNaming;
 import io.heliograph.query.records.line.LineFilters;
 import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.query.shard.Shards;
-import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.attribute.ValueType;
 import io.heliograph.storage.count.AttributeKey;
 import io.heliograph.storage.filter.Field;

@@ -1,5 +1,6 @@
 package io.heliograph.query.records;
 
+import io.heliograph.base.log.LogPosition;
 import io.heliograph.logindex.result.LogContext;
 import io.heliograph.logindex.result.LogRecordId;
 import io.heliograph.logindex.result.ResultStatistics;
@@ -14,7 +15,6 @@ import io.heliograph.query.shard.Partials;
 import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.query.shard.Shards;
-import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.search.TimeRange;
 import java.util.ArrayList;
 import java.util.Comparator;

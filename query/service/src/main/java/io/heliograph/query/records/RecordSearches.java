@@ -1,5 +1,6 @@
 package io.heliograph.query.records;
 
+import io.heliograph.base.log.LogEnds;
 import io.heliograph.logindex.LogSearch;
 import io.heliograph.logindex.result.LogSearchResult;
 import io.heliograph.logindex.result.ResultStatistics;
@@ -14,7 +15,6 @@ import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.ShardEnds;
 import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.query.shard.Shards;
-import io.heliograph.storage.LogEnds;
 import io.heliograph.storage.paging.Cursor;
 import io.heliograph.storage.search.TimeRange;
 import java.util.ArrayList;

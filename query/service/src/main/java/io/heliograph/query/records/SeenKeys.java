@@ -1,10 +1,10 @@
 package io.heliograph.query.records;
 
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.query.shard.Shards;
-import io.heliograph.storage.TenantScope;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -3,8 +3,8 @@ package io.heliograph.query.records;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.base.Splitter;
+import io.heliograph.base.log.LogEnds;
 import io.heliograph.logindex.LogTail;
-import io.heliograph.storage.LogEnds;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;

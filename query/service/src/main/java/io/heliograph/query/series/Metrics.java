@@ -1,5 +1,6 @@
 package io.heliograph.query.series;
 
+import io.heliograph.base.shard.ShardMap;
 import io.heliograph.metricstore.AttributeKeyList;
 import io.heliograph.metricstore.CardinalityCounts;
 import io.heliograph.metricstore.CardinalityReport;
@@ -26,7 +27,6 @@ import io.heliograph.query.shard.Shards;
 import io.heliograph.query.shard.codec.ShardCodecs;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
-import io.heliograph.storage.shard.ShardMap;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;

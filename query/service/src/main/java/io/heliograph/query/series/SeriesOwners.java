@@ -1,10 +1,10 @@
 package io.heliograph.query.series;
 
+import io.heliograph.base.shard.Period;
+import io.heliograph.base.shard.Periods;
+import io.heliograph.base.shard.ShardKeys;
 import io.heliograph.metricstore.read.SeriesOwnership;
 import io.heliograph.storage.search.TimeRange;
-import io.heliograph.storage.shard.Period;
-import io.heliograph.storage.shard.Periods;
-import io.heliograph.storage.shard.ShardKeys;
 import io.heliograph.wire.AttributesView;
 import java.util.Collections;
 import java.util.List;

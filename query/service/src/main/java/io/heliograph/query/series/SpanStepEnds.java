@@ -1,17 +1,17 @@
 package io.heliograph.query.series;
 
 import io.grpc.StatusRuntimeException;
+import io.heliograph.base.file.CapacityExceededException;
+import io.heliograph.base.shard.ShardMap;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.metricstore.MetricStore;
 import io.heliograph.metricstore.span.SpanSteps;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.Shards;
-import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
-import io.heliograph.storage.file.CapacityExceededException;
-import io.heliograph.storage.shard.ShardMap;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

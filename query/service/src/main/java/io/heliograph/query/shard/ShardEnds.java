@@ -1,7 +1,7 @@
 package io.heliograph.query.shard;
 
-import io.heliograph.storage.LogEnds;
-import io.heliograph.storage.LogPosition;
+import io.heliograph.base.log.LogEnds;
+import io.heliograph.base.log.LogPosition;
 import java.util.List;
 import java.util.Map;
 

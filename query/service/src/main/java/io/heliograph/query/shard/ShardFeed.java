@@ -2,11 +2,11 @@ package io.heliograph.query.shard;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.CallShards;
 import io.heliograph.query.shard.transport.ShardClient.Delivery;
 import io.heliograph.query.shard.transport.ShardUnavailableException;
-import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import java.time.Duration;

@@ -1,11 +1,11 @@
 package io.heliograph.query.shard;
 
 import com.google.common.collect.AbstractIterator;
+import io.heliograph.base.process.LowPriorityThreads;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.CallFailure;
 import io.heliograph.query.shard.transport.ShardClient.Delivery;
 import io.heliograph.query.shard.transport.ShardUnavailableException;
-import io.heliograph.storage.budget.LowPriorityThreads;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

@@ -1,10 +1,10 @@
 package io.heliograph.query.shard;
 
 import io.grpc.StatusRuntimeException;
+import io.heliograph.base.log.LogEnds;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.CallShards;
-import io.heliograph.storage.LogEnds;
-import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import java.time.Duration;

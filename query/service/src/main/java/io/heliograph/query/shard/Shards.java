@@ -1,5 +1,8 @@
 package io.heliograph.query.shard;
 
+import io.heliograph.base.log.LogEnds;
+import io.heliograph.base.shard.ShardMap;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.logindex.LogIndex;
 import io.heliograph.metricstore.MetricStore;
 import io.heliograph.query.call.Call;
@@ -11,11 +14,8 @@ import io.heliograph.query.shard.transport.ShardClient.Delivery;
 import io.heliograph.query.shard.transport.ShardConnection;
 import io.heliograph.query.shard.transport.ShardDirectory;
 import io.heliograph.query.shard.transport.ShardTraffic;
-import io.heliograph.storage.LogEnds;
-import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.change.ChangeTracker;
-import io.heliograph.storage.shard.ShardMap;
 import io.heliograph.tracestore.TraceStore;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,5 +1,9 @@
 package io.heliograph.query.spancopy;
 
+import io.heliograph.base.log.LogEnds;
+import io.heliograph.base.shard.Period;
+import io.heliograph.base.shard.Periods;
+import io.heliograph.base.shard.ShardKeys;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.Precondition;
 import io.heliograph.query.call.StoreWaits;
@@ -9,11 +13,7 @@ import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.ShardEnds;
 import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.query.shard.Shards;
-import io.heliograph.storage.LogEnds;
 import io.heliograph.storage.search.TimeRange;
-import io.heliograph.storage.shard.Period;
-import io.heliograph.storage.shard.Periods;
-import io.heliograph.storage.shard.ShardKeys;
 import io.heliograph.tracestore.copy.CopiedExtents;
 import io.heliograph.tracestore.copy.SpanCopy;
 import io.heliograph.tracestore.span.TraceId;

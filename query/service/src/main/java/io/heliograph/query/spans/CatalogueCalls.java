@@ -2,12 +2,12 @@ package io.heliograph.query.spans;
 
 import static io.heliograph.storage.sample.Sample.Unit.ROWS;
 
+import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.LocalShard;
 import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.codec.ShardCodecs;
 import io.heliograph.query.traceql.FromSample;
-import io.heliograph.storage.ServiceId;
 import io.heliograph.storage.count.AttributeKey;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;

@@ -1,6 +1,7 @@
 package io.heliograph.query.spans;
 
 import io.heliograph.api.v1.Spanset;
+import io.heliograph.base.log.LogEnds;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.LocalShard;
 import io.heliograph.query.shard.Partial;
@@ -11,7 +12,6 @@ import io.heliograph.query.shard.codec.ShardCodecs;
 import io.heliograph.query.spancopy.ShardCopySources;
 import io.heliograph.query.spancopy.SpanCopyCalls;
 import io.heliograph.query.traceql.SpansetSearch;
-import io.heliograph.storage.LogEnds;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.paging.Cursor;
 import io.heliograph.storage.search.TimeRange;

@@ -1,5 +1,6 @@
 package io.heliograph.query.spans;
 
+import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.Precondition;
 import io.heliograph.query.call.StoreWaits;
@@ -9,7 +10,6 @@ import io.heliograph.query.shard.Shards;
 import io.heliograph.query.spancopy.ShardCopySources;
 import io.heliograph.query.spancopy.SpanCopyCalls;
 import io.heliograph.query.traceql.FromSample;
-import io.heliograph.storage.ServiceNames;
 import io.heliograph.storage.count.AttributeKey;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;

@@ -2,13 +2,13 @@ package io.heliograph.query.team;
 
 import com.google.common.collect.Streams;
 import io.heliograph.api.v1.Team;
+import io.heliograph.base.tenant.ServiceId;
+import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.documentstore.DocumentKey;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.query.admin.ServerStatus;
 import io.heliograph.query.call.CallShards;
 import io.heliograph.query.call.HiddenServices;
-import io.heliograph.storage.ServiceId;
-import io.heliograph.storage.ServiceScope;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;

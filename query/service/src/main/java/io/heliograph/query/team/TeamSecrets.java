@@ -3,8 +3,8 @@ package io.heliograph.query.team;
 import com.google.protobuf.TextFormat;
 import io.heliograph.api.team.OwnerPermissions;
 import io.heliograph.api.v1.AlertReceiver;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.query.call.ApiErrors;
-import io.heliograph.storage.TenantScope;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 

@@ -8,16 +8,16 @@ import com.google.protobuf.util.JsonFormat;
 import io.heliograph.api.team.TeamName;
 import io.heliograph.api.v1.FiredRule;
 import io.heliograph.api.v1.Team;
+import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.tenant.ServiceNames;
+import io.heliograph.base.tenant.ServiceScope;
+import io.heliograph.base.tenant.TeamDetails;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.documentstore.DocumentKey;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.documentstore.DocumentVersion;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
-import io.heliograph.storage.ServiceNames;
-import io.heliograph.storage.ServiceScope;
-import io.heliograph.storage.TeamDetails;
-import io.heliograph.storage.TenantScope;
-import io.heliograph.storage.file.CorruptFileException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -69,7 +69,7 @@ public final class Teams {
   }
 
   /**
-   * @throws io.heliograph.storage.file.StorageException if the disk cannot be read now
+   * @throws io.heliograph.base.file.StorageException if the disk cannot be read now
    */
   public Optional<Team> find(String tenant, String name) {
     return documents

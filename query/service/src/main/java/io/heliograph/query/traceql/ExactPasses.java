@@ -1,9 +1,9 @@
 package io.heliograph.query.traceql;
 
+import io.heliograph.base.log.LogEnds;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.query.spancopy.SpanCopyCalls;
-import io.heliograph.storage.LogEnds;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.traceql.metrics.ExactQuantiles;
 import io.heliograph.traceql.metrics.IntervalTally;

@@ -1,8 +1,8 @@
 package io.heliograph.query.traceql;
 
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.query.shard.codec.ShardCodecs;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.traceql.metrics.SeriesAccumulator;
 import io.heliograph.traceql.syntax.Printer;
 import io.heliograph.traceql.syntax.Query;

@@ -1,6 +1,6 @@
 package io.heliograph.query.traceql;
 
-import io.heliograph.storage.ServiceId;
+import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.storage.aggregate.Accumulator;
 import io.heliograph.storage.aggregate.Aggregation;
 import io.heliograph.storage.index.RowCounts;

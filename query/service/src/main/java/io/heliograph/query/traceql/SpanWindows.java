@@ -1,5 +1,7 @@
 package io.heliograph.query.traceql;
 
+import io.heliograph.base.log.LogEnds;
+import io.heliograph.base.log.LogPosition;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.LocalShard;
 import io.heliograph.query.shard.Partial;
@@ -8,8 +10,6 @@ import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.query.spancopy.ShardCopySources;
 import io.heliograph.query.spancopy.SpanCopyCalls;
-import io.heliograph.storage.LogEnds;
-import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.aggregate.Aggregation;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.search.TimeRange;

@@ -1,5 +1,6 @@
 package io.heliograph.query.usage;
 
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.metricstore.MetricStoreStatistics;
 import io.heliograph.metricstore.SeriesUsage;
 import io.heliograph.query.call.Call;
@@ -10,7 +11,6 @@ import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.query.shard.transport.Replica;
-import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.storage.usage.PageUsage;

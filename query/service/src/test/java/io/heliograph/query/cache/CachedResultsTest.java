@@ -3,8 +3,8 @@ package io.heliograph.query.cache;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Range;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.query.cache.CachedResults.Entry;
-import io.heliograph.storage.TenantScope;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -13,7 +13,7 @@ import io.heliograph.api.v1.QueriedSeries;
 import io.heliograph.api.v1.QueryRequest;
 import io.heliograph.api.v1.QueryResponse;
 import io.heliograph.api.v1.SearchTracesRequest;
-import io.heliograph.storage.ServiceScope;
+import io.heliograph.base.tenant.ServiceScope;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -3,6 +3,8 @@ package io.heliograph.query.promql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.heliograph.base.log.LogPosition;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.metricstore.MetricStore;
@@ -17,8 +19,6 @@ import io.heliograph.promql.series.SeriesSource;
 import io.heliograph.promql.syntax.Parser;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.series.OneStore;
-import io.heliograph.storage.LogPosition;
-import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.testkit.VirtualClock;

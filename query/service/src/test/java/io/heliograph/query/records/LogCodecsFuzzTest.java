@@ -2,6 +2,8 @@ package io.heliograph.query.records;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.encoding.CorruptBytesException;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.logindex.LogIndex;
 import io.heliograph.logindex.LogTail;
@@ -29,10 +31,8 @@ import io.heliograph.query.logql.LogqlQueries;
 import io.heliograph.query.logql.RandomRecords;
 import io.heliograph.query.records.line.StoredLines;
 import io.heliograph.query.shard.codec.ShardCodec;
-import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
-import io.heliograph.storage.encoding.CorruptBytesException;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.testkit.Rounds;

@@ -2,7 +2,7 @@ package io.heliograph.query.spancopy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.heliograph.storage.shard.Periods;
+import io.heliograph.base.shard.Periods;
 import io.heliograph.testkit.Seeds;
 import java.util.ArrayList;
 import java.util.Collections;

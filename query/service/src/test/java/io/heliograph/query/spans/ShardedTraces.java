@@ -1,13 +1,13 @@
 package io.heliograph.query.spans;
 
 import io.heliograph.api.v1.TraceServiceGrpc.TraceServiceBlockingStub;
+import io.heliograph.base.shard.Periods;
+import io.heliograph.base.shard.ShardKeys;
+import io.heliograph.base.shard.ShardMap;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.query.QueryFixture;
 import io.heliograph.query.ShardedFixture;
 import io.heliograph.query.traceql.OtlpSpans;
-import io.heliograph.storage.shard.Periods;
-import io.heliograph.storage.shard.ShardKeys;
-import io.heliograph.storage.shard.ShardMap;
 import io.heliograph.traceql.reference.ReferenceSpan;
 import io.heliograph.tracestore.span.TraceId;
 import java.io.IOException;

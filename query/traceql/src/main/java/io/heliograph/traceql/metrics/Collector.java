@@ -1,7 +1,7 @@
 package io.heliograph.traceql.metrics;
 
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.traceql.table.TableView;
 import java.util.List;

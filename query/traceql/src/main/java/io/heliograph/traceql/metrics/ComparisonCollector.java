@@ -1,8 +1,8 @@
 package io.heliograph.traceql.metrics;
 
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.storage.attribute.Level;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.storage.estimate.EstimatedValue;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.page.LongColumn;

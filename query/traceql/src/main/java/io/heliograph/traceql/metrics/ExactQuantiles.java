@@ -1,8 +1,8 @@
 package io.heliograph.traceql.metrics;
 
 import com.google.common.annotations.VisibleForTesting;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.storage.budget.SearchBudget;
-import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.traceql.syntax.MetricExpr;
 import java.util.LinkedHashMap;

@@ -2,9 +2,9 @@ package io.heliograph.traceql.metrics;
 
 import static java.util.Objects.requireNonNull;
 
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.storage.aggregate.GroupNumbers;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.traceql.table.SpanColumnTable;
 import java.util.ArrayList;

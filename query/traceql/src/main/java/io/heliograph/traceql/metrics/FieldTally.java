@@ -1,8 +1,8 @@
 package io.heliograph.traceql.metrics;
 
 import com.google.common.collect.Comparators;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.table.Counts;
 import io.heliograph.traceql.evaluation.Label;

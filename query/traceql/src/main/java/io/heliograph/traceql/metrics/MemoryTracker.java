@@ -1,7 +1,7 @@
 package io.heliograph.traceql.metrics;
 
+import io.heliograph.base.encoding.Growth;
 import io.heliograph.storage.budget.SearchBudget;
-import io.heliograph.storage.encoding.Growth;
 import io.heliograph.traceql.evaluation.Label;
 import io.heliograph.traceql.syntax.FieldValue;
 import java.util.Arrays;
@@ -32,7 +32,7 @@ final class MemoryTracker {
   /**
    * Reserves bytes.
    *
-   * @throws io.heliograph.storage.file.CapacityExceededException if the memory limit is exceeded
+   * @throws io.heliograph.base.file.CapacityExceededException if the memory limit is exceeded
    */
   void take(long bytes) {
     if (bytes > unusedBytes) {
@@ -73,7 +73,7 @@ final class MemoryTracker {
   /**
    * Allocates and fills the values of a new series.
    *
-   * @throws io.heliograph.storage.file.CapacityExceededException if the memory limit is exceeded
+   * @throws io.heliograph.base.file.CapacityExceededException if the memory limit is exceeded
    */
   double[] values(int stepCount, IntToDoubleFunction valueAtStep) {
     take((long) Double.BYTES * stepCount);

@@ -1,8 +1,8 @@
 package io.heliograph.traceql.metrics;
 
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.storage.aggregate.GroupNumbers;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.traceql.syntax.FieldValue;
 import io.heliograph.traceql.table.Codes;

@@ -1,8 +1,8 @@
 package io.heliograph.traceql.metrics;
 
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
-import io.heliograph.storage.encoding.CorruptBytesException;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.encoding.CorruptBytesException;
 import io.heliograph.storage.table.Counts;
 import io.heliograph.traceql.syntax.FieldValue;
 import io.heliograph.traceql.syntax.SpanKind;

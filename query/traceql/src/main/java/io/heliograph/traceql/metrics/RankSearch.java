@@ -1,6 +1,6 @@
 package io.heliograph.traceql.metrics;
 
-import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.storage.table.Counts;
 import java.util.ArrayList;
 import java.util.Arrays;

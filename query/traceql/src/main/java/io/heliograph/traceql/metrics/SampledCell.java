@@ -3,8 +3,8 @@ package io.heliograph.traceql.metrics;
 import static java.lang.Double.NEGATIVE_INFINITY;
 import static java.lang.Double.POSITIVE_INFINITY;
 
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.storage.estimate.EstimatedValue;
 import io.heliograph.storage.estimate.SampledMean;
 import io.heliograph.storage.estimate.SampledSum;

@@ -2,9 +2,9 @@ package io.heliograph.traceql.metrics;
 
 import static java.util.Objects.requireNonNull;
 
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.storage.budget.SearchBudget;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.traceql.evaluation.SpanSelection;
@@ -65,8 +65,7 @@ public final class SeriesAccumulator {
    * Adds the spans of a table.
    *
    * @param inRange the spans that start in the query's time range; only these are aggregated
-   * @throws io.heliograph.storage.file.CapacityExceededException if the series exceed the memory
-   *     limit
+   * @throws io.heliograph.base.file.CapacityExceededException if the series exceed the memory limit
    * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the time limit is
    *     exceeded
    */
@@ -125,7 +124,7 @@ public final class SeriesAccumulator {
   /**
    * Merges the output of {@link #encode} of an accumulator of the same query.
    *
-   * @throws io.heliograph.storage.encoding.CorruptBytesException if the bytes are invalid
+   * @throws io.heliograph.base.encoding.CorruptBytesException if the bytes are invalid
    */
   public void merge(ByteInput in) {
     collectors.values().forEach(collector -> collector.merge(in));

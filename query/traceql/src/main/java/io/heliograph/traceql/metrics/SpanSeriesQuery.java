@@ -2,8 +2,8 @@ package io.heliograph.traceql.metrics;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.storage.budget.SearchBudget;
-import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.page.Bytes;
@@ -259,7 +259,7 @@ public final class SpanSeriesQuery {
   /**
    * Returns a thread-safe source of empty accumulators for a later pass of {@link ExactQuantiles}.
    *
-   * @throws io.heliograph.storage.encoding.CorruptBytesException if the plan is invalid
+   * @throws io.heliograph.base.encoding.CorruptBytesException if the plan is invalid
    */
   public Supplier<SeriesAccumulator> accumulators(Bytes plan, SearchBudget budget) {
     ByteInput in = new ByteInput(plan.unsafeArray());

@@ -2,10 +2,10 @@ package io.heliograph.traceql.evaluation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.testkit.Rounds;
 import io.heliograph.testkit.Seeds;

@@ -3,7 +3,7 @@ package io.heliograph.traceql.evaluation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Maps;
-import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.testkit.release.ReleasedBytes;
 import io.heliograph.traceql.metrics.MetricSteps;
 import io.heliograph.traceql.metrics.SeriesAccumulator;

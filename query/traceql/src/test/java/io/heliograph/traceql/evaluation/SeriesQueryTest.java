@@ -3,7 +3,7 @@ package io.heliograph.traceql.evaluation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.heliograph.storage.file.CapacityExceededException;
+import io.heliograph.base.file.CapacityExceededException;
 import io.heliograph.traceql.metrics.Exemplar;
 import io.heliograph.traceql.metrics.MetricSteps;
 import io.heliograph.traceql.metrics.SeriesAccumulator;

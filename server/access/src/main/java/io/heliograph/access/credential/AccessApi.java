@@ -17,7 +17,7 @@ import io.heliograph.api.v1.ListTokensResponse;
 import io.heliograph.api.v1.RevokeTokenRequest;
 import io.heliograph.api.v1.RevokeTokenResponse;
 import io.heliograph.api.v1.Token;
-import io.heliograph.storage.UnixNanos;
+import io.heliograph.base.time.UnixNanos;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;

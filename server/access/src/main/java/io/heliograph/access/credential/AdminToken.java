@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import io.heliograph.access.Grant;
 import io.heliograph.access.Identity;
 import io.heliograph.access.Permission;
-import io.heliograph.storage.file.DurableFiles;
+import io.heliograph.base.file.DurableFiles;
 import io.heliograph.syntax.file.TextFiles;
 import java.io.IOException;
 import java.io.InputStream;

@@ -9,7 +9,7 @@ import io.heliograph.access.Grant;
 import io.heliograph.access.Identity;
 import io.heliograph.access.Membership;
 import io.heliograph.access.Permission;
-import io.heliograph.storage.TeamDetails;
+import io.heliograph.base.tenant.TeamDetails;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.heliograph.access.gate;
 
 import io.grpc.Status;
 import io.heliograph.access.Identity;
-import io.heliograph.storage.ServiceScope;
+import io.heliograph.base.tenant.ServiceScope;
 import java.util.Optional;
 
 /** The gate's decision on a request. */

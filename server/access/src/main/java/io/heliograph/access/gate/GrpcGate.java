@@ -11,7 +11,7 @@ import io.heliograph.access.Identity;
 import io.heliograph.access.audit.Audit;
 import io.heliograph.access.credential.PresentedCredential;
 import io.heliograph.api.team.OwnerPermissions;
-import io.heliograph.storage.ServiceScope;
+import io.heliograph.base.tenant.ServiceScope;
 import java.util.List;
 
 /**

@@ -13,7 +13,7 @@ import io.heliograph.access.Identity;
 import io.heliograph.access.audit.Audit;
 import io.heliograph.access.audit.AuditEvent;
 import io.heliograph.access.credential.PresentedCredential;
-import io.heliograph.storage.ServiceScope;
+import io.heliograph.base.tenant.ServiceScope;
 
 /**
  * Applies the gate before every HTTP route, and passes on the verified tenant and scope.

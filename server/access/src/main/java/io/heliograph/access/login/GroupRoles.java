@@ -4,7 +4,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import io.heliograph.access.Grant;
 import io.heliograph.access.Permission;
-import io.heliograph.storage.TenantName;
+import io.heliograph.base.tenant.TenantName;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashSet;

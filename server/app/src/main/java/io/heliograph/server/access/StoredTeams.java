@@ -3,9 +3,9 @@ package io.heliograph.server.access;
 import com.google.common.collect.Maps;
 import io.heliograph.access.TeamDirectory;
 import io.heliograph.api.v1.Team;
+import io.heliograph.base.tenant.TeamDetails;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.query.team.Teams;
-import io.heliograph.storage.TeamDetails;
 import java.util.Map;
 import java.util.Optional;
 

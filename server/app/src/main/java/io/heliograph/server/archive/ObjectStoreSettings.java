@@ -1,5 +1,6 @@
 package io.heliograph.server.archive;
 
+import io.heliograph.base.shard.Shard;
 import io.heliograph.objectstore.ObjectStore;
 import io.heliograph.objectstore.ObjectStoreConfig;
 import io.heliograph.objectstore.Retries;
@@ -9,7 +10,6 @@ import io.heliograph.server.config.ConfigException;
 import io.heliograph.server.config.ConfigKey;
 import io.heliograph.server.config.Role;
 import io.heliograph.server.config.Settings;
-import io.heliograph.storage.shard.Shard;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.time.Duration;

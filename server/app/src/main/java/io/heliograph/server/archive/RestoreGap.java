@@ -2,14 +2,14 @@ package io.heliograph.server.archive;
 
 import io.heliograph.archive.log.RunMarks;
 import io.heliograph.archive.log.RunMarks.Ending;
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.encoding.CheckedFile;
+import io.heliograph.base.file.DurableFiles;
+import io.heliograph.base.time.UnixNanos;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.ingestlog.LogConsumer;
 import io.heliograph.ingestlog.LogEntry;
 import io.heliograph.objectstore.ObjectStore;
-import io.heliograph.storage.UnixNanos;
-import io.heliograph.storage.encoding.ByteOutput;
-import io.heliograph.storage.encoding.CheckedFile;
-import io.heliograph.storage.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.heliograph.server.config;
 
 import com.google.common.primitives.Ints;
-import io.heliograph.storage.shard.Shard;
+import io.heliograph.base.shard.Shard;
 
 /** A server's tasks, as set by {@code cluster.shard} and {@code cluster.role}. */
 public enum Role {

@@ -2,7 +2,7 @@ package io.heliograph.server.config;
 
 import static java.util.Objects.requireNonNull;
 
-import io.heliograph.storage.TenantName;
+import io.heliograph.base.tenant.TenantName;
 import io.heliograph.syntax.file.BooleanValues;
 import io.heliograph.syntax.file.TextFiles;
 import java.io.File;

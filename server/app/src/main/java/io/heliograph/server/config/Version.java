@@ -1,6 +1,6 @@
 package io.heliograph.server.config;
 
-import io.heliograph.storage.encoding.Checksum;
+import io.heliograph.base.encoding.Checksum;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

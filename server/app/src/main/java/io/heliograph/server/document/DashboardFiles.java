@@ -2,6 +2,7 @@ package io.heliograph.server.document;
 
 import io.grpc.StatusRuntimeException;
 import io.heliograph.alerting.rulefile.FilePattern;
+import io.heliograph.base.file.HumanUnits;
 import io.heliograph.documentstore.ChangeResult;
 import io.heliograph.documentstore.DocumentChange;
 import io.heliograph.documentstore.DocumentKey;
@@ -10,7 +11,6 @@ import io.heliograph.documentstore.DocumentVersion;
 import io.heliograph.documentstore.JsonObject;
 import io.heliograph.query.document.DocumentChanges;
 import io.heliograph.receiver.ingest.Tenants;
-import io.heliograph.storage.file.HumanUnits;
 import io.heliograph.syntax.file.FileSyntaxException;
 import io.heliograph.syntax.file.TextFiles;
 import java.io.IOException;

@@ -2,13 +2,13 @@ package io.heliograph.server.document;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.heliograph.base.time.UnixNanos;
 import io.heliograph.documentstore.ChangeResult;
 import io.heliograph.documentstore.DocumentChange;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.ingestlog.AppendResult;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.query.document.DocumentChanges;
-import io.heliograph.storage.UnixNanos;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.UUID;

@@ -2,7 +2,7 @@ package io.heliograph.server.document;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.heliograph.storage.file.DurableFiles;
+import io.heliograph.base.file.DurableFiles;
 import io.heliograph.syntax.file.TextFiles;
 import java.io.IOException;
 import java.nio.file.Files;

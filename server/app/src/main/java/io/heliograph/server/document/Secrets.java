@@ -3,13 +3,13 @@ package io.heliograph.server.document;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.grpc.Status;
+import io.heliograph.base.blocker.Blocker;
+import io.heliograph.base.blocker.Remedy;
+import io.heliograph.base.file.StorageException;
 import io.heliograph.documentstore.Document;
 import io.heliograph.documentstore.DocumentKey;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.query.document.SecretCipher;
-import io.heliograph.storage.Blocker;
-import io.heliograph.storage.Remedy;
-import io.heliograph.storage.file.StorageException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;

@@ -1,6 +1,8 @@
 package io.heliograph.server.ingest;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.heliograph.base.process.ProcessBudget;
+import io.heliograph.base.time.ServerClock;
 import io.heliograph.cluster.Membership;
 import io.heliograph.receiver.OtlpReceiver;
 import io.heliograph.receiver.ha.Elections;
@@ -9,8 +11,6 @@ import io.heliograph.receiver.ingest.RetryLaterException;
 import io.heliograph.server.config.ConfigException;
 import io.heliograph.server.config.ConfigKey;
 import io.heliograph.server.config.Settings;
-import io.heliograph.storage.ServerClock;
-import io.heliograph.storage.budget.ProcessBudget;
 import io.opentelemetry.api.metrics.Meter;
 import java.time.Duration;
 import java.util.List;

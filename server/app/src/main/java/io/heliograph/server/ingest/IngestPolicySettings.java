@@ -1,5 +1,6 @@
 package io.heliograph.server.ingest;
 
+import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.receiver.ingest.IngestPolicy;
 import io.heliograph.receiver.ingest.PointTimes;
@@ -14,7 +15,6 @@ import io.heliograph.server.config.ConfigKey;
 import io.heliograph.server.config.Settings;
 import io.heliograph.server.document.SecretKeyFile;
 import io.heliograph.server.storage.Storage;
-import io.heliograph.storage.budget.ProcessBudget;
 import io.heliograph.storage.budget.TenantBuckets;
 import io.heliograph.storage.search.TimeRange;
 import io.opentelemetry.api.common.Attributes;

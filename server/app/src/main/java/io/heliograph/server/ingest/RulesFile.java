@@ -1,13 +1,13 @@
 package io.heliograph.server.ingest;
 
 import com.google.common.base.Splitter;
+import io.heliograph.base.tenant.TenantName;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.receiver.redaction.RedactionAction;
 import io.heliograph.receiver.redaction.RedactionRule;
 import io.heliograph.receiver.redaction.RuleRedaction;
 import io.heliograph.server.config.ConfigException;
 import io.heliograph.server.config.ConfigKey;
-import io.heliograph.storage.TenantName;
 import io.heliograph.syntax.file.FileSyntaxException;
 import io.heliograph.syntax.file.YamlMapping;
 import io.heliograph.syntax.file.YamlText;

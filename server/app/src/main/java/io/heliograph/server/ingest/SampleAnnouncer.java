@@ -1,6 +1,9 @@
 package io.heliograph.server.ingest;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.time.UnixNanos;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.IngestLog;
@@ -8,9 +11,6 @@ import io.heliograph.ingestlog.LogEntry;
 import io.heliograph.ingestlog.LogReader;
 import io.heliograph.ingestlog.TimeFrames;
 import io.heliograph.receiver.ha.HaTracker;
-import io.heliograph.storage.UnixNanos;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Set;

@@ -1,5 +1,7 @@
 package io.heliograph.server.mode;
 
+import io.heliograph.base.log.LogEnds;
+import io.heliograph.base.log.LogPosition;
 import io.heliograph.cluster.LocalStores;
 import io.heliograph.cluster.ServerReport;
 import io.heliograph.documentstore.DocumentStore;
@@ -7,8 +9,6 @@ import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.server.storage.ConsumerAgents;
 import io.heliograph.server.storage.Storage;
-import io.heliograph.storage.LogEnds;
-import io.heliograph.storage.LogPosition;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

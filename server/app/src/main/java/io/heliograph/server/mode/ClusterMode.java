@@ -2,6 +2,8 @@ package io.heliograph.server.mode;
 
 import com.linecorp.armeria.server.ServerBuilder;
 import io.heliograph.api.v1.ClusterStatus;
+import io.heliograph.base.blocker.Blocker;
+import io.heliograph.base.time.UnixNanos;
 import io.heliograph.cluster.Lease;
 import io.heliograph.cluster.Member;
 import io.heliograph.cluster.MemberList;
@@ -20,8 +22,6 @@ import io.heliograph.server.storage.DataDirectory;
 import io.heliograph.server.storage.DataSnapshots;
 import io.heliograph.server.storage.Storage;
 import io.heliograph.server.storage.StoreConfigs;
-import io.heliograph.storage.Blocker;
-import io.heliograph.storage.UnixNanos;
 import io.opentelemetry.api.metrics.Meter;
 import java.util.List;
 import java.util.Optional;

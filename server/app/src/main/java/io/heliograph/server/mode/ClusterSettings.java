@@ -2,6 +2,7 @@ package io.heliograph.server.mode;
 
 import static java.util.Objects.requireNonNull;
 
+import io.heliograph.base.shard.Shard;
 import io.heliograph.cluster.snapshot.PeerCredentials;
 import io.heliograph.kafkalog.KafkaLogConfig;
 import io.heliograph.server.access.Access;
@@ -12,7 +13,6 @@ import io.heliograph.server.config.ConfigKey;
 import io.heliograph.server.config.PropertiesFile;
 import io.heliograph.server.config.Role;
 import io.heliograph.server.config.Settings;
-import io.heliograph.storage.shard.Shard;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;

@@ -2,6 +2,7 @@ package io.heliograph.server.mode;
 
 import com.linecorp.armeria.server.ServerBuilder;
 import io.heliograph.api.v1.ClusterStatus;
+import io.heliograph.base.blocker.Blocker;
 import io.heliograph.cluster.Lease;
 import io.heliograph.cluster.Membership;
 import io.heliograph.cluster.ShardingReport;
@@ -20,7 +21,6 @@ import io.heliograph.server.storage.ConsumerAgents;
 import io.heliograph.server.storage.DataDirectory;
 import io.heliograph.server.storage.DataSnapshots;
 import io.heliograph.server.storage.Storage;
-import io.heliograph.storage.Blocker;
 import io.opentelemetry.api.metrics.Meter;
 import java.util.List;
 import java.util.Optional;

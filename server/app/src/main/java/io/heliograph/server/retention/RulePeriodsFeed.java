@@ -1,6 +1,8 @@
 package io.heliograph.server.retention;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.IngestLog;
@@ -8,8 +10,6 @@ import io.heliograph.ingestlog.LogEntry;
 import io.heliograph.ingestlog.LogReader;
 import io.heliograph.ingestlog.TimeFrames;
 import io.heliograph.storage.RulePeriods;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;

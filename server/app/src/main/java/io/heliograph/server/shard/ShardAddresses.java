@@ -1,10 +1,10 @@
 package io.heliograph.server.shard;
 
 import com.google.common.base.Stopwatch;
+import io.heliograph.base.shard.Shard;
+import io.heliograph.base.shard.ShardMap;
 import io.heliograph.query.shard.transport.Replica;
 import io.heliograph.query.shard.transport.ShardDirectory;
-import io.heliograph.storage.shard.Shard;
-import io.heliograph.storage.shard.ShardMap;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,10 +1,10 @@
 package io.heliograph.server.shard;
 
+import io.heliograph.base.shard.Shard;
 import io.heliograph.cluster.Member;
 import io.heliograph.cluster.Peers;
 import io.heliograph.cluster.ServerReport;
 import io.heliograph.kafkalog.TopicException;
-import io.heliograph.storage.shard.Shard;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;

@@ -1,6 +1,9 @@
 package io.heliograph.server.shard;
 
 import io.grpc.Status;
+import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.shard.Shard;
+import io.heliograph.base.shard.ShardMap;
 import io.heliograph.documentstore.ChangeResult;
 import io.heliograph.documentstore.Document;
 import io.heliograph.documentstore.DocumentChange;
@@ -10,9 +13,6 @@ import io.heliograph.documentstore.DocumentVersion;
 import io.heliograph.kafkalog.ShardTopics;
 import io.heliograph.kafkalog.TopicOrigin;
 import io.heliograph.query.document.DocumentChanges;
-import io.heliograph.storage.file.CorruptFileException;
-import io.heliograph.storage.shard.Shard;
-import io.heliograph.storage.shard.ShardMap;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

@@ -2,10 +2,10 @@ package io.heliograph.server.shard;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import io.heliograph.storage.shard.Period;
-import io.heliograph.storage.shard.Periods;
-import io.heliograph.storage.shard.Shard;
-import io.heliograph.storage.shard.ShardMap;
+import io.heliograph.base.shard.Period;
+import io.heliograph.base.shard.Periods;
+import io.heliograph.base.shard.Shard;
+import io.heliograph.base.shard.ShardMap;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

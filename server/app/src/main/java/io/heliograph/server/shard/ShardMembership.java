@@ -1,5 +1,6 @@
 package io.heliograph.server.shard;
 
+import io.heliograph.base.shard.ShardMap;
 import io.heliograph.cluster.Member;
 import io.heliograph.cluster.Membership;
 import io.heliograph.query.shard.Shards;
@@ -13,7 +14,6 @@ import io.heliograph.server.http.Readiness;
 import io.heliograph.server.mode.Mode;
 import io.heliograph.server.storage.Closeables;
 import io.heliograph.server.storage.Storage;
-import io.heliograph.storage.shard.ShardMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;

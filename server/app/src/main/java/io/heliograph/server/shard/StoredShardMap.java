@@ -1,15 +1,15 @@
 package io.heliograph.server.shard;
 
+import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.shard.Shard;
+import io.heliograph.base.shard.ShardMap;
+import io.heliograph.base.shard.ShardMapJson;
 import io.heliograph.documentstore.ChangeResult;
 import io.heliograph.documentstore.DocumentChange;
 import io.heliograph.documentstore.DocumentKey;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.documentstore.DocumentVersion;
 import io.heliograph.query.document.DocumentChanges;
-import io.heliograph.storage.file.CorruptFileException;
-import io.heliograph.storage.shard.Shard;
-import io.heliograph.storage.shard.ShardMap;
-import io.heliograph.storage.shard.ShardMapJson;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

@@ -1,14 +1,14 @@
 package io.heliograph.server.spanmetrics;
 
+import io.heliograph.base.file.StorageException;
+import io.heliograph.base.file.StorageUnavailableException;
+import io.heliograph.base.process.LowPriorityThreads;
+import io.heliograph.base.time.UnixNanos;
 import io.heliograph.ingestlog.AppendResult;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.metricstore.span.SpanSteps;
 import io.heliograph.receiver.ingest.InternalRequests;
-import io.heliograph.storage.UnixNanos;
-import io.heliograph.storage.budget.LowPriorityThreads;
-import io.heliograph.storage.file.StorageException;
-import io.heliograph.storage.file.StorageUnavailableException;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.TraceStore;
 import java.io.IOException;

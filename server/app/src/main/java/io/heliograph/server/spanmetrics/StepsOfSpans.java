@@ -1,8 +1,8 @@
 package io.heliograph.server.spanmetrics;
 
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.metricstore.span.SpanSteps;
 import io.heliograph.metricstore.span.StoredSpans;
-import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.search.TimeRange;

@@ -1,11 +1,11 @@
 package io.heliograph.server.storage;
 
+import io.heliograph.base.time.UnixNanos;
 import io.heliograph.ingestlog.AppendResult;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.metricstore.CapacityAnnouncement;
 import io.heliograph.metricstore.manifest.SeriesBudget;
 import io.heliograph.metricstore.manifest.SeriesCapacity;
-import io.heliograph.storage.UnixNanos;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;

@@ -1,11 +1,11 @@
 package io.heliograph.server.storage;
 
-import io.heliograph.storage.GuardedClock;
-import io.heliograph.storage.GuardedClock.Reading;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
-import io.heliograph.storage.encoding.CheckedFile;
-import io.heliograph.storage.file.StorageException;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.encoding.CheckedFile;
+import io.heliograph.base.file.StorageException;
+import io.heliograph.base.time.GuardedClock;
+import io.heliograph.base.time.GuardedClock.Reading;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

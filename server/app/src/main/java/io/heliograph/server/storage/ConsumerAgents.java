@@ -3,6 +3,11 @@ package io.heliograph.server.storage;
 import static com.google.common.base.Preconditions.checkState;
 
 import com.google.common.collect.Maps;
+import io.heliograph.base.blocker.Blocker;
+import io.heliograph.base.blocker.Remedy;
+import io.heliograph.base.file.FileLinks;
+import io.heliograph.base.log.LogEnds;
+import io.heliograph.base.log.LogPosition;
 import io.heliograph.ingestlog.AgentState;
 import io.heliograph.ingestlog.Checkpoints;
 import io.heliograph.ingestlog.ConsumerAgent;
@@ -10,11 +15,6 @@ import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.LogConsumer;
 import io.heliograph.ingestlog.aside.DeadLetterDirectory;
 import io.heliograph.query.call.ReadWatermark;
-import io.heliograph.storage.Blocker;
-import io.heliograph.storage.LogEnds;
-import io.heliograph.storage.LogPosition;
-import io.heliograph.storage.Remedy;
-import io.heliograph.storage.file.FileLinks;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -230,7 +230,7 @@ public final class ConsumerAgents implements ReadWatermark, AutoCloseable {
    *
    * @return for each store, an offset below which its snapshot needs no frame
    * @throws IOException if a store has failed or is stalled, or on a disk error
-   * @throws io.heliograph.storage.file.StorageException if a store has known corruption
+   * @throws io.heliograph.base.file.StorageException if a store has known corruption
    */
   Map<String, Long> snapshot(FileLinks links) throws IOException, InterruptedException {
     checkState(

@@ -4,10 +4,10 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.heliograph.base.file.DurableFiles;
+import io.heliograph.base.file.FileLinks;
+import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.server.config.ConfigException;
-import io.heliograph.storage.file.DurableFiles;
-import io.heliograph.storage.file.FileLinks;
-import io.heliograph.storage.file.StorageUnavailableException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;

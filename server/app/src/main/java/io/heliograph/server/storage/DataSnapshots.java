@@ -1,11 +1,11 @@
 package io.heliograph.server.storage;
 
+import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.cluster.snapshot.PeerCredentials;
 import io.heliograph.cluster.snapshot.SnapshotFetcher;
 import io.heliograph.cluster.snapshot.SnapshotList;
 import io.heliograph.cluster.snapshot.Snapshots;
 import io.heliograph.cluster.snapshot.Staging;
-import io.heliograph.storage.file.StorageUnavailableException;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

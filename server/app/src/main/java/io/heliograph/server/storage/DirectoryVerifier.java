@@ -1,6 +1,7 @@
 package io.heliograph.server.storage;
 
 import io.heliograph.archive.layout.ArchiveLink;
+import io.heliograph.base.file.StorageException;
 import io.heliograph.cluster.MemberList;
 import io.heliograph.documentstore.DocumentVerifier;
 import io.heliograph.ingestlog.aside.DeadLetterDirectory;
@@ -9,7 +10,6 @@ import io.heliograph.kafkalog.KafkaIngestLog;
 import io.heliograph.metricstore.state.BlockVerifier;
 import io.heliograph.server.config.ConfigException;
 import io.heliograph.storage.engine.directory.StoreVerifier;
-import io.heliograph.storage.file.StorageException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Consumer;

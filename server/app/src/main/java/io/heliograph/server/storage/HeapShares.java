@@ -1,9 +1,9 @@
 package io.heliograph.server.storage;
 
+import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.metricstore.manifest.SeriesCapacity;
 import io.heliograph.server.config.ConfigKey;
 import io.heliograph.server.config.Settings;
-import io.heliograph.storage.budget.ProcessBudget;
 
 /** The shares of the {@link ProcessBudget} that a setting can override. */
 public record HeapShares(ProcessBudget budget) {

@@ -1,11 +1,11 @@
 package io.heliograph.server.storage;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.heliograph.base.file.DiskSpace;
+import io.heliograph.base.time.GuardedClock;
+import io.heliograph.base.time.ServerClock;
 import io.heliograph.server.config.ConfigKey;
 import io.heliograph.server.config.Settings;
-import io.heliograph.storage.DiskSpace;
-import io.heliograph.storage.GuardedClock;
-import io.heliograph.storage.ServerClock;
 import io.heliograph.storage.page.ColumnCache;
 import java.io.IOException;
 import java.nio.file.Path;

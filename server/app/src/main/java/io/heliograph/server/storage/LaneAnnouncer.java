@@ -1,12 +1,12 @@
 package io.heliograph.server.storage;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.heliograph.base.log.LaneRule;
+import io.heliograph.base.time.ServerClock;
+import io.heliograph.base.time.UnixNanos;
 import io.heliograph.ingestlog.AppendResult;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.Lanes;
-import io.heliograph.storage.ServerClock;
-import io.heliograph.storage.UnixNanos;
-import io.heliograph.storage.engine.lane.LaneRule;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;

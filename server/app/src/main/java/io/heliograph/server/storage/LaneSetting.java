@@ -1,12 +1,11 @@
 package io.heliograph.server.storage;
 
 import com.google.common.primitives.Ints;
+import io.heliograph.base.log.LaneRule;
+import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.server.config.ConfigException;
 import io.heliograph.server.config.ConfigKey;
 import io.heliograph.server.config.Settings;
-import io.heliograph.storage.budget.ProcessBudget;
-import io.heliograph.storage.engine.lane.Lane;
-import io.heliograph.storage.engine.lane.LaneRule;
 import java.util.Collection;
 import java.util.Optional;
 
@@ -43,10 +42,10 @@ public final class LaneSetting {
       return new LaneSetting(budget.lanes(), false, busyBytes, budget);
     }
     Integer count = Ints.tryParse(text);
-    if (count == null || count < 1 || count > Lane.COUNT_MAX) {
+    if (count == null || count < 1 || count > LaneRule.COUNT_MAX) {
       throw new ConfigException(
           "%s: %s (expected: auto, or 1 to %d)"
-              .formatted(ConfigKey.INGEST_LOG_LANES.key(), text, Lane.COUNT_MAX));
+              .formatted(ConfigKey.INGEST_LOG_LANES.key(), text, LaneRule.COUNT_MAX));
     }
     return new LaneSetting(count, true, busyBytes, budget);
   }

@@ -1,17 +1,17 @@
 package io.heliograph.server.storage;
 
+import io.heliograph.base.file.StorageUnavailableException;
+import io.heliograph.base.time.UnixNanos;
+import io.heliograph.consumer.RowDeletion;
 import io.heliograph.ingestlog.AppendResult;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.Outcomes;
-import io.heliograph.ingestlog.RowDeletion;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.metricstore.write.DeletedSeries;
 import io.heliograph.query.admin.RowDeletions;
-import io.heliograph.storage.UnixNanos;
 import io.heliograph.storage.engine.deletion.DeletedRows;
-import io.heliograph.storage.file.StorageUnavailableException;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
 import java.io.IOException;

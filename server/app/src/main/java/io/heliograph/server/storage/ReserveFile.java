@@ -1,7 +1,7 @@
 package io.heliograph.server.storage;
 
-import io.heliograph.storage.DiskSpace;
-import io.heliograph.storage.file.DurableFiles;
+import io.heliograph.base.file.DiskSpace;
+import io.heliograph.base.file.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

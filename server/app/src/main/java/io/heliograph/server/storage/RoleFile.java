@@ -2,12 +2,12 @@ package io.heliograph.server.storage;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.heliograph.base.file.DurableFiles;
+import io.heliograph.base.shard.Shard;
 import io.heliograph.server.config.ConfigException;
 import io.heliograph.server.config.ConfigKey;
 import io.heliograph.server.config.Role;
 import io.heliograph.server.config.Settings;
-import io.heliograph.storage.file.DurableFiles;
-import io.heliograph.storage.shard.Shard;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,9 +2,9 @@ package io.heliograph.server.storage;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.heliograph.analysis.Analyses;
-import io.heliograph.storage.ServerClock;
-import io.heliograph.storage.budget.CpuPriority;
-import io.heliograph.storage.file.StorageException;
+import io.heliograph.base.file.StorageException;
+import io.heliograph.base.process.CpuPriority;
+import io.heliograph.base.time.ServerClock;
 import io.heliograph.storage.rollup.RollupKind;
 import io.heliograph.storage.rollup.Rollups;
 import java.io.IOException;

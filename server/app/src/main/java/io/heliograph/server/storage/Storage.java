@@ -3,6 +3,7 @@ package io.heliograph.server.storage;
 import io.heliograph.alertingruntime.incident.DeletedQuotes;
 import io.heliograph.alertingruntime.rules.RuleFileFilter;
 import io.heliograph.analysis.Analyses;
+import io.heliograph.base.log.LaneRule;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.LogConsumer;
@@ -19,7 +20,6 @@ import io.heliograph.query.promql.SeriesThinner;
 import io.heliograph.server.config.Role;
 import io.heliograph.storage.RetentionGuard;
 import io.heliograph.storage.budget.MemoryBudget;
-import io.heliograph.storage.engine.lane.LaneRule;
 import io.heliograph.storage.engine.lane.LaneThreads;
 import io.heliograph.storage.engine.stripe.PageStoreEnvironment;
 import io.heliograph.storage.page.ColumnCache;
@@ -149,7 +149,7 @@ public final class Storage implements AutoCloseable {
    *
    * @throws io.heliograph.server.config.ConfigException when the directory is in use or cannot be
    *     written
-   * @throws io.heliograph.storage.file.StorageException when its content cannot be read
+   * @throws io.heliograph.base.file.StorageException when its content cannot be read
    */
   public static Storage open(Config config, Path root, Environment environment) {
     return Closeables.opening(open -> {

@@ -1,9 +1,9 @@
 package io.heliograph.server.storage;
 
+import io.heliograph.base.file.DiskSpace;
+import io.heliograph.base.time.GuardedClock;
 import io.heliograph.server.config.ConfigKey;
 import io.heliograph.server.config.Settings;
-import io.heliograph.storage.DiskSpace;
-import io.heliograph.storage.GuardedClock;
 import io.heliograph.storage.page.ColumnCache;
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.common.Attributes;

@@ -1,14 +1,14 @@
 package io.heliograph.server.storage;
 
+import io.heliograph.base.file.DiskSpace;
+import io.heliograph.base.process.CpuPriority;
+import io.heliograph.base.process.ProcessBudget;
+import io.heliograph.base.time.GuardedClock;
+import io.heliograph.base.time.ServerClock;
 import io.heliograph.metricstore.MetricStore;
 import io.heliograph.server.config.ConfigKey;
 import io.heliograph.server.config.Settings;
-import io.heliograph.storage.DiskSpace;
-import io.heliograph.storage.GuardedClock;
 import io.heliograph.storage.RetentionGuard;
-import io.heliograph.storage.ServerClock;
-import io.heliograph.storage.budget.CpuPriority;
-import io.heliograph.storage.budget.ProcessBudget;
 import io.heliograph.storage.engine.lane.LaneThreads;
 import io.heliograph.storage.remote.RemoteObjects;
 import java.security.SecureRandom;

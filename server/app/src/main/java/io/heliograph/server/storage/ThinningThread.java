@@ -2,10 +2,10 @@ package io.heliograph.server.storage;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.heliograph.analysis.Analyses;
+import io.heliograph.base.process.LowPriorityThreads;
+import io.heliograph.base.time.ServerClock;
 import io.heliograph.logindex.LogIndex;
 import io.heliograph.retention.LogRuleFilters;
-import io.heliograph.storage.ServerClock;
-import io.heliograph.storage.budget.LowPriorityThreads;
 import io.heliograph.tracestore.TraceStore;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;

@@ -1,9 +1,9 @@
 package io.heliograph.server.telemetry;
 
+import io.heliograph.base.time.UnixNanos;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.receiver.ingest.InternalRequests;
-import io.heliograph.storage.UnixNanos;
 import io.opentelemetry.sdk.common.CompletableResultCode;
 import io.opentelemetry.sdk.common.export.HttpResponse;
 import io.opentelemetry.sdk.common.export.HttpSender;

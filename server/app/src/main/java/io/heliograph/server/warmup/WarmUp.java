@@ -2,11 +2,11 @@ package io.heliograph.server.warmup;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import com.sun.management.HotSpotDiagnosticMXBean;
+import io.heliograph.base.file.FileLinks;
+import io.heliograph.base.process.LowPriorityThreads;
 import io.heliograph.server.config.ConfigKey;
 import io.heliograph.server.config.Role;
 import io.heliograph.server.config.Settings;
-import io.heliograph.storage.budget.LowPriorityThreads;
-import io.heliograph.storage.file.FileLinks;
 import io.heliograph.storage.page.ColumnCache;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;

@@ -1,9 +1,9 @@
 package io.heliograph.server.warmup;
 
 import io.heliograph.access.credential.AdminToken;
+import io.heliograph.base.time.UnixNanos;
 import io.heliograph.server.config.ConfigKey;
 import io.heliograph.server.config.Settings;
-import io.heliograph.storage.UnixNanos;
 import io.heliograph.storage.page.ColumnCache;
 import java.io.IOException;
 import java.lang.management.CompilationMXBean;

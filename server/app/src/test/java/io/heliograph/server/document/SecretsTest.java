@@ -3,10 +3,10 @@ package io.heliograph.server.document;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.heliograph.base.log.LogPosition;
 import io.heliograph.documentstore.DocumentChange;
 import io.heliograph.documentstore.DocumentKey;
 import io.heliograph.documentstore.DocumentStore;
-import io.heliograph.storage.LogPosition;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;

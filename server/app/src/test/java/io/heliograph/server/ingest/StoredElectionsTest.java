@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grpc.Status;
+import io.heliograph.base.log.LogPosition;
 import io.heliograph.documentstore.ChangeResult;
 import io.heliograph.documentstore.DocumentChange;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.receiver.ha.Election;
 import io.heliograph.receiver.ha.ScrapeTimes;
 import io.heliograph.receiver.ingest.RetryLaterException;
-import io.heliograph.storage.LogPosition;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;

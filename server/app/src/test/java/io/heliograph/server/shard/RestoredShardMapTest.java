@@ -2,16 +2,16 @@ package io.heliograph.server.shard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.log.LogPosition;
+import io.heliograph.base.shard.Shard;
+import io.heliograph.base.shard.ShardMap;
+import io.heliograph.base.shard.ShardMapJson;
+import io.heliograph.base.time.UnixNanos;
 import io.heliograph.documentstore.DocumentChange;
 import io.heliograph.documentstore.DocumentKey;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.ingestlog.LogEntry;
 import io.heliograph.kafkalog.TopicOrigin;
-import io.heliograph.storage.LogPosition;
-import io.heliograph.storage.UnixNanos;
-import io.heliograph.storage.shard.Shard;
-import io.heliograph.storage.shard.ShardMap;
-import io.heliograph.storage.shard.ShardMapJson;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.heliograph.api.v1.ShardEntry;
-import io.heliograph.storage.shard.Period;
-import io.heliograph.storage.shard.Shard;
-import io.heliograph.storage.shard.ShardMap;
+import io.heliograph.base.shard.Period;
+import io.heliograph.base.shard.Shard;
+import io.heliograph.base.shard.ShardMap;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

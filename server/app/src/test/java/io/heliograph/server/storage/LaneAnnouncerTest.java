@@ -2,9 +2,9 @@ package io.heliograph.server.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.log.LaneRule;
+import io.heliograph.base.time.ServerClock;
 import io.heliograph.server.storage.LaneAnnouncer.Peers;
-import io.heliograph.storage.ServerClock;
-import io.heliograph.storage.engine.lane.LaneRule;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,10 +3,10 @@ package io.heliograph.server.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.heliograph.base.log.LaneRule;
+import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.server.config.ConfigException;
 import io.heliograph.server.config.Settings;
-import io.heliograph.storage.budget.ProcessBudget;
-import io.heliograph.storage.engine.lane.LaneRule;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package io.heliograph.archive.layout;
 
 import com.google.common.base.Strings;
+import io.heliograph.base.shard.Shard;
 import io.heliograph.objectstore.ObjectStore;
 import io.heliograph.objectstore.StoredObject;
 import io.heliograph.storage.remote.SealedUnit;
-import io.heliograph.storage.shard.Shard;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.HexFormat;

@@ -1,7 +1,7 @@
 package io.heliograph.archive.layout;
 
-import io.heliograph.storage.encoding.ByteOutput;
-import io.heliograph.storage.encoding.CheckedFile;
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.encoding.CheckedFile;
 import java.nio.file.Path;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package io.heliograph.archive.layout;
 
+import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.objectstore.ObjectStore;
-import io.heliograph.storage.file.CorruptFileException;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;

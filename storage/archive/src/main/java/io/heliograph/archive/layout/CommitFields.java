@@ -2,8 +2,8 @@ package io.heliograph.archive.layout;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.storage.remote.RemoteObject;
 
 /** Encodes and decodes the fields that several kinds of objects share. */

@@ -2,8 +2,8 @@ package io.heliograph.archive.layout;
 
 import static java.util.Objects.requireNonNull;
 
+import io.heliograph.base.file.ReadableFile;
 import io.heliograph.objectstore.Content;
-import io.heliograph.storage.file.ReadableFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -2,12 +2,12 @@ package io.heliograph.archive.layout;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.encoding.CheckedFile;
+import io.heliograph.base.encoding.CorruptBytesException;
 import io.heliograph.cluster.snapshot.SnapshotList;
 import io.heliograph.objectstore.ObjectStore;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
-import io.heliograph.storage.encoding.CheckedFile;
-import io.heliograph.storage.encoding.CorruptBytesException;
 import io.heliograph.storage.remote.RemoteObject;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package io.heliograph.archive.layout;
 
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.encoding.CheckedFile;
 import io.heliograph.objectstore.ObjectStore;
 import io.heliograph.objectstore.StoredObject;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
-import io.heliograph.storage.encoding.CheckedFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.heliograph.archive.layout;
 
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.encoding.CheckedFile;
 import io.heliograph.objectstore.ObjectStore;
-import io.heliograph.storage.encoding.ByteOutput;
-import io.heliograph.storage.encoding.CheckedFile;
 import io.heliograph.storage.remote.RemoteObject;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package io.heliograph.archive.layout;
 
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.encoding.CheckedFile;
+import io.heliograph.base.file.ReadableFile;
 import io.heliograph.objectstore.ObjectStore;
-import io.heliograph.storage.encoding.ByteOutput;
-import io.heliograph.storage.encoding.CheckedFile;
-import io.heliograph.storage.file.ReadableFile;
 import io.heliograph.storage.remote.PackedUnit;
 import io.heliograph.storage.remote.RemoteObject;
 import java.io.IOException;

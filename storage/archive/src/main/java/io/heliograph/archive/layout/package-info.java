@@ -3,8 +3,8 @@
  * them.
  *
  * <p>Start with {@link io.heliograph.archive.layout.ArchiveKeys}. Corrupt bytes or an unknown
- * version cause a {@link io.heliograph.storage.file.StorageException} that names the key. This
- * package has no shared mutable state and no threads.
+ * version cause a {@link io.heliograph.base.file.StorageException} that names the key. This package
+ * has no shared mutable state and no threads.
  */
 @NullMarked
 package io.heliograph.archive.layout;

@@ -2,11 +2,11 @@ package io.heliograph.archive.log;
 
 import static java.util.Objects.requireNonNull;
 
+import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.ingestlog.file.excerpt.Bookmark;
 import io.heliograph.ingestlog.file.excerpt.Cut;
 import io.heliograph.ingestlog.file.excerpt.Excerpt;
 import io.heliograph.objectstore.ObjectStore;
-import io.heliograph.storage.file.StorageUnavailableException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

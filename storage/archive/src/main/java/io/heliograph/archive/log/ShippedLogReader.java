@@ -1,11 +1,11 @@
 package io.heliograph.archive.log;
 
+import io.heliograph.base.log.LogPosition;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.LogEntry;
 import io.heliograph.ingestlog.LogEntry.GapReason;
 import io.heliograph.ingestlog.LogReader;
 import io.heliograph.ingestlog.file.excerpt.ExcerptReader;
-import io.heliograph.storage.LogPosition;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

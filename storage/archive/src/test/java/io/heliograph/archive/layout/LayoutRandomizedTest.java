@@ -3,11 +3,11 @@ package io.heliograph.archive.layout;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.encoding.CheckedFile;
+import io.heliograph.base.encoding.Checksum;
+import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.cluster.snapshot.SnapshotList;
-import io.heliograph.storage.encoding.ByteOutput;
-import io.heliograph.storage.encoding.CheckedFile;
-import io.heliograph.storage.encoding.Checksum;
-import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.storage.remote.RemoteObject;
 import io.heliograph.testkit.Seeds;
 import java.io.ByteArrayOutputStream;

@@ -3,7 +3,7 @@ package io.heliograph.cluster.snapshot;
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import io.heliograph.storage.file.DurableFiles;
+import io.heliograph.base.file.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

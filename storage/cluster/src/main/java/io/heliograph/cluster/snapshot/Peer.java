@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
-import io.heliograph.storage.file.HumanUnits;
+import io.heliograph.base.file.HumanUnits;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -1,8 +1,8 @@
 package io.heliograph.cluster.snapshot;
 
 import com.google.common.collect.Sets;
-import io.heliograph.storage.file.HumanUnits;
-import io.heliograph.storage.file.StorageException;
+import io.heliograph.base.file.HumanUnits;
+import io.heliograph.base.file.StorageException;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableMap;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
-import io.heliograph.storage.encoding.Checksum;
-import io.heliograph.storage.encoding.CorruptBytesException;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.encoding.Checksum;
+import io.heliograph.base.encoding.CorruptBytesException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;

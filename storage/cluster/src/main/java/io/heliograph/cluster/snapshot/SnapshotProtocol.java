@@ -1,6 +1,6 @@
 package io.heliograph.cluster.snapshot;
 
-import io.heliograph.storage.encoding.Checksum;
+import io.heliograph.base.encoding.Checksum;
 import java.util.HexFormat;
 
 /** The conventions that both ends of a transfer share, besides the {@link SnapshotList}. */

@@ -1,9 +1,9 @@
 package io.heliograph.cluster.snapshot;
 
-import io.heliograph.storage.file.FileLinks;
-import io.heliograph.storage.file.HumanUnits;
-import io.heliograph.storage.file.StorageException;
-import io.heliograph.storage.file.StorageUnavailableException;
+import io.heliograph.base.file.FileLinks;
+import io.heliograph.base.file.HumanUnits;
+import io.heliograph.base.file.StorageException;
+import io.heliograph.base.file.StorageUnavailableException;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,7 +1,7 @@
 package io.heliograph.cluster.snapshot;
 
-import io.heliograph.storage.file.DurableFiles;
-import io.heliograph.storage.file.FileLinks;
+import io.heliograph.base.file.DurableFiles;
+import io.heliograph.base.file.FileLinks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package io.heliograph.cluster.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.heliograph.base.encoding.Checksum;
 import io.heliograph.cluster.snapshot.SnapshotList.Entry;
-import io.heliograph.storage.encoding.Checksum;
 import io.heliograph.testkit.Seeds;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -5,8 +5,8 @@ import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.heliograph.storage.file.CorruptFileException;
-import io.heliograph.storage.file.FileLinks;
+import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.file.FileLinks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.heliograph.storage.aggregate;
 
-import io.heliograph.storage.encoding.Growth;
+import io.heliograph.base.encoding.Growth;
 import io.heliograph.storage.page.RowCodes;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.table.LongNumbers;

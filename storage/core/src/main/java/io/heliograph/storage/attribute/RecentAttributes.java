@@ -1,6 +1,6 @@
 package io.heliograph.storage.attribute;
 
-import io.heliograph.storage.encoding.ByteHash;
+import io.heliograph.base.encoding.ByteHash;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;

@@ -2,8 +2,8 @@ package io.heliograph.storage.budget;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import io.heliograph.storage.file.CapacityExceededException;
-import io.heliograph.storage.file.HumanUnits;
+import io.heliograph.base.file.CapacityExceededException;
+import io.heliograph.base.file.HumanUnits;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicLong;

@@ -16,7 +16,7 @@ public final class Reservation {
   /**
    * Grows the reservation to the given size; does nothing if it is already as large.
    *
-   * @throws io.heliograph.storage.file.CapacityExceededException if the memory is not available
+   * @throws io.heliograph.base.file.CapacityExceededException if the memory is not available
    */
   public void growTo(long sizeBytes) {
     if (sizeBytes > reservedBytes) {

@@ -2,9 +2,10 @@ package io.heliograph.storage.budget;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import io.heliograph.base.file.CapacityExceededException;
+import io.heliograph.base.file.HumanUnits;
+import io.heliograph.base.process.LowPriorityThreads;
 import io.heliograph.regex.MatchBudget;
-import io.heliograph.storage.file.CapacityExceededException;
-import io.heliograph.storage.file.HumanUnits;
 import io.heliograph.storage.page.DecodeMeter;
 import java.lang.ref.WeakReference;
 import java.time.Duration;

@@ -1,5 +1,5 @@
 /**
- * Resource limits: process memory by purpose, and the time, bytes and memory of a query.
+ * Resource limits: memory by purpose, and the time, bytes and memory of a query.
  *
  * <p>Starting points: {@link io.heliograph.storage.budget.MemoryBudget} and {@link
  * io.heliograph.storage.budget.SearchBudget}.

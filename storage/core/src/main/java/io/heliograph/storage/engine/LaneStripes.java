@@ -1,6 +1,6 @@
 package io.heliograph.storage.engine;
 
-import io.heliograph.storage.LogPosition;
+import io.heliograph.base.log.LogPosition;
 import io.heliograph.storage.engine.stripe.Stripe;
 import io.heliograph.storage.engine.stripe.StripeRows;
 import java.time.Instant;

@@ -3,13 +3,18 @@ package io.heliograph.storage.engine;
 import static com.google.common.base.Preconditions.checkState;
 import static java.util.stream.Collectors.toSet;
 
-import io.heliograph.storage.DiskSpace;
-import io.heliograph.storage.LogEnds;
-import io.heliograph.storage.LogPosition;
-import io.heliograph.storage.LogTime;
+import io.heliograph.base.file.CapacityExceededException;
+import io.heliograph.base.file.DiskSpace;
+import io.heliograph.base.file.FileLinks;
+import io.heliograph.base.file.StorageUnavailableException;
+import io.heliograph.base.file.StoreSnapshot;
+import io.heliograph.base.log.LaneRule;
+import io.heliograph.base.log.LogEnds;
+import io.heliograph.base.log.LogPosition;
+import io.heliograph.base.log.LogTime;
+import io.heliograph.base.tenant.TenantName;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.storage.Retention;
-import io.heliograph.storage.TenantName;
-import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.UnitSize;
 import io.heliograph.storage.change.ChangeTracker;
 import io.heliograph.storage.change.WrittenTimes;
@@ -21,7 +26,6 @@ import io.heliograph.storage.engine.directory.StoreDirectory;
 import io.heliograph.storage.engine.directory.StoreManifest;
 import io.heliograph.storage.engine.lane.Lane;
 import io.heliograph.storage.engine.lane.LaneRouting;
-import io.heliograph.storage.engine.lane.LaneRule;
 import io.heliograph.storage.engine.stripe.ExpiredPartitions;
 import io.heliograph.storage.engine.stripe.NewPage;
 import io.heliograph.storage.engine.stripe.PageStoreConfig;
@@ -32,10 +36,6 @@ import io.heliograph.storage.engine.stripe.StripeKey;
 import io.heliograph.storage.engine.stripe.StripeRows;
 import io.heliograph.storage.engine.thinning.ThinningLedger;
 import io.heliograph.storage.engine.thinning.Thinnings;
-import io.heliograph.storage.file.CapacityExceededException;
-import io.heliograph.storage.file.FileLinks;
-import io.heliograph.storage.file.StorageUnavailableException;
-import io.heliograph.storage.file.StoreSnapshot;
 import io.heliograph.storage.lifetime.Lifetime;
 import io.heliograph.storage.partition.RemotePartitions;
 import io.heliograph.storage.partition.maintenance.FrozenEditor;
@@ -72,7 +72,7 @@ import java.util.stream.Stream;
  * The partitions and live rows of one signal, for all tenants.
  *
  * <p>Rows are added by {@link #add}, made visible by {@link #publish} and made durable by {@link
- * #checkpoint}. After a {@link io.heliograph.storage.file.StorageException} on the consumer thread,
+ * #checkpoint}. After a {@link io.heliograph.base.file.StorageException} on the consumer thread,
  * the store accepts no more data. When reopened, it resumes from its last checkpoint.
  *
  * <p>All modifications are confined to the consumer thread; any thread may read snapshots and

@@ -1,13 +1,13 @@
 package io.heliograph.storage.engine;
 
+import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.file.FileLinks;
+import io.heliograph.base.file.StorageException;
+import io.heliograph.base.file.StoreSnapshot;
 import io.heliograph.storage.engine.directory.StoreManifest;
 import io.heliograph.storage.engine.lane.Lane;
 import io.heliograph.storage.engine.lane.LaneFailedException;
 import io.heliograph.storage.engine.stripe.Stripe;
-import io.heliograph.storage.file.CorruptFileException;
-import io.heliograph.storage.file.FileLinks;
-import io.heliograph.storage.file.StorageException;
-import io.heliograph.storage.file.StoreSnapshot;
 import io.heliograph.storage.partition.PartitionLinks;
 import io.heliograph.storage.partition.format.PartitionId;
 import java.io.IOException;

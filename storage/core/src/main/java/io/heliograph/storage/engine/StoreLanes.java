@@ -1,6 +1,6 @@
 package io.heliograph.storage.engine;
 
-import io.heliograph.storage.LogPosition;
+import io.heliograph.base.log.LogPosition;
 import io.heliograph.storage.engine.lane.Lane;
 import io.heliograph.storage.engine.lane.LaneThreads;
 import io.heliograph.storage.engine.lane.LaneWork;

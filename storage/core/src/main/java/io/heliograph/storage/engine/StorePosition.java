@@ -1,11 +1,11 @@
 package io.heliograph.storage.engine;
 
+import io.heliograph.base.log.LaneRule;
+import io.heliograph.base.log.LogEnds;
+import io.heliograph.base.log.LogPosition;
 import io.heliograph.storage.Intervals;
-import io.heliograph.storage.LogEnds;
-import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.engine.directory.StoreManifest;
 import io.heliograph.storage.engine.lane.LaneRouting;
-import io.heliograph.storage.engine.lane.LaneRule;
 import io.heliograph.storage.engine.stripe.StoreSetup;
 import java.time.Duration;
 import java.time.Instant;

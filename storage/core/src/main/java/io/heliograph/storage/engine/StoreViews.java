@@ -2,9 +2,9 @@ package io.heliograph.storage.engine;
 
 import static com.google.common.base.Preconditions.checkState;
 
-import io.heliograph.storage.LogEnds;
-import io.heliograph.storage.LogPosition;
-import io.heliograph.storage.TenantScope;
+import io.heliograph.base.log.LogEnds;
+import io.heliograph.base.log.LogPosition;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.storage.engine.directory.QuarantinedPartition;
 import io.heliograph.storage.engine.lane.Lane;
 import io.heliograph.storage.engine.stripe.Stripe;

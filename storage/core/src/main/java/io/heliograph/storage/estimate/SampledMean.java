@@ -1,7 +1,7 @@
 package io.heliograph.storage.estimate;
 
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 
 /**
  * The mean of a value over the rows of sampled units. It is the ratio of two {@link SampledSum}s,

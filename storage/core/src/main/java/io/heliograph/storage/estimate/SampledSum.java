@@ -1,7 +1,7 @@
 package io.heliograph.storage.estimate;
 
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 
 /**
  * The sum of an amount over sampled units, with its variance. A unit is whatever enters the sample

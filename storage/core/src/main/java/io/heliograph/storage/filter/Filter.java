@@ -2,7 +2,7 @@ package io.heliograph.storage.filter;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import io.heliograph.storage.ServiceId;
+import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.storage.attribute.Level;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -3,7 +3,7 @@ package io.heliograph.storage.index;
 import static com.google.common.base.Preconditions.checkState;
 import static java.util.Objects.requireNonNull;
 
-import io.heliograph.storage.file.ReadableFile;
+import io.heliograph.base.file.ReadableFile;
 import io.heliograph.storage.postings.PagePostingsFormat;
 import java.io.Closeable;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.heliograph.storage.index;
 
-import io.heliograph.storage.file.ReadableFile;
+import io.heliograph.base.file.ReadableFile;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;

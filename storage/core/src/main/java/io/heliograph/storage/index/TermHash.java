@@ -1,6 +1,6 @@
 package io.heliograph.storage.index;
 
-import io.heliograph.storage.encoding.ByteHash;
+import io.heliograph.base.encoding.ByteHash;
 import io.heliograph.storage.page.Bytes;
 
 /** The hash that represents a field's term in the index. It is persisted. */

@@ -1,6 +1,6 @@
 package io.heliograph.storage.page;
 
-import io.heliograph.storage.encoding.Growth;
+import io.heliograph.base.encoding.Growth;
 import io.heliograph.storage.page.codec.BitCodec;
 import io.heliograph.storage.page.codec.ColumnEncoding;
 import io.heliograph.storage.page.codec.SectionWriter;

@@ -1,8 +1,8 @@
 package io.heliograph.storage.page;
 
-import io.heliograph.storage.encoding.BitPacking;
-import io.heliograph.storage.encoding.ByteOutput;
-import io.heliograph.storage.encoding.CorruptBytesException;
+import io.heliograph.base.encoding.BitPacking;
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.encoding.CorruptBytesException;
 import io.heliograph.storage.page.codec.ColumnEncoding;
 import io.heliograph.storage.page.codec.EntryBytes;
 import io.heliograph.storage.page.codec.SectionLayout;

@@ -2,8 +2,8 @@ package io.heliograph.storage.page;
 
 import static java.util.Objects.checkIndex;
 
-import io.heliograph.storage.encoding.ByteHash;
-import io.heliograph.storage.encoding.Growth;
+import io.heliograph.base.encoding.ByteHash;
+import io.heliograph.base.encoding.Growth;
 import io.heliograph.storage.table.SlotTable;
 import java.security.SecureRandom;
 import java.util.Arrays;

@@ -5,8 +5,8 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
 import com.google.common.collect.Iterables;
-import io.heliograph.storage.encoding.ByteHash;
-import io.heliograph.storage.file.ReadableFile;
+import io.heliograph.base.encoding.ByteHash;
+import io.heliograph.base.file.ReadableFile;
 import java.lang.ref.SoftReference;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.heliograph.storage.page;
 
-import io.heliograph.storage.encoding.CorruptBytesException;
+import io.heliograph.base.encoding.CorruptBytesException;
 
 /** The type of a column's values. The codes are persisted. */
 public enum ColumnKind {

@@ -2,7 +2,7 @@ package io.heliograph.storage.page;
 
 import static java.util.Objects.checkIndex;
 
-import io.heliograph.storage.encoding.Growth;
+import io.heliograph.base.encoding.Growth;
 import io.heliograph.storage.page.codec.ColumnEncoding;
 import io.heliograph.storage.page.codec.DoubleCodec;
 import io.heliograph.storage.page.codec.SectionWriter;

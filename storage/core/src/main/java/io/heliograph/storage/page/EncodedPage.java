@@ -2,13 +2,13 @@ package io.heliograph.storage.page;
 
 import static com.google.common.base.Preconditions.checkState;
 
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.Checksum;
-import io.heliograph.storage.encoding.CorruptBytesException;
-import io.heliograph.storage.encoding.Decoding;
-import io.heliograph.storage.encoding.Decompression;
-import io.heliograph.storage.file.CorruptFileException;
-import io.heliograph.storage.file.ReadableFile;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.Checksum;
+import io.heliograph.base.encoding.CorruptBytesException;
+import io.heliograph.base.encoding.Decoding;
+import io.heliograph.base.encoding.Decompression;
+import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.file.ReadableFile;
 import io.heliograph.storage.page.PageDirectory.Column;
 import io.heliograph.storage.page.codec.BitCodec;
 import io.heliograph.storage.page.codec.DoubleCodec;

@@ -1,7 +1,7 @@
 package io.heliograph.storage.page;
 
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.CorruptBytesException;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.CorruptBytesException;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.heliograph.storage.page;
 
-import io.heliograph.storage.encoding.ByteOutput;
-import io.heliograph.storage.encoding.Checksum;
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.encoding.Checksum;
 import io.heliograph.storage.page.codec.ColumnEncoding;
 import io.heliograph.storage.page.codec.SectionLayout;
 import io.heliograph.storage.page.codec.SectionWriter;

@@ -1,6 +1,6 @@
 package io.heliograph.storage.paging;
 
-import io.heliograph.storage.LogEnds;
+import io.heliograph.base.log.LogEnds;
 import java.time.Duration;
 
 /** The log position up to which a store's data is searchable. Thread-safe. */

@@ -1,6 +1,6 @@
 package io.heliograph.storage.paging;
 
-import io.heliograph.storage.LogEnds;
+import io.heliograph.base.log.LogEnds;
 
 /**
  * Thrown when a request depends on frames that the store has not made visible yet, because its

@@ -1,9 +1,9 @@
 package io.heliograph.storage.partition;
 
 import com.google.common.base.Throwables;
-import io.heliograph.storage.file.CorruptFileException;
-import io.heliograph.storage.file.FilePart;
-import io.heliograph.storage.file.ReadableFile;
+import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.file.FilePart;
+import io.heliograph.base.file.ReadableFile;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.index.PageAddress;
 import io.heliograph.storage.index.PageIndexReader;

@@ -2,10 +2,10 @@ package io.heliograph.storage.partition;
 
 import static com.google.common.base.Preconditions.checkState;
 
-import io.heliograph.storage.file.CorruptFileException;
-import io.heliograph.storage.file.DurableFiles;
-import io.heliograph.storage.file.ReadableFile;
-import io.heliograph.storage.file.StorageUnavailableException;
+import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.file.DurableFiles;
+import io.heliograph.base.file.ReadableFile;
+import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.storage.index.PageAddress;
 import io.heliograph.storage.index.PageIndexReader;
 import io.heliograph.storage.index.PageIndexWriter;

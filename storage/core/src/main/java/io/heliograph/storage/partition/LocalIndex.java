@@ -1,7 +1,7 @@
 package io.heliograph.storage.partition;
 
-import io.heliograph.storage.file.CorruptFileException;
-import io.heliograph.storage.file.StorageUnavailableException;
+import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.index.PageAddress;
 import io.heliograph.storage.index.PageIndexReader;

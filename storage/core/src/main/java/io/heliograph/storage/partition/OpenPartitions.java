@@ -1,6 +1,6 @@
 package io.heliograph.storage.partition;
 
-import io.heliograph.storage.budget.ProcessBudget;
+import io.heliograph.base.process.ProcessBudget;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.heliograph.storage.partition;
 
-import io.heliograph.storage.file.CorruptFileException;
-import io.heliograph.storage.file.StorageUnavailableException;
-import io.heliograph.storage.file.UnknownVersionException;
+import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.file.StorageUnavailableException;
+import io.heliograph.base.file.UnknownVersionException;
 import io.heliograph.storage.index.PageIndexReader;
 import io.heliograph.storage.partition.format.PageFileLayout;
 import io.heliograph.storage.partition.format.PartitionId;

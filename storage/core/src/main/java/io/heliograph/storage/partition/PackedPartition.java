@@ -2,10 +2,10 @@ package io.heliograph.storage.partition;
 
 import static com.google.common.base.Preconditions.checkState;
 
-import io.heliograph.storage.file.CorruptFileException;
-import io.heliograph.storage.file.FileChunks;
-import io.heliograph.storage.file.FilePart;
-import io.heliograph.storage.file.ReadableFile;
+import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.file.FileChunks;
+import io.heliograph.base.file.FilePart;
+import io.heliograph.base.file.ReadableFile;
 import io.heliograph.storage.page.DecodeMeter;
 import io.heliograph.storage.partition.format.ManifestJson;
 import io.heliograph.storage.partition.format.PageFileLayout;

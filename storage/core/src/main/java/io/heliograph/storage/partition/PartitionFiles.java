@@ -1,10 +1,10 @@
 package io.heliograph.storage.partition;
 
-import io.heliograph.storage.file.CorruptFileException;
-import io.heliograph.storage.file.DurableFiles;
-import io.heliograph.storage.file.FileLinks;
-import io.heliograph.storage.file.ReadableFile;
-import io.heliograph.storage.file.StorageUnavailableException;
+import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.file.DurableFiles;
+import io.heliograph.base.file.FileLinks;
+import io.heliograph.base.file.ReadableFile;
+import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.storage.partition.format.PartitionManifest;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,6 +1,6 @@
 package io.heliograph.storage.partition;
 
-import io.heliograph.storage.file.FileLinks;
+import io.heliograph.base.file.FileLinks;
 import io.heliograph.storage.index.PageIndexReader;
 import io.heliograph.storage.partition.format.PageFileLayout;
 import io.heliograph.storage.partition.format.PartitionManifest;

@@ -2,10 +2,10 @@ package io.heliograph.storage.partition;
 
 import static java.util.Objects.requireNonNull;
 
+import io.heliograph.base.file.FileChunks;
+import io.heliograph.base.file.FilePart;
+import io.heliograph.base.file.ReadableFile;
 import io.heliograph.storage.budget.ThinnedRange;
-import io.heliograph.storage.file.FileChunks;
-import io.heliograph.storage.file.FilePart;
-import io.heliograph.storage.file.ReadableFile;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.index.PageAddress;
 import io.heliograph.storage.index.PageSummary;

@@ -1,8 +1,8 @@
 package io.heliograph.storage.partition;
 
-import io.heliograph.storage.file.CorruptFileException;
-import io.heliograph.storage.file.ReadableFile;
-import io.heliograph.storage.file.StorageException;
+import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.file.ReadableFile;
+import io.heliograph.base.file.StorageException;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.index.PageAddress;
 import io.heliograph.storage.index.PageIndexReader;

@@ -1,7 +1,7 @@
 package io.heliograph.storage.partition;
 
-import io.heliograph.storage.file.CorruptFileException;
-import io.heliograph.storage.file.UnknownVersionException;
+import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.file.UnknownVersionException;
 import io.heliograph.storage.index.PageIndexReader;
 import io.heliograph.storage.partition.format.PageFileChecks;
 import io.heliograph.storage.partition.format.PageFileLayout;

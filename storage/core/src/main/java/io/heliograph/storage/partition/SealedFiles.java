@@ -2,8 +2,8 @@ package io.heliograph.storage.partition;
 
 import static java.util.Objects.requireNonNull;
 
-import io.heliograph.storage.file.ReadableFile;
-import io.heliograph.storage.file.StorageUnavailableException;
+import io.heliograph.base.file.ReadableFile;
+import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.storage.index.PageIndexReader;
 import io.heliograph.storage.partition.format.PageFileLayout;
 import io.heliograph.storage.partition.format.PartitionManifest;

@@ -1,9 +1,9 @@
 package io.heliograph.storage.partition;
 
-import io.heliograph.storage.file.CorruptFileException;
-import io.heliograph.storage.file.FileLinks;
-import io.heliograph.storage.file.ReadableFile;
-import io.heliograph.storage.file.StorageUnavailableException;
+import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.file.FileLinks;
+import io.heliograph.base.file.ReadableFile;
+import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.storage.partition.format.ManifestJson;
 import io.heliograph.storage.partition.format.PartitionManifest;
 import io.heliograph.storage.summary.PartitionSummary;

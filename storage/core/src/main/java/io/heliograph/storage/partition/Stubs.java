@@ -3,8 +3,8 @@ package io.heliograph.storage.partition;
 import static com.google.common.base.Preconditions.checkArgument;
 import static java.util.Objects.requireNonNull;
 
-import io.heliograph.storage.file.DurableFiles;
-import io.heliograph.storage.file.FileLinks;
+import io.heliograph.base.file.DurableFiles;
+import io.heliograph.base.file.FileLinks;
 import io.heliograph.storage.partition.format.ManifestJson;
 import io.heliograph.storage.partition.format.PartitionId;
 import io.heliograph.storage.partition.format.PartitionManifest;

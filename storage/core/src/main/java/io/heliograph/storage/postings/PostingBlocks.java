@@ -1,8 +1,8 @@
 package io.heliograph.storage.postings;
 
-import io.heliograph.storage.encoding.BitPacking;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.base.encoding.BitPacking;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 
 /**
  * The layout of a segment's postings.

@@ -1,6 +1,6 @@
 package io.heliograph.storage.postings;
 
-import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.base.encoding.ByteOutput;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.Arrays;

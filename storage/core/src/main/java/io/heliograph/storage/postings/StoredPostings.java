@@ -1,6 +1,6 @@
 package io.heliograph.storage.postings;
 
-import io.heliograph.storage.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteInput;
 import java.io.Closeable;
 import java.io.IOException;
 import org.apache.lucene.codecs.CodecUtil;

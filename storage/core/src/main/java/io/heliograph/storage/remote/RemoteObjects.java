@@ -1,7 +1,7 @@
 package io.heliograph.storage.remote;
 
-import io.heliograph.storage.file.CorruptFileException;
-import io.heliograph.storage.file.ReadableFile;
+import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.file.ReadableFile;
 import java.nio.file.Path;
 
 /**

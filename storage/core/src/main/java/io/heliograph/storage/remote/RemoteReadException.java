@@ -1,6 +1,6 @@
 package io.heliograph.storage.remote;
 
-import io.heliograph.storage.file.CorruptFileException;
+import io.heliograph.base.file.CorruptFileException;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;

@@ -22,7 +22,7 @@ public interface SealedStore {
    *
    * @param scratch an empty directory, which the caller deletes
    * @return empty if the unit has changed or is gone
-   * @throws io.heliograph.storage.file.CorruptFileException if the unit is corrupt
+   * @throws io.heliograph.base.file.CorruptFileException if the unit is corrupt
    */
   Optional<PackedUnit> pack(SealedUnit unit, Path scratch) throws IOException;
 

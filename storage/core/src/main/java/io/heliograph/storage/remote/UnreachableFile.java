@@ -1,6 +1,6 @@
 package io.heliograph.storage.remote;
 
-import io.heliograph.storage.file.ReadableFile;
+import io.heliograph.base.file.ReadableFile;
 import java.nio.file.Path;
 
 /** The data of an evicted unit on a server that was started without its object store. */

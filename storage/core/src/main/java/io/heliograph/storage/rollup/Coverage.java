@@ -1,7 +1,7 @@
 package io.heliograph.storage.rollup;
 
-import io.heliograph.storage.encoding.ByteHash;
-import io.heliograph.storage.file.CorruptFileException;
+import io.heliograph.base.encoding.ByteHash;
+import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.index.PageAddress;
 import io.heliograph.storage.index.PageSummary;

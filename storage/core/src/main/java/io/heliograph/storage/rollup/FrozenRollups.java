@@ -2,13 +2,13 @@ package io.heliograph.storage.rollup;
 
 import static java.util.Objects.requireNonNull;
 
-import io.heliograph.storage.file.CorruptFileException;
-import io.heliograph.storage.file.DurableFiles;
-import io.heliograph.storage.file.FileLinks;
-import io.heliograph.storage.file.ReadableFile;
-import io.heliograph.storage.file.StorageException;
-import io.heliograph.storage.file.StorageUnavailableException;
-import io.heliograph.storage.file.UnknownVersionException;
+import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.file.DurableFiles;
+import io.heliograph.base.file.FileLinks;
+import io.heliograph.base.file.ReadableFile;
+import io.heliograph.base.file.StorageException;
+import io.heliograph.base.file.StorageUnavailableException;
+import io.heliograph.base.file.UnknownVersionException;
 import io.heliograph.storage.partition.PartitionReader;
 import io.heliograph.storage.partition.format.Thinned;
 import java.io.IOException;

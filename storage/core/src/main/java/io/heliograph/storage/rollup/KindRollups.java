@@ -2,8 +2,8 @@ package io.heliograph.storage.rollup;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.storage.engine.stripe.NewPage;
-import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.index.PageAddress;
 import io.heliograph.storage.page.LongColumn;

@@ -1,7 +1,7 @@
 package io.heliograph.storage.rollup;
 
 import com.google.common.base.Suppliers;
-import io.heliograph.storage.file.CorruptFileException;
+import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.index.PageAddress;
 import io.heliograph.storage.page.DecodeMeter;

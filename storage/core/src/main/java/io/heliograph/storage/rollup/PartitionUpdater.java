@@ -1,6 +1,6 @@
 package io.heliograph.storage.rollup;
 
-import io.heliograph.storage.file.CorruptFileException;
+import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.storage.partition.PartitionReader;
 import io.heliograph.storage.partition.format.PartitionState;
 import java.io.IOException;

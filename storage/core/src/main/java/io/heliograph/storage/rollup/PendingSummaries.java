@@ -1,6 +1,6 @@
 package io.heliograph.storage.rollup;
 
-import io.heliograph.storage.budget.ProcessBudget;
+import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.storage.engine.stripe.NewPage;
 import io.heliograph.storage.index.PageAddress;
 import io.heliograph.storage.index.PageSummary;

@@ -3,8 +3,8 @@ package io.heliograph.storage.rollup;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.Maps;
-import io.heliograph.storage.file.FileLinks;
-import io.heliograph.storage.file.StorageException;
+import io.heliograph.base.file.FileLinks;
+import io.heliograph.base.file.StorageException;
 import io.heliograph.storage.partition.PartitionReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;

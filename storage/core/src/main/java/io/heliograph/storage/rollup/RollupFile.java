@@ -2,14 +2,14 @@ package io.heliograph.storage.rollup;
 
 import static java.util.Objects.requireNonNull;
 
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
-import io.heliograph.storage.encoding.CheckedFile;
-import io.heliograph.storage.encoding.Checksum;
-import io.heliograph.storage.encoding.CorruptBytesException;
-import io.heliograph.storage.file.CorruptFileException;
-import io.heliograph.storage.file.DurableFiles;
-import io.heliograph.storage.file.ReadableFile;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.encoding.CheckedFile;
+import io.heliograph.base.encoding.Checksum;
+import io.heliograph.base.encoding.CorruptBytesException;
+import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.file.DurableFiles;
+import io.heliograph.base.file.ReadableFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -81,8 +81,8 @@ final class RollupFile<H> {
    * Opens a file and passes its rollup to a function, during which its tables can be read.
    *
    * @throws java.nio.file.NoSuchFileException if there is no such file
-   * @throws io.heliograph.storage.file.StorageException if the file is corrupt, has another version
-   *     or cannot be read
+   * @throws io.heliograph.base.file.StorageException if the file is corrupt, has another version or
+   *     cannot be read
    */
   static <H, T> T read(Path path, RollupFormat<H> format, Function<Rollup<H>, T> reader)
       throws IOException {

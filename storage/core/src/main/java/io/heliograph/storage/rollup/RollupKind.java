@@ -1,7 +1,7 @@
 package io.heliograph.storage.rollup;
 
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.storage.index.Candidates;
 import java.time.Duration;
 

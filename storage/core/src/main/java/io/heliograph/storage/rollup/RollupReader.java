@@ -1,8 +1,8 @@
 package io.heliograph.storage.rollup;
 
+import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
-import io.heliograph.storage.encoding.ByteInput;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.page.PageReader;

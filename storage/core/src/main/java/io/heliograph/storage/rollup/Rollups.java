@@ -1,10 +1,10 @@
 package io.heliograph.storage.rollup;
 
-import io.heliograph.storage.TenantScope;
+import io.heliograph.base.file.FileLinks;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.PageStore;
 import io.heliograph.storage.engine.stripe.NewPage;
-import io.heliograph.storage.file.FileLinks;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.index.PageAddress;
 import io.heliograph.storage.page.LongColumn;

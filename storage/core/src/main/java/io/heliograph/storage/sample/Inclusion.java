@@ -1,6 +1,6 @@
 package io.heliograph.storage.sample;
 
-import io.heliograph.storage.encoding.ByteHash;
+import io.heliograph.base.encoding.ByteHash;
 
 /**
  * Decides which rows a sample has, and what they count for.

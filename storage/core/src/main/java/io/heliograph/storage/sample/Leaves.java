@@ -1,6 +1,6 @@
 package io.heliograph.storage.sample;
 
-import io.heliograph.storage.budget.ProcessBudget;
+import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.storage.engine.stripe.NewPage;
 import io.heliograph.storage.index.PageAddress;
 import io.heliograph.storage.page.DecodeMeter;
@@ -56,7 +56,7 @@ record Leaves(Sampler sampler, long rows, PendingSummaries<Selection> pending) {
    *
    * @param previous the partition's leaves
    * @param pages all of its pages, in the order of the file
-   * @throws io.heliograph.storage.file.CorruptFileException if a page is corrupt or unavailable
+   * @throws io.heliograph.base.file.CorruptFileException if a page is corrupt or unavailable
    */
   Optional<Run> writeNext(
       RunDirectory files, PartitionReader partition, List<Run> previous, List<PageAddress> pages)

@@ -2,10 +2,10 @@ package io.heliograph.storage.sample;
 
 import com.google.common.collect.MapMaker;
 import com.google.common.math.LongMath;
+import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.file.StorageException;
+import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.storage.budget.SearchBudget;
-import io.heliograph.storage.file.CorruptFileException;
-import io.heliograph.storage.file.StorageException;
-import io.heliograph.storage.file.StorageUnavailableException;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.index.PageSummary;
 import io.heliograph.storage.page.PageReader;

@@ -1,11 +1,11 @@
 package io.heliograph.storage.sample;
 
-import io.heliograph.storage.encoding.ByteHash;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
-import io.heliograph.storage.file.DurableFiles;
-import io.heliograph.storage.file.FileLinks;
-import io.heliograph.storage.file.StorageException;
+import io.heliograph.base.encoding.ByteHash;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.file.DurableFiles;
+import io.heliograph.base.file.FileLinks;
+import io.heliograph.base.file.StorageException;
 import io.heliograph.storage.rollup.Coverage;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,10 +1,10 @@
 package io.heliograph.storage.sample;
 
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
-import io.heliograph.storage.encoding.CheckedFile;
-import io.heliograph.storage.file.CorruptFileException;
-import io.heliograph.storage.file.ReadableFile;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.encoding.CheckedFile;
+import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.file.ReadableFile;
 import io.heliograph.storage.index.PageSummary;
 import io.heliograph.storage.page.DecodeMeter;
 import io.heliograph.storage.page.EncodedPage;
@@ -22,7 +22,7 @@ import java.util.function.Function;
 
 /**
  * The file of a run: a header, a list of pages, the omitted units, and the pages. Reads throw
- * {@link io.heliograph.storage.file.StorageException}. Thread-safe.
+ * {@link io.heliograph.base.file.StorageException}. Thread-safe.
  */
 final class RunFile implements AutoCloseable {
 

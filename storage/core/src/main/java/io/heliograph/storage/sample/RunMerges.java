@@ -1,6 +1,6 @@
 package io.heliograph.storage.sample;
 
-import io.heliograph.storage.file.StorageException;
+import io.heliograph.base.file.StorageException;
 import io.heliograph.storage.page.DecodeMeter;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;

@@ -1,10 +1,10 @@
 package io.heliograph.storage.sample;
 
+import io.heliograph.base.file.FileLinks;
+import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.storage.TenantDirectory;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.stripe.NewPage;
-import io.heliograph.storage.file.FileLinks;
-import io.heliograph.storage.file.StorageUnavailableException;
 import io.heliograph.storage.rollup.PartitionPages;
 import io.heliograph.storage.rollup.PartitionUpdater;
 import io.heliograph.storage.rollup.PendingSummaries;

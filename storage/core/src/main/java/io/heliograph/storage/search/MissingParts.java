@@ -1,6 +1,6 @@
 package io.heliograph.storage.search;
 
-import io.heliograph.storage.file.CorruptFileException;
+import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.storage.remote.RemoteReadException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.heliograph.storage.search;
 
-import io.heliograph.storage.file.ReadableFile;
+import io.heliograph.base.file.ReadableFile;
 import io.heliograph.storage.view.LiveSource;
 
 /**

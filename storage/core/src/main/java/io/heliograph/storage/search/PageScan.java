@@ -1,9 +1,9 @@
 package io.heliograph.storage.search;
 
 import com.google.common.primitives.Longs;
+import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.Truncation;
-import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.storage.index.PageAddress;
 import io.heliograph.storage.index.PageSummary;
 import io.heliograph.storage.index.RowCounts;

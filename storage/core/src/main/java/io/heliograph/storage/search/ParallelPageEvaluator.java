@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.common.base.Throwables;
 import com.google.common.util.concurrent.Uninterruptibles;
-import io.heliograph.storage.file.CorruptFileException;
+import io.heliograph.base.file.CorruptFileException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

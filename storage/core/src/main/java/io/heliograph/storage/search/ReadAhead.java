@@ -1,6 +1,6 @@
 package io.heliograph.storage.search;
 
-import io.heliograph.storage.file.StorageException;
+import io.heliograph.base.file.StorageException;
 import io.heliograph.storage.index.PageAddress;
 import io.heliograph.storage.index.PageSummary;
 import io.heliograph.storage.partition.PartitionReader;

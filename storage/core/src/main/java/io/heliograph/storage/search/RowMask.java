@@ -1,8 +1,8 @@
 package io.heliograph.storage.search;
 
 import com.google.common.collect.Maps;
-import io.heliograph.storage.ServiceId;
-import io.heliograph.storage.ServiceScope;
+import io.heliograph.base.tenant.ServiceId;
+import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.storage.attribute.AttributeColumns;
 import io.heliograph.storage.attribute.AttributeTerms;
 import io.heliograph.storage.attribute.Level;

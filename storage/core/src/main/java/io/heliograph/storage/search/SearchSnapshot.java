@@ -2,11 +2,11 @@ package io.heliograph.storage.search;
 
 import static com.google.common.base.Preconditions.checkState;
 
-import io.heliograph.storage.LogEnds;
-import io.heliograph.storage.ServiceScope;
+import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.log.LogEnds;
+import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.storage.UnitSize;
 import io.heliograph.storage.budget.SearchBudget;
-import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.index.RowCounts;
 import io.heliograph.storage.page.Bytes;

@@ -1,6 +1,6 @@
 package io.heliograph.storage.search;
 
-import io.heliograph.storage.LogEnds;
+import io.heliograph.base.log.LogEnds;
 import io.heliograph.storage.index.PageAddress;
 import io.heliograph.storage.index.PageSummary;
 import io.heliograph.storage.index.RowCounts;

@@ -1,12 +1,12 @@
 package io.heliograph.storage.summary;
 
-import io.heliograph.storage.encoding.BitPacking;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
-import io.heliograph.storage.encoding.Checksum;
-import io.heliograph.storage.encoding.CorruptBytesException;
-import io.heliograph.storage.file.CorruptFileException;
-import io.heliograph.storage.file.ReadableFile;
+import io.heliograph.base.encoding.BitPacking;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.encoding.Checksum;
+import io.heliograph.base.encoding.CorruptBytesException;
+import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.file.ReadableFile;
 
 /**
  * A set of 32-bit hashes in a file. A lookup reads and verifies one bucket. Thread-safe.

@@ -2,9 +2,9 @@ package io.heliograph.storage.summary;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import io.heliograph.storage.encoding.BitPacking;
-import io.heliograph.storage.encoding.ByteOutput;
-import io.heliograph.storage.encoding.Checksum;
+import io.heliograph.base.encoding.BitPacking;
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.encoding.Checksum;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;

@@ -1,8 +1,8 @@
 package io.heliograph.storage.summary;
 
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
-import io.heliograph.storage.encoding.CorruptBytesException;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.encoding.CorruptBytesException;
 import io.heliograph.storage.index.PageAddress;
 import io.heliograph.storage.index.PageRange;
 import io.heliograph.storage.index.PageSummary;

@@ -1,10 +1,10 @@
 package io.heliograph.storage.summary;
 
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.Decoding;
-import io.heliograph.storage.file.FileChunks;
-import io.heliograph.storage.file.FilePart;
-import io.heliograph.storage.file.ReadableFile;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.Decoding;
+import io.heliograph.base.file.FileChunks;
+import io.heliograph.base.file.FilePart;
+import io.heliograph.base.file.ReadableFile;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.index.PageAddress;
 import io.heliograph.storage.index.PageSummary;

@@ -1,6 +1,6 @@
 package io.heliograph.storage.summary;
 
-import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.index.TermHash;
 import java.util.IdentityHashMap;

@@ -2,10 +2,10 @@ package io.heliograph.storage.thinning;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
-import io.heliograph.storage.encoding.Checksum;
-import io.heliograph.storage.encoding.CorruptBytesException;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.encoding.Checksum;
+import io.heliograph.base.encoding.CorruptBytesException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

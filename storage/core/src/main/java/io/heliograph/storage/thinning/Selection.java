@@ -2,8 +2,8 @@ package io.heliograph.storage.thinning;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.FilterCodec;
 import java.util.ArrayList;

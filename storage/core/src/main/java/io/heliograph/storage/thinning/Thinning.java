@@ -2,9 +2,9 @@ package io.heliograph.storage.thinning;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
-import io.heliograph.storage.encoding.CorruptBytesException;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.encoding.CorruptBytesException;
 import io.heliograph.storage.search.TimeRange;
 import java.time.Duration;
 

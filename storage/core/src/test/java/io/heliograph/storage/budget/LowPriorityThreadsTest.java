@@ -2,6 +2,8 @@ package io.heliograph.storage.budget;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.process.CpuPriority;
+import io.heliograph.base.process.LowPriorityThreads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.heliograph.storage.budget;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.heliograph.storage.file.CapacityExceededException;
+import io.heliograph.base.file.CapacityExceededException;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,10 +2,10 @@ package io.heliograph.storage.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.heliograph.storage.LogPosition;
-import io.heliograph.storage.UnixNanos;
+import io.heliograph.base.file.StorageUnavailableException;
+import io.heliograph.base.log.LogPosition;
+import io.heliograph.base.time.UnixNanos;
 import io.heliograph.storage.engine.deletion.DeletedRows;
-import io.heliograph.storage.file.StorageUnavailableException;
 import io.heliograph.storage.partition.PartitionDirectories;
 import io.heliograph.storage.partition.format.PartitionId;
 import io.heliograph.testkit.Rounds;

@@ -6,8 +6,8 @@ import static io.heliograph.storage.engine.EvictedStore.sent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.heliograph.base.file.FileLinks;
 import io.heliograph.storage.engine.deletion.DeletedRows;
-import io.heliograph.storage.file.FileLinks;
 import io.heliograph.storage.remote.MemoryObjects;
 import io.heliograph.storage.remote.RemoteObject;
 import io.heliograph.testkit.fs.FaultFileSystem;

@@ -1,6 +1,6 @@
 package io.heliograph.storage.engine;
 
-import io.heliograph.storage.TenantScope;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.stripe.PageStoreConfig;
 import io.heliograph.storage.index.Candidates;

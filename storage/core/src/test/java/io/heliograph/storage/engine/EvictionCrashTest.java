@@ -6,9 +6,9 @@ import static io.heliograph.storage.engine.EvictedStore.sent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.math.LongMath;
-import io.heliograph.storage.LogPosition;
-import io.heliograph.storage.file.FileLinks;
-import io.heliograph.storage.file.StorageUnavailableException;
+import io.heliograph.base.file.FileLinks;
+import io.heliograph.base.file.StorageUnavailableException;
+import io.heliograph.base.log.LogPosition;
 import io.heliograph.storage.remote.MemoryObjects;
 import io.heliograph.testkit.Seeds;
 import io.heliograph.testkit.fs.DiskFault;

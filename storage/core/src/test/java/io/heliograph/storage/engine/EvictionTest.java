@@ -7,14 +7,14 @@ import static io.heliograph.storage.engine.EvictedStore.sent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.file.FileLinks;
+import io.heliograph.base.file.StoreSnapshot;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.storage.Retention;
-import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.directory.PartitionFormat;
 import io.heliograph.storage.engine.directory.StoreVerifier;
-import io.heliograph.storage.file.CorruptFileException;
-import io.heliograph.storage.file.FileLinks;
-import io.heliograph.storage.file.StoreSnapshot;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.partition.format.PartitionId;
 import io.heliograph.storage.remote.MemoryObjects;

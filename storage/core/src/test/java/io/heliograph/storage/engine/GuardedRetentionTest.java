@@ -2,12 +2,12 @@ package io.heliograph.storage.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.heliograph.storage.DiskSpace;
-import io.heliograph.storage.GuardedClock;
+import io.heliograph.base.file.DiskSpace;
+import io.heliograph.base.file.StorageUnavailableException;
+import io.heliograph.base.time.GuardedClock;
 import io.heliograph.storage.Retention;
 import io.heliograph.storage.RetentionGuard;
 import io.heliograph.storage.budget.SearchBudget;
-import io.heliograph.storage.file.StorageUnavailableException;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.page.RowSet;

@@ -2,9 +2,9 @@ package io.heliograph.storage.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.heliograph.storage.LogPosition;
-import io.heliograph.storage.UnixNanos;
-import io.heliograph.storage.file.StorageUnavailableException;
+import io.heliograph.base.file.StorageUnavailableException;
+import io.heliograph.base.log.LogPosition;
+import io.heliograph.base.time.UnixNanos;
 import io.heliograph.testkit.Rounds;
 import io.heliograph.testkit.Seeds;
 import io.heliograph.testkit.VirtualClock;

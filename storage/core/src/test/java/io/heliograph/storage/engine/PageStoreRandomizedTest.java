@@ -2,9 +2,9 @@ package io.heliograph.storage.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.heliograph.storage.LogPosition;
-import io.heliograph.storage.TenantScope;
-import io.heliograph.storage.UnixNanos;
+import io.heliograph.base.log.LogPosition;
+import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.base.time.UnixNanos;
 import io.heliograph.storage.engine.deletion.DeletedRows;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.page.Bytes;

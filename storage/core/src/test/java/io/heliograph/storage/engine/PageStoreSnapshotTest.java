@@ -3,8 +3,8 @@ package io.heliograph.storage.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.heliograph.storage.TenantScope;
-import io.heliograph.storage.UnixNanos;
+import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.base.time.UnixNanos;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.search.SearchSnapshot;
 import io.heliograph.storage.search.TimeRange;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.util.concurrent.Uninterruptibles;
-import io.heliograph.storage.LogPosition;
+import io.heliograph.base.log.LogPosition;
+import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.base.time.UnixNanos;
 import io.heliograph.storage.Retention;
-import io.heliograph.storage.TenantScope;
-import io.heliograph.storage.UnixNanos;
 import io.heliograph.storage.engine.lane.LaneFailedException;
 import io.heliograph.storage.engine.lane.LaneThreads;
 import io.heliograph.storage.engine.stripe.PageStoreConfig;

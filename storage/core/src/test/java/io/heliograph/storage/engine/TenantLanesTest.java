@@ -2,8 +2,8 @@ package io.heliograph.storage.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.heliograph.storage.UnixNanos;
-import io.heliograph.storage.engine.lane.LaneRule;
+import io.heliograph.base.log.LaneRule;
+import io.heliograph.base.time.UnixNanos;
 import io.heliograph.storage.engine.lane.LaneThreads;
 import io.heliograph.storage.engine.stripe.Stripe;
 import io.heliograph.testkit.Seeds;

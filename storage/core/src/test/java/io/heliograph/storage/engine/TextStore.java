@@ -1,14 +1,14 @@
 package io.heliograph.storage.engine;
 
-import io.heliograph.storage.LogPosition;
+import io.heliograph.base.log.LaneRule;
+import io.heliograph.base.log.LogPosition;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.storage.Retention;
 import io.heliograph.storage.RetentionGuard;
-import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.deletion.DeletedRows;
 import io.heliograph.storage.engine.lane.Lane;
-import io.heliograph.storage.engine.lane.LaneRule;
 import io.heliograph.storage.engine.lane.LaneThreads;
 import io.heliograph.storage.engine.stripe.PageStoreConfig;
 import io.heliograph.storage.engine.stripe.PageStoreEnvironment;

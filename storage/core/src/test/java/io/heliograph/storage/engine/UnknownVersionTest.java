@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.heliograph.storage.UnixNanos;
+import io.heliograph.base.file.UnknownVersionException;
+import io.heliograph.base.time.UnixNanos;
 import io.heliograph.storage.engine.stripe.StripeFloor;
-import io.heliograph.storage.file.UnknownVersionException;
 import io.heliograph.storage.index.PageIndexWriter;
 import io.heliograph.testkit.VirtualClock;
 import io.heliograph.testkit.fs.FaultFileSystem;

@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableTable;
 import com.google.common.collect.Lists;
-import io.heliograph.storage.DiskSpace;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.file.DiskSpace;
 import io.heliograph.storage.Retention;
 import io.heliograph.storage.RetentionGuard;
 import io.heliograph.storage.RulePeriods;
 import io.heliograph.storage.SizePressure.EarlyThinning;
 import io.heliograph.storage.SizePressure.Risk;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

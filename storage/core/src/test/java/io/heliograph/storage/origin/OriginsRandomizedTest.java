@@ -2,10 +2,10 @@ package io.heliograph.storage.origin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.file.ReadableFile;
 import io.heliograph.storage.attribute.AttributeColumns;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.attribute.RandomAttributes;
-import io.heliograph.storage.file.ReadableFile;
 import io.heliograph.storage.page.DecodeMeter;
 import io.heliograph.storage.page.EncodedPage;
 import io.heliograph.storage.page.MemoryFile;

@@ -3,8 +3,8 @@ package io.heliograph.storage.page;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.heliograph.storage.file.CorruptFileException;
-import io.heliograph.storage.file.ReadableFile;
+import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.file.ReadableFile;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,6 +1,6 @@
 package io.heliograph.storage.page;
 
-import io.heliograph.storage.file.ReadableFile;
+import io.heliograph.base.file.ReadableFile;
 import io.heliograph.testkit.fs.FaultFileSystem;
 import java.io.IOException;
 import java.io.UncheckedIOException;

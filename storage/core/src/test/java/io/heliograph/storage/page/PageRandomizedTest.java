@@ -2,7 +2,7 @@ package io.heliograph.storage.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.heliograph.storage.file.ReadableFile;
+import io.heliograph.base.file.ReadableFile;
 import io.heliograph.testkit.Seeds;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -3,8 +3,8 @@ package io.heliograph.storage.paging;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.heliograph.storage.LogEnds;
-import io.heliograph.storage.LogPosition;
+import io.heliograph.base.log.LogEnds;
+import io.heliograph.base.log.LogPosition;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.testkit.Seeds;
 import java.util.List;

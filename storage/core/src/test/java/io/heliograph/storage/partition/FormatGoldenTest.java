@@ -2,7 +2,7 @@ package io.heliograph.storage.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.heliograph.storage.file.ReadableFile;
+import io.heliograph.base.file.ReadableFile;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.index.PageAddress;
 import io.heliograph.storage.page.Bytes;

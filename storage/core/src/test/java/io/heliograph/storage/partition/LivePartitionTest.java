@@ -3,7 +3,7 @@ package io.heliograph.storage.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.heliograph.storage.file.StorageUnavailableException;
+import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.index.PageAddress;
 import io.heliograph.storage.index.PageIndexWriter;

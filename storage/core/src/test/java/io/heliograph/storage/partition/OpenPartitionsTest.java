@@ -3,8 +3,8 @@ package io.heliograph.storage.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.heliograph.storage.file.CorruptFileException;
-import io.heliograph.storage.file.StorageUnavailableException;
+import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.storage.index.PageAddress;
 import io.heliograph.storage.page.DecodeMeter;
 import java.io.IOException;

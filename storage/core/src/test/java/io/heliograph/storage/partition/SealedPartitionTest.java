@@ -3,7 +3,7 @@ package io.heliograph.storage.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.heliograph.storage.file.CorruptFileException;
+import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.page.DecodeMeter;

@@ -3,9 +3,9 @@ package io.heliograph.storage.search;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
-import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.storage.index.Candidates;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.heliograph.storage.search;
 
-import io.heliograph.storage.LogEnds;
-import io.heliograph.storage.ServiceScope;
+import io.heliograph.base.log.LogEnds;
+import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.storage.index.PageSummary;
 import io.heliograph.storage.page.ColumnCache;
 import io.heliograph.storage.page.PageReader;

@@ -4,9 +4,9 @@ import static io.heliograph.objectstore.cache.Range.BLOCK_BYTES;
 import static io.heliograph.objectstore.cache.Range.REQUEST_BYTES_MAX;
 
 import com.google.common.base.Ticker;
+import io.heliograph.base.file.ReadableFile;
 import io.heliograph.objectstore.Keys;
 import io.heliograph.objectstore.ObjectStore;
-import io.heliograph.storage.file.ReadableFile;
 import io.heliograph.storage.remote.RemoteObject;
 import io.heliograph.storage.remote.RemoteObjects;
 import java.io.IOException;

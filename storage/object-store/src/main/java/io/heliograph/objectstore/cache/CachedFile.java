@@ -1,7 +1,7 @@
 package io.heliograph.objectstore.cache;
 
-import io.heliograph.storage.file.CorruptFileException;
-import io.heliograph.storage.file.ReadableFile;
+import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.file.ReadableFile;
 import io.heliograph.storage.remote.RemoteObject;
 import io.heliograph.storage.remote.RemoteReadException;
 import java.io.IOException;

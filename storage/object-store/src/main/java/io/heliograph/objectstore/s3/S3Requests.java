@@ -4,10 +4,10 @@ import static java.util.Objects.requireNonNullElse;
 
 import com.google.common.base.Throwables;
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.heliograph.base.file.HumanUnits;
 import io.heliograph.objectstore.NotImplementedException;
 import io.heliograph.objectstore.ObjectStoreConfig.Credentials;
 import io.heliograph.objectstore.TransientStoreException;
-import io.heliograph.storage.file.HumanUnits;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;

@@ -3,7 +3,7 @@ package io.heliograph.objectstore.cache;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.heliograph.storage.file.ReadableFile;
+import io.heliograph.base.file.ReadableFile;
 import io.heliograph.storage.remote.RemoteObject;
 import io.heliograph.storage.remote.RemoteReadException;
 import io.heliograph.testkit.Seeds;

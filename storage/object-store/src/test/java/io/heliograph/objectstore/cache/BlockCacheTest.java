@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.objectstore.FaultyObjectStore;
 import io.heliograph.objectstore.FaultyObjectStore.Fate;
 import io.heliograph.objectstore.FaultyObjectStore.Plan;
-import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.storage.remote.RemoteObject;
 import io.heliograph.storage.remote.RemoteReadException;
 import io.heliograph.testkit.VirtualClock;

@@ -1,7 +1,7 @@
 package io.heliograph.objectstore.cache;
 
+import io.heliograph.base.file.ReadableFile;
 import io.heliograph.objectstore.ThrottledObjectStore;
-import io.heliograph.storage.file.ReadableFile;
 import io.heliograph.storage.remote.RemoteObject;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,12 +1,12 @@
 package io.heliograph.server.differential;
 
 import com.google.protobuf.Message;
+import io.heliograph.base.shard.ShardMap;
 import io.heliograph.ingestlog.AppendResult;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.query.QueryFixture;
 import io.heliograph.receiver.routing.ShardRouter;
 import io.heliograph.server.differential.SimulatedLogs.Export;
-import io.heliograph.storage.shard.ShardMap;
 import io.heliograph.testkit.VirtualClock;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.heliograph.server.simulation;
 
+import io.heliograph.base.time.UnixNanos;
 import io.heliograph.ingestlog.Signal;
-import io.heliograph.storage.UnixNanos;
 
 /** The operations that copy the text of telemetry into documents. */
 final class AlertOperations {

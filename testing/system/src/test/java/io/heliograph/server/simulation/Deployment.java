@@ -2,6 +2,7 @@ package io.heliograph.server.simulation;
 
 import static java.util.Objects.requireNonNull;
 
+import io.heliograph.base.file.FileLinks;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.server.ClusterFixture;
 import io.heliograph.server.HeliographServer;
@@ -9,7 +10,6 @@ import io.heliograph.server.LaggingStores;
 import io.heliograph.server.RunningServer;
 import io.heliograph.server.archive.Restoration;
 import io.heliograph.server.config.Settings;
-import io.heliograph.storage.file.FileLinks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.heliograph.server.simulation;
 
 import io.heliograph.archive.DirectoryIdentity;
-import io.heliograph.storage.file.FileLinks;
+import io.heliograph.base.file.FileLinks;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -2,9 +2,9 @@ package io.heliograph.server.simulation;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.CheckedFile;
-import io.heliograph.storage.file.ReadableFile;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.CheckedFile;
+import io.heliograph.base.file.ReadableFile;
 import io.heliograph.storage.page.ColumnEntry;
 import io.heliograph.storage.page.ColumnKind;
 import io.heliograph.storage.page.DecodeMeter;

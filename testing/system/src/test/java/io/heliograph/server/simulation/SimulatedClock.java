@@ -3,8 +3,8 @@ package io.heliograph.server.simulation;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.Sets;
+import io.heliograph.base.time.ServerClock;
 import io.heliograph.promql.syntax.Durations;
-import io.heliograph.storage.ServerClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
+import io.heliograph.base.file.StorageException;
 import io.heliograph.ingestlog.Lanes;
 import io.heliograph.server.NumberedRequests;
-import io.heliograph.storage.file.StorageException;
 import io.heliograph.testkit.Seeds;
 import io.heliograph.testkit.VirtualClock;
 import io.heliograph.testkit.fs.FaultFileSystem;

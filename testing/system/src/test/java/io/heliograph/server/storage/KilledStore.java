@@ -1,8 +1,8 @@
 package io.heliograph.server.storage;
 
+import io.heliograph.base.log.LogPosition;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
-import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.engine.deletion.DeletedRows;
 import io.heliograph.storage.engine.stripe.PageStoreEnvironment;

@@ -2,13 +2,13 @@ package io.heliograph.server.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.file.StorageException;
 import io.heliograph.documentstore.Document;
 import io.heliograph.documentstore.DocumentChange;
 import io.heliograph.documentstore.DocumentKey;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.documentstore.DocumentVersion;
 import io.heliograph.ingestlog.IngestFrame;
-import io.heliograph.storage.file.StorageException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.heliograph.base.file.FileLinks;
+import io.heliograph.base.log.LogPosition;
 import io.heliograph.cluster.snapshot.PeerCredentials;
 import io.heliograph.cluster.snapshot.SnapshotList;
 import io.heliograph.cluster.snapshot.Snapshots;
@@ -18,9 +20,7 @@ import io.heliograph.ingestlog.Signal;
 import io.heliograph.ingestlog.TimeFrames;
 import io.heliograph.ingestlog.aside.DeadLetterDirectory;
 import io.heliograph.server.NumberedRequests;
-import io.heliograph.storage.LogPosition;
 import io.heliograph.storage.engine.lane.LaneThreads;
-import io.heliograph.storage.file.FileLinks;
 import io.heliograph.storage.remote.RemoteObjects;
 import io.heliograph.testkit.Seeds;
 import io.heliograph.testkit.VirtualClock;

@@ -1,12 +1,12 @@
 package io.heliograph.server.storage;
 
+import io.heliograph.base.time.UnixNanos;
 import io.heliograph.ingestlog.AppendResult;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.Lanes;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.ingestlog.TimeFrames;
 import io.heliograph.server.NumberedRequests;
-import io.heliograph.storage.UnixNanos;
 import io.heliograph.storage.engine.deletion.DeletedRows;
 import java.util.List;
 import java.util.SplittableRandom;

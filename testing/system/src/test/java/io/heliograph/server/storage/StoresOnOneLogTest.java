@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
+import io.heliograph.consumer.RowDeletion;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
-import io.heliograph.ingestlog.RowDeletion;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.server.NumberedRequests;
 import io.heliograph.storage.filter.Filter;

@@ -3,7 +3,7 @@ package io.heliograph.alertingruntime.detection.incident;
 import io.heliograph.alerting.notification.IncidentNotice;
 import io.heliograph.alertingruntime.rules.ServerRules;
 import io.heliograph.api.v1.Incident;
-import io.heliograph.storage.TenantScope;
+import io.heliograph.base.tenant.TenantScope;
 import java.time.InstantSource;
 import java.util.Map;
 

@@ -1,7 +1,7 @@
 package io.heliograph.alertingruntime.detection.incident;
 
 import io.heliograph.api.v1.Incident;
-import io.heliograph.storage.TenantScope;
+import io.heliograph.base.tenant.TenantScope;
 import java.util.Map;
 
 /** Sends notifications for incidents. Thread-safe. */

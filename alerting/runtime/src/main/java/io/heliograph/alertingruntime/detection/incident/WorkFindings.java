@@ -1,13 +1,13 @@
 package io.heliograph.alertingruntime.detection.incident;
 
 import io.heliograph.api.v1.StateCorrection;
+import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.detection.DetectionSignal;
 import io.heliograph.detection.Finding;
 import io.heliograph.detection.Incident;
 import io.heliograph.detection.Operation;
 import io.heliograph.detection.ServiceAlert;
 import io.heliograph.detection.detector.Detector;
-import io.heliograph.storage.ServiceNames;
 import io.heliograph.wire.trace.SpanWork;
 import java.util.List;
 import java.util.Optional;

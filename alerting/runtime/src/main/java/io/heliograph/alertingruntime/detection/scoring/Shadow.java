@@ -1,5 +1,7 @@
 package io.heliograph.alertingruntime.detection.scoring;
 
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.detection.Decision;
 import io.heliograph.detection.DetectorSettings;
 import io.heliograph.detection.Incident;
@@ -7,8 +9,6 @@ import io.heliograph.detection.ServiceAlert;
 import io.heliograph.detection.Step;
 import io.heliograph.detection.calendar.CalendarHistory;
 import io.heliograph.detection.detector.Detector;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.heliograph.alertingruntime.detection.step;
 
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.detection.Operation;
 import io.heliograph.detection.Step;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.wire.trace.SpanWork;
 import java.util.List;
 import java.util.SortedSet;

@@ -1,10 +1,10 @@
 package io.heliograph.alertingruntime.detection.step;
 
+import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.detection.Operation;
 import io.heliograph.detection.Operation.Role;
 import io.heliograph.metricstore.read.SelectedSeries;
 import io.heliograph.metricstore.series.Metric;
-import io.heliograph.storage.ServiceId;
 import io.heliograph.wire.metric.SpanMetricsScope;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.heliograph.alertingruntime.detection.step;
 
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.detection.Step;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

@@ -1,5 +1,8 @@
 package io.heliograph.alertingruntime.detection.step;
 
+import io.heliograph.base.tenant.ServiceId;
+import io.heliograph.base.tenant.ServiceNames;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.detection.Step;
 import io.heliograph.metricstore.read.SelectedSeries;
 import io.heliograph.metricstore.read.SeriesScan;
@@ -8,9 +11,6 @@ import io.heliograph.metricstore.series.SeriesPoints;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.series.Metrics;
 import io.heliograph.query.spans.Traces;
-import io.heliograph.storage.ServiceId;
-import io.heliograph.storage.ServiceNames;
-import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
@@ -97,8 +97,7 @@ public final class StoredSteps {
    * @param seriesFilter filters the span metrics
    * @param resources filters the metrics of limited resources
    * @param budget the search budget; not closed by this method
-   * @throws io.heliograph.storage.file.CapacityExceededException if the steps exceed the memory
-   *     budget
+   * @throws io.heliograph.base.file.CapacityExceededException if the steps exceed the memory budget
    * @throws io.grpc.StatusRuntimeException UNAVAILABLE if a shard is missing or has not closed all
    *     these steps: partial counts would look like lost traffic
    */

@@ -1,5 +1,7 @@
 package io.heliograph.alertingruntime.detection.step;
 
+import io.heliograph.base.tenant.ServiceId;
+import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.detection.Operation;
 import io.heliograph.detection.ResourceLimit;
 import io.heliograph.detection.Step;
@@ -10,8 +12,6 @@ import io.heliograph.metricstore.series.SeriesParts;
 import io.heliograph.metricstore.series.SeriesPoints;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.series.Metrics;
-import io.heliograph.storage.ServiceId;
-import io.heliograph.storage.ServiceScope;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Value;

@@ -11,7 +11,7 @@ import io.heliograph.api.v1.GraphNode;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.RootCause;
 import io.heliograph.api.v1.Suspect;
-import io.heliograph.storage.ServiceScope;
+import io.heliograph.base.tenant.ServiceScope;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

@@ -1,8 +1,8 @@
 package io.heliograph.ingestlog.file.chain;
 
+import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.ingestlog.file.segment.SegmentCursor;
 import io.heliograph.ingestlog.file.segment.SegmentCursor.Step;
-import io.heliograph.storage.file.StorageUnavailableException;
 
 /** Reads ahead of a reader to find the receive times of frames. Confined to one thread. */
 public final class ReceivedTimes {

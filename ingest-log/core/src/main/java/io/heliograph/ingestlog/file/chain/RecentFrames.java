@@ -1,9 +1,9 @@
 package io.heliograph.ingestlog.file.chain;
 
+import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.file.segment.FrameHeader;
-import io.heliograph.storage.budget.ProcessBudget;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.heliograph.ingestlog.file.chain;
 
+import io.heliograph.base.file.DurableFiles;
 import io.heliograph.ingestlog.FrameKind;
-import io.heliograph.storage.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package io.heliograph.ingestlog.file.excerpt;
 
+import io.heliograph.base.log.LogPosition;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.LogEntry;
 import io.heliograph.ingestlog.LogReader;
-import io.heliograph.storage.LogPosition;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
@@ -42,7 +42,7 @@ public final class CopiedExcerpts implements AutoCloseable {
    * Returns the next excerpt, or reports that frames are lost or that none is available.
    *
    * @param bytesMax maximum size of an excerpt, unless its only frame is larger
-   * @throws io.heliograph.storage.file.StorageUnavailableException if the log cannot be read
+   * @throws io.heliograph.base.file.StorageUnavailableException if the log cannot be read
    */
   public Cut cut(Bookmark from, long bytesMax) {
     if (reader == null || cutOffset != from.offset()) {

@@ -1,6 +1,6 @@
 package io.heliograph.ingestlog.file.excerpt;
 
-import io.heliograph.storage.file.UnknownVersionException;
+import io.heliograph.base.file.UnknownVersionException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Path;

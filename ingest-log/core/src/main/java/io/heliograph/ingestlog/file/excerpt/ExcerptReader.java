@@ -3,13 +3,13 @@ package io.heliograph.ingestlog.file.excerpt;
 import static java.util.Objects.requireNonNull;
 
 import com.github.luben.zstd.ZstdDecompressCtx;
+import io.heliograph.base.tenant.TenantName;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.file.segment.FrameHeader;
 import io.heliograph.ingestlog.file.segment.SegmentBytes;
 import io.heliograph.ingestlog.file.segment.SegmentCursor;
 import io.heliograph.ingestlog.file.segment.SegmentCursor.Step;
-import io.heliograph.storage.TenantName;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -50,7 +50,7 @@ public final class ExcerptReader implements AutoCloseable {
    * Opens a file that should contain the given log's excerpt between two offsets. If the header
    * does not match, the reader returns no frames.
    *
-   * @throws io.heliograph.storage.file.UnknownVersionException if a newer version wrote the file
+   * @throws io.heliograph.base.file.UnknownVersionException if a newer version wrote the file
    */
   public static ExcerptReader open(Path file, UUID incarnation, long fromOffset, long toOffset)
       throws IOException {
@@ -80,7 +80,7 @@ public final class ExcerptReader implements AutoCloseable {
    * @param kinds the kinds whose payloads are verified and returned; other frames provide only
    *     their header
    * @return false at the end
-   * @throws io.heliograph.storage.file.StorageUnavailableException if the file can't be read
+   * @throws io.heliograph.base.file.StorageUnavailableException if the file can't be read
    */
   public boolean next(long fromOffset, Set<FrameKind> kinds) {
     frame = null;

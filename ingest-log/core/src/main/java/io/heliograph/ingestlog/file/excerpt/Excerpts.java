@@ -1,5 +1,6 @@
 package io.heliograph.ingestlog.file.excerpt;
 
+import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.file.chain.ReceivedTimes;
 import io.heliograph.ingestlog.file.chain.Segment;
@@ -7,7 +8,6 @@ import io.heliograph.ingestlog.file.chain.SegmentChain;
 import io.heliograph.ingestlog.file.segment.FrameHeader;
 import io.heliograph.ingestlog.file.segment.SegmentCursor;
 import io.heliograph.ingestlog.file.segment.SegmentCursor.Step;
-import io.heliograph.storage.file.StorageUnavailableException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

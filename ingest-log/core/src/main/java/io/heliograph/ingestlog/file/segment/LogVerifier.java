@@ -1,8 +1,8 @@
 package io.heliograph.ingestlog.file.segment;
 
+import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.file.StorageException;
 import io.heliograph.ingestlog.file.segment.SegmentHeader.Predecessor;
-import io.heliograph.storage.file.CorruptFileException;
-import io.heliograph.storage.file.StorageException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.DirectoryStream;

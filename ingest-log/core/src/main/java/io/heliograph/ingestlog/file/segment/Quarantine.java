@@ -1,6 +1,6 @@
 package io.heliograph.ingestlog.file.segment;
 
-import io.heliograph.storage.file.DurableFiles;
+import io.heliograph.base.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import com.github.luben.zstd.ZstdDecompressCtx;
 import com.github.luben.zstd.ZstdException;
+import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.ingestlog.IngestFrame;
-import io.heliograph.storage.file.StorageUnavailableException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

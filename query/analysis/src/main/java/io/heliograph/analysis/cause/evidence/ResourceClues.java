@@ -3,7 +3,7 @@ package io.heliograph.analysis.cause.evidence;
 import io.heliograph.analysis.cause.sample.Instance;
 import io.heliograph.api.v1.Evidence;
 import io.heliograph.api.v1.SeriesChange;
-import io.heliograph.storage.ServiceId;
+import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;

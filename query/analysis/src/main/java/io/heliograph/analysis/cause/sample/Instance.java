@@ -1,7 +1,7 @@
 package io.heliograph.analysis.cause.sample;
 
-import io.heliograph.storage.ServiceId;
-import io.heliograph.storage.ServiceNames;
+import io.heliograph.base.tenant.ServiceId;
+import io.heliograph.base.tenant.ServiceNames;
 import java.util.Collection;
 
 /**

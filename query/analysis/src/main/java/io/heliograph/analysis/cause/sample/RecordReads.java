@@ -2,6 +2,7 @@ package io.heliograph.analysis.cause.sample;
 
 import io.heliograph.analysis.cause.sample.FirstTimes.Times;
 import io.heliograph.analysis.cause.sample.FirstTimes.TimesRequest;
+import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.logindex.LogSamples;
 import io.heliograph.logindex.pattern.MessageTemplates;
 import io.heliograph.logindex.record.BodiesOfType;
@@ -10,7 +11,6 @@ import io.heliograph.logindex.search.MatchedPage;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.LocalShard;
 import io.heliograph.query.shard.ShardCall;
-import io.heliograph.storage.ServiceId;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.page.Bytes;

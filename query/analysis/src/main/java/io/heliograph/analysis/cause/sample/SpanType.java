@@ -1,6 +1,6 @@
 package io.heliograph.analysis.cause.sample;
 
-import io.heliograph.storage.ServiceNames;
+import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.tracestore.red.GraphNode;
 
 /**

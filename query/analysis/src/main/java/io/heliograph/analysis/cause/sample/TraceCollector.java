@@ -1,6 +1,6 @@
 package io.heliograph.analysis.cause.sample;
 
-import io.heliograph.storage.encoding.ByteHash;
+import io.heliograph.base.encoding.ByteHash;
 import io.heliograph.tracestore.span.TraceId;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -2,9 +2,9 @@ package io.heliograph.analysis.errors.fingerprint;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
+import io.heliograph.base.encoding.ByteHash;
 import io.heliograph.exceptions.StackTrace;
 import io.heliograph.exceptions.StackTrace.Syntax;
-import io.heliograph.storage.encoding.ByteHash;
 import io.heliograph.storage.page.Bytes;
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package io.heliograph.analysis.errors.fingerprint;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.heliograph.storage.encoding.ByteHash;
+import io.heliograph.base.encoding.ByteHash;
 import io.heliograph.storage.page.Bytes;
 
 /** The lines of a stack trace, read without decoding all of it. Immutable. */

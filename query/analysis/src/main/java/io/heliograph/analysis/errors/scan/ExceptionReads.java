@@ -6,6 +6,7 @@ import static io.heliograph.analysis.errors.fingerprint.GroupingRules.PREVIOUS_V
 import com.google.common.collect.Iterables;
 import com.google.common.math.LongMath;
 import io.heliograph.analysis.errors.fingerprint.GroupingRules;
+import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.ParallelParts;
 import io.heliograph.query.shard.LocalShard;
@@ -13,7 +14,6 @@ import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.query.spans.Traces;
-import io.heliograph.storage.ServiceNames;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
 import io.heliograph.storage.page.Bytes;

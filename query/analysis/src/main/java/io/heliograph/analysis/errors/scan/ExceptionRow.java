@@ -3,7 +3,7 @@ package io.heliograph.analysis.errors.scan;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.heliograph.analysis.errors.fingerprint.ParsedException;
-import io.heliograph.storage.encoding.ByteHash;
+import io.heliograph.base.encoding.ByteHash;
 import io.heliograph.storage.page.Bytes;
 import java.util.function.Supplier;
 

@@ -1,7 +1,7 @@
 package io.heliograph.analysis.errors.scan;
 
 import com.google.common.collect.Maps;
-import io.heliograph.storage.ServiceNames;
+import io.heliograph.base.tenant.ServiceNames;
 import java.util.List;
 import java.util.Map;
 

@@ -1,6 +1,6 @@
 package io.heliograph.analysis.errors.scan;
 
-import io.heliograph.storage.ServiceNames;
+import io.heliograph.base.tenant.ServiceNames;
 import java.util.List;
 
 /**

@@ -1,8 +1,8 @@
 package io.heliograph.analysis.errors.scan;
 
 import io.heliograph.analysis.errors.fingerprint.Fingerprint;
-import io.heliograph.storage.ServiceId;
-import io.heliograph.storage.ServiceNames;
+import io.heliograph.base.tenant.ServiceId;
+import io.heliograph.base.tenant.ServiceNames;
 
 /**
  * An error group in one version and environment of a service. An absent version or environment is

@@ -2,8 +2,8 @@ package io.heliograph.analysis.errors.scan;
 
 import com.google.common.collect.Interner;
 import com.google.common.collect.Interners;
-import io.heliograph.storage.ServiceId;
-import io.heliograph.storage.ServiceScope;
+import io.heliograph.base.tenant.ServiceId;
+import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.rollup.RestOfPages;

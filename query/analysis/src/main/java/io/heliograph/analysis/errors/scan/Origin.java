@@ -3,9 +3,9 @@ package io.heliograph.analysis.errors.scan;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.heliograph.analysis.errors.fingerprint.Fingerprint;
-import io.heliograph.storage.encoding.ByteHash;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.base.encoding.ByteHash;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import java.util.List;
 import java.util.function.Function;
 

@@ -1,9 +1,9 @@
 package io.heliograph.analysis.errors.scan;
 
-import io.heliograph.storage.ServiceId;
+import io.heliograph.base.encoding.ByteHash;
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.storage.attribute.AttributeColumns;
-import io.heliograph.storage.encoding.ByteHash;
-import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.storage.origin.OriginColumns;
 import io.heliograph.storage.page.BytesColumn;
 import io.heliograph.storage.page.PageReader;

@@ -1,6 +1,6 @@
 package io.heliograph.analysis.errors.scan;
 
-import io.heliograph.storage.encoding.ByteHash;
+import io.heliograph.base.encoding.ByteHash;
 
 /**
  * One or more recordings of an exception. Immutable.

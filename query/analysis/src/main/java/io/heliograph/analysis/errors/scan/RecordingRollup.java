@@ -1,7 +1,7 @@
 package io.heliograph.analysis.errors.scan;
 
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.rollup.PageSlices;

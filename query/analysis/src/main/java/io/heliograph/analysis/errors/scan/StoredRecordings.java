@@ -1,7 +1,7 @@
 package io.heliograph.analysis.errors.scan;
 
 import com.google.common.collect.Maps;
-import io.heliograph.storage.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.storage.estimate.SampledSum;
 import io.heliograph.storage.rollup.RestOfPages;
 import io.heliograph.storage.rollup.RollupReader;

@@ -2,8 +2,8 @@ package io.heliograph.analysis.errors.scan;
 
 import io.heliograph.analysis.errors.fingerprint.Fingerprint;
 import io.heliograph.analysis.errors.fingerprint.ParsedException;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import java.util.Comparator;
 import java.util.function.Function;
 import java.util.stream.Stream;

@@ -1,8 +1,8 @@
 package io.heliograph.analysis.errors.scan;
 
 import io.heliograph.analysis.errors.fingerprint.ParsedException;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.page.PageReader;

@@ -2,8 +2,8 @@ package io.heliograph.analysis.explain.compare;
 
 import static java.util.Objects.requireNonNull;
 
+import io.heliograph.base.encoding.ByteHash;
 import io.heliograph.storage.count.ValueCodes;
-import io.heliograph.storage.encoding.ByteHash;
 import io.heliograph.storage.page.BytesColumn;
 import java.util.Arrays;
 

@@ -5,8 +5,8 @@ import static java.util.stream.Collectors.joining;
 
 import io.heliograph.api.v1.Slo;
 import io.heliograph.api.v1.SloRequests;
+import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.promql.syntax.LabelMatcher;
-import io.heliograph.storage.ServiceId;
 import io.heliograph.wire.trace.EnvironmentKeys;
 import java.time.Duration;
 import java.util.ArrayList;

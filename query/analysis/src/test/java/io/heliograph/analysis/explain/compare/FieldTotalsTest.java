@@ -4,10 +4,10 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.analysis.explain.compare.ColumnCounts.ValueCount;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.storage.attribute.ValueType;
 import io.heliograph.storage.count.TypedValue;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.testkit.Seeds;

@@ -2,9 +2,9 @@ package io.heliograph.analysis.explain.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.storage.attribute.ValueType;
 import io.heliograph.storage.count.TypedValue;
-import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.testkit.release.ReleasedBytes;

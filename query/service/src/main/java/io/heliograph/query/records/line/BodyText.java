@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import com.google.protobuf.ByteString;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.logindex.record.RecordPage;
 import io.heliograph.query.call.StoredOtlp;
 import io.heliograph.query.promql.AttributeNaming;
-import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.syntax.GoNumbers;
 import io.heliograph.wire.OtlpTag;
 import io.heliograph.wire.WireCursor;

@@ -1,9 +1,9 @@
 package io.heliograph.query.records.line;
 
+import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.logindex.search.MatchedPage;
 import io.heliograph.logindex.search.PageMatcher;
 import io.heliograph.logql.page.LineAccumulator;
-import io.heliograph.storage.ServiceId;
 import io.heliograph.storage.aggregate.Accumulator;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.index.RowCounts;

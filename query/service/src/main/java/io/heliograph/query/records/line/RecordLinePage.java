@@ -1,5 +1,6 @@
 package io.heliograph.query.records.line;
 
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.logindex.record.BodiesOfType;
 import io.heliograph.logindex.record.RecordPage;
 import io.heliograph.logql.page.LabelColumn;
@@ -9,7 +10,6 @@ import io.heliograph.logql.page.LineTest;
 import io.heliograph.logql.page.StoredLabels;
 import io.heliograph.regex.Requirement;
 import io.heliograph.storage.aggregate.GroupNumbers;
-import io.heliograph.storage.encoding.ByteOutput;
 import io.heliograph.storage.page.BytesColumn;
 import io.heliograph.storage.page.RowRanks;
 import io.heliograph.storage.page.RowSet;

@@ -1,7 +1,7 @@
 package io.heliograph.query.shard.codec;
 
 import com.google.common.collect.ImmutableList;
-import io.heliograph.storage.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteInput;
 import java.lang.reflect.Array;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,7 +1,7 @@
 package io.heliograph.query.shard.codec;
 
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
@@ -28,7 +28,7 @@ public final class ShardCodec<T> {
   /**
    * Reads one value.
    *
-   * @throws io.heliograph.storage.encoding.CorruptBytesException if the bytes are invalid
+   * @throws io.heliograph.base.encoding.CorruptBytesException if the bytes are invalid
    */
   public T read(ByteInput in) {
     return reader.apply(in);

@@ -2,8 +2,8 @@ package io.heliograph.query.shard.transport;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.grpc.ManagedChannel;
-import io.heliograph.storage.shard.Shard;
-import io.heliograph.storage.shard.ShardMap;
+import io.heliograph.base.shard.Shard;
+import io.heliograph.base.shard.ShardMap;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package io.heliograph.query.shard.transport;
 
 import io.grpc.Status;
-import io.heliograph.storage.shard.ShardMap;
+import io.heliograph.base.shard.ShardMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

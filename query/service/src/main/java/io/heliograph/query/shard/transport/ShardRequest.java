@@ -1,9 +1,9 @@
 package io.heliograph.query.shard.transport;
 
+import io.heliograph.base.log.LogEnds;
+import io.heliograph.base.tenant.ServiceScope;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.query.call.CallShards;
-import io.heliograph.storage.LogEnds;
-import io.heliograph.storage.ServiceScope;
-import io.heliograph.storage.TenantScope;
 import io.heliograph.storage.budget.Attempt;
 import io.heliograph.storage.budget.SearchBudget;
 import java.util.Optional;

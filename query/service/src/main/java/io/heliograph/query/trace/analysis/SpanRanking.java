@@ -1,8 +1,8 @@
 package io.heliograph.query.trace.analysis;
 
+import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.spans.Traces;
-import io.heliograph.storage.ServiceNames;
 import io.heliograph.storage.paging.TopRows;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.catalogue.Listing;

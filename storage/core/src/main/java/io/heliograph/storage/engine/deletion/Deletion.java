@@ -1,8 +1,8 @@
 package io.heliograph.storage.engine.deletion;
 
-import io.heliograph.storage.LogPosition;
+import io.heliograph.base.file.StorageUnavailableException;
+import io.heliograph.base.log.LogPosition;
 import io.heliograph.storage.engine.stripe.Stripe;
-import io.heliograph.storage.file.StorageUnavailableException;
 import io.heliograph.storage.partition.LivePartition;
 import io.heliograph.storage.partition.SealedPartition;
 import io.heliograph.storage.partition.format.PartitionManifest;

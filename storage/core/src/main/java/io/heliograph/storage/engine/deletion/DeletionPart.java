@@ -1,7 +1,7 @@
 package io.heliograph.storage.engine.deletion;
 
+import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.storage.engine.stripe.Stripe;
-import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.storage.index.PageAddress;
 import io.heliograph.storage.partition.PartitionReader;
 import io.heliograph.storage.partition.SealedPartition;

@@ -1,7 +1,7 @@
 package io.heliograph.storage.engine.directory;
 
+import io.heliograph.base.file.FileLinks;
 import io.heliograph.storage.engine.lane.Lane;
-import io.heliograph.storage.file.FileLinks;
 import io.heliograph.storage.partition.Stubs;
 import io.heliograph.storage.remote.RemoteObject;
 import io.heliograph.storage.remote.UnitFormat;

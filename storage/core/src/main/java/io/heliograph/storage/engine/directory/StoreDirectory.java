@@ -1,15 +1,15 @@
 package io.heliograph.storage.engine.directory;
 
-import io.heliograph.storage.LogEnds;
+import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.file.DurableFiles;
+import io.heliograph.base.file.StorageUnavailableException;
+import io.heliograph.base.log.LaneRule;
+import io.heliograph.base.log.LogEnds;
 import io.heliograph.storage.TenantDirectory;
 import io.heliograph.storage.engine.lane.Lane;
 import io.heliograph.storage.engine.lane.LaneRouting;
-import io.heliograph.storage.engine.lane.LaneRule;
 import io.heliograph.storage.engine.stripe.StripeFloor;
 import io.heliograph.storage.engine.stripe.StripeKey;
-import io.heliograph.storage.file.CorruptFileException;
-import io.heliograph.storage.file.DurableFiles;
-import io.heliograph.storage.file.StorageUnavailableException;
 import io.heliograph.storage.partition.LivePartition;
 import io.heliograph.storage.partition.OpenedPartition;
 import io.heliograph.storage.partition.PartitionDirectories;
@@ -99,8 +99,8 @@ public final class StoreDirectory {
   /**
    * Opens everything in {@code directory}, creating it if necessary.
    *
-   * @throws io.heliograph.storage.file.UnknownVersionException if another version of the program
-   *     wrote a file; nothing is changed in that case
+   * @throws io.heliograph.base.file.UnknownVersionException if another version of the program wrote
+   *     a file; nothing is changed in that case
    */
   public static StoreDirectory open(Path directory, RemotePartitions remote) {
     StoreDirectory found = new StoreDirectory(remote);

@@ -2,17 +2,17 @@ package io.heliograph.storage.engine.directory;
 
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 
-import io.heliograph.storage.LogEnds;
-import io.heliograph.storage.LogPosition;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
-import io.heliograph.storage.encoding.CorruptBytesException;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.encoding.CorruptBytesException;
+import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.file.DurableFiles;
+import io.heliograph.base.file.StorageUnavailableException;
+import io.heliograph.base.file.UnknownVersionException;
+import io.heliograph.base.log.LaneRule;
+import io.heliograph.base.log.LogEnds;
+import io.heliograph.base.log.LogPosition;
 import io.heliograph.storage.engine.lane.LaneRouting;
-import io.heliograph.storage.engine.lane.LaneRule;
-import io.heliograph.storage.file.CorruptFileException;
-import io.heliograph.storage.file.DurableFiles;
-import io.heliograph.storage.file.StorageUnavailableException;
-import io.heliograph.storage.file.UnknownVersionException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

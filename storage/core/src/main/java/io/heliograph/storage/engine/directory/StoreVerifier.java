@@ -1,9 +1,9 @@
 package io.heliograph.storage.engine.directory;
 
+import io.heliograph.base.file.StorageException;
 import io.heliograph.storage.engine.lane.Lane;
 import io.heliograph.storage.engine.stripe.StripeFloor;
 import io.heliograph.storage.engine.thinning.ThinningLedger;
-import io.heliograph.storage.file.StorageException;
 import io.heliograph.storage.partition.PartitionDirectories;
 import io.heliograph.storage.partition.PartitionVerifier;
 import io.heliograph.storage.partition.format.PartitionId;

@@ -2,6 +2,7 @@ package io.heliograph.storage.engine.lane;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import io.heliograph.base.log.LaneRule;
 import io.heliograph.storage.partition.PartitionDirectories;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,9 +19,6 @@ import java.util.regex.Pattern;
  */
 public record Lane(int index, int count) implements Comparable<Lane> {
 
-  /** The maximum number of lanes. */
-  public static final int COUNT_MAX = 64;
-
   /** The lane of a log that has only one. */
   public static final Lane ONLY = new Lane(0, 1);
 
@@ -28,10 +26,10 @@ public record Lane(int index, int count) implements Comparable<Lane> {
 
   public Lane {
     checkArgument(
-        count >= 1 && count <= COUNT_MAX,
+        count >= 1 && count <= LaneRule.COUNT_MAX,
         "invalid number of lanes: %s (expected: 1 to %s)",
         count,
-        COUNT_MAX);
+        LaneRule.COUNT_MAX);
     checkArgument(
         index >= 0 && index < count, "invalid lane: %s (expected: 0 to %s)", index, count - 1);
   }
@@ -72,7 +70,7 @@ public record Lane(int index, int count) implements Comparable<Lane> {
       if (name.matches()) {
         int index = Integer.parseInt(name.group(1));
         int count = Integer.parseInt(name.group(2));
-        if (count > 1 && count <= COUNT_MAX && index < count) {
+        if (count > 1 && count <= LaneRule.COUNT_MAX && index < count) {
           lanes.add(new Lane(index, count));
         }
       }

@@ -1,7 +1,8 @@
 package io.heliograph.storage.engine.lane;
 
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.log.LaneRule;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;

@@ -1,8 +1,8 @@
 package io.heliograph.storage.engine.lane;
 
 import com.google.common.util.concurrent.Uninterruptibles;
-import io.heliograph.storage.budget.ProcessBudget;
-import io.heliograph.storage.file.StorageException;
+import io.heliograph.base.file.StorageException;
+import io.heliograph.base.process.ProcessBudget;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

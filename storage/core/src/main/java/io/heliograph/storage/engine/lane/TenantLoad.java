@@ -1,8 +1,9 @@
 package io.heliograph.storage.engine.lane;
 
 import com.google.common.math.LongMath;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.log.LaneRule;
 import java.time.Duration;
 
 /**

@@ -1,6 +1,6 @@
 package io.heliograph.storage.engine.stripe;
 
-import io.heliograph.storage.UnixNanos;
+import io.heliograph.base.time.UnixNanos;
 import io.heliograph.storage.partition.LivePartition;
 import io.heliograph.storage.partition.PartitionReader;
 import io.heliograph.storage.partition.SealedPartition;

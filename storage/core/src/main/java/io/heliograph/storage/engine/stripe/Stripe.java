@@ -1,10 +1,10 @@
 package io.heliograph.storage.engine.stripe;
 
+import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.storage.Intervals;
 import io.heliograph.storage.TenantDirectory;
 import io.heliograph.storage.change.WrittenTimes;
 import io.heliograph.storage.engine.lane.Lane;
-import io.heliograph.storage.file.StorageUnavailableException;
 import io.heliograph.storage.index.PageAddress;
 import io.heliograph.storage.index.PageSummary;
 import io.heliograph.storage.index.PageTerms;

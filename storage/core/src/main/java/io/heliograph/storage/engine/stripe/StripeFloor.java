@@ -1,9 +1,9 @@
 package io.heliograph.storage.engine.stripe;
 
-import io.heliograph.storage.file.CorruptFileException;
-import io.heliograph.storage.file.DurableFiles;
-import io.heliograph.storage.file.StorageUnavailableException;
-import io.heliograph.storage.file.UnknownVersionException;
+import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.file.DurableFiles;
+import io.heliograph.base.file.StorageUnavailableException;
+import io.heliograph.base.file.UnknownVersionException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

@@ -4,7 +4,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
 
-import io.heliograph.storage.DiskSpace;
+import io.heliograph.base.file.DiskSpace;
 import io.heliograph.storage.Retention;
 import io.heliograph.storage.index.PageAddress;
 import io.heliograph.storage.lifetime.DropReason;

@@ -1,14 +1,14 @@
 package io.heliograph.storage.engine.thinning;
 
 import com.google.common.collect.Sets;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.encoding.CheckedFile;
+import io.heliograph.base.encoding.CorruptBytesException;
+import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.file.FileLinks;
+import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.storage.Retention;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
-import io.heliograph.storage.encoding.CheckedFile;
-import io.heliograph.storage.encoding.CorruptBytesException;
-import io.heliograph.storage.file.CorruptFileException;
-import io.heliograph.storage.file.FileLinks;
-import io.heliograph.storage.file.StorageUnavailableException;
 import io.heliograph.storage.thinning.DecisionPart;
 import io.heliograph.storage.thinning.Thinning;
 import java.io.IOException;
@@ -62,7 +62,7 @@ public final class ThinningLedger {
   /**
    * Reads the ledger. If it is corrupt, nothing expires until a tenant's extension arrives again.
    *
-   * @throws io.heliograph.storage.file.UnknownVersionException if a newer version wrote it
+   * @throws io.heliograph.base.file.UnknownVersionException if a newer version wrote it
    */
   public void load() {
     try {

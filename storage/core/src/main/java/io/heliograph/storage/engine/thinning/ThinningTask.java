@@ -1,8 +1,8 @@
 package io.heliograph.storage.engine.thinning;
 
-import io.heliograph.storage.encoding.CorruptBytesException;
+import io.heliograph.base.encoding.CorruptBytesException;
+import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.storage.engine.stripe.Stripe;
-import io.heliograph.storage.file.CorruptFileException;
 import io.heliograph.storage.partition.SealedPartition;
 import io.heliograph.storage.partition.maintenance.PartitionThinner;
 import io.heliograph.storage.partition.maintenance.ThinningEdit;

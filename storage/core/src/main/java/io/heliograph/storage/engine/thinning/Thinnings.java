@@ -3,12 +3,12 @@ package io.heliograph.storage.engine.thinning;
 import static com.google.common.base.Preconditions.checkState;
 
 import com.google.common.collect.Range;
-import io.heliograph.storage.UnixNanos;
+import io.heliograph.base.file.FileLinks;
+import io.heliograph.base.file.StorageUnavailableException;
+import io.heliograph.base.time.UnixNanos;
 import io.heliograph.storage.engine.deletion.Deletions;
 import io.heliograph.storage.engine.stripe.PageStoreEnvironment;
 import io.heliograph.storage.engine.stripe.Stripe;
-import io.heliograph.storage.file.FileLinks;
-import io.heliograph.storage.file.StorageUnavailableException;
 import io.heliograph.storage.partition.PartitionFiles;
 import io.heliograph.storage.partition.SealedPartition;
 import io.heliograph.storage.partition.format.PartitionManifest;

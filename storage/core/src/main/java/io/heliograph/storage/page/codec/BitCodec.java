@@ -1,8 +1,8 @@
 package io.heliograph.storage.page.codec;
 
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
-import io.heliograph.storage.encoding.CorruptBytesException;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.encoding.CorruptBytesException;
 import java.util.Arrays;
 
 /** Encodes a column of booleans: one section holding a code and, if the values differ, the bits. */

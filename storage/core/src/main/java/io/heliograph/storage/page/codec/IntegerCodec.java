@@ -1,11 +1,11 @@
 package io.heliograph.storage.page.codec;
 
-import io.heliograph.storage.encoding.BitPacking;
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.ByteOutput;
-import io.heliograph.storage.encoding.CorruptBytesException;
-import io.heliograph.storage.encoding.Growth;
-import io.heliograph.storage.encoding.ZigZag;
+import io.heliograph.base.encoding.BitPacking;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.encoding.CorruptBytesException;
+import io.heliograph.base.encoding.Growth;
+import io.heliograph.base.encoding.ZigZag;
 import java.util.Arrays;
 
 /**

@@ -1,6 +1,6 @@
 package io.heliograph.storage.page.codec;
 
-import io.heliograph.storage.encoding.CorruptBytesException;
+import io.heliograph.base.encoding.CorruptBytesException;
 import java.util.Arrays;
 
 /** Run-length encoded integers. Immutable. */

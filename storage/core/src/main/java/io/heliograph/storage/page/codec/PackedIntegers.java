@@ -1,7 +1,7 @@
 package io.heliograph.storage.page.codec;
 
-import io.heliograph.storage.encoding.BitPacking;
-import io.heliograph.storage.encoding.ByteInput;
+import io.heliograph.base.encoding.BitPacking;
+import io.heliograph.base.encoding.ByteInput;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.heliograph.storage.page.codec;
 
-import io.heliograph.storage.encoding.ByteInput;
-import io.heliograph.storage.encoding.CorruptBytesException;
-import io.heliograph.storage.encoding.Decompression;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.CorruptBytesException;
+import io.heliograph.base.encoding.Decompression;
 import java.util.Arrays;
 
 /**

@@ -2,8 +2,8 @@ package io.heliograph.storage.page.codec;
 
 import com.github.luben.zstd.Zstd;
 import com.github.luben.zstd.ZstdCompressCtx;
-import io.heliograph.storage.encoding.ByteOutput;
-import io.heliograph.storage.encoding.Growth;
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.encoding.Growth;
 import java.util.Arrays;
 
 /**

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadFeature;
-import io.heliograph.storage.file.UnknownVersionException;
+import io.heliograph.base.file.UnknownVersionException;
 import io.heliograph.storage.remote.RemoteObject;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

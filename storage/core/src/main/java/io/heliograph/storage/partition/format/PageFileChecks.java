@@ -1,7 +1,7 @@
 package io.heliograph.storage.partition.format;
 
-import io.heliograph.storage.file.CorruptFileException;
-import io.heliograph.storage.file.ReadableFile;
+import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.file.ReadableFile;
 import io.heliograph.storage.index.PageAddress;
 import io.heliograph.storage.page.DecodeMeter;
 import io.heliograph.storage.page.EncodedPage;

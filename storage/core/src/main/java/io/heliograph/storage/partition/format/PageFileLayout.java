@@ -2,7 +2,7 @@ package io.heliograph.storage.partition.format;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import io.heliograph.storage.file.UnknownVersionException;
+import io.heliograph.base.file.UnknownVersionException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Path;

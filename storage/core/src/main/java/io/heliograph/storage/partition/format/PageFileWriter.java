@@ -1,6 +1,6 @@
 package io.heliograph.storage.partition.format;
 
-import io.heliograph.storage.file.DurableFiles;
+import io.heliograph.base.file.DurableFiles;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,6 +1,6 @@
 package io.heliograph.storage.partition.format;
 
-import io.heliograph.storage.file.UnknownVersionException;
+import io.heliograph.base.file.UnknownVersionException;
 import io.heliograph.storage.index.PageSummary;
 import java.nio.file.Path;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package io.heliograph.storage.partition.maintenance;
 
-import io.heliograph.storage.file.FileLinks;
-import io.heliograph.storage.file.StorageUnavailableException;
+import io.heliograph.base.file.FileLinks;
+import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.storage.index.PageAddress;
 import io.heliograph.storage.partition.LivePartition;
 import io.heliograph.storage.partition.PartitionFiles;

@@ -1,11 +1,11 @@
 package io.heliograph.storage.partition.maintenance;
 
-import io.heliograph.storage.file.CorruptFileException;
-import io.heliograph.storage.file.FileChunks;
-import io.heliograph.storage.file.FileLinks;
-import io.heliograph.storage.file.FilePart;
-import io.heliograph.storage.file.ReadableFile;
-import io.heliograph.storage.file.StorageUnavailableException;
+import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.file.FileChunks;
+import io.heliograph.base.file.FileLinks;
+import io.heliograph.base.file.FilePart;
+import io.heliograph.base.file.ReadableFile;
+import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.storage.partition.EvictedIndex;
 import io.heliograph.storage.partition.LivePartition;
 import io.heliograph.storage.partition.PartitionFiles;

@@ -1,7 +1,7 @@
 package io.heliograph.storage.partition.maintenance;
 
-import io.heliograph.storage.UnixNanos;
-import io.heliograph.storage.file.StorageUnavailableException;
+import io.heliograph.base.file.StorageUnavailableException;
+import io.heliograph.base.time.UnixNanos;
 import io.heliograph.storage.partition.PartitionFiles;
 import io.heliograph.storage.partition.PartitionReader;
 import io.heliograph.storage.partition.SealedPartition;
@@ -50,7 +50,7 @@ public record PartitionDeleter(
    *
    * @param old a local partition, which must stay open during the call
    * @param target the directory of the partition or stub to replace
-   * @throws io.heliograph.storage.file.CorruptFileException if the old partition is corrupt
+   * @throws io.heliograph.base.file.CorruptFileException if the old partition is corrupt
    */
   public OptionalLong rewrite(SealedPartition old, Path target) {
     PageEdits edits = PageEdits.of(old.reader(), edit, belowOffset, () -> {});

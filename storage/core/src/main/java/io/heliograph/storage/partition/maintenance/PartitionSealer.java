@@ -1,8 +1,8 @@
 package io.heliograph.storage.partition.maintenance;
 
-import io.heliograph.storage.file.DurableFiles;
-import io.heliograph.storage.file.FileLinks;
-import io.heliograph.storage.file.StorageUnavailableException;
+import io.heliograph.base.file.DurableFiles;
+import io.heliograph.base.file.FileLinks;
+import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.storage.partition.LivePartition;
 import io.heliograph.storage.partition.PartitionFiles;
 import io.heliograph.storage.partition.SealedPartition;

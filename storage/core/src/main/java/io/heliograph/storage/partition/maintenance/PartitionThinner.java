@@ -1,9 +1,9 @@
 package io.heliograph.storage.partition.maintenance;
 
-import io.heliograph.storage.UnixNanos;
-import io.heliograph.storage.file.DurableFiles;
-import io.heliograph.storage.file.ReadableFile;
-import io.heliograph.storage.file.StorageUnavailableException;
+import io.heliograph.base.file.DurableFiles;
+import io.heliograph.base.file.ReadableFile;
+import io.heliograph.base.file.StorageUnavailableException;
+import io.heliograph.base.time.UnixNanos;
 import io.heliograph.storage.partition.LivePartition;
 import io.heliograph.storage.partition.PartitionFiles;
 import io.heliograph.storage.partition.PartitionReader;
@@ -35,7 +35,7 @@ public record PartitionThinner(
    * PartitionFiles#offer offered}; empty if the partition stays as it is.
    *
    * @param partition local or evicted; the caller has retained its reader
-   * @throws io.heliograph.storage.file.CorruptFileException if it is corrupt or unreadable
+   * @throws io.heliograph.base.file.CorruptFileException if it is corrupt or unreadable
    */
   public Optional<Path> thin(SealedPartition partition) throws IOException {
     if (!partition.reader().isEvicted()) {

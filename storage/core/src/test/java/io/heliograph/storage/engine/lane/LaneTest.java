@@ -1,18 +1,35 @@
 package io.heliograph.storage.engine.lane;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
+import io.heliograph.base.shard.Period;
+import io.heliograph.base.shard.ShardKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class LaneTest {
 
   /** The example of docs/format/log-contract.md. Stored data depends on it. */
+  @Test
+  void traces_of_one_shard_use_all_lanes() {
+    Period period = new Period(0, List.of(0, 1, 2, 3));
+    int[] lanes = new int[4];
+    LongStream.range(0, 16_000)
+        .filter(id -> period.home(ShardKeys.ofTrace(1, id)) == 0)
+        .forEach(id -> lanes[Lane.indexOf(1, id, lanes.length)]++);
+
+    for (int traces : lanes) {
+      assertThat(traces).isCloseTo(1_000, within(120));
+    }
+  }
+
   @Test
   void indexOf_neverChanges() {
     assertThat(

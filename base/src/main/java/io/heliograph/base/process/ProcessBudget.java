@@ -1,0 +1,125 @@
+package io.heliograph.base.process;
+
+/**
+ * Divides a server's heap among everything that grows with its processors or tenants. Immutable.
+ *
+ * <p>A container without a CPU limit sees all processors of its node, but has only its own memory.
+ * Each working thread holds buffers, so the heap limits the {@linkplain #threads threads}, and all
+ * pools and query slots are sized from those. Tenants have no shares of their own: each pool below
+ * serves all tenants, and its user flushes, waits or omits when the pool is full.
+ *
+ * <p>For example, a container with 2 GiB has a heap of 990 MiB. On 64 processors it has 8 threads
+ * per pool, 4 lanes and 16 query slots, and accepts 617 tenants. On 2 processors it has 2 threads,
+ * 1 lane and 4 query slots.
+ */
+public record ProcessBudget(long heapBytes, int processors) {
+
+  public static final ProcessBudget OF_THIS_PROCESS =
+      new ProcessBudget(
+          Runtime.getRuntime().maxMemory(), Runtime.getRuntime().availableProcessors());
+
+  /** Covers one thread in each pool: a request, two queries, and half a lane's page builders. */
+  private static final long HEAP_BYTES_PER_THREAD = 120L << 20;
+
+  private static final int THREADS_MIN = 2;
+
+  /** With more lanes, routing spans takes longer than indexing them. */
+  private static final int LANES_MAX = 8;
+
+  /** Covers a small tenant's partition readers, rollups and open steps of span metrics. */
+  private static final long HEAP_BYTES_PER_TENANT = 3L << 19;
+
+  private static final long HEAP_BYTES_WITHOUT_TENANTS = 64L << 20;
+  private static final int TENANTS_MIN = 100;
+
+  private static final long HEAP_BYTES_PER_OPEN_PARTITION = 15 << 10;
+  private static final int MAPPINGS_PER_OPEN_PARTITION = 6;
+
+  /** The number of threads in each pool that does CPU work. */
+  public int threads() {
+    return (int) Math.min(processors, Math.max(THREADS_MIN, heapBytes / HEAP_BYTES_PER_THREAD));
+  }
+
+  /** The default number of lanes. The other half of the threads is for receiving and queries. */
+  public int lanes() {
+    return Math.clamp(threads() / 2, 1, LANES_MAX);
+  }
+
+  /** The number of tenants above which the server accepts no new ones. */
+  public int tenants() {
+    long fitting = (heapBytes - HEAP_BYTES_WITHOUT_TENANTS) / HEAP_BYTES_PER_TENANT;
+    return Math.clamp(fitting, TENANTS_MIN, Integer.MAX_VALUE);
+  }
+
+  /**
+   * The number of sealed partitions whose files may be open, in all stores.
+   *
+   * @param mappingsMax the memory mappings that the process may have, of which they get half
+   */
+  public int openPartitions(long mappingsMax) {
+    long fitting =
+        Math.min(
+            heapBytes / 32 / HEAP_BYTES_PER_OPEN_PARTITION,
+            mappingsMax / 2 / MAPPINGS_PER_OPEN_PARTITION);
+    return Math.clamp(fitting, 1, Integer.MAX_VALUE);
+  }
+
+  /** The memory for spans and log records not yet in a page. Stores flush before it runs out. */
+  public long liveRowsBytes() {
+    return Math.min(192L << 20, heapBytes / 5 * 2);
+  }
+
+  /** The payloads that wait for the lanes of one store. The consumer blocks when it is full. */
+  public long laneQueueBytes() {
+    return Math.min(48L << 20, heapBytes / 32);
+  }
+
+  /** The frames that the ingest log keeps in memory for its consumers. */
+  public long recentFramesBytes() {
+    return Math.min(48L << 20, heapBytes / 32);
+  }
+
+  /** The page summaries that wait for one kind of rollup. */
+  public long pendingSummariesBytes() {
+    return Math.min(64L << 20, heapBytes / 32);
+  }
+
+  /** The memory for data points not yet in a block. Usage doubles during a checkpoint. */
+  public long metricHeadBytes() {
+    return heapBytes / 24;
+  }
+
+  public long metricIndexCacheBytes() {
+    return heapBytes / 8;
+  }
+
+  /** The requests of standby Prometheus replicas that may be needed for a failover. */
+  public long heldRequestsBytes() {
+    return heapBytes / 16;
+  }
+
+  /** The table of the Prometheus replica that provides each series. */
+  public long seriesOwnersBytes() {
+    return heapBytes / 8;
+  }
+
+  /** The baselines of anomaly detection. */
+  public long baselineBytes() {
+    return heapBytes / 5;
+  }
+
+  /** The default memory of all running queries: a quarter of the heap, or more of a small one. */
+  public long queryBytes() {
+    return Math.max(heapBytes / 4, Math.min(128L << 20, heapBytes / 3));
+  }
+
+  /** The default size of the column cache, which the garbage collector may take back. */
+  public long columnCacheBytes() {
+    return heapBytes / 8;
+  }
+
+  /** The default size of the result cache. */
+  public long resultCacheBytes() {
+    return heapBytes / 16;
+  }
+}

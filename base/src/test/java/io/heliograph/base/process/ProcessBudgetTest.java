@@ -1,0 +1,34 @@
+package io.heliograph.base.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ProcessBudgetTest {
+
+  @ParameterizedTest
+  @CsvSource({
+    "990, 1, 1, 1, 617",
+    "990, 2, 2, 1, 617",
+    "990, 16, 8, 4, 617",
+    "990, 64, 8, 4, 617",
+    "128, 64, 2, 1, 100",
+    "8192, 64, 64, 8, 5418",
+  })
+  void threadsLanesAndTenants_followTheHeap(
+      long heapMib, int processors, int threads, int lanes, int tenants) {
+    ProcessBudget budget = new ProcessBudget(heapMib << 20, processors);
+
+    assertThat(budget.threads()).isEqualTo(threads);
+    assertThat(budget.lanes()).isEqualTo(lanes);
+    assertThat(budget.tenants()).isEqualTo(tenants);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"990, 65530, 2112", "8192, 65530, 5460", "8192, 1048576, 17476"})
+  void openPartitions_fitTheHeapAndTheMappings(long heapMib, long mappingsMax, int partitions) {
+    assertThat(new ProcessBudget(heapMib << 20, 2).openPartitions(mappingsMax))
+        .isEqualTo(partitions);
+  }
+}
