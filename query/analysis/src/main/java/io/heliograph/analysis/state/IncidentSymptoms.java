@@ -22,7 +22,21 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The symptoms that incidents and alerts report at one time. Confined to the call's thread. */
+/**
+ * The symptoms that incidents and alerts report at one time, by subject.
+ *
+ * <p>The rollups and anomaly detection judge the same traffic in different ways. A service must not
+ * look normal beside its open incident, so each finding becomes a symptom of its service, its
+ * operation and the dependency that it names. Each alert becomes one of its services. A symptom
+ * that ended within the last 15 min is kept, because it shows a recovery.
+ *
+ * <p>Example: an incident starts at 12:00:20 with a finding that checkout's {@code POST /pay} fails
+ * in its calls to a database. The service, the operation and the database are all failing. If the
+ * rollups date the errors of another operation to 12:00:45, its state also starts at 12:00:20, so
+ * that one event does not appear with two times.
+ *
+ * <p>Confined to the call's thread.
+ */
 final class IncidentSymptoms {
 
   /** Anomaly detection reports the silence of all senders for a service without a name. */

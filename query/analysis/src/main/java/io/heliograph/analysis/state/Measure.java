@@ -2,7 +2,18 @@ package io.heliograph.analysis.state;
 
 import io.heliograph.api.v1.SubjectState.State;
 
-/** The ways in which work can be worse than its baseline. Each makes some spans <i>bad</i>. */
+/**
+ * The ways in which work can be worse than its baseline.
+ *
+ * <p>Each measure classifies some spans as <i>bad</i>, so that one test of {@link Share shares}
+ * serves errors and latency alike. "The median has doubled" becomes "over half of the spans take
+ * more than twice the usual median". With a median of 20 ms and a 90th percentile of 30 ms, spans
+ * over 40 ms are bad. If 55 % of the requests take 1 ms from a cache and the others 50 ms, a few
+ * more cache misses would multiply the median by 50. There, only spans over 50 ms are bad.
+ *
+ * <p>An error ratio must double, and rise by 0.2 percentage points: from 2 % to 4 %, or from 0 to
+ * 0.2 %.
+ */
 enum Measure {
   ERRORS(State.STATE_FAILING, "errors", 0, 0),
   MEDIAN(State.STATE_SLOW, "median", 0.5, 0.9),

@@ -11,7 +11,30 @@ import java.util.Optional;
 import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 
-/** Judges the time since the last completed work. Times are Unix nanoseconds. Immutable. */
+/**
+ * Decides whether the time since the last completed work is a silence, which is a symptom, or only
+ * makes the subject idle.
+ *
+ * <p>No fixed timeout can do that: two minutes without a request are an outage of a busy service,
+ * and mean nothing for an hourly job. So the pause is compared with the work before it. Work with a
+ * {@link Schedule} has stopped when a run is overdue. Other work has stopped when 20 requests are
+ * missing at the earlier rate, and the pause is over twice as long as both its usual pauses and its
+ * median duration. A stop is a silence once it has lasted 2 min, unless the calendar has a closure,
+ * or the same pause occurred a week ago or on two days since.
+ *
+ * <pre>
+ * Earlier work              Pause   Result
+ * 100 requests per minute   1 min   idle: a Collector may be holding the spans
+ *                           2 min   silent
+ *                           25 h    idle: the service counts as retired
+ * 1 request per minute      3 min   neither: only 3 requests are missing
+ * A job every hour          69 min  neither: a run may be 12 min late
+ *                           80 min  silent, since the run was due 20 min ago
+ * Requests from 9 to 10     10 min  idle, if it stops at 10 as on the days before
+ * </pre>
+ *
+ * <p>Times are Unix nanoseconds. Immutable.
+ */
 final class Pause {
 
   /**

@@ -8,7 +8,25 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds the symptoms in one kind of a subject's work. Times are Unix nanoseconds. Immutable. */
+/**
+ * Finds the symptoms in one kind of a subject's work, and chooses the figures that show them.
+ *
+ * <p>{@link Pause} looks for a silence, and {@link Faults} for a change of each {@link Measure}.
+ * The measures affect each other: requests that fail at once lower the median, and their recovery
+ * would then look like a slowdown. So errors are searched first, then the median, then the tail,
+ * and the faults of each are excluded from the baselines of the later ones. A silence takes
+ * precedence over an open fault, and an open fault over one that has ended.
+ *
+ * <p>The figures must be recent, and must also justify the state. They come from the latest steps
+ * that have 20 spans, or 3 runs, and reach further into an open fault until they prove it.
+ *
+ * <p>Example: a service has 50 requests per minute, of which one fails. For the last 5 min, five
+ * have failed in each minute. The last minute alone could be chance, but the last three could not.
+ * The service has been failing for 5 min, with the reason "10 % errors in the last 3 min, usually 2
+ * %".
+ *
+ * <p>Times are Unix nanoseconds. Immutable.
+ */
 final class RequestHistory {
 
   static final long MINUTE = Duration.ofMinutes(1).toNanos();

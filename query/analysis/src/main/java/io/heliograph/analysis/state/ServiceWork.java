@@ -24,7 +24,14 @@ import org.jspecify.annotations.Nullable;
  * <p>In one sum, 6,000 requests a minute would hide an hourly job that fails, and probes would hide
  * that the requests have stopped. Conventions classify most spans ({@link SpanWork}), and an
  * operation's behaviour the rest. Behaviour can mislead, so the errors of such an operation still
- * count. Confined to the call's thread.
+ * count.
+ *
+ * <p>For example, a service has {@code POST /pay} at 80 ms, {@code GET /status} at 2 ms exactly
+ * every 10 s, {@code GET /events} at 5 min, and an hourly {@code export} job of 30 s. They get four
+ * histories. Payments are requests. The status calls behave like a probe, so only their errors
+ * count. The events are streams, whose duration is not judged. The export has its own runs.
+ *
+ * <p>Confined to the call's thread.
  */
 final class ServiceWork {
 

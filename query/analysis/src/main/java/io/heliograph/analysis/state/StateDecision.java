@@ -9,7 +9,30 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Combines the symptoms of a subject's work and of its incidents into its state. Immutable. */
+/**
+ * Combines the symptoms of a subject's work and of its incidents into its state.
+ *
+ * <p>A service can have several kinds of work, such as requests and an hourly job, and they can
+ * disagree. Healthy requests must not hide a failing job, and a job that rarely runs must not make
+ * a busy service idle. So one kind decides, the first in this order: an ongoing symptom (silent,
+ * failing, slow), bad spans that are too few to prove a fault, a recent recovery, normal work, work
+ * without a baseline, and no work. Between equals, the kind with more spans decides. The symptoms
+ * of incidents and alerts are then added to its own, and the most urgent ongoing one is the state.
+ *
+ * <p>Example: a service has 100 healthy requests per minute and an hourly job.
+ *
+ * <pre>
+ * Event                           Deciding work  State
+ * The job's runs succeed.         requests       normal
+ * One run fails.                  job            unknown: the last run failed
+ * An alert rule fires too.        job            alerting
+ * Three runs have failed.         job            failing
+ * The requests stop for 2 min.    requests       silent
+ * </pre>
+ *
+ * <p>If the latest spans could not all be read, their absence proves nothing. Work that would be
+ * silent or idle is then unknown. Immutable.
+ */
 final class StateDecision {
 
   /** One kind of work, and its own symptom. */
