@@ -181,9 +181,9 @@ final class Decisions {
   /** Partitions are rewritten one by one, so a trace in several of them stays in all. */
   private TraceSet splitTraces(Call call, Target target, Run run, TimeRange range) {
     boolean isLast = target.schedule.age(run).compareTo(target.schedule.policy.longest()) >= 0;
-    var scope = new ShardRetention.Scope(run.afterOffset(), run.lastOffset(), range);
+    var decision = new ShardRetention.DecisionRange(run.afterOffset(), run.lastOffset(), range);
     return target.signal() == RuleSignal.TRACES && !isLast
-        ? run(call, target, ShardRetention.SPLIT_TRACES, scope)
+        ? run(call, target, ShardRetention.SPLIT_TRACES, decision)
         : TraceSet.EMPTY;
   }
 

@@ -96,7 +96,7 @@ final class ShardRetention {
   record Extension(RuleSignal signal, Duration period, List<Duration> ages) {}
 
   /** The partitions of a decision, and its time range. */
-  record Scope(long afterOffset, long lastOffset, TimeRange range) {}
+  record DecisionRange(long afterOffset, long lastOffset, TimeRange range) {}
 
   record PageDecision(RuleSignal signal, Thinning decision) {}
 
@@ -104,17 +104,21 @@ final class ShardRetention {
 
   record SeriesDay(long startUnixNanos, SeriesRules rules) {}
 
-  static final ShardCall<Scope, TraceSet> SPLIT_TRACES =
+  static final ShardCall<DecisionRange, TraceSet> SPLIT_TRACES =
       ShardCall.of(
           "retention.split-traces",
-          Scope.class,
+          DecisionRange.class,
           TraceSet.class,
           TraceMatches.CODECS,
-          (shard, call, scope) ->
+          (shard, call, decision) ->
               shard
                   .traces()
                   .splitTraces(
-                      call.scope(), scope.afterOffset, scope.lastOffset, scope.range, call.budget())
+                      call.scope(),
+                      decision.afterOffset,
+                      decision.lastOffset,
+                      decision.range,
+                      call.budget())
                   .orElseThrow(() -> CompleteReads.failure("some spans are unreadable")));
 
   static final ShardCall<SeriesDay, SeriesThinning> DECIDE_SERIES =

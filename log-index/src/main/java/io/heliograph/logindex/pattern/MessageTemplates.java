@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
  */
 public final class MessageTemplates {
 
-  private final TemplateBuilder builder = new TemplateBuilder(MessageScope.FIRST_LINES);
+  private final TemplateBuilder builder = new TemplateBuilder(MessageExtent.FIRST_LINES);
 
   /** Returns the template of a message's first line. */
   public Bytes of(byte[] message, int offset, int length) {

@@ -35,7 +35,7 @@ final class PagePatterns {
     offsets = new long[times.length];
     indexes = new int[times.length];
     page.positions(offsets, indexes);
-    IntUnaryOperator templateOf = new PageTemplates(page, MessageScope.WHOLE).into(templates);
+    IntUnaryOperator templateOf = new PageTemplates(page, MessageExtent.WHOLE).into(templates);
     int[] groupOfRow = findGroups(page);
     LongNumbers numbers = new LongNumbers();
     cellOfRow = new int[times.length];

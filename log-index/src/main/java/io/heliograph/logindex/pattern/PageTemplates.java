@@ -25,9 +25,9 @@ final class PageTemplates {
   private final BytesColumn maps;
   private final int[] mapOfRow;
 
-  PageTemplates(RecordPage page, MessageScope scope) {
+  PageTemplates(RecordPage page, MessageExtent extent) {
     this.page = page;
-    this.builder = new TemplateBuilder(scope);
+    this.builder = new TemplateBuilder(extent);
     BodiesOfType stringBodies = page.stringBodies();
     BodiesOfType mapBodies = page.mapBodies();
     this.strings = stringBodies.column();

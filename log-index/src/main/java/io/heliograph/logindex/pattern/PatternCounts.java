@@ -28,7 +28,7 @@ final class PatternCounts implements Accumulator<MatchedPage, PatternCounts> {
   private static final int TEMPLATES_MAX = 8_192;
 
   private final TimeBuckets buckets;
-  private final MessageScope scope;
+  private final MessageExtent extent;
   private final Role role;
   private final SearchBudget budget;
   private final Reservation memory;
@@ -37,11 +37,11 @@ final class PatternCounts implements Accumulator<MatchedPage, PatternCounts> {
   private long errorWeightMax = 1;
 
   /**
-   * @param scope the part of each message to compare
+   * @param extent the part of each message to compare
    */
-  PatternCounts(TimeBuckets buckets, MessageScope scope, Role role, SearchBudget budget) {
+  PatternCounts(TimeBuckets buckets, MessageExtent extent, Role role, SearchBudget budget) {
     this.buckets = buckets;
-    this.scope = scope;
+    this.extent = extent;
     this.role = role;
     this.budget = budget;
     this.memory = new Reservation(budget);
@@ -50,7 +50,7 @@ final class PatternCounts implements Accumulator<MatchedPage, PatternCounts> {
   @Override
   public void add(MatchedPage matched) {
     RowSet rows = matched.rows();
-    IntUnaryOperator templateOf = new PageTemplates(matched.page(), scope).into(all.texts);
+    IntUnaryOperator templateOf = new PageTemplates(matched.page(), extent).into(all.texts);
     int[] severities = matched.page().severities().toInts();
     LongColumn times = matched.page().orderTimes();
     int[] bucketByRow = buckets.bucketsOf(matched);
@@ -83,7 +83,7 @@ final class PatternCounts implements Accumulator<MatchedPage, PatternCounts> {
     TemplateCounts[] tallies = new TemplateCounts[summary.templates().size()];
     for (int template = 0; template < tallies.length; template++) {
       Bytes whole = summary.templates().entry(template);
-      Bytes text = scope == MessageScope.WHOLE ? whole : TemplateBuilder.firstLine(whole);
+      Bytes text = extent == MessageExtent.WHOLE ? whole : TemplateBuilder.firstLine(whole);
       tallies[template] = all.tally(text, buckets.count());
     }
     summary

@@ -68,7 +68,7 @@ public final class PatternReadScan {
   public PartialPatterns count(RecordPredicate test) {
     boolean usesSummaries = test.equals(RecordPredicate.ALL) && needsSummaries(query);
     Aggregated<PatternCounts> counted =
-        count(query.where(test), usesSummaries, MessageScope.WHOLE, Role.SUBJECT);
+        count(query.where(test), usesSummaries, MessageExtent.WHOLE, Role.SUBJECT);
     ResultStatistics statistics = counted.statistics();
     return new PartialPatterns(
         counted.merged().templates(), statistics.sampledRecords(), 1, statistics, 1);
@@ -79,7 +79,7 @@ public final class PatternReadScan {
     RecordQuery earlier = query.within(baseline);
     boolean usesSummaries = needsSummaries(query) || needsSummaries(earlier);
     Aggregated<PatternCounts> before =
-        count(earlier, usesSummaries, MessageScope.FIRST_LINES, Role.BASELINE);
+        count(earlier, usesSummaries, MessageExtent.FIRST_LINES, Role.BASELINE);
     if (before.statistics().warnings().stream().anyMatch(Attempt::isReason)) {
       // The patterns of the unread part of the baseline would look new.
       throw budget.stopAttempt();
@@ -89,7 +89,7 @@ public final class PatternReadScan {
             ? before.statistics().sample().map(before.merged()::missedErrorWeight).orElse(1L)
             : 1;
     Aggregated<PatternCounts> now =
-        count(query, usesSummaries, MessageScope.FIRST_LINES, Role.SUBJECT);
+        count(query, usesSummaries, MessageExtent.FIRST_LINES, Role.SUBJECT);
     now.merged().merge(before.merged());
     ResultStatistics statistics = before.statistics().followedBy(now.statistics());
     int interval =
@@ -110,8 +110,8 @@ public final class PatternReadScan {
   }
 
   private Aggregated<PatternCounts> count(
-      RecordQuery records, boolean usesSummaries, MessageScope scope, Role role) {
-    Supplier<PatternCounts> counts = () -> new PatternCounts(buckets, scope, role, budget);
+      RecordQuery records, boolean usesSummaries, MessageExtent extent, Role role) {
+    Supplier<PatternCounts> counts = () -> new PatternCounts(buckets, extent, role, budget);
     if (!usesSummaries) {
       return reads.aggregate(records, sampling, counts);
     }

@@ -40,7 +40,7 @@ public final class PatternRows implements PageUsageReader.Services {
     BitSet dated = new BitSet();
     int[] templateOfRow =
         IntStream.range(0, page.rowCount())
-            .map(new PageTemplates(page, MessageScope.WHOLE).into(texts, dated::set))
+            .map(new PageTemplates(page, MessageExtent.WHOLE).into(texts, dated::set))
             .toArray();
     int[] patterns =
         new TemplateMerge(texts, () -> {}).patterns(IntStream.range(0, texts.size()).toArray());

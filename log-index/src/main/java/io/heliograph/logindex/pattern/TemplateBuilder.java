@@ -26,7 +26,7 @@ final class TemplateBuilder {
   /** Minimum length of a hexadecimal ID, which must include a decimal digit. */
   private static final int HEX_ID_LENGTH = 8;
 
-  private final MessageScope scope;
+  private final MessageExtent extent;
   private final byte[] template = new byte[TEMPLATE_BYTES_MAX];
   private int length;
 
@@ -37,10 +37,10 @@ final class TemplateBuilder {
   private boolean varies;
 
   /**
-   * @param scope the part of each message to use
+   * @param extent the part of each message to use
    */
-  TemplateBuilder(MessageScope scope) {
-    this.scope = scope;
+  TemplateBuilder(MessageExtent extent) {
+    this.extent = extent;
   }
 
   /** Makes the template of {@code text[offset, offset + textLength)}. */
@@ -67,7 +67,7 @@ final class TemplateBuilder {
       int kind = TextRuns.kind(text[at]);
       if (kind == 0) {
         if (text[at] == '\n' && isFirstLine) {
-          if (scope == MessageScope.FIRST_LINES
+          if (extent == MessageExtent.FIRST_LINES
               || StackFrames.follow(text, offset, at, offset + textLength)) {
             isTruncated = true;
             break;

@@ -18,19 +18,19 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * The live records of a stripe: an open page for each <i>cluster</i> of services, so that a query
- * for one service reads few records of others. Confined to the stripe's lane.
+ * The live records of a stripe: an open page for each <i>service set</i>, so that a query for one
+ * service reads few records of others. Confined to the stripe's lane.
  *
- * <p>A checkpoint writes all pages, full or not. The number of clusters therefore follows the
- * volume between the last two checkpoints, and is 1 at low rates. Of {@code n} clusters, a service
- * is in number {@code n + hash % n}, so a number always stands for the same services.
+ * <p>A checkpoint writes all pages, full or not. The number of service sets therefore follows the
+ * volume between the last two checkpoints, and is 1 at low rates. Of {@code n} service sets, a
+ * service is in number {@code n + hash % n}, so a number always stands for the same services.
  */
 public final class OpenPages implements StripeRows {
 
-  private static final int CLUSTERS_MAX = 8;
+  private static final int SERVICE_SETS_MAX = 8;
 
-  /** The average number of pages that a cluster must fill between two checkpoints. */
-  private static final int PAGES_PER_CLUSTER = 2;
+  /** The average number of pages that a service set must fill between two checkpoints. */
+  private static final int PAGES_PER_SERVICE_SET = 2;
 
   /** The memory of an empty builder. Its attribute cache adds as much again as the page grows. */
   private static final long BUILDER_BYTES = 128 << 10;
@@ -48,7 +48,7 @@ public final class OpenPages implements StripeRows {
    */
   private final Map<Integer, RecordRows> spare;
 
-  private int clusters = 1;
+  private int serviceSets = 1;
 
   /** The pages that were filled since the last checkpoint. */
   private int fullPages;
@@ -78,7 +78,7 @@ public final class OpenPages implements StripeRows {
   public RecordRows pageOf(ResourceView resource) {
     RecordRows page =
         open.computeIfAbsent(
-            Math.floorMod(serviceHash(resource.attributes()), clusters), this::newPage);
+            Math.floorMod(serviceHash(resource.attributes()), serviceSets), this::newPage);
     page.resource(resource);
     return page;
   }
@@ -95,7 +95,7 @@ public final class OpenPages implements StripeRows {
   private RecordRows newPage(int remainder) {
     RecordRows page =
         Objects.requireNonNullElseGet(fillsPages ? spare.remove(remainder) : null, builders);
-    page.cluster(clusters + remainder);
+    page.serviceSet(serviceSets + remainder);
     return page;
   }
 
@@ -137,7 +137,7 @@ public final class OpenPages implements StripeRows {
   /** The limit applies to each page. */
   @Override
   public boolean exceeds(long liveBytes) {
-    return sizeBytes() >= clusters * liveBytes;
+    return sizeBytes() >= serviceSets * liveBytes;
   }
 
   @Override
@@ -160,7 +160,8 @@ public final class OpenPages implements StripeRows {
   @Override
   public void clear() {
     long pages = fullPages + Math.max(rowCount() / pageRows, sizeBytes() / pageBytes);
-    clusters = Integer.highestOneBit(Math.clamp(pages / PAGES_PER_CLUSTER, 1, CLUSTERS_MAX));
+    serviceSets =
+        Integer.highestOneBit(Math.clamp(pages / PAGES_PER_SERVICE_SET, 1, SERVICE_SETS_MAX));
     fillsPages = pages > 0;
     fullPages = 0;
     open.forEach((remainder, page) -> {

@@ -89,8 +89,10 @@ final class RecordColumns {
   /** Number of records of each part. */
   static final ColumnKey PART_ROWS = ColumnKey.intrinsic("part.rows");
 
-  /** One value, the page's {@linkplain OpenPages cluster}. Absent if it can have any service. */
-  static final ColumnKey CLUSTER = ColumnKey.intrinsic("cluster");
+  /**
+   * One value, the page's {@linkplain OpenPages service set}. Absent if it can have any service.
+   */
+  static final ColumnKey SERVICE_SET = ColumnKey.intrinsic("cluster");
 
   private RecordColumns() {}
 }

@@ -113,9 +113,9 @@ public final class RecordPage implements ColumnResolver {
   }
 
   /** See {@link OpenPages}. */
-  int cluster() {
-    return page.has(RecordColumns.CLUSTER)
-        ? (int) page.longs(RecordColumns.CLUSTER).at(0)
+  int serviceSet() {
+    return page.has(RecordColumns.SERVICE_SET)
+        ? (int) page.longs(RecordColumns.SERVICE_SET).at(0)
         : PageSampler.MIXED;
   }
 

@@ -32,7 +32,7 @@ public final class RecordPageCopy {
    */
   public static void write(RecordPage page, RowSet kept, PageSink sink) {
     try (RecordRows rows = RecordRows.supplier().get()) {
-      rows.cluster(page.cluster());
+      rows.serviceSet(page.serviceSet());
       RecordPageCopy copy = new RecordPageCopy(page);
       for (int row = kept.next(0); row >= 0; row = kept.next(row + 1)) {
         copy.add(row, rows);

@@ -9,13 +9,13 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * Packs some records of many pages into full pages of the same clusters, without loss. Confined to
- * one thread.
+ * Packs some records of many pages into full pages of the same service sets, without loss. Confined
+ * to one thread.
  */
 public final class RecordPageMerger implements PageMerger {
 
   private final Supplier<RecordRows> builders = RecordRows.supplier();
-  private final Map<Integer, RecordRows> byCluster = new TreeMap<>();
+  private final Map<Integer, RecordRows> byServiceSet = new TreeMap<>();
   private final int pageRows;
   private final long pageBytes;
   private final PageSink sink;
@@ -31,7 +31,7 @@ public final class RecordPageMerger implements PageMerger {
   public void add(PageReader columns, RowSet kept) {
     RecordPage page = new RecordPage(columns);
     RecordPageCopy copy = new RecordPageCopy(page);
-    RecordRows rows = byCluster.computeIfAbsent(page.cluster(), this::newPage);
+    RecordRows rows = byServiceSet.computeIfAbsent(page.serviceSet(), this::newPage);
     for (int row : kept.toArray()) {
       // A page's records must be in log order. Earlier rewrites can make pages overlap.
       if (!rows.isInOrder(page.offset(row), page.index(row)) || rows.isFull(pageRows, pageBytes)) {
@@ -41,15 +41,15 @@ public final class RecordPageMerger implements PageMerger {
     }
   }
 
-  private RecordRows newPage(int cluster) {
+  private RecordRows newPage(int serviceSet) {
     RecordRows rows = builders.get();
-    rows.cluster(cluster);
+    rows.serviceSet(serviceSet);
     return rows;
   }
 
   @Override
   public void flush() {
-    byCluster.values().forEach(this::flush);
+    byServiceSet.values().forEach(this::flush);
   }
 
   private void flush(RecordRows rows) {
@@ -59,6 +59,6 @@ public final class RecordPageMerger implements PageMerger {
 
   @Override
   public void close() {
-    byCluster.values().forEach(RecordRows::close);
+    byServiceSet.values().forEach(RecordRows::close);
   }
 }

@@ -56,7 +56,7 @@ public final class RecordRows implements StripeRows {
   private final WireWriter scope = new WireWriter();
   private int resourceRow = UNKNOWN;
   private int scopeRow = UNKNOWN;
-  private int cluster = PageSampler.MIXED;
+  private int serviceSet = PageSampler.MIXED;
   private long sizeBytes;
   private long minTimeUnixNanos;
   private long maxTimeUnixNanos;
@@ -73,11 +73,11 @@ public final class RecordRows implements StripeRows {
   }
 
   /**
-   * Sets the {@linkplain OpenPages cluster} of this page, which must be empty, and of the next
+   * Sets the {@linkplain OpenPages service set} of this page, which must be empty, and of the next
    * ones.
    */
-  void cluster(int number) {
-    cluster = number;
+  void serviceSet(int number) {
+    serviceSet = number;
   }
 
   /** Sets the frame and the {@code index} of the next record, regardless of the previous one. */
@@ -171,8 +171,8 @@ public final class RecordRows implements StripeRows {
   public void cut(PageSink sink) {
     if (!isEmpty()) {
       parts.end();
-      if (cluster != PageSampler.MIXED) {
-        page.longs(RecordColumns.CLUSTER).add(cluster);
+      if (serviceSet != PageSampler.MIXED) {
+        page.longs(RecordColumns.SERVICE_SET).add(serviceSet);
       }
       LivePage snapshot = page.snapshot();
       RecordPage columns = new RecordPage(snapshot);
@@ -190,8 +190,8 @@ public final class RecordRows implements StripeRows {
                 new PageRange(LOG_OFFSET_RANGE, parts.minOffset(), parts.maxOffset()),
                 ErrorWords.INDEXED,
                 SubstringTerms.INDEXED));
-    if (cluster != PageSampler.MIXED) {
-      ranges.add(PageSampler.mark(cluster));
+    if (serviceSet != PageSampler.MIXED) {
+      ranges.add(PageSampler.mark(serviceSet));
     }
     return new PageSummary(
         page.rowCount(),

@@ -4,7 +4,7 @@ import io.heliograph.receiver.ingest.RetryLaterException;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
-/** The elections that all servers share, by the name of their cluster. Thread-safe. */
+/** The elections that all servers share, by the name of their pair. Thread-safe. */
 public interface Elections {
 
   /** Returns {@link Election#NONE} for an unknown name. */

@@ -25,9 +25,9 @@ public final class HaLabels {
   private static final Pattern OPERATOR_SHARD = Pattern.compile("-shard-(\\d++)-\\d++$");
 
   /**
-   * @param cluster equal for the replicas that share an election
+   * @param clusterLabelValues equal for the replicas that share an election
    */
-  public record Sender(List<String> cluster, String replica) {}
+  public record Sender(List<String> clusterLabelValues, String replica) {}
 
   /** The replica label, then the cluster labels. */
   private final List<byte[]> names;

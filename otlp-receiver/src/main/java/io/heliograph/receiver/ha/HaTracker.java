@@ -23,15 +23,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The {@link HaCluster}s that send to this server, and the owners of series. Thread-safe. */
+/** The {@link HaPair}s that send to this server, and the owners of series. Thread-safe. */
 public final class HaTracker {
 
   private static final Logger LOG = LoggerFactory.getLogger(HaTracker.class);
 
-  /** Per tenant. Further clusters share one election, which only makes their failovers slower. */
-  private static final int CLUSTERS_MAX = 1_000;
+  /** Per tenant. Further pairs share one election, which only makes their failovers slower. */
+  private static final int PAIRS_MAX = 1_000;
 
-  private static final int TOTAL_CLUSTERS_MAX = 10_000;
+  private static final int TOTAL_PAIRS_MAX = 10_000;
   private static final Duration IDLE_TIME_MAX = Duration.ofHours(1);
 
   /** Leaves ten minutes for retries before a held request is dropped. */
@@ -70,9 +70,9 @@ public final class HaTracker {
   }
 
   private final Config config;
-  private final HaCluster.Shared shared;
+  private final HaPair.Shared shared;
   private final AtomicLong freeSeries;
-  private final Map<String, Map<String, HaCluster>> byTenant = new HashMap<>();
+  private final Map<String, Map<String, HaPair>> byTenant = new HashMap<>();
   private final Map<String, SeriesOwners> owners = new ConcurrentHashMap<>();
   private final Queue<ByteOutput> announcements = new ConcurrentLinkedQueue<>();
   private final AtomicLong droppedSamples = new AtomicLong();
@@ -88,7 +88,7 @@ public final class HaTracker {
   public HaTracker(Config config, Elections elections, Supplier<Peers> peers) {
     this.config = config;
     this.shared =
-        new HaCluster.Shared(
+        new HaPair.Shared(
             elections,
             peers,
             config.failoverTimeout.toMillis(),
@@ -112,25 +112,25 @@ public final class HaTracker {
     Peers peers = shared.peers().get();
     // Release 080d914 has an election per scope, and all servers must use the same.
     String teams = peers == Peers.OLDER ? String.join(",", scope.teams()) : "";
-    String name = nameOf(tenant, teams, sender.cluster());
+    String name = nameOf(tenant, teams, sender.clusterLabelValues());
     return new ReplicaWrite(
-        cluster(tenant, name, nowMillis), owners(tenant), peers, sender, scope, nowMillis);
+        pair(tenant, name, nowMillis), owners(tenant), peers, sender, scope, nowMillis);
   }
 
-  private static String nameOf(String tenant, String scope, List<String> cluster) {
-    String text = String.join("\n", tenant, scope, String.join("\n", cluster));
+  private static String nameOf(String tenant, String scope, List<String> labelValues) {
+    String text = String.join("\n", tenant, scope, String.join("\n", labelValues));
     return Hashing.sha256().hashString(text, UTF_8).toString();
   }
 
-  private synchronized HaCluster cluster(String tenant, String name, long nowMillis) {
-    Map<String, HaCluster> clusters = byTenant.computeIfAbsent(tenant, _ -> new HashMap<>());
+  private synchronized HaPair pair(String tenant, String name, long nowMillis) {
+    Map<String, HaPair> pairs = byTenant.computeIfAbsent(tenant, _ -> new HashMap<>());
     boolean hasRoom =
-        clusters.containsKey(name)
-            || (clusters.size() < CLUSTERS_MAX
-                && byTenant.values().stream().mapToInt(Map::size).sum() < TOTAL_CLUSTERS_MAX);
-    return clusters.computeIfAbsent(
+        pairs.containsKey(name)
+            || (pairs.size() < PAIRS_MAX
+                && byTenant.values().stream().mapToInt(Map::size).sum() < TOTAL_PAIRS_MAX);
+    return pairs.computeIfAbsent(
         hasRoom ? name : nameOf(tenant, "", List.of()),
-        key -> new HaCluster(tenant, key, shared, nowMillis));
+        key -> new HaPair(tenant, key, shared, nowMillis));
   }
 
   private SeriesOwners owners(String tenant) {
@@ -165,10 +165,10 @@ public final class HaTracker {
   public void publish(long nowMillis) throws RetryLaterException {
     long idleMillis = ago(IDLE_TIME_MAX, nowMillis);
     Map<String, UnaryOperator<Election>> changes = new HashMap<>();
-    for (HaCluster cluster : usedSince(idleMillis)) {
-      Election election = cluster.current(shared.elections().read(cluster.name), nowMillis);
-      cluster.decide(_ -> true, election, owners(cluster.tenant), nowMillis);
-      changes.put(cluster.name, stored -> cluster.current(stored, nowMillis));
+    for (HaPair pair : usedSince(idleMillis)) {
+      Election election = pair.current(shared.elections().read(pair.name), nowMillis);
+      pair.decide(_ -> true, election, owners(pair.tenant), nowMillis);
+      changes.put(pair.name, stored -> pair.current(stored, nowMillis));
     }
     if (Math.abs(nowMillis - seriesExpiredMillis) >= SERIES_EXPIRY_INTERVAL_MILLIS) {
       seriesExpiredMillis = nowMillis;
@@ -187,13 +187,13 @@ public final class HaTracker {
    */
   public void storeHeld(Output output, long nowMillis, boolean isStopping) {
     synchronized (unreported) {
-      for (HaCluster cluster : usedSince(Long.MIN_VALUE)) {
-        cluster.decideNow(isStopping ? Long.MAX_VALUE : ago(UNDECIDED_TIME_MAX, nowMillis));
-        for (HeldRequest request : cluster.decided()) {
-          if (cluster.remove(request)) {
+      for (HaPair pair : usedSince(Long.MIN_VALUE)) {
+        pair.decideNow(isStopping ? Long.MAX_VALUE : ago(UNDECIDED_TIME_MAX, nowMillis));
+        for (HeldRequest request : pair.decided()) {
+          if (pair.remove(request)) {
             boolean mayWait =
                 !isStopping && request.receivedMillis >= ago(IDLE_TIME_MAX, nowMillis);
-            complete(cluster, request, output.store(cluster.tenant, request), mayWait);
+            complete(pair, request, output.store(pair.tenant, request), mayWait);
           }
         }
       }
@@ -205,12 +205,11 @@ public final class HaTracker {
     return nowMillis - time.plus(config.failoverTimeout).toMillis();
   }
 
-  private void complete(
-      HaCluster cluster, HeldRequest request, IngestOutcome outcome, boolean mayWait) {
+  private void complete(HaPair pair, HeldRequest request, IngestOutcome outcome, boolean mayWait) {
     if (mayWait
         && (outcome instanceof IngestOutcome.Rejected
             || outcome instanceof IngestOutcome.Limited)) {
-      cluster.putBack(request);
+      pair.putBack(request);
       return;
     }
     long lost =
@@ -219,21 +218,20 @@ public final class HaTracker {
             : request.releasedCount();
     if (lost > 0) {
       droppedSamples.addAndGet(lost);
-      unreported.merge(cluster.tenant, request.lost(lost), LostSamples::plus);
+      unreported.merge(pair.tenant, request.lost(lost), LostSamples::plus);
       LOG.warn(
           "tenant {}: dropped {} held samples of Prometheus replicas: {}",
-          cluster.tenant,
+          pair.tenant,
           lost,
           outcome instanceof IngestOutcome.Accepted ? "too old, or in the future" : outcome);
     }
   }
 
-  private synchronized List<HaCluster> usedSince(long unixMillis) {
+  private synchronized List<HaPair> usedSince(long unixMillis) {
     byTenant
         .values()
-        .forEach(
-            clusters -> clusters.values().removeIf(cluster -> cluster.isIdleSince(unixMillis)));
+        .forEach(pairs -> pairs.values().removeIf(pair -> pair.isIdleSince(unixMillis)));
     byTenant.values().removeIf(Map::isEmpty);
-    return byTenant.values().stream().flatMap(clusters -> clusters.values().stream()).toList();
+    return byTenant.values().stream().flatMap(pairs -> pairs.values().stream()).toList();
   }
 }

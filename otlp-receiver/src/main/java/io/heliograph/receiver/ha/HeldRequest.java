@@ -14,7 +14,7 @@ import java.util.Set;
 
 /**
  * A request of a standby replica. It stays in memory until each of its undecided samples has proved
- * to be a duplicate, or is <em>released</em> to be stored. Guarded by its {@link HaCluster}, until
+ * to be a duplicate, or is <em>released</em> to be stored. Guarded by its {@link HaPair}, until
  * that hands it out.
  */
 public final class HeldRequest {

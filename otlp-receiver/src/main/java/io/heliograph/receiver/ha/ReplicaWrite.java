@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReplicaWrite {
 
-  private final HaCluster cluster;
+  private final HaPair pair;
   private final SeriesOwners owners;
   private final HaLabels.Sender sender;
   private final ServiceScope scope;
@@ -34,25 +34,25 @@ public final class ReplicaWrite {
   private boolean hasUntracked;
 
   ReplicaWrite(
-      HaCluster cluster,
+      HaPair pair,
       SeriesOwners owners,
       HaTracker.Peers peers,
       HaLabels.Sender sender,
       ServiceScope scope,
       long nowMillis)
       throws RetryLaterException {
-    this.cluster = cluster;
+    this.pair = pair;
     this.owners = owners;
     this.sender = sender;
     this.scope = scope;
     this.nowMillis = nowMillis;
-    this.election = cluster.elect(sender.replica(), nowMillis);
+    this.election = pair.elect(sender.replica(), nowMillis);
     this.isElected = election.replica().equals(sender.replica());
     this.rank = SeriesOwner.rank(sender.replica(), election);
     this.isAnnounced = peers != HaTracker.Peers.OLDER;
-    this.mayBeFirst = isElected || !cluster.mayHaveUnknownOwners(nowMillis);
+    this.mayBeFirst = isElected || !pair.mayHaveUnknownOwners(nowMillis);
     if (isElected) {
-      cluster.decide(sender.replica()::equals, election, owners, nowMillis);
+      pair.decide(sender.replica()::equals, election, owners, nowMillis);
     }
   }
 
@@ -72,7 +72,7 @@ public final class ReplicaWrite {
       return true;
     }
     if (isElected ? !hasPassed : !isAnnounced) {
-      cluster.assumeStored(series, bucket, election, isElected);
+      pair.assumeStored(series, bucket, election, isElected);
     }
     SeriesOwner.Decision decision =
         series.offer(rank, scrapeMillis, isExemplar, mayBeFirst, nowMillis);
@@ -92,7 +92,7 @@ public final class ReplicaWrite {
 
   /** Removes a held request whose released samples this request must store. */
   public Optional<HeldRequest> takeReleased() {
-    Optional<HeldRequest> request = hasSamples ? cluster.take(scope) : Optional.empty();
+    Optional<HeldRequest> request = hasSamples ? pair.take(scope) : Optional.empty();
     request.ifPresent(taken::add);
     return request;
   }
@@ -108,26 +108,26 @@ public final class ReplicaWrite {
    */
   public void hold(HeldRequest.Body body, int bodyBytes) throws RetryLaterException {
     held = new HeldRequest(sender, scope, nowMillis, undecided, body, bodyBytes);
-    cluster.hold(held);
+    pair.hold(held);
   }
 
   public void complete(IngestOutcome outcome) {
     if (outcome instanceof IngestOutcome.Rejected || outcome instanceof IngestOutcome.Limited) {
-      taken.forEach(cluster::putBack);
+      taken.forEach(pair::putBack);
       // The replica sends these samples again.
-      cluster.drop(request -> request.equals(held));
+      pair.drop(request -> request.equals(held));
     } else if (outcome instanceof IngestOutcome.Accepted) {
       owners.stored(rank, kept);
       if (isElected) {
-        cluster.observe(election, ScrapeTimes.of(newestMillis), nowMillis);
+        pair.observe(election, ScrapeTimes.of(newestMillis), nowMillis);
       }
     } else {
       // A held request that is too large must not fail all later ones.
       taken.forEach(request -> request.isStoredAlone = true);
-      taken.forEach(cluster::putBack);
+      taken.forEach(pair::putBack);
     }
     if (hasDuplicates) {
-      cluster.sawDuplicate(nowMillis);
+      pair.sawDuplicate(nowMillis);
     }
   }
 }

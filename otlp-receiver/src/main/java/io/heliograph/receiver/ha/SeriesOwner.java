@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.heliograph.base.encoding.ByteHash;
 
 /**
- * The replica whose samples of one series are stored, and how far they reach. {@link HaCluster}
+ * The replica whose samples of one series are stored, and how far they reach. {@link HaPair}
  * explains the rules. Times are Unix milliseconds. Thread-safe.
  *
  * <p>A replica is given by its <em>rank</em>: a hash of its name, with a higher bit set while it is

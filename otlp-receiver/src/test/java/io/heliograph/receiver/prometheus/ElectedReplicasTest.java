@@ -114,7 +114,7 @@ class ElectedReplicasTest {
   }
 
   @Test
-  void clustersAndOperatorShards_electSeparately_alsoWithinOneRequest() throws IOException {
+  void pairsAndOperatorShards_electSeparately_alsoWithinOneRequest() throws IOException {
     send(
         first,
         0,
@@ -177,7 +177,7 @@ class ElectedReplicasTest {
     assertThat(servers.elections).isEmpty();
   }
 
-  /** The example of {@code HaCluster}. */
+  /** The example of {@code HaPair}. */
   @Test
   void seriesThatTheElectedReplicaLacks_areStoredFromTheStandby_withoutAGap() throws IOException {
     servers.peers = HaTracker.Peers.NONE;
@@ -363,7 +363,7 @@ class ElectedReplicasTest {
   }
 
   @Test
-  void clustersBeyondTheLimit_areStillStoredOnce() throws IOException {
+  void pairsBeyondTheLimit_areStillStoredOnce() throws IOException {
     HaTracker large = servers.add(1 << 24, 1 << 20);
     for (int seconds : List.of(0, 7, 15)) {
       String replica = seconds == 7 ? "/b" : "/a";

@@ -56,10 +56,10 @@ public record GroupingScore(SetMultimap<String, String> groups) {
     return fault.substring(0, fault.lastIndexOf('/'));
   }
 
-  private Share mergedWithin(UnaryOperator<String> scope) {
+  private Share mergedWithin(UnaryOperator<String> key) {
     List<List<String>> pairs =
         Sets.combinations(groups.keySet(), 2).stream()
-            .filter(pair -> pair.stream().map(scope).distinct().count() == 1)
+            .filter(pair -> pair.stream().map(key).distinct().count() == 1)
             .map(List::copyOf)
             .toList();
     return Share.of(

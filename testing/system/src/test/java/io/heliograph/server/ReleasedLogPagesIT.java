@@ -15,11 +15,11 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The log pages that release 080d914 clustered by service return their records in order, and still
+ * The log pages that release 080d914 grouped by service return their records in order, and still
  * let a query skip other services. {@link ReleasedDataIT} compares the recorded responses.
  *
- * <p>After a burst that turned clustering on, 120 records arrived in ten requests. Record {@code n}
- * has the body "request n ..." and the service {@code n % 12}. The records of a request have the
+ * <p>After a burst that turned service sets on, 120 records arrived in ten requests. Record {@code
+ * n} has the body "request n ..." and the service {@code n % 12}. The records of a request have the
  * same time, and are spread over six pages, so only their positions in the request order them.
  */
 @Timeout(300)

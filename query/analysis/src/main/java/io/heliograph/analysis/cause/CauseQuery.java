@@ -1,6 +1,6 @@
 package io.heliograph.analysis.cause;
 
-import io.heliograph.analysis.change.ChangeScope;
+import io.heliograph.analysis.change.ChangeSelection;
 import io.heliograph.api.v1.GetChangesRequest;
 import io.heliograph.api.v1.GetChangesResponse;
 import io.heliograph.api.v1.OperationChange;
@@ -52,7 +52,7 @@ record CauseQuery(GetChangesRequest request, GetChangesResponse changes, Filter 
   }
 
   /** Whether the request selects only some of its environment's traces. */
-  boolean isScoped() {
+  boolean isNarrowed() {
     return !request.getService().isEmpty()
         || !request.getOperation().isEmpty()
         || request.getResourceCount() > 0
@@ -61,11 +61,11 @@ record CauseQuery(GetChangesRequest request, GetChangesResponse changes, Filter 
 
   /** Selects the spans whose traces are analysed. */
   Filter spans() {
-    return isScoped() ? Filter.and(ChangeScope.of(request).ofSpans(), among) : environment();
+    return isNarrowed() ? Filter.and(ChangeSelection.of(request).ofSpans(), among) : environment();
   }
 
   Filter environment() {
-    return ChangeScope.of(
+    return ChangeSelection.of(
             GetChangesRequest.newBuilder().setEnvironment(request.getEnvironment()).build())
         .ofResources();
   }

@@ -94,7 +94,7 @@ final class Investigation {
     List<Clue> clues = new ArrayList<>(main.ofSamples());
     rareChange(samples).ifPresent(rare -> clues.addAll(focusedClues(rare, samples)));
     clues.addAll(notes());
-    if (query.isScoped()) {
+    if (query.isNarrowed()) {
       clues.removeIf(clue ->
           !services.contains(clue.evidence().getService())
               && !clue.evidence().getService().equals(query.request().getService()));
@@ -102,7 +102,7 @@ final class Investigation {
     Set<Instance> suspected = suspected(main.instances(), Ranking.of(clues, services.size()));
     clues.addAll(ResourceClues.find(series(samples.baseline(), suspected).value(), suspected));
     List<Ranked> ranking = Ranking.of(clues, services.size());
-    Optional<SharedCause> silence = query.isScoped() ? Optional.empty() : main.totalSilence();
+    Optional<SharedCause> silence = query.isNarrowed() ? Optional.empty() : main.totalSilence();
     if (silence.isPresent()) {
       // Only the single origin of all traces could have silenced the other services.
       return new Findings(samples, ranking.size() == 1 ? ranking : List.of(), silence);
@@ -176,7 +176,7 @@ final class Investigation {
 
   /** If the requested service's traces have all but stopped, only their origin can show why. */
   private Samples withCallers(Samples samples) {
-    if (!query.isScoped()
+    if (!query.isNarrowed()
         || samples.now.tracesPerSecond() > samples.before.tracesPerSecond() / 10) {
       return samples;
     }

@@ -10,7 +10,7 @@ import io.heliograph.storage.search.TimeRange;
  *
  * @param limit the maximum length of each list
  */
-record ChangeQuery(Call call, ComparedRanges ranges, ChangeScope scope, int limit) {
+record ChangeQuery(Call call, ComparedRanges ranges, ChangeSelection selection, int limit) {
 
   private static final int DEFAULT_LIMIT = 10;
   static final int MAX_LIMIT = 100;
@@ -24,15 +24,15 @@ record ChangeQuery(Call call, ComparedRanges ranges, ChangeScope scope, int limi
     return new ChangeQuery(
         call,
         ComparedRanges.of(request),
-        ChangeScope.of(request),
+        ChangeSelection.of(request),
         ApiErrors.limit("limit", request.getLimit(), DEFAULT_LIMIT, MAX_LIMIT));
   }
 
-  ChangeQuery of(ChangeScope other) {
+  ChangeQuery of(ChangeSelection other) {
     return new ChangeQuery(call, ranges, other, limit);
   }
 
   ChangeQuery against(TimeRange baseline) {
-    return new ChangeQuery(call, new ComparedRanges(ranges.range(), baseline), scope, limit);
+    return new ChangeQuery(call, new ComparedRanges(ranges.range(), baseline), selection, limit);
   }
 }

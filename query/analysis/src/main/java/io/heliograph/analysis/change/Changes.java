@@ -134,12 +134,12 @@ public final class Changes {
   /** The series that match a filter and whose level changed most. */
   public Found<List<SeriesChange>> series(
       Call call, TimeRange range, TimeRange baseline, Filter filter) {
-    ChangeScope scope =
-        new ChangeScope(Optional.empty(), Optional.empty(), Optional.empty(), filter);
+    ChangeSelection selection =
+        new ChangeSelection(Optional.empty(), Optional.empty(), Optional.empty(), filter);
     Found<SeriesChanges.Ranking> found =
         series.find(
             new ChangeQuery(
-                call, new ComparedRanges(range, baseline), scope, ChangeQuery.MAX_LIMIT));
+                call, new ComparedRanges(range, baseline), selection, ChangeQuery.MAX_LIMIT));
     return Found.of(found.value().series(), found.warnings());
   }
 
@@ -237,9 +237,11 @@ public final class Changes {
   /** An operation's log records and series are taken from the services that have it. */
   private static ChangeQuery withServices(
       ChangeQuery compared, Part<List<OperationSeries>> now, Part<List<OperationSeries>> before) {
-    return compared.scope().isOfUnknownServices()
+    return compared.selection().isOfUnknownServices()
         ? compared.of(
-            compared.scope().ofServices(operationChanges(compared.call(), now, before).services()))
+            compared
+                .selection()
+                .ofServices(operationChanges(compared.call(), now, before).services()))
         : compared;
   }
 
@@ -273,7 +275,7 @@ public final class Changes {
   private Found<GetChangesResponse> slowest(ChangeQuery query) {
     TraceSearchResult result =
         traces.slowest(
-            query.call(), query.ranges().range(), query.scope().ofSpans(), query.limit());
+            query.call(), query.ranges().range(), query.selection().ofSpans(), query.limit());
     Found<List<TraceSummary>> found = TraceMessages.found(result);
     return Found.of(
         GetChangesResponse.newBuilder()
@@ -287,7 +289,7 @@ public final class Changes {
     TraceSearch search =
         new TraceSearch(
             query.ranges().range(),
-            Filter.and(query.scope().ofSpans(), IS_ERROR),
+            Filter.and(query.selection().ofSpans(), IS_ERROR),
             TraceOrder.NEWEST,
             query.limit(),
             "");

@@ -36,7 +36,7 @@ final class OperationReads {
   }
 
   Found<List<OperationSeries>> exact(TimeRange range) {
-    Listing<OperationSeries> found = read(query.scope().spans(), range);
+    Listing<OperationSeries> found = read(query.selection().spans(), range);
     return Found.of(found.entries(), found.outcome().warnings());
   }
 

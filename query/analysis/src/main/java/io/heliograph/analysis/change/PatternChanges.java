@@ -50,7 +50,7 @@ record PatternChanges(
         new PatternComparison(
             ranges.range(),
             ranges.baseline(),
-            query.scope().ofResources(),
+            query.selection().ofResources(),
             (patterns, counts) -> {
               weight.set(sampling.baselineWeight(patterns));
               return increased(patterns, query, weight.get(), counts);
@@ -111,7 +111,7 @@ record PatternChanges(
   }
 
   private static boolean hasRecords(Logs logs, ChangeQuery query, TimeRange range) {
-    LogSearch search = LogSearch.newest(range, query.scope().ofResources(), 1);
+    LogSearch search = LogSearch.newest(range, query.selection().ofResources(), 1);
     LogSearchResult found = logs.search(query.call(), search);
     if (found.batch().entries().isEmpty()) {
       // A limit must not pass for a baseline without records.

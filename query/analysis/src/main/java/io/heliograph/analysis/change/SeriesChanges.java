@@ -112,7 +112,7 @@ public final class SeriesChanges {
     // A series is compared with itself, so it needs the same owner in both ranges.
     TimeRange both = baseline.span(range);
     SeriesOwners owners = metrics.owners(query.call()).withUnmergedSpanMetrics().in(both);
-    Filter filter = query.scope().ofResources();
+    Filter filter = query.selection().ofResources();
     Map<String, Long> counts =
         counts(query.call(), new CountRequest(owners, filter, List.of(baseline, range)));
     SeriesSample sample = SeriesSample.of(counts, sampleSeries);

@@ -10,10 +10,10 @@ import java.util.stream.Stream;
  * Writes the parts of PromQL expressions that have one result per host. Immutable.
  *
  * @param by the labels that identify a host, separated by commas
- * @param scope the matchers that every selector gets
+ * @param shared the matchers that every selector gets
  * @param step the interval between evaluations; zero for an instant query
  */
-record HostPromql(String by, List<String> scope, Duration step) {
+record HostPromql(String by, List<String> shared, Duration step) {
 
   /** Holds two data points at the default interval of the Collector and the SDKs, one minute. */
   static final Duration LOOKBACK = Duration.ofMinutes(3);
@@ -78,7 +78,7 @@ record HostPromql(String by, List<String> scope, Duration step) {
   }
 
   HostPromql groupedBy(String... labels) {
-    return new HostPromql(String.join(", ", labels), scope, step);
+    return new HostPromql(String.join(", ", labels), shared, step);
   }
 
   /** Also groups by these labels. */
@@ -92,7 +92,7 @@ record HostPromql(String by, List<String> scope, Duration step) {
   }
 
   String over(String function, Duration window, String metric, String... matchers) {
-    String all = String.join(", ", Stream.concat(scope.stream(), Stream.of(matchers)).toList());
+    String all = String.join(", ", Stream.concat(shared.stream(), Stream.of(matchers)).toList());
     return "%s(%s{%s}[%ss])".formatted(function, metric, all, Math.max(1, window.toSeconds()));
   }
 

@@ -136,15 +136,15 @@ enum HostSource {
    * @param step the interval between evaluations; zero for an instant query
    */
   HostPromql promql(String environment, Labels selection, Duration step) {
-    List<String> scope = new ArrayList<>();
+    List<String> shared = new ArrayList<>();
     if (!selection.equals(Labels.EMPTY)) {
-      identity.forEach(label -> scope.add(label + "=" + Literals.quoted(selection.get(label))));
+      identity.forEach(label -> shared.add(label + "=" + Literals.quoted(selection.get(label))));
     }
     present.stream()
         .filter(label -> selection.get(label).isEmpty())
-        .forEach(label -> scope.add(label + "!=\"\""));
-    absent.forEach(label -> scope.add(label + "=\"\""));
-    scope.addAll(HostPromql.environment(environment));
-    return new HostPromql(String.join(", ", identity), scope, step);
+        .forEach(label -> shared.add(label + "!=\"\""));
+    absent.forEach(label -> shared.add(label + "=\"\""));
+    shared.addAll(HostPromql.environment(environment));
+    return new HostPromql(String.join(", ", identity), shared, step);
   }
 }

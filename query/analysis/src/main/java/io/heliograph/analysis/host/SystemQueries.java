@@ -47,8 +47,8 @@ final class SystemQueries {
   private SystemQueries() {}
 
   /** Reads one series per reporter, and a short range of one core for those without memory. */
-  static String lastSeen(HostPromql scope, Duration range) {
-    HostPromql q = scope.groupedBy(Label.CLUSTER, Label.NODE, Label.HOST, Label.POD, "job");
+  static String lastSeen(HostPromql all, Duration range) {
+    HostPromql q = all.groupedBy(Label.CLUSTER, Label.NODE, Label.HOST, Label.POD, "job");
     Stream<String> memory =
         BYTES.stream()
             .map(unit ->

@@ -2,7 +2,7 @@ package io.heliograph.logql.pipeline;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.heliograph.logql.template.TemplateScope;
+import io.heliograph.logql.template.TemplateData;
 import io.heliograph.promql.series.Labels;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** The line being processed, with the changes of the stages so far. Confined to one thread. */
-final class CurrentLine implements TemplateScope {
+final class CurrentLine implements TemplateData {
 
   final LineLabels labels;
   private final InstantSource clock;

@@ -23,21 +23,21 @@ public final class LineTemplate {
 
   /** A line's labels as a map with lazy lookup. */
   private static final class Labels extends AbstractMap<String, String> {
-    private final TemplateScope scope;
+    private final TemplateData data;
 
-    Labels(TemplateScope scope) {
-      this.scope = scope;
+    Labels(TemplateData data) {
+      this.data = data;
     }
 
     /** Returns an empty string for a missing label. */
     @Override
     public String get(Object name) {
-      return scope.label((String) name);
+      return data.label((String) name);
     }
 
     @Override
     public Set<Map.Entry<String, String>> entrySet() {
-      return scope.labels().entrySet();
+      return data.labels().entrySet();
     }
   }
 
@@ -61,8 +61,8 @@ public final class LineTemplate {
    *
    * @throws TemplateException if a function fails, or the expansion exceeds its limits
    */
-  public String apply(TemplateScope scope) {
-    return template.expand(new Labels(scope), scope);
+  public String apply(TemplateData data) {
+    return template.expand(new Labels(data), data);
   }
 
   /** The labels that the template may read; empty if it may read any. */

@@ -20,7 +20,7 @@ final class TextFunctions {
 
   static final List<TemplateFunction> ALL =
       List.of(
-          TemplateFunction.of("__line__", 0, a -> ((TemplateScope) a.context()).line()),
+          TemplateFunction.of("__line__", 0, a -> ((TemplateData) a.context()).line()),
           TemplateFunction.of("lower", 1, a -> a.text(0).toLowerCase(Locale.ROOT)),
           TemplateFunction.of("ToLower", 1, a -> a.text(0).toLowerCase(Locale.ROOT)),
           TemplateFunction.of("upper", 1, a -> a.text(0).toUpperCase(Locale.ROOT)),

@@ -18,8 +18,8 @@ final class TimeFunctions {
 
   static final List<TemplateFunction> ALL =
       List.of(
-          TemplateFunction.of("__timestamp__", 0, a -> time(0, scope(a).unixNanos())),
-          TemplateFunction.of("now", 0, a -> scope(a).now().atZone(UTC)),
+          TemplateFunction.of("__timestamp__", 0, a -> time(0, data(a).unixNanos())),
+          TemplateFunction.of("now", 0, a -> data(a).now().atZone(UTC)),
           TemplateFunction.of("toDate", 2, a -> a.layout(0).parse(a.text(1), UTC)),
           TemplateFunction.of(
               "toDateInZone", 3, a -> a.layout(0).parse(a.text(2), zone(a.text(1)))),
@@ -31,8 +31,8 @@ final class TimeFunctions {
 
   private TimeFunctions() {}
 
-  private static TemplateScope scope(Arguments arguments) {
-    return (TemplateScope) arguments.context();
+  private static TemplateData data(Arguments arguments) {
+    return (TemplateData) arguments.context();
   }
 
   private static ZonedDateTime time(long seconds, long nanos) {

@@ -3,7 +3,7 @@
  * that Loki's documentation lists.
  *
  * <p>Entry points: {@link io.heliograph.logql.template.LineTemplate} is a parsed template, and
- * {@link io.heliograph.logql.template.TemplateScope} supplies its data. Templates are thread-safe.
+ * {@link io.heliograph.logql.template.TemplateData} supplies its data. Templates are thread-safe.
  */
 @NullMarked
 package io.heliograph.logql.template;

@@ -15,8 +15,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LineTemplateTest {
 
   /** A line at 2023-11-14 22:13:20.5 UTC. */
-  private static final TemplateScope SCOPE =
-      new TemplateScope() {
+  private static final TemplateData DATA =
+      new TemplateData() {
         private final Map<String, String> labels =
             new TreeMap<>(
                 Map.of(
@@ -51,7 +51,7 @@ class LineTemplateTest {
       };
 
   private static String write(String template) {
-    return LineTemplate.parse(template).apply(SCOPE);
+    return LineTemplate.parse(template).apply(DATA);
   }
 
   /** The examples from Loki's documentation, and related cases. */
@@ -175,7 +175,7 @@ class LineTemplateTest {
       })
   void templateFailure_isReported(String template) {
     LineTemplate parsed = LineTemplate.parse(template);
-    assertThatThrownBy(() -> parsed.apply(SCOPE)).isInstanceOf(TemplateException.class);
+    assertThatThrownBy(() -> parsed.apply(DATA)).isInstanceOf(TemplateException.class);
   }
 
   @Test

@@ -13,7 +13,7 @@ import io.heliograph.storage.search.TimeRange;
 import java.util.List;
 
 /** A request to another shard for copies of the series that a selector needs. */
-record SelectorCopyRequest(SeriesCopyRequest scope, List<LabelMatcher> matchers) {
+record SelectorCopyRequest(SeriesCopyRequest common, List<LabelMatcher> matchers) {
 
   static final ShardStream<SelectorCopyRequest, CopiedSeries> COPY =
       ShardStream.of(
@@ -22,8 +22,8 @@ record SelectorCopyRequest(SeriesCopyRequest scope, List<LabelMatcher> matchers)
           CopiedSeries.class,
           (shard, call, request, sink) -> {
             ThinnedSelection.report(
-                shard, call, new StoreSelector(request.matchers), request.scope.range());
-            request.scope.serve(shard, call, request::copy, sink);
+                shard, call, new StoreSelector(request.matchers), request.common.range());
+            request.common.serve(shard, call, request::copy, sink);
           });
 
   /** Returns a reader that has a shard's series for a selector in a range. */
@@ -33,14 +33,14 @@ record SelectorCopyRequest(SeriesCopyRequest scope, List<LabelMatcher> matchers)
     return (selector.mayMatchSpanMetrics()
             ? series
             : series.with(series.owners().withUnmergedSpanMetrics()))
-        .open(range, detail, COPY, scope -> new SelectorCopyRequest(scope, selector.matchers()));
+        .open(range, detail, COPY, common -> new SelectorCopyRequest(common, selector.matchers()));
   }
 
   private void copy(SeriesScan scan, SeriesCopier copier) {
     StoreSelector selector = new StoreSelector(matchers);
     SeriesSelection selection = new SeriesSelection(selector);
-    selection.select(scan, selection.filter(scan)).forEach(one -> copier.add(one, scope.detail()));
-    if (scope.detail() == CopyDetail.IDENTITY) {
+    selection.select(scan, selection.filter(scan)).forEach(one -> copier.add(one, common.detail()));
+    if (common.detail() == CopyDetail.IDENTITY) {
       return;
     }
     selector.warnOfLimits(scan);

@@ -26,7 +26,7 @@ public record OwnedSeries(LocalShard shard, Call call, SeriesOwners owners) {
   /**
    * @param series restricts the series that match the filter; empty for no restriction
    */
-  record FilterCopyRequest(SeriesCopyRequest scope, Filter filter, Set<SeriesId> series) {}
+  record FilterCopyRequest(SeriesCopyRequest common, Filter filter, Set<SeriesId> series) {}
 
   static final ShardStream<FilterCopyRequest, CopiedSeries> COPY =
       ShardStream.of(
@@ -34,13 +34,13 @@ public record OwnedSeries(LocalShard shard, Call call, SeriesOwners owners) {
 
   private static void copy(
       LocalShard shard, Call call, FilterCopyRequest request, ShardStream.Sink<CopiedSeries> sink) {
-    request.scope.serve(
+    request.common.serve(
         shard,
         call,
         (scan, copier) ->
             scan.select(request.filter).stream()
                 .filter(one -> request.series.isEmpty() || request.series.contains(one.id()))
-                .forEach(one -> copier.add(one, request.scope.detail())),
+                .forEach(one -> copier.add(one, request.common.detail())),
         sink);
   }
 
@@ -59,7 +59,7 @@ public record OwnedSeries(LocalShard shard, Call call, SeriesOwners owners) {
   }
 
   StoredMetrics open(TimeRange range, CopyDetail detail, Filter filter, Set<SeriesId> series) {
-    return open(range, detail, COPY, scope -> new FilterCopyRequest(scope, filter, series));
+    return open(range, detail, COPY, common -> new FilterCopyRequest(common, filter, series));
   }
 
   /**

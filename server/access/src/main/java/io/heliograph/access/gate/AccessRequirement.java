@@ -10,41 +10,41 @@ import io.heliograph.api.v1.RpcPermission;
  * @param admitsTeams whether the permission in a team is enough, because the handler applies the
  *     caller's scope
  */
-record AccessRequirement(Scope scope, Permission permission, boolean admitsTeams) {
+record AccessRequirement(Kind kind, Permission permission, boolean admitsTeams) {
 
   /** Credentials are ignored. */
-  static final AccessRequirement NOTHING = new AccessRequirement(Scope.OPEN, Permission.READ);
+  static final AccessRequirement NOTHING = new AccessRequirement(Kind.OPEN, Permission.READ);
 
   /** A credential is verified if present, but not required. */
-  static final AccessRequirement OPTIONAL = new AccessRequirement(Scope.OPTIONAL, Permission.READ);
+  static final AccessRequirement OPTIONAL = new AccessRequirement(Kind.OPTIONAL, Permission.READ);
 
   /** Any valid credential. */
-  static final AccessRequirement KNOWN = new AccessRequirement(Scope.KNOWN, Permission.READ);
+  static final AccessRequirement KNOWN = new AccessRequirement(Kind.KNOWN, Permission.READ);
 
   static final AccessRequirement INGEST =
-      new AccessRequirement(Scope.TENANT, Permission.INGEST, true);
-  static final AccessRequirement READ = new AccessRequirement(Scope.TENANT, Permission.READ);
-  static final AccessRequirement WRITE = new AccessRequirement(Scope.TENANT, Permission.WRITE);
+      new AccessRequirement(Kind.TENANT, Permission.INGEST, true);
+  static final AccessRequirement READ = new AccessRequirement(Kind.TENANT, Permission.READ);
+  static final AccessRequirement WRITE = new AccessRequirement(Kind.TENANT, Permission.WRITE);
   static final AccessRequirement ADMINISTER =
-      new AccessRequirement(Scope.TENANT, Permission.ADMINISTER);
+      new AccessRequirement(Kind.TENANT, Permission.ADMINISTER);
   static final AccessRequirement ADMINISTER_ALL =
-      new AccessRequirement(Scope.ALL_TENANTS, Permission.ADMINISTER);
+      new AccessRequirement(Kind.ALL_TENANTS, Permission.ADMINISTER);
 
   /** The cluster token, and no other credential. */
   static final AccessRequirement CLUSTER =
-      new AccessRequirement(Scope.CLUSTER, Permission.ADMINISTER);
+      new AccessRequirement(Kind.CLUSTER, Permission.ADMINISTER);
 
   /** Denied to every caller. */
   static final AccessRequirement UNDECLARED =
-      new AccessRequirement(Scope.UNDECLARED, Permission.ADMINISTER);
+      new AccessRequirement(Kind.UNDECLARED, Permission.ADMINISTER);
 
-  AccessRequirement(Scope scope, Permission permission) {
-    this(scope, permission, false);
+  AccessRequirement(Kind kind, Permission permission) {
+    this(kind, permission, false);
   }
 
   /** This requirement, for a handler that applies the caller's scope. */
   AccessRequirement orInTeam() {
-    return new AccessRequirement(scope, permission, true);
+    return new AccessRequirement(kind, permission, true);
   }
 
   static AccessRequirement of(ApiMethod method) {
@@ -60,13 +60,13 @@ record AccessRequirement(Scope scope, Permission permission, boolean admitsTeams
       case PERMISSION_WRITE -> WRITE;
       case PERMISSION_ADMINISTER -> ADMINISTER;
       case PERMISSION_ADMINISTER_ANY_TENANT ->
-          new AccessRequirement(Scope.SOME_TENANT, Permission.ADMINISTER);
+          new AccessRequirement(Kind.SOME_TENANT, Permission.ADMINISTER);
       case PERMISSION_ADMINISTER_ALL_TENANTS -> ADMINISTER_ALL;
       case PERMISSION_UNSPECIFIED, UNRECOGNIZED -> UNDECLARED;
     };
   }
 
-  enum Scope {
+  enum Kind {
     OPEN,
     OPTIONAL,
     KNOWN,

@@ -6,7 +6,7 @@ import static java.util.stream.Collectors.toUnmodifiableMap;
 import com.google.common.collect.ImmutableMap;
 import com.linecorp.armeria.common.HttpMethod;
 import io.heliograph.access.Permission;
-import io.heliograph.access.gate.AccessRequirement.Scope;
+import io.heliograph.access.gate.AccessRequirement.Kind;
 import io.heliograph.api.definition.ApiServices;
 import java.util.Map;
 import java.util.Optional;
@@ -58,12 +58,12 @@ public final class AccessRequirements {
           .put("/auth/login", AccessRequirement.NOTHING)
           .put("/auth/callback", AccessRequirement.NOTHING)
           .put("/auth/logout", AccessRequirement.OPTIONAL)
-          .put("/auth/token", new AccessRequirement(Scope.SOME_TENANT, Permission.READ).orInTeam())
+          .put("/auth/token", new AccessRequirement(Kind.SOME_TENANT, Permission.READ).orInTeam())
           .put("/api/heliograph/v1/identity", AccessRequirement.OPTIONAL)
           .put("/v1/traces", AccessRequirement.INGEST)
           .put("/v1/logs", AccessRequirement.INGEST)
           .put("/v1/metrics", AccessRequirement.INGEST)
-          .put("/metrics", new AccessRequirement(Scope.SELF, Permission.READ))
+          .put("/metrics", new AccessRequirement(Kind.SELF, Permission.READ))
           .put("/prometheus/api/v1/alertmanagers", AccessRequirement.READ)
           .put("/prometheus/-/reload", AccessRequirement.ADMINISTER_ALL)
           .buildOrThrow();

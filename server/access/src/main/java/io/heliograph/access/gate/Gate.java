@@ -97,10 +97,10 @@ public final class Gate {
       AccessRequirement requirement,
       List<PresentedCredential> presented,
       @Nullable String chosenTenant) {
-    if (requirement.scope() == AccessRequirement.Scope.OPEN) {
+    if (requirement.kind() == AccessRequirement.Kind.OPEN) {
       return new AccessDecision.Open();
     }
-    if (requirement.scope() == AccessRequirement.Scope.CLUSTER) {
+    if (requirement.kind() == AccessRequirement.Kind.CLUSTER) {
       return cluster.isPresent() && cluster.get().isAmong(presented)
           ? new AccessDecision.Open()
           : new AccessDecision.Rejected(ClusterToken.REJECTED, Optional.empty(), "");
@@ -121,7 +121,7 @@ public final class Gate {
       }
     }
     Status status = presented.isEmpty() ? MISSING : notValid(presented.getFirst());
-    return requirement.scope() == AccessRequirement.Scope.OPTIONAL
+    return requirement.kind() == AccessRequirement.Kind.OPTIONAL
         ? new AccessDecision.Open()
         : new AccessDecision.Rejected(status, Optional.empty(), "");
   }
@@ -133,7 +133,7 @@ public final class Gate {
   static AccessDecision authorize(
       AccessRequirement requirement, Identity identity, @Nullable String chosenTenant) {
     Permission permission = requirement.permission();
-    return switch (requirement.scope()) {
+    return switch (requirement.kind()) {
       case OPEN, OPTIONAL, KNOWN -> new AccessDecision.Admitted(identity, "");
       case TENANT ->
           inTenant(

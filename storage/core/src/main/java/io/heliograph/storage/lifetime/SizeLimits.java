@@ -77,7 +77,7 @@ public final class SizeLimits<T> {
   private static final long LOSS_REPORT_NANOS = Duration.ofDays(1).toNanos();
 
   /** A limit; the tenant is empty for that of the whole store. */
-  private record Scope(DropReason reason, String tenant) {}
+  private record LimitKey(DropReason reason, String tenant) {}
 
   /** When a limit was first found exceeded, and when its risk was first reported, if it was. */
   private record Wait(long sinceUnixNanos, Optional<Long> reportedUnixNanos) {}
@@ -89,7 +89,7 @@ public final class SizeLimits<T> {
   private final BiPredicate<T, T> isDroppedWith;
   private final Map<String, Share> shares = new HashMap<>();
   private final Map<String, Risk> losses = new TreeMap<>();
-  private volatile Map<Scope, Wait> waits = Map.of();
+  private volatile Map<LimitKey, Wait> waits = Map.of();
 
   /**
    * @param isDroppedWith whether the first unit must go when the second does
@@ -106,7 +106,7 @@ public final class SizeLimits<T> {
 
   /** Whether the last {@link #select} left the limit of this tenant exceeded. Any thread. */
   public boolean isWaiting(String tenant) {
-    return waits.containsKey(new Scope(DropReason.TENANT_SIZE, tenant));
+    return waits.containsKey(new LimitKey(DropReason.TENANT_SIZE, tenant));
   }
 
   /**
@@ -126,7 +126,7 @@ public final class SizeLimits<T> {
         .collect(Collectors.groupingBy(it -> it.unit().tenant()))
         .forEach((tenant, own) ->
             round.limitTenant(tenant, own, cutoffs.getOrDefault(tenant, Long.MIN_VALUE)));
-    round.limit(new Scope(DropReason.SIZE, ""), all, lifetime.configured().sizeBytesOfAll());
+    round.limit(new LimitKey(DropReason.SIZE, ""), all, lifetime.configured().sizeBytesOfAll());
     waits = round.nextWaits;
     shares.keySet().removeIf(tenant -> !isWaiting(tenant));
     round.risks.addAll(losses.values());
@@ -161,7 +161,7 @@ public final class SizeLimits<T> {
     final long now = guard.trustedUnixNanos();
     final boolean isDiskFull = guard.disk().isFull();
     final Map<T, DropReason> dropped = new LinkedHashMap<>();
-    final Map<Scope, Wait> nextWaits = new HashMap<>();
+    final Map<LimitKey, Wait> nextWaits = new HashMap<>();
     final Set<EarlyThinning> thinnings = new LinkedHashSet<>();
     final Set<Risk> risks = new LinkedHashSet<>();
 
@@ -187,14 +187,14 @@ public final class SizeLimits<T> {
       }
       Share share = shares.get(tenant);
       limit(
-          new Scope(DropReason.TENANT_SIZE, tenant),
+          new LimitKey(DropReason.TENANT_SIZE, tenant),
           units,
           Math.min(
               lifetime.configured().sizeBytesOf(tenant),
               share == null ? Long.MAX_VALUE : share.sizeBytes));
     }
 
-    void limit(Scope scope, List<RankedUnit<T>> all, long limitBytes) {
+    void limit(LimitKey key, List<RankedUnit<T>> all, long limitBytes) {
       List<RankedUnit<T>> units = all.stream().filter(it -> !selected.contains(it)).toList();
       long excessBytes = sizeBytes(units) - limitBytes;
       if (excessBytes <= 0) {
@@ -205,7 +205,7 @@ public final class SizeLimits<T> {
       boolean risksKept = fallback.stream().anyMatch(RankedUnit::isKept);
       Wait wait =
           continueWait(
-              scope, risksKept, isDiskFull || preferred.stream().anyMatch(RankedUnit::hasOnlyKept));
+              key, risksKept, isDiskFull || preferred.stream().anyMatch(RankedUnit::hasOnlyKept));
       long since = risksKept ? wait.reportedUnixNanos.orElse(now) : wait.sinceUnixNanos;
       long lateNanos = now - since - delayNanos();
       boolean canThin =
@@ -216,22 +216,22 @@ public final class SizeLimits<T> {
           break;
         }
         if (isOverdue || unit.isDroppedAtOnce() || (isDiskFull && !unit.isKept())) {
-          excessBytes -= drop(unit, units, scope.reason);
+          excessBytes -= drop(unit, units, key.reason);
         } else {
-          excessBytes -= postpone(unit, scope.reason, lateNanos >= 0);
-          nextWaits.put(scope, wait);
+          excessBytes -= postpone(unit, key.reason, lateNanos >= 0);
+          nextWaits.put(key, wait);
         }
       }
-      if (nextWaits.containsKey(scope) && wait.reportedUnixNanos.isPresent()) {
+      if (nextWaits.containsKey(key) && wait.reportedUnixNanos.isPresent()) {
         long deadline = LongMath.saturatedAdd(since, delayNanos());
         Stream.concat(fallback.stream(), preferred.stream().filter(RankedUnit::thinsKept))
-            .forEach(unit -> risk(unit, scope.reason, deadline, false).ifPresent(risks::add));
+            .forEach(unit -> risk(unit, key.reason, deadline, false).ifPresent(risks::add));
       }
     }
 
     /** A risk is reported if thinning cannot avert it, or has not done so in time. */
-    private Wait continueWait(Scope scope, boolean risksKept, boolean isCertain) {
-      Wait wait = waits.getOrDefault(scope, new Wait(now, Optional.empty()));
+    private Wait continueWait(LimitKey key, boolean risksKept, boolean isCertain) {
+      Wait wait = waits.getOrDefault(key, new Wait(now, Optional.empty()));
       boolean isLate = now - wait.sinceUnixNanos >= delayNanos() / THINNING_DIVISOR;
       return risksKept && (isCertain || isLate)
           ? new Wait(wait.sinceUnixNanos, Optional.of(wait.reportedUnixNanos.orElse(now)))

@@ -12,14 +12,15 @@ import java.util.stream.Collectors;
 
 /**
  * Orders pages so that every prefix is a stratified sample: it has about the same share of the rows
- * of each <i>cluster</i>, spread evenly over time. The order depends only on the pages.
+ * of each <i>service set</i>, spread evenly over time. The order depends only on the pages.
  */
 public final class PageSampler {
 
-  /** The cluster of the pages that can have rows of any service. */
+  /** The service set of the pages that can have rows of any service. */
   public static final int MIXED = 1;
 
-  private static final String CLUSTER_RANGE = "cluster";
+  /** The name that releases have stored. */
+  private static final String SERVICE_SET_RANGE = "cluster";
 
   /** The fractional part of the golden ratio, times 2^64. */
   private static final long GOLDEN_RATIO = 0x9E3779B97F4A7C15L;
@@ -33,46 +34,46 @@ public final class PageSampler {
               .thenComparingLong(PageSummary::maxLogOffset));
 
   /**
-   * @param share the fraction of its cluster's rows that come before the page
+   * @param share the fraction of its service set's rows that come before the page
    */
   private record Ranked(ScannedPage page, double share) {}
 
   private PageSampler() {}
 
-  /** Marks the summary of a page that has only the services of one cluster. */
-  public static PageRange mark(int cluster) {
-    return new PageRange(CLUSTER_RANGE, cluster, cluster);
+  /** Marks the summary of a page that has only the services of one service set. */
+  public static PageRange mark(int serviceSet) {
+    return new PageRange(SERVICE_SET_RANGE, serviceSet, serviceSet);
   }
 
-  /** The cluster of a page. Pages of one cluster have similar rows. */
-  public static int clusterOf(PageSummary page) {
+  /** The service set of a page. Pages of one service set have similar rows. */
+  public static int serviceSetOf(PageSummary page) {
     for (PageRange range : page.ranges()) {
-      if (range.name().equals(CLUSTER_RANGE)) {
+      if (range.name().equals(SERVICE_SET_RANGE)) {
         return (int) range.min();
       }
     }
     return MIXED;
   }
 
-  /** Begins with one page of each cluster. */
+  /** Begins with one page of each service set. */
   static List<ScannedPage> order(List<ScannedPage> pages) {
-    Map<Integer, List<ScannedPage>> clusters =
+    Map<Integer, List<ScannedPage>> serviceSets =
         pages.stream()
             .sorted(BY_TIME)
             .collect(
                 Collectors.groupingBy(
-                    page -> clusterOf(page.summary()), TreeMap::new, Collectors.toList()));
+                    page -> serviceSetOf(page.summary()), TreeMap::new, Collectors.toList()));
     List<Ranked> ranked = new ArrayList<>(pages.size());
     long phase = 0;
-    for (List<ScannedPage> cluster : clusters.values()) {
-      double rows = cluster.stream().mapToDouble(page -> page.summary().rowCount()).sum();
+    for (List<ScannedPage> serviceSet : serviceSets.values()) {
+      double rows = serviceSet.stream().mapToDouble(page -> page.summary().rowCount()).sum();
       long before = 0;
-      for (ScannedPage page : spread(cluster, phase)) {
+      for (ScannedPage page : spread(serviceSet, phase)) {
         ranked.add(new Ranked(page, before / rows));
         before += page.summary().rowCount();
       }
-      // The clusters begin at different times, so that together they cover more of the range.
-      phase += Long.divideUnsigned(-1, clusters.size());
+      // The service sets begin at different times, so that together they cover more of the range.
+      phase += Long.divideUnsigned(-1, serviceSets.size());
     }
     return ranked.stream()
         .sorted(Comparator.comparingDouble(Ranked::share))

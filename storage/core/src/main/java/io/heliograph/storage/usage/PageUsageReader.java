@@ -36,7 +36,7 @@ public final class PageUsageReader {
   /** The maximum number of evicted pages in the sample, because each needs a request. */
   private static final int SAMPLED_EVICTED_PAGES = 16;
 
-  /** Pages are measured up to this many rows, which allow for one of each cluster, or bytes. */
+  /** Pages are measured up to this many rows, which allow for one of each service set, or bytes. */
   private static final int MEASURED_ROWS = 75_000;
 
   private static final long MEASURED_RAW_BYTES = 64L << 20;

@@ -80,20 +80,20 @@ record TenantLedger(
   /** Adds a decision for those of its partitions that have had none of the same or a higher age. */
   TenantLedger with(Thinning decision, List<Long> parts) {
     long ageNanos = decision.age().toNanos();
-    RangeSet<Long> scope = TreeRangeSet.create();
-    scope.add(Range.openClosed(decision.afterOffset(), decision.lastOffset()));
+    RangeSet<Long> affected = TreeRangeSet.create();
+    affected.add(Range.openClosed(decision.afterOffset(), decision.lastOffset()));
     decidedAges
         .asMapOfRanges()
         .forEach((offsets, decided) -> {
           if (decided >= ageNanos) {
-            scope.remove(offsets);
+            affected.remove(offsets);
           }
         });
     RangeMap<Long, Long> ages = TreeRangeMap.create();
     ages.putAll(decidedAges);
-    scope.asRanges().forEach(offsets -> ages.putCoalescing(offsets, ageNanos));
+    affected.asRanges().forEach(offsets -> ages.putCoalescing(offsets, ageNanos));
     List<Pending> all = new ArrayList<>(pending);
-    all.add(new Pending(parts, ImmutableRangeSet.copyOf(scope)));
+    all.add(new Pending(parts, ImmutableRangeSet.copyOf(affected)));
     return new TenantLedger(
         extensionNanos, thinningAgesNanos, ImmutableRangeMap.copyOf(ages), List.of(), all);
   }

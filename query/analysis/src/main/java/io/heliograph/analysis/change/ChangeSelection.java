@@ -27,13 +27,13 @@ import java.util.Set;
  * @param operation the span name; empty for any
  * @param resource a filter on resource attributes
  */
-public record ChangeScope(
+public record ChangeSelection(
     Optional<String> environment,
     Optional<Set<String>> services,
     Optional<String> operation,
     Filter resource) {
 
-  public static ChangeScope of(GetChangesRequest request) {
+  public static ChangeSelection of(GetChangesRequest request) {
     List<Filter> conditions = new ArrayList<>();
     for (KeyValue attribute : request.getResourceList()) {
       Condition condition =
@@ -47,7 +47,7 @@ public record ChangeScope(
           FilterTranslator.translate(
               condition, FilteredItem.SPAN, "resource[" + conditions.size() + "]"));
     }
-    return new ChangeScope(
+    return new ChangeSelection(
         nonEmpty(request.getEnvironment()),
         nonEmpty(request.getService()).map(Set::of),
         nonEmpty(request.getOperation()),
@@ -63,8 +63,8 @@ public record ChangeScope(
     return operation.isPresent() && services.isEmpty();
   }
 
-  ChangeScope ofServices(Set<String> known) {
-    return new ChangeScope(environment, Optional.of(known), operation, resource);
+  ChangeSelection ofServices(Set<String> known) {
+    return new ChangeSelection(environment, Optional.of(known), operation, resource);
   }
 
   /** Selects the spans whose sums are requested. */

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.Map;
 
 /** The data that a template can see: a log line and its labels. */
-public interface TemplateScope {
+public interface TemplateData {
 
   /** The value of a label, empty if there is none. */
   String label(String name);

@@ -38,8 +38,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Reads of records whose volume is high enough for pages that are clustered by service. */
-class ServiceClustersTest {
+/** Reads of records whose volume is high enough for pages that are grouped by service. */
+class ServiceSetsTest {
 
   private static final int PAGE_ROWS = 20;
   private static final int SERVICES = 12;
@@ -201,7 +201,7 @@ class ServiceClustersTest {
   }
 
   @Test
-  void mergerOfThinning_fillsPagesOfTheSameClusters() {
+  void mergerOfThinning_fillsPagesOfTheSameServiceSets() {
     sendTraces(40);
     checkpoint();
     Map<Integer, Integer> kept = new HashMap<>();
@@ -215,7 +215,7 @@ class ServiceClustersTest {
               .scan(Candidates.ALL, TimeRange.ALL, ScanOrder.OLDEST_FIRST, fixture.budget())
               .rest()) {
         RowSet rows = RowSet.all(page.summary().rowCount()).where(row -> row % 5 == 0);
-        kept.merge(PageSampler.clusterOf(page.summary()), rows.count(), Integer::sum);
+        kept.merge(PageSampler.serviceSetOf(page.summary()), rows.count(), Integer::sum);
         merger.add(page.open(), rows);
       }
       merger.flush();
@@ -224,7 +224,7 @@ class ServiceClustersTest {
     assertThat(kept).hasSizeGreaterThan(4);
     assertThat(
             merged.stream()
-                .collect(Collectors.toMap(PageSampler::clusterOf, PageSummary::rowCount)))
+                .collect(Collectors.toMap(PageSampler::serviceSetOf, PageSummary::rowCount)))
         .isEqualTo(kept);
   }
 }

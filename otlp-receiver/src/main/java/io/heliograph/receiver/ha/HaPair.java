@@ -14,8 +14,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Decides which samples of the Prometheus replicas with equal cluster labels are duplicates.
- * Thread-safe.
+ * Decides which samples of a <em>pair</em> are duplicates. A pair is all Prometheus replicas with
+ * equal cluster labels, usually two. Thread-safe.
  *
  * <p><b>Problem.</b> Two replicas scrape a target at different moments, so their samples differ in
  * time and value. Storing both doubles the samples, and can look like a counter reset. Storing only
@@ -46,10 +46,10 @@ import java.util.function.Supplier;
  *       of all series.
  * </ul>
  */
-final class HaCluster {
+final class HaPair {
 
   /**
-   * The state that a server's clusters share.
+   * The state that a server's pairs share.
    *
    * @param freeBytes the memory that is left for held requests
    */
@@ -74,7 +74,7 @@ final class HaCluster {
   private volatile long usedMillis;
   private volatile long duplicateMillis;
 
-  HaCluster(String tenant, String name, Shared shared, long nowMillis) {
+  HaPair(String tenant, String name, Shared shared, long nowMillis) {
     this.tenant = tenant;
     this.name = name;
     this.shared = shared;
