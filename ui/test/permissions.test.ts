@@ -268,6 +268,17 @@ describe.skipIf(!hasChromium || !hasPrograms)("members of teams", () => {
     await page.close();
   });
 
+  test("a receiver cannot be paused while its form is open", async () => {
+    await create(Object.fromEntries(documentsOf("shop", server.url)));
+    const { page, controls } = await logIn("shop-administrator");
+    await controls.open("/alerts?view=receivers");
+    const pause = page.getByRole("button", { name: "Pause" }).first();
+    expect(await pause.isEnabled()).toBe(true);
+    await page.getByRole("button", { name: "Edit" }).first().click();
+    expect(await pause.isEnabled()).toBe(false);
+    await page.close();
+  });
+
   test.for([
     { user: "a viewer", groups: ["shop-viewer"], expected: [] },
     { user: "an editor", groups: ["shop-editor"], expected: EDITS },

@@ -91,6 +91,7 @@ function ReceiverLine({ stored }: { readonly stored: AlertDocument<"alert-receiv
           needs="administer"
           owner={info.team}
           variant="ghost"
+          disabled={change.isPending}
           onClick={() => setEdited(!isEdited)}
           aria-expanded={isEdited}
         >
@@ -100,7 +101,8 @@ function ReceiverLine({ stored }: { readonly stored: AlertDocument<"alert-receiv
           needs="administer"
           owner={info.team}
           variant="ghost"
-          disabled={change.isPending}
+          // A pause is a new version, with which the open form's save would conflict.
+          disabled={change.isPending || isEdited}
           onClick={() => change.mutate(false)}
         >
           {json.paused ? "Resume" : "Pause"}

@@ -31,5 +31,6 @@ export function checkConsole(): void {
   const statuses = [...INVALID, ...allowedStatuses.splice(0)];
   const allowed = RegExp(`^Failed to load resource: .* status of (${statuses.join("|")}) `);
   const unexpected = takeConsoleErrors().filter((one) => !allowed.test(one));
-  expect(unexpected, "the browser logged errors").toEqual([]);
+  // A report has only the message, in which Vitest shortens the compared values.
+  expect(unexpected, `the browser logged errors: ${unexpected[0]}`).toEqual([]);
 }
