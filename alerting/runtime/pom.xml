@@ -22,10 +22,13 @@
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-query-service</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-query-analysis</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-gateway</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>com.linecorp.armeria</groupId><artifactId>armeria</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-api</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-ingest-log</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-alerting</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-gateway</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-testkit</artifactId><version>${project.version}</version><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -16,7 +16,6 @@
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-syntax</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-promql</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-traceql</artifactId><version>${project.version}</version></dependency>
-    <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-alerting</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-query-service</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>com.linecorp.armeria</groupId><artifactId>armeria</artifactId></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-stub</artifactId></dependency>
@@ -26,7 +25,6 @@
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-query-service</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-query-analysis</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-otlp-receiver</artifactId><version>${project.version}</version><scope>test</scope></dependency>
-    <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-alerting</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-testkit</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>com.linecorp.armeria</groupId><artifactId>armeria-grpc</artifactId><scope>test</scope></dependency>
     <!-- Zipkin's tests of stores. -->
@@ -66,6 +64,10 @@
             <com.google.protobuf.use_unsafe_pre22_gencode>true</com.google.protobuf.use_unsafe_pre22_gencode>
           </systemPropertyVariables>
         </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
+        <executions><execution><goals><goal>test-jar</goal></goals></execution></executions>
       </plugin>
     </plugins>
   </build>

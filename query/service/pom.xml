@@ -21,7 +21,6 @@
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-promql</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-traceql</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-logql</artifactId><version>${project.version}</version></dependency>
-    <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-anomaly-detection</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>com.linecorp.armeria</groupId><artifactId>armeria</artifactId></dependency>
     <dependency><groupId>com.linecorp.armeria</groupId><artifactId>armeria-grpc</artifactId></dependency>
     <dependency><groupId>com.linecorp.armeria</groupId><artifactId>armeria-grpc-protocol</artifactId></dependency>

@@ -2,7 +2,7 @@ package io.heliograph.bench.gauge;
 
 import io.heliograph.bench.result.Figure;
 import io.heliograph.bench.result.Section;
-import io.heliograph.detection.gauge.GaugeModel;
+import io.heliograph.query.baseline.GaugeModel;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

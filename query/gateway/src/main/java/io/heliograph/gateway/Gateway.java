@@ -11,7 +11,6 @@ import io.heliograph.gateway.api.ApiPaths;
 import io.heliograph.gateway.jaeger.JaegerApi;
 import io.heliograph.gateway.loki.LokiPaths;
 import io.heliograph.gateway.prometheus.PrometheusPaths;
-import io.heliograph.gateway.prometheus.RuleEngine;
 import io.heliograph.gateway.reference.ReferencePaths;
 import io.heliograph.gateway.tempo.TempoPaths;
 import io.heliograph.gateway.zipkin.ZipkinPaths;
@@ -48,7 +47,7 @@ public final class Gateway {
    *
    * @param basePath the path of external-url, without a trailing slash; empty for none
    */
-  public void install(ServerBuilder builder, RuleEngine rules, String basePath) {
+  public void install(ServerBuilder builder, String basePath) {
     new ApiPaths(channel).install(builder);
     ReferencePaths.install(builder, basePath);
     builder.serviceUnder(API_ROOT, new ApiGateway(channel));
@@ -57,7 +56,7 @@ public final class Gateway {
         API_ROOT, EncodingService.builder().encodableContentTypes(type -> true).newDecorator());
     new JaegerApi(channel, clock).install(builder);
     new LokiPaths(channel, clock).install(builder);
-    new PrometheusPaths(channel, clock, rules).install(builder);
+    new PrometheusPaths(channel, clock).install(builder);
     new TempoPaths(channel, clock).install(builder);
     new ZipkinPaths(channel, clock).install(builder);
   }

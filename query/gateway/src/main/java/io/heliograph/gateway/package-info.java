@@ -4,8 +4,8 @@
  *
  * <p>Starting point: {@link io.heliograph.gateway.Gateway}. Everything here is a client of the gRPC
  * API on an in-process channel. The query service handles tenancy, consistency, limits and errors,
- * and the gateway only translates them. The exceptions are rule state and readiness, which the
- * server passes in. Runs on Armeria's event loops and never blocks them.
+ * and the gateway only translates them. The exception is readiness, which the server passes in.
+ * Runs on Armeria's event loops and never blocks them.
  */
 @NullMarked
 package io.heliograph.gateway;

@@ -1,6 +1,5 @@
 package io.heliograph.gateway;
 
-import com.linecorp.armeria.server.ServerBuilder;
 import io.heliograph.analysis.Analyses;
 import io.heliograph.query.QueryFixture;
 import io.heliograph.query.shard.transport.ShardDirectory;
@@ -12,7 +11,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.List;
 
 /** The query service and its gateway on one port, queried over HTTP. */
 public final class GatewayFixture extends QueryFixture {
@@ -31,15 +29,10 @@ public final class GatewayFixture extends QueryFixture {
     super(
         directory,
         requestTimeout,
-        (channel, builder) -> install(new Gateway(channel, InstantSource.system()), builder),
+        (channel, builder) -> new Gateway(channel, InstantSource.system()).install(builder, ""),
         Setup.DEFAULT.with(_ -> Analyses.features()),
         0,
         ShardDirectory.NONE);
-  }
-
-  /** Adds the paths of a server that has no rules and is always ready. */
-  public static void install(Gateway gateway, ServerBuilder builder) {
-    gateway.install(builder, new FixedRules(List.of()), "");
   }
 
   /** A path below the API's root. */

@@ -16,7 +16,7 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
  * The operations of an OpenAPI document, and a validator for the subset of JSON Schema that
  * Prometheus's document uses. Immutable.
  */
-final class OpenApiContract {
+public final class OpenApiContract {
 
   private final Map<?, ?> document;
 
@@ -24,7 +24,7 @@ final class OpenApiContract {
     this.document = document;
   }
 
-  static OpenApiContract read(Path file) throws IOException {
+  public static OpenApiContract read(Path file) throws IOException {
     return new OpenApiContract((Map<?, ?>) parse(Files.readString(file)));
   }
 
@@ -39,7 +39,7 @@ final class OpenApiContract {
    *
    * @param members the members of the operation's OpenAPI description
    */
-  record Operation(String path, String method, Map<?, ?> members) {
+  public record Operation(String path, String method, Map<?, ?> members) {
 
     @Override
     public String toString() {
@@ -52,9 +52,9 @@ final class OpenApiContract {
    *
    * @param examples the example values
    */
-  record Parameter(String name, boolean isRequired, List<String> examples) {}
+  public record Parameter(String name, boolean isRequired, List<String> examples) {}
 
-  List<Operation> operations() {
+  public List<Operation> operations() {
     List<Operation> operations = new ArrayList<>();
     member(document, "paths")
         .forEach((path, methods) ->
@@ -69,7 +69,7 @@ final class OpenApiContract {
     return of.get(name) instanceof Map<?, ?> members ? members : Map.of();
   }
 
-  List<Parameter> parameters(Operation operation) {
+  public List<Parameter> parameters(Operation operation) {
     List<Parameter> parameters = new ArrayList<>();
     if (operation.members().get("parameters") instanceof List<?> inAddress) {
       for (Object one : inAddress) {
@@ -122,7 +122,7 @@ final class OpenApiContract {
   }
 
   /** The body's violations of the response schema for this operation and status; empty if none. */
-  List<String> violations(Operation operation, int status, String body) {
+  public List<String> violations(Operation operation, int status, String body) {
     Map<?, ?> responses = member(operation.members(), "responses");
     Map<?, ?> response =
         responses.containsKey("" + status)

@@ -66,12 +66,7 @@ class PrometheusContractTest {
         for (String example : parameter.examples()) {
           Map<String, String> given = new LinkedHashMap<>(required);
           given.put(parameter.name(), example);
-          if (parameter.name().equals("group_next_token")) {
-            // The document's example is not a token that this server issued.
-            assertThat(send(operation, given).statusCode()).isEqualTo(400);
-          } else {
-            requireFit(operation, send(operation, given));
-          }
+          requireFit(operation, send(operation, given));
         }
       }
     }
@@ -97,9 +92,6 @@ class PrometheusContractTest {
             "GET /status/tsdb",
             "GET /status/runtimeinfo",
             "GET /status/walreplay",
-            "GET /rules",
-            "GET /alerts",
-            "GET /alertmanagers",
             "GET /features");
   }
 

@@ -5,6 +5,7 @@ import com.google.common.base.Throwables;
 import io.grpc.BindableService;
 import io.grpc.Channel;
 import io.heliograph.alerting.notification.OutageNotice;
+import io.heliograph.alertingruntime.prometheus.RulePaths;
 import io.heliograph.analysis.Analyses;
 import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.base.file.UnknownVersionException;
@@ -369,7 +370,8 @@ public final class HeliographServer implements WarmUp.ScratchServer {
                   if (backend.isShared()) {
                     queries.shard().service().install(urgent);
                   }
-                  gateway.install(builder, alerting.rules(), SiteSettings.basePath(settings));
+                  gateway.install(builder, SiteSettings.basePath(settings));
+                  new RulePaths(alerting.rules()).install(builder);
                   ingest.receiver().mount(urgent);
                   backend.running().install(builder);
                   access.install(builder);

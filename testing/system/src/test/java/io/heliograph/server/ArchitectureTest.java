@@ -10,7 +10,6 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.properties.CanBeAnnotated;
-import com.tngtech.archunit.core.domain.properties.HasName;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
@@ -32,6 +31,7 @@ class ArchitectureTest {
   private static final String RETENTION = "io.heliograph.retention..";
   private static final String GATEWAY = "io.heliograph.gateway..";
   private static final String LOG = "io.heliograph.ingestlog..";
+  private static final String CONSUMER = "io.heliograph.consumer..";
   private static final String KAFKA_LOG = "io.heliograph.kafkalog..";
   private static final String BROKERS = "io.heliograph.kafkabrokers..";
   private static final String CLUSTER = "io.heliograph.cluster..";
@@ -52,10 +52,6 @@ class ArchitectureTest {
   private static final String REGEX = "io.heliograph.regex..";
   private static final String WIRE = "io.heliograph.wire..";
   private static final String TESTKIT = "io.heliograph.testkit..";
-
-  /** The immutable values of the alerting that Prometheus's API shows. */
-  private static final String STATE_OF_RULES =
-      ".*\\.(GroupStatus|RuleStatus|RuleGroup|Rule|Alert|RuleExpression|ExpressionLink|RuleFileException)(\\$.*)?";
 
   /** The packages of the query service with which any feature declares and runs its calls. */
   private static final List<String> FEATURE_PACKAGES =
@@ -162,6 +158,14 @@ class ArchitectureTest {
   }
 
   @Test
+  void top_level_folders_have_no_cycles() throws Exception {
+    FolderGraph folders = FolderGraph.read();
+
+    assertThat(folders.dependenciesOf("alerting")).contains("query", "testing/testkit");
+    assertThat(folders.cycle()).as("modules that make a cycle of top-level folders").isEmpty();
+  }
+
+  @Test
   void nothing_depends_on_the_server() {
     forbid(noClasses().that().resideOutsideOfPackage(SERVER), SERVER);
   }
@@ -169,7 +173,8 @@ class ArchitectureTest {
   @Test
   void only_the_server_depends_on_the_retention_planner() {
     forbid(noClasses().that().resideOutsideOfPackages(RETENTION, SERVER), RETENTION);
-    forbid(noClasses().that().resideInAPackage(RETENTION), RECEIVER, LOG, ALERTING, GATEWAY);
+    forbid(
+        noClasses().that().resideInAPackage(RETENTION), RECEIVER, LOG, CONSUMER, ALERTING, GATEWAY);
   }
 
   @Test
@@ -187,20 +192,8 @@ class ArchitectureTest {
         DOCUMENTS,
         QUERY,
         STORAGE,
+        CONSUMER,
         "io.heliograph.api..");
-  }
-
-  @Test
-  void log_depends_on_no_consumer_and_no_producer() {
-    forbid(
-        noClasses().that().resideInAPackage(LOG),
-        STORAGE,
-        TRACES,
-        LOGS,
-        METRICS,
-        DOCUMENTS,
-        RECEIVER,
-        QUERY);
   }
 
   @Test
@@ -209,6 +202,7 @@ class ArchitectureTest {
     forbid(
         noClasses().that().resideInAPackage(ACCESS),
         LOG,
+        CONSUMER,
         TRACES,
         LOGS,
         METRICS,
@@ -283,7 +277,8 @@ class ArchitectureTest {
         DOCUMENTS,
         RECEIVER,
         QUERY,
-        LOG);
+        LOG,
+        CONSUMER);
   }
 
   @Test
@@ -343,7 +338,8 @@ class ArchitectureTest {
         DOCUMENTS,
         RECEIVER,
         QUERY,
-        LOG);
+        LOG,
+        CONSUMER);
   }
 
   @Test
@@ -358,13 +354,14 @@ class ArchitectureTest {
         QUERY,
         GATEWAY,
         LOG,
+        CONSUMER,
         BASE,
         STORAGE);
   }
 
   @Test
-  void query_service_depends_on_no_receiver_no_log_and_no_rules() {
-    forbid(noClasses().that().resideInAPackage(QUERY), RECEIVER, LOG, ALERTING);
+  void query_service_depends_on_no_receiver_and_no_log() {
+    forbid(noClasses().that().resideInAPackage(QUERY), RECEIVER, LOG, CONSUMER);
   }
 
   @Test
@@ -374,7 +371,7 @@ class ArchitectureTest {
 
   @Test
   void analyses_use_only_the_declared_api_of_the_query_service() {
-    forbid(noClasses().that().resideInAPackage(ANALYSIS), RECEIVER, LOG, ALERTING, GATEWAY);
+    forbid(noClasses().that().resideInAPackage(ANALYSIS), RECEIVER, LOG, CONSUMER, GATEWAY);
     check(
         noClasses()
             .that()
@@ -436,6 +433,7 @@ class ArchitectureTest {
         DOCUMENTS,
         RECEIVER,
         LOG,
+        CONSUMER,
         BASE,
         STORAGE);
   }
@@ -452,26 +450,6 @@ class ArchitectureTest {
                     .and(
                         DescribedPredicate.not(
                             CanBeAnnotated.Predicates.annotatedWith(GatewayApi.class)))));
-  }
-
-  @Test
-  void gateway_shows_the_state_of_rules_and_runs_none() {
-    forbid(
-        noClasses().that().resideInAPackage(GATEWAY).and().resideOutsideOfPackage("..prometheus"),
-        ALERTING);
-    check(
-        noClasses()
-            .that()
-            .resideInAPackage(GATEWAY)
-            .should()
-            .dependOnClassesThat(
-                JavaClass.Predicates.resideInAPackage(ALERTING)
-                    .and(DescribedPredicate.not(HasName.Predicates.nameMatching(STATE_OF_RULES)))));
-  }
-
-  @Test
-  void query_service_depends_on_no_gateway() {
-    forbid(noClasses().that().resideInAPackage(QUERY), GATEWAY);
   }
 
   @Test

@@ -69,11 +69,13 @@ class ForeignApiHomesTest {
         .allMatch(file -> file.matches("(gateway/" + system + "|receiver|access/gate)/.*"));
   }
 
+  /** Jaeger has three APIs. The rules of Prometheus's API are served where they run. */
   @Test
-  void each_system_has_one_table_of_paths_and_jaeger_one_for_each_of_its_apis() {
+  void each_api_has_one_table_of_paths() {
     assertThat(filesWith("\\.(route\\(\\)|service(Under)?\\(\\s*[A-Z\"])"))
-        .filteredOn(file -> file.matches("gateway/(?!api/|reference/).*/.*"))
+        .filteredOn(file -> file.matches("(gateway|alertingruntime)/(?!api/|reference/).*/.*"))
         .containsExactly(
+            "alertingruntime/prometheus/RulePaths.java",
             "gateway/jaeger/rpc/ApiV3Paths.java",
             "gateway/jaeger/ui/JaegerMetricPaths.java",
             "gateway/jaeger/ui/UiPaths.java",

@@ -9,8 +9,9 @@ import com.linecorp.armeria.server.Server;
 import com.linecorp.armeria.server.ServerBuilder;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
+import io.heliograph.alertingruntime.prometheus.RuleEngine;
+import io.heliograph.alertingruntime.prometheus.RulePaths;
 import io.heliograph.gateway.Gateway;
-import io.heliograph.gateway.prometheus.RuleEngine;
 import io.heliograph.server.TenantQuestions.Kind;
 import io.heliograph.server.TenantQuestions.Question;
 import java.io.IOException;
@@ -194,7 +195,8 @@ class TenantsIT {
     ServerBuilder builder = Server.builder();
     // Only the routes are inspected; the rules are not queried.
     RuleEngine unused = Reflection.newProxy(RuleEngine.class, (proxy, method, arguments) -> null);
-    new Gateway(toServer, InstantSource.system()).install(builder, unused, "");
+    new Gateway(toServer, InstantSource.system()).install(builder, "");
+    new RulePaths(unused).install(builder);
     Set<String> paths = new TreeSet<>();
     builder
         .build()

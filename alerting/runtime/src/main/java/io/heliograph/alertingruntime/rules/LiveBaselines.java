@@ -1,13 +1,13 @@
 package io.heliograph.alertingruntime.rules;
 
 import io.heliograph.alerting.query.AnomalyCondition;
-import io.heliograph.detection.gauge.BaselineRange;
-import io.heliograph.detection.gauge.GaugeModel;
 import io.heliograph.promql.evaluation.EvaluationSteps;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.query.alert.AlertQueries;
 import io.heliograph.query.alert.ValueSeries;
+import io.heliograph.query.baseline.BaselineRange;
 import io.heliograph.query.baseline.BaselineTraining;
+import io.heliograph.query.baseline.GaugeModel;
 import io.heliograph.query.call.Call;
 import java.time.Duration;
 import java.util.ArrayList;

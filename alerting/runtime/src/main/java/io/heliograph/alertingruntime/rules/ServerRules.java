@@ -22,6 +22,7 @@ import io.heliograph.alerting.notification.TenantNotifier;
 import io.heliograph.alerting.query.Language;
 import io.heliograph.alerting.rulefile.RuleFileException;
 import io.heliograph.alertingruntime.incident.IncidentRecorder;
+import io.heliograph.alertingruntime.prometheus.RuleEngine;
 import io.heliograph.alertingruntime.rules.BuiltInAlerts.Condition;
 import io.heliograph.analysis.clock.ClockOffsets;
 import io.heliograph.api.v1.ServerProblem;
@@ -29,14 +30,12 @@ import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.base.tenant.TenantScope;
-import io.heliograph.gateway.prometheus.RuleEngine;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.query.QueryService;
 import io.heliograph.query.alert.AlertQueries;
 import io.heliograph.query.alert.AlertTester;
-import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Budgets;
 import io.heliograph.query.team.Teams;
 import io.heliograph.receiver.ingest.Tenants;
@@ -372,13 +371,7 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
   }
 
   @Override
-  public List<GroupStatus> groups(String tenant, String encodedScope) {
-    ServiceScope scope =
-        ApiErrors.checked(ServiceScope.HEADER, () -> ServiceScope.decode(encodedScope));
-    return groups(tenant, scope);
-  }
-
-  private List<GroupStatus> groups(String tenant, ServiceScope scope) {
+  public List<GroupStatus> groups(String tenant, ServiceScope scope) {
     TenantRules rules = tenants.get(tenant);
     List<GroupStatus> all = rules == null ? List.of() : rules.service().groups();
     if (rules != null && !scope.isAll()) {

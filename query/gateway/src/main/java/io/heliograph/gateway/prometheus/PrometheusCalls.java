@@ -32,7 +32,7 @@ import java.util.function.Function;
  * Makes API calls for Prometheus routes, and formats responses and errors as Prometheus does.
  * Thread-safe.
  */
-final class PrometheusCalls {
+public final class PrometheusCalls {
 
   private static final Status TIMED_OUT =
       Status.DEADLINE_EXCEEDED.withDescription("the query exceeded the requested timeout");
@@ -48,12 +48,12 @@ final class PrometheusCalls {
 
   /** A route handler. A gRPC status that it throws becomes an error response. */
   @FunctionalInterface
-  interface Path {
+  public interface Path {
     HttpResponse handle(ServiceRequestContext context, PrometheusParameters parameters);
   }
 
   /** Parameters may be in the URL, a posted form, or both. */
-  static HttpService service(Path path) {
+  public static HttpService service(Path path) {
     return (context, request) ->
         request.method() == HttpMethod.POST
             ? HttpResponse.of(
@@ -162,13 +162,13 @@ final class PrometheusCalls {
   }
 
   /** A response that needs no API call; see {@link PrometheusJson#writeTree}. */
-  static HttpResponse tree(Object data) {
+  public static HttpResponse tree(Object data) {
     return json(
         HttpStatus.OK, ResponseEnvelope.success(out -> PrometheusJson.writeTree(out, data)));
   }
 
   /** A response whose data is an object with these fields. */
-  static HttpResponse object(JsonResponseWriter.Part members) {
+  public static HttpResponse object(JsonResponseWriter.Part members) {
     return json(HttpStatus.OK, ResponseEnvelope.success(JsonResponseWriter.objectOf(members)));
   }
 

@@ -19,9 +19,9 @@ import java.util.regex.Pattern;
  *
  * <p>An invalid parameter causes an INVALID_ARGUMENT that names it.
  */
-record PrometheusParameters(QueryParams given) {
+public record PrometheusParameters(QueryParams given) {
 
-  static final String SELECTORS = "match[]";
+  public static final String SELECTORS = "match[]";
 
   private static final long NANOS_PER_MILLI = 1_000_000;
   private static final long MILLIS_MAX = Long.MAX_VALUE / NANOS_PER_MILLI;
@@ -33,11 +33,11 @@ record PrometheusParameters(QueryParams given) {
   private static final Pattern ESCAPE = Pattern.compile("__|_([0-9a-fA-F]+)_");
 
   /** Empty if absent. */
-  String text(String name) {
+  public String text(String name) {
     return given.get(name, "");
   }
 
-  List<String> selectors() {
+  public List<String> selectors() {
     return given.getAll(SELECTORS);
   }
 

@@ -14,12 +14,13 @@ import java.util.function.Supplier;
 
 /**
  * The route table of the Prometheus API. As in Prometheus, unknown parameters are ignored. The OTLP
- * receiver serves remote write and OTLP under the same root.
+ * receiver serves remote write and OTLP under the same root, and the alerting runtime serves rules
+ * and alerts.
  */
 public final class PrometheusPaths {
 
-  private static final String ROOT = "/prometheus";
-  private static final String API = ROOT + "/api/v1";
+  public static final String ROOT = "/prometheus";
+  public static final String API = ROOT + "/api/v1";
 
   private static final Set<HttpMethod> GET_ONLY = Set.of(HttpMethod.GET);
   private static final Set<HttpMethod> GET_OR_POST = Set.of(HttpMethod.GET, HttpMethod.POST);
@@ -57,15 +58,13 @@ public final class PrometheusPaths {
 
   private final PrometheusQueryPaths queries;
   private final SamplePaths samples;
-  private final RulePaths rules;
 
   /**
    * @param clock provides the current time for default ranges
    */
-  public PrometheusPaths(Channel channel, InstantSource clock, RuleEngine rules) {
+  public PrometheusPaths(Channel channel, InstantSource clock) {
     this.queries = new PrometheusQueryPaths(channel, clock);
     this.samples = new SamplePaths(channel, clock);
-    this.rules = new RulePaths(rules);
   }
 
   /** Adds the paths at which clients of Prometheus expect the server's health checks. */
@@ -89,15 +88,10 @@ public final class PrometheusPaths {
     add(builder, GET_ONLY, "/status/tsdb", queries::storeStatus);
     add(builder, GET_ONLY, "/status/runtimeinfo", queries::runtime);
     add(builder, GET_ONLY, "/status/walreplay", queries::replay);
-    add(builder, GET_ONLY, "/rules", rules::groups);
-    add(builder, GET_ONLY, "/alerts", rules::alerts);
-    add(builder, GET_ONLY, "/alertmanagers", rules::alertmanagers);
     FIXED_RESPONSES.forEach((path, data) ->
         add(builder, GET_ONLY, path, (context, parameters) -> PrometheusCalls.tree(data)));
     builder.route().post(API + "/read").build(samples::remoteRead);
     builder.route().get(ROOT + "/federate").build(samples::federate);
-    builder.route().post(ROOT + "/-/reload").put(ROOT + "/-/reload").build(rules::reload);
-    builder.route().get("/graph").build(RulePaths::graph);
     builder.serviceUnder(ROOT, PrometheusCalls::notServed);
   }
 

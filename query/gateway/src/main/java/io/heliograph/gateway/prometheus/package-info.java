@@ -1,5 +1,5 @@
 /**
- * The Prometheus HTTP API: queries, rules, alerts, samples and health.
+ * The Prometheus HTTP API: queries, samples and health.
  *
  * <p>Starting point: {@link io.heliograph.gateway.prometheus.PrometheusPaths}, the route table.
  */

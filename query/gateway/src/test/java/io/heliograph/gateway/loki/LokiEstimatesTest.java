@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.gateway.Gateway;
-import io.heliograph.gateway.GatewayFixture;
 import io.heliograph.query.QueryFixture;
 import io.heliograph.query.SampledLogs;
 import io.heliograph.query.shard.transport.ShardDirectory;
@@ -33,8 +32,7 @@ class LokiEstimatesTest {
         new QueryFixture(
             directory,
             QueryFixture.TIMEOUT,
-            (channel, builder) ->
-                GatewayFixture.install(new Gateway(channel, InstantSource.system()), builder),
+            (channel, builder) -> new Gateway(channel, InstantSource.system()).install(builder, ""),
             SampledLogs.setup(4_000),
             0,
             ShardDirectory.NONE) {}) {

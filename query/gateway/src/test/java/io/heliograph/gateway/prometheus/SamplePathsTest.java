@@ -11,7 +11,6 @@ import com.google.protobuf.TextFormat;
 import com.google.protobuf.UnknownFieldSet;
 import io.grpc.StatusRuntimeException;
 import io.heliograph.gateway.Gateway;
-import io.heliograph.gateway.GatewayFixture;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.query.QueryFixture;
 import io.heliograph.query.Telemetry;
@@ -59,7 +58,7 @@ class SamplePathsTest {
         new QueryFixture(
             directory,
             QueryFixture.TIMEOUT,
-            (channel, builder) -> GatewayFixture.install(new Gateway(channel, clock), builder));
+            (channel, builder) -> new Gateway(channel, clock).install(builder, ""));
     KeyValue odd = Telemetry.text("path", "a\"b\\c\nd");
     ExponentialHistogramDataPoint.Builder histogram =
         ExponentialHistogramDataPoint.newBuilder()

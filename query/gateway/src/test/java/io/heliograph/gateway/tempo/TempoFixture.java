@@ -5,7 +5,6 @@ import com.google.protobuf.util.JsonFormat;
 import com.linecorp.armeria.server.grpc.GrpcService;
 import com.linecorp.armeria.server.grpc.GrpcServiceBuilder;
 import io.heliograph.gateway.Gateway;
-import io.heliograph.gateway.GatewayFixture;
 import io.heliograph.query.QueryFixture;
 import io.heliograph.query.Telemetry;
 import java.io.IOException;
@@ -37,7 +36,7 @@ final class TempoFixture extends QueryFixture {
         TIMEOUT,
         (channel, builder) -> {
           Gateway gateway = new Gateway(channel, CLOCK);
-          GatewayFixture.install(gateway, builder);
+          gateway.install(builder, "");
           GrpcServiceBuilder grpc = GrpcService.builder();
           gateway.grpcServices().forEach(grpc::addService);
           builder.service(grpc.build());

@@ -23,7 +23,6 @@ import io.heliograph.api.v1.QueryStatistics;
 import io.heliograph.api.v1.QueryTraceMetricsRequest;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.gateway.Gateway;
-import io.heliograph.gateway.GatewayFixture;
 import io.heliograph.gateway.tempo.tempopb.PartialStatus;
 import io.heliograph.gateway.tempo.tempopb.QueryRangeRequest;
 import io.heliograph.gateway.tempo.tempopb.StreamingQuerierGrpc;
@@ -88,7 +87,7 @@ class TruncatedResponsesTest {
             (channel, builder) -> {
               Gateway gateway =
                   new Gateway(ClientInterceptors.intercept(channel, new Truncating()), clock);
-              GatewayFixture.install(gateway, builder);
+              gateway.install(builder, "");
               GrpcServiceBuilder grpc = GrpcService.builder();
               gateway.grpcServices().forEach(grpc::addService);
               builder.service(grpc.build());

@@ -1,7 +1,5 @@
 package io.heliograph.query.baseline;
 
-import io.heliograph.detection.gauge.BaselineRange;
-import io.heliograph.detection.gauge.GaugeModel;
 import io.heliograph.promql.evaluation.EvaluationSteps;
 import io.heliograph.query.alert.ValueSeries;
 import java.time.Duration;

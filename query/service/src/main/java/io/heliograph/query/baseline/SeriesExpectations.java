@@ -4,7 +4,6 @@ import io.heliograph.api.v1.ExpectedSeries;
 import io.heliograph.api.v1.GetSeriesExpectationRequest;
 import io.heliograph.api.v1.GetSeriesExpectationResponse;
 import io.heliograph.api.v1.UsualSeries;
-import io.heliograph.detection.gauge.BaselineRange;
 import io.heliograph.promql.evaluation.EvaluationSteps;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.promql.syntax.ExprType;

@@ -1,5 +1,6 @@
-package io.heliograph.gateway.prometheus;
+package io.heliograph.alertingruntime.prometheus;
 
+import static com.google.common.collect.MoreCollectors.onlyElement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.linecorp.armeria.common.AggregatedHttpResponse;
@@ -12,14 +13,21 @@ import com.linecorp.armeria.server.ServiceRequestContext;
 import io.heliograph.alerting.evaluation.GroupEvaluation;
 import io.heliograph.alerting.evaluation.GroupStatus;
 import io.heliograph.alerting.evaluation.MemoryPorts;
-import io.heliograph.gateway.FixedRules;
+import io.heliograph.gateway.OpenApiContract;
+import io.heliograph.gateway.OpenApiContract.Operation;
+import io.heliograph.gateway.OpenApiContract.Parameter;
+import io.heliograph.gateway.prometheus.PrometheusCalls;
+import io.heliograph.testkit.ThirdPartyData;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Responses conform to Prometheus's OpenAPI description. */
 class RulePathsTest {
@@ -115,6 +123,44 @@ class RulePathsTest {
         .contains("\"alertname\":\"Up\",\"job\":\"a\",\"team\":\"y\"")
         .contains("\"state\":\"firing\"")
         .containsOnlyOnce("\"silencedBy\":[\"night\"]");
+  }
+
+  /** Each parameter is given once with each of the values that the document has for it. */
+  @ParameterizedTest
+  @ValueSource(strings = {"/rules", "/alerts", "/alertmanagers"})
+  @Tag("slow")
+  void operation_takesItsParameters_andFitsTheSchema(String name) throws Exception {
+    OpenApiContract contract =
+        OpenApiContract.read(
+            ThirdPartyData.resolve("conformance/http-api/prometheus-openapi_3.2.yaml"));
+    Operation operation =
+        contract.operations().stream()
+            .filter(one -> one.path().equals(name))
+            .collect(onlyElement());
+    PrometheusCalls.Path path =
+        switch (name) {
+          case "/rules" -> PATHS::groups;
+          case "/alerts" -> PATHS::alerts;
+          default -> PATHS::alertmanagers;
+        };
+    List<QueryParams> requests = new ArrayList<>(List.of(QueryParams.of()));
+    for (Parameter parameter : contract.parameters(operation)) {
+      parameter.examples().forEach(value -> requests.add(QueryParams.of(parameter.name(), value)));
+    }
+    for (QueryParams request : requests) {
+      String response = responseOf(path, request, "default");
+      if (request.contains("group_next_token")) {
+        // The document's example is not a token that this server issued.
+        assertThat(response).startsWith("400 ");
+      } else {
+        assertThat(response).as("%s", request).startsWith("200 ");
+        assertThat(contract.violations(operation, 200, response.substring(4)))
+            .as("%s", request)
+            // Prometheus has no silences, so this field is an addition.
+            .filteredOn(violation -> !violation.endsWith(".silencedBy: is not in the schema"))
+            .isEmpty();
+      }
+    }
   }
 
   @Test

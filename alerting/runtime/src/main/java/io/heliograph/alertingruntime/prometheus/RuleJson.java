@@ -1,4 +1,4 @@
-package io.heliograph.gateway.prometheus;
+package io.heliograph.alertingruntime.prometheus;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.heliograph.alerting.evaluation.Alert;

@@ -1,4 +1,4 @@
-package io.heliograph.detection.gauge;
+package io.heliograph.query.baseline;
 
 /**
  * The baseline range of a series at one time.

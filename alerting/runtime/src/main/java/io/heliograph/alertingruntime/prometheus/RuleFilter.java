@@ -1,4 +1,4 @@
-package io.heliograph.gateway.prometheus;
+package io.heliograph.alertingruntime.prometheus;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -7,6 +7,7 @@ import io.heliograph.alerting.evaluation.GroupStatus;
 import io.heliograph.alerting.evaluation.RuleStatus;
 import io.heliograph.alerting.rulefile.Rule;
 import io.heliograph.alerting.rulefile.RuleGroup;
+import io.heliograph.gateway.prometheus.PrometheusParameters;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.promql.series.SeriesMatcher;
 import io.heliograph.promql.syntax.Parser;

@@ -1,17 +1,17 @@
-package io.heliograph.gateway;
+package io.heliograph.alertingruntime.prometheus;
 
 import io.heliograph.alerting.evaluation.GroupStatus;
-import io.heliograph.gateway.prometheus.RuleEngine;
+import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.promql.series.Labels;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
 /** Rules of the default tenant that never change. Alerts of the team y are silenced. */
-public record FixedRules(List<GroupStatus> groups) implements RuleEngine {
+record FixedRules(List<GroupStatus> groups) implements RuleEngine {
 
   @Override
-  public List<GroupStatus> groups(String tenant, String scope) {
+  public List<GroupStatus> groups(String tenant, ServiceScope scope) {
     return tenant.equals("default") ? groups : List.of();
   }
 

@@ -1,4 +1,4 @@
-package io.heliograph.detection.gauge;
+package io.heliograph.query.baseline;
 
 import java.util.Arrays;
 

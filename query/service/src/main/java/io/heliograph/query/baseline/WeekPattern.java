@@ -1,4 +1,4 @@
-package io.heliograph.detection.gauge;
+package io.heliograph.query.baseline;
 
 /**
  * The typical offset of each half hour from the daily median, for weekdays and for weekends. Days

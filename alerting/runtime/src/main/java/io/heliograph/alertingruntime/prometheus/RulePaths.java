@@ -1,39 +1,61 @@
-package io.heliograph.gateway.prometheus;
+package io.heliograph.alertingruntime.prometheus;
+
+import static io.heliograph.gateway.prometheus.PrometheusCalls.service;
+import static io.heliograph.gateway.prometheus.PrometheusPaths.API;
+import static io.heliograph.gateway.prometheus.PrometheusPaths.ROOT;
 
 import com.linecorp.armeria.common.HttpRequest;
 import com.linecorp.armeria.common.HttpResponse;
 import com.linecorp.armeria.common.HttpStatus;
 import com.linecorp.armeria.common.MediaType;
 import com.linecorp.armeria.common.QueryParams;
+import com.linecorp.armeria.server.ServerBuilder;
 import com.linecorp.armeria.server.ServiceRequestContext;
 import io.heliograph.alerting.evaluation.Alert;
 import io.heliograph.alerting.evaluation.GroupStatus;
 import io.heliograph.alerting.query.ExpressionLink;
 import io.heliograph.alerting.rulefile.RuleFileException;
+import io.heliograph.alertingruntime.prometheus.RuleFilter.Selection;
+import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.gateway.bridge.CallBridge;
-import io.heliograph.gateway.prometheus.RuleFilter.Selection;
+import io.heliograph.gateway.prometheus.PrometheusCalls;
+import io.heliograph.gateway.prometheus.PrometheusParameters;
 import io.heliograph.query.call.ApiErrors;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** Serves rules, alerts and Alertmanagers, and reloads rule files. Thread-safe. */
-final class RulePaths {
+/** The routes of the Prometheus API for rules, alerts and Alertmanagers. Thread-safe. */
+public final class RulePaths {
 
   private final RuleEngine rules;
 
-  RulePaths(RuleEngine rules) {
+  public RulePaths(RuleEngine rules) {
     this.rules = rules;
   }
 
+  /** Adds the routes to a server. */
+  public void install(ServerBuilder builder) {
+    builder.route().get(API + "/rules").build(service(this::groups));
+    builder.route().get(API + "/alerts").build(service(this::alerts));
+    builder.route().get(API + "/alertmanagers").build(service(this::alertmanagers));
+    builder.route().post(ROOT + "/-/reload").put(ROOT + "/-/reload").build(this::reload);
+    builder.route().get("/graph").build(RulePaths::graph);
+  }
+
+  private List<GroupStatus> visibleGroups(ServiceRequestContext context) {
+    ServiceScope scope =
+        ApiErrors.checked(
+            ServiceScope.HEADER, () -> ServiceScope.decode(CallBridge.scope(context)));
+    return rules.groups(CallBridge.tenant(context), scope);
+  }
+
   HttpResponse groups(ServiceRequestContext context, PrometheusParameters parameters) {
-    String tenant = CallBridge.tenant(context);
     Selection selection =
-        RuleFilter.of(parameters)
-            .select(rules.groups(tenant, CallBridge.scope(context)), RuleFilter.page(parameters));
+        RuleFilter.of(parameters).select(visibleGroups(context), RuleFilter.page(parameters));
     boolean hasAlerts = !excludesAlerts(parameters);
-    RuleJson json = new RuleJson(rules.silences(tenant));
+    RuleJson json = new RuleJson(rules.silences(CallBridge.tenant(context)));
     return PrometheusCalls.object(out -> {
       out.writeArrayFieldStart("groups");
       for (GroupStatus group : selection.groups()) {
@@ -59,15 +81,14 @@ final class RulePaths {
 
   /** The pending and the firing alerts. */
   HttpResponse alerts(ServiceRequestContext context, PrometheusParameters parameters) {
-    String tenant = CallBridge.tenant(context);
     List<Alert> alerts =
-        rules.groups(tenant, CallBridge.scope(context)).stream()
+        visibleGroups(context).stream()
             .flatMap(group -> group.rules().stream())
             .flatMap(rule -> rule.activeAlerts().stream())
             .toList();
     return PrometheusCalls.object(out -> {
       out.writeFieldName("alerts");
-      new RuleJson(rules.silences(tenant)).writeAlerts(out, alerts);
+      new RuleJson(rules.silences(CallBridge.tenant(context))).writeAlerts(out, alerts);
     });
   }
 
@@ -77,7 +98,7 @@ final class RulePaths {
         Map.of("activeAlertmanagers", active, "droppedAlertmanagers", List.of()));
   }
 
-  HttpResponse reload(ServiceRequestContext context, HttpRequest request) {
+  private HttpResponse reload(ServiceRequestContext context, HttpRequest request) {
     return HttpResponse.of(
         CompletableFuture.supplyAsync(
             this::reloadBlocking, task -> Thread.ofVirtual().name("rules-reload").start(task)));
@@ -96,7 +117,7 @@ final class RulePaths {
   }
 
   /** Redirects the Prometheus-style graph links of templates to Heliograph's UI. */
-  static HttpResponse graph(ServiceRequestContext context, HttpRequest request) {
+  private static HttpResponse graph(ServiceRequestContext context, HttpRequest request) {
     QueryParams graph = context.queryParams();
     return HttpResponse.ofRedirect(
         ExpressionLink.metrics(graph.get("g0.expr", ""))

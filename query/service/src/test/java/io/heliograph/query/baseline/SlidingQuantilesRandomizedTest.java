@@ -1,4 +1,4 @@
-package io.heliograph.detection.gauge;
+package io.heliograph.query.baseline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
