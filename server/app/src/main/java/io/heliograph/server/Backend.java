@@ -4,8 +4,9 @@ import com.google.common.base.Suppliers;
 import io.heliograph.alerting.notification.OutageNotice;
 import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.base.time.ServerClock;
+import io.heliograph.cluster.Capability;
 import io.heliograph.cluster.Membership;
-import io.heliograph.cluster.ShardingReport;
+import io.heliograph.cluster.ServerDetails;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.LogConsumer;
@@ -174,7 +175,7 @@ record Backend(
     if (!membership.knowsOthers()) {
       return LaneAnnouncer.Peers.UNKNOWN;
     }
-    return membership.doOthersRouteByLoad()
+    return membership.othersWithout(Capability.BUSY_TENANT_LANES).isEmpty()
         ? LaneAnnouncer.Peers.CURRENT
         : LaneAnnouncer.Peers.OLDER;
   }
@@ -208,11 +209,7 @@ record Backend(
     }
     Supplier<Boolean> doReplicasAgree =
         Suppliers.memoizeWithExpiration(
-            () ->
-                running
-                    .sharedLog()
-                    .map(log -> log.membership().doOthersRemoveRetries())
-                    .orElse(true),
+            () -> running.serversWithout(Capability.REQUEST_DIGESTS).isEmpty(),
             Duration.ofSeconds(1));
     return new DigestingLog(routed, doReplicasAgree::get);
   }
@@ -230,13 +227,12 @@ record Backend(
   }
 
   /** The part of this server's heartbeats that concerns shards, backups and problems. */
-  ShardingReport shardingReport() {
-    return new ShardingReport(
+  ServerDetails details() {
+    return new ServerDetails(
         role == Role.RECEIVER,
         sharding.map(present -> present.rates().demand()).orElse(Map.of()),
         archive.flatMap(ArchiveReport::health),
-        true,
-        Optional.of(problems.own()));
+        problems.own());
   }
 
   /** Uploads the log now, if there is an object store. Returns the reason if that failed. */

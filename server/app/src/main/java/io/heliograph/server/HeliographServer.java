@@ -222,7 +222,7 @@ public final class HeliographServer implements WarmUp.ScratchServer {
         };
     QueryPort queryPort = queries.port;
     status.queryPort(queryPort.port());
-    backend.running().announce(queryPort.port(), backend::shardingReport);
+    backend.running().announce(queryPort.port(), backend::details);
     if (backend.role() == Role.FRONT) {
       open.add(dashboardFiles(settings, backend));
     }

@@ -4,7 +4,6 @@ import io.heliograph.alerting.notification.OutageNotice.Kind;
 import io.heliograph.api.v1.ServerProblem;
 import io.heliograph.base.blocker.Blocker;
 import io.heliograph.cluster.Member;
-import io.heliograph.cluster.ShardingReport;
 import io.heliograph.server.mode.Mode;
 import java.util.List;
 import java.util.Map;
@@ -65,10 +64,7 @@ final class ServerProblems {
     }
     return running.sharedLog().get().membership().members().stream()
         .filter(Member::isRunning)
-        .flatMap(member ->
-            messages(
-                member.name(),
-                member.sharding().flatMap(ShardingReport::problems).orElse(Map.of())))
+        .flatMap(member -> messages(member.name(), member.details().problems()))
         .toList();
   }
 

@@ -13,6 +13,7 @@ import io.heliograph.base.file.DiskSpace;
 import io.heliograph.base.file.HumanUnits;
 import io.heliograph.base.log.LogEnds;
 import io.heliograph.base.time.UnixNanos;
+import io.heliograph.cluster.Capability;
 import io.heliograph.documentstore.DocumentStatistics;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.ingestlog.IngestLog;
@@ -258,8 +259,7 @@ final class StatusReport implements ServerStatus, Readiness {
 
   @Override
   public boolean hasOlderServer() {
-    // The releases after 080d914 are those that announce samples.
-    return mode.sharedLog().stream().anyMatch(log -> !log.membership().doOthersAnnounceSamples());
+    return !mode.serversWithout(Capability.TEAM_DETAILS).isEmpty();
   }
 
   @Override

@@ -14,14 +14,14 @@ import java.util.Optional;
  *
  * @param argument the offset or epoch that the lease request refers to
  * @param isLast whether the server is shutting down
- * @param sharding empty if the server's version has no shards, or if read from the roster file
+ * @param details not stored in the roster file
  */
 record Heartbeat(
     LeaseRequest leaseRequest,
     long argument,
     boolean isLast,
     ServerReport report,
-    Optional<ShardingReport> sharding) {
+    ServerDetails details) {
 
   private static final String TENANT = "_cluster";
   private static final int FORMAT = 1;
@@ -38,21 +38,17 @@ record Heartbeat(
   }
 
   Heartbeat(LeaseRequest leaseRequest, long argument, boolean isLast, ServerReport report) {
-    this(leaseRequest, argument, isLast, report, Optional.empty());
+    this(leaseRequest, argument, isLast, report, ServerDetails.NONE);
   }
 
-  Heartbeat with(ShardingReport appended) {
-    return new Heartbeat(leaseRequest, argument, isLast, report, Optional.of(appended));
-  }
-
-  boolean isOfReceiver() {
-    return sharding.filter(ShardingReport::isReceiver).isPresent();
+  Heartbeat with(ServerDetails appended) {
+    return new Heartbeat(leaseRequest, argument, isLast, report, appended);
   }
 
   IngestFrame toFrame(Instant now) {
     ByteOutput out = new ByteOutput(256);
     encode(out);
-    sharding.ifPresent(appended -> appended.encode(out));
+    details.encode(out);
     long unixNanos = UnixNanos.of(now);
     return new IngestFrame(
         FrameKind.HEARTBEAT, TENANT, unixNanos, FORMAT, out.array(), 0, out.length(), null);
@@ -65,8 +61,7 @@ record Heartbeat(
     }
     try {
       ByteInput in = new ByteInput(frame.payload(), frame.payloadOffset(), frame.payloadLength());
-      Heartbeat beat = decode(in);
-      return Optional.of(in.remaining() == 0 ? beat : beat.with(ShardingReport.decode(in)));
+      return Optional.of(decode(in).with(ServerDetails.decode(in)));
     } catch (CorruptBytesException e) {
       return Optional.empty();
     }

@@ -87,7 +87,7 @@ final class HeartbeatConsumer implements LogConsumer {
         .ifPresent(beat -> applyHeartbeat(beat, position.offset(), frame.receivedUnixNanos()));
   }
 
-  private void applyHeartbeat(Heartbeat beat, long offset, long unixNanos) {
+  private synchronized void applyHeartbeat(Heartbeat beat, long offset, long unixNanos) {
     HeartbeatHistory next = history.after(beat, offset, unixNanos, this::hasRecentHeartbeat);
     if (offset >= liveOffset) {
       lastHeartbeatNanos.put(beat.report().identity().name(), nanoTime.getAsLong());
@@ -127,15 +127,18 @@ final class HeartbeatConsumer implements LogConsumer {
     return Duration.ofNanos(nanoTime.getAsLong() - leaseChangedNanos);
   }
 
-  /** The members, sorted by name. */
-  List<Member> members() {
+  /**
+   * The members, sorted by name. Synchronized, because a server's first heartbeat since startup
+   * must not mark its entry from the roster file as running: that entry has no capabilities.
+   */
+  synchronized List<Member> members() {
     return history.servers().values().stream()
         .map(latest ->
             new Member(
                 latest.beat().report(),
                 latest.unixNanos(),
                 stateOf(latest.beat()),
-                latest.beat().sharding()))
+                latest.beat().details()))
         .toList();
   }
 

@@ -1,16 +1,13 @@
 package io.heliograph.cluster;
 
-import java.util.Optional;
-
 /**
  * A server, as described by its last heartbeat.
  *
  * @param heardUnixNanos the send time of that heartbeat, by the server's own clock
- * @param sharding empty if its version has no shards, or if it has sent no heartbeat since this
- *     server started
+ * @param details empty if the heartbeat comes from the roster file, which a running server's never
+ *     does
  */
-public record Member(
-    ServerReport report, long heardUnixNanos, State state, Optional<ShardingReport> sharding) {
+public record Member(ServerReport report, long heardUnixNanos, State state, ServerDetails details) {
 
   /** The state of a server. */
   public enum State {
@@ -40,11 +37,11 @@ public record Member(
 
   /** Whether the server is running, and its alerting stores are known to be current. */
   boolean canLead() {
-    return isReady() || (isRunning() && sharding.filter(ShardingReport::canLead).isPresent());
+    return isReady() || (isRunning() && details.canLead());
   }
 
   /** Whether the server stores only documents. */
   public boolean isReceiver() {
-    return sharding.filter(ShardingReport::isReceiver).isPresent();
+    return details.isReceiver();
   }
 }

@@ -57,7 +57,7 @@ public final class Membership implements Lease, AutoCloseable {
   /** Known when the query port is open. */
   private volatile ServerReport.Identity identity;
 
-  private volatile Supplier<ShardingReport> sharding = () -> ShardingReport.IDLE;
+  private volatile Supplier<ServerDetails> details = () -> ServerDetails.NONE;
 
   /**
    * The send time of the first heartbeat since the last successful append; empty if there is none.
@@ -97,15 +97,15 @@ public final class Membership implements Lease, AutoCloseable {
    * @param name must be unique in the cluster
    * @param address the address where other servers reach the query port, as {@code
    *     http://HOST:PORT}
-   * @param sharding called for each heartbeat
+   * @param details called for each heartbeat
    */
-  public void start(String name, String address, Supplier<ShardingReport> sharding) {
-    introduce(name, address, sharding);
+  public void start(String name, String address, Supplier<ServerDetails> details) {
+    introduce(name, address, details);
     thread.start();
   }
 
-  void introduce(String name, String address, Supplier<ShardingReport> sharding) {
-    this.sharding = sharding;
+  void introduce(String name, String address, Supplier<ServerDetails> details) {
+    this.details = details;
     identity = identity(name, address);
   }
 
@@ -153,7 +153,7 @@ public final class Membership implements Lease, AutoCloseable {
             report,
             UnixNanos.of(options.clock().instant()),
             report.isReady() ? Member.State.READY : Member.State.BEHIND,
-            Optional.of(sharding.get()));
+            details.get());
     return Stream.concat(Stream.of(self), others().stream())
         .sorted(Comparator.comparing(Member::name))
         .toList();
@@ -165,58 +165,22 @@ public final class Membership implements Lease, AutoCloseable {
   }
 
   /**
-   * Whether every other running server skips retried requests, as far as this one knows. If one
-   * does not, a request with a digest could make the replicas diverge.
+   * The names of the other running servers that lack a capability, as far as this one {@linkplain
+   * #knowsOthers knows}.
    */
-  public boolean doOthersRemoveRetries() {
-    return others().stream().filter(Member::isRunning).allMatch(this::removesRetries);
+  public List<String> othersWithout(Capability capability) {
+    return others().stream()
+        .filter(Member::isRunning)
+        .filter(member -> !(member.isReceiver() && capability.exemptsReceivers()))
+        .filter(member -> !member.details().capabilities().contains(capability))
+        .map(Member::name)
+        .toList();
   }
 
   /** Whether this server has read one of its own heartbeats, and so all earlier ones of others. */
   public boolean knowsOthers() {
     return memberList.members().stream()
         .anyMatch(member -> member.report().identity().equals(identity));
-  }
-
-  /**
-   * Whether every other running server that has lanes is known to give them only to busy tenants.
-   */
-  public boolean doOthersRouteByLoad() {
-    return others().stream()
-        .filter(member -> member.isRunning() && !member.isReceiver())
-        .allMatch(member -> member.sharding().filter(ShardingReport::routesByLoad).isPresent());
-  }
-
-  /**
-   * Whether every other running server announces the samples of Prometheus replicas that it stores.
-   * The versions that do are those that route by load.
-   */
-  public boolean doOthersAnnounceSamples() {
-    return others().stream()
-        .filter(Member::isRunning)
-        .allMatch(member -> member.sharding().filter(ShardingReport::routesByLoad).isPresent());
-  }
-
-  /**
-   * The other running servers that are not known to apply retention rules. The versions that do are
-   * those that skip retried requests.
-   */
-  public List<String> othersWithoutRetentionRules() {
-    return others().stream()
-        .filter(Member::isRunning)
-        .filter(member -> member.sharding().filter(ShardingReport::removesRetries).isEmpty())
-        .map(Member::name)
-        .toList();
-  }
-
-  /**
-   * A heartbeat from before the start may come from the roster file, which omits its last fields.
-   */
-  private boolean removesRetries(Member member) {
-    return member
-        .sharding()
-        .map(ShardingReport::removesRetries)
-        .orElse(member.heardUnixNanos() < options.startUnixNanos());
   }
 
   /**
@@ -312,7 +276,7 @@ public final class Membership implements Lease, AutoCloseable {
   }
 
   private Heartbeat next(boolean isLast) {
-    ShardingReport appended = sharding.get();
+    ServerDetails appended = details.get();
     ServerReport report = report();
     Fitness fitness = health.fitness(report);
     if (appended.isReceiver()) {

@@ -50,7 +50,7 @@ public final class Peers {
     Map<String, Heartbeat> last = new LinkedHashMap<>();
     beats.forEach(beat -> last.put(beat.report().identity().address(), beat));
     return last.values().stream()
-        .filter(beat -> !beat.isLast() && !beat.isOfReceiver())
+        .filter(beat -> !beat.isLast() && !beat.details().isReceiver())
         .map(Heartbeat::report)
         .sorted(Comparator.comparing(report -> !report.isReady()))
         .toList();

@@ -14,9 +14,25 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class HeartbeatTest {
+
+  private static final Map<String, Map<String, Long>> DEMAND = Map.of("l", Map.of("t", 300L));
+  private static final Optional<ArchiveHealth> ARCHIVE =
+      Optional.of(new ArchiveHealth(5, 6, List.of("e")));
+  private static final Map<String, String> PROBLEMS = Map.of("a", "m");
+
+  /** The fields before the details. */
+  private static final String OF_2AA342C =
+      "020900" + "016101680131" + "0200000000000000" + "030001" + "017404050607";
+
+  // The details of a receiver with the values above, as each release sends them.
+  private static final String OF_77075F8 = "01" + "01016c" + "010174ac02";
+  private static final String OF_F3FA060 =
+      OF_77075F8 + "01" + "0500000000000000" + "0600000000000000" + "010165";
+  private static final String OF_080D914 = OF_F3FA060 + "01" + "0161" + "016d";
 
   private static Heartbeat beat(String name, Heartbeat.LeaseRequest leaseRequest, long argument) {
     ServerReport.Identity identity = new ServerReport.Identity(name, "h", "1", 2);
@@ -33,84 +49,75 @@ class HeartbeatTest {
     return Arrays.copyOf(frame.payload(), frame.payloadLength());
   }
 
+  private static ServerDetails decode(String detailsHex) {
+    Heartbeat beat = beat("a", Heartbeat.LeaseRequest.RENEW, 9);
+    Heartbeat read = Heartbeat.of(TestServer.frame(beat, detailsHex, Instant.EPOCH)).orElseThrow();
+    assertThat(read).isEqualTo(beat.with(read.details()));
+    return read.details();
+  }
+
+  /** Each release reads the fields that it sends itself, and ignores the rest. */
   @Test
   void payload_matchesTheDocumentedBytes() {
-    Heartbeat beat = beat("a", Heartbeat.LeaseRequest.RENEW, 9);
-    assertThat(HexFormat.of().formatHex(payload(beat)))
-        .isEqualTo("020900" + "016101680131" + "0200000000000000" + "030001" + "017404050607");
-    assertThat(Heartbeat.of(beat.toFrame(Instant.EPOCH))).contains(beat);
-  }
-
-  /** Versions without shards read the same fields, and ignore the rest. */
-  @Test
-  void shardingReport_isAppended() {
-    Heartbeat old = beat("a", Heartbeat.LeaseRequest.RENEW, 9);
-    Heartbeat beat = old.with(new ShardingReport(true, Map.of("l", Map.of("t", 300L))));
-
-    assertThat(HexFormat.of().formatHex(payload(beat)))
-        .isEqualTo(
-            HexFormat.of().formatHex(payload(old)) + "01" + "01016c" + "010174ac02" + "000000");
-    assertThat(Heartbeat.of(beat.toFrame(Instant.EPOCH))).contains(beat);
-  }
-
-  /** Release 77075f8 ends the heartbeat after the demand, and ignores the rest. */
-  @Test
-  void archiveHealth_isAppended() {
-    Heartbeat old = beat("a", Heartbeat.LeaseRequest.RENEW, 9);
     Heartbeat beat =
-        old.with(
-            new ShardingReport(
-                false, Map.of(), Optional.of(new ArchiveHealth(5, 6, List.of("e")))));
-    IngestFrame frame = beat.toFrame(Instant.EPOCH);
-
-    assertThat(HexFormat.of().formatHex(payload(beat)))
-        .isEqualTo(
-            HexFormat.of().formatHex(payload(old))
-                + "0000"
-                + "01"
-                + "0500000000000000"
-                + "0600000000000000"
-                + "010165"
-                + "0000");
-    assertThat(Heartbeat.of(frame)).contains(beat);
-    assertThat(Heartbeat.of(frame.withPayload(frame.payload(), 0, payload(old).length + 2)))
-        .contains(
-            old.with(
-                new ShardingReport(false, Map.of(), Optional.empty(), false, Optional.empty())));
-  }
-
-  /** Release f3fa060 ends the heartbeat after the archive, and ignores the rest. */
-  @Test
-  void problems_areAppended() {
-    Heartbeat old =
         beat("a", Heartbeat.LeaseRequest.RENEW, 9)
-            .with(new ShardingReport(false, Map.of(), Optional.empty(), true, Optional.empty()));
-    Heartbeat beat =
-        old.with(
-            new ShardingReport(
-                false, Map.of(), Optional.empty(), true, Optional.of(Map.of("a", "m"))));
+            .with(new ServerDetails(true, DEMAND, ARCHIVE, PROBLEMS).withCanLead(true));
 
     assertThat(HexFormat.of().formatHex(payload(beat)))
-        .isEqualTo(HexFormat.of().formatHex(payload(old)) + "01" + "0161" + "016d" + "00");
-    assertThat(Heartbeat.of(old.toFrame(Instant.EPOCH))).contains(old);
+        .isEqualTo(OF_2AA342C + OF_080D914 + "01" + "09" + "010203040506070809");
     assertThat(Heartbeat.of(beat.toFrame(Instant.EPOCH))).contains(beat);
   }
 
-  /** Release 080d914 ends the heartbeat after the problems, and ignores the rest. */
   @Test
-  void canLead_isAppended() {
-    Heartbeat base = beat("a", Heartbeat.LeaseRequest.RENEW, 9);
-    Heartbeat beat = base.with(ShardingReport.IDLE.withCanLead(true));
-    IngestFrame frame = beat.toFrame(Instant.EPOCH);
+  void absentDetails_areZeroBytes() {
+    Heartbeat beat = beat("a", Heartbeat.LeaseRequest.RENEW, 9);
 
-    assertThat(HexFormat.of().formatHex(payload(beat)))
-        .isEqualTo(HexFormat.of().formatHex(payload(base)) + "00000000" + "01");
-    assertThat(Heartbeat.of(frame)).contains(beat);
-    assertThat(Heartbeat.of(frame.withPayload(frame.payload(), 0, frame.payloadLength() - 1)))
-        .contains(
-            base.with(
-                new ShardingReport(
-                    false, Map.of(), Optional.empty(), true, Optional.of(Map.of()), false, false)));
+    assertThat(HexFormat.of().formatHex(payload(beat))).isEqualTo(OF_2AA342C + "000000000000");
+    assertThat(Heartbeat.of(beat.toFrame(Instant.EPOCH))).contains(beat);
+  }
+
+  @Test
+  void releases_haveTheCapabilitiesOfTheirLastField() {
+    Set<Capability> known = new HashSet<>();
+    assertThat(decode(""))
+        .isEqualTo(new ServerDetails(false, Map.of(), Optional.empty(), Map.of(), false, known));
+
+    known.add(Capability.SHARDS);
+    assertThat(decode(OF_77075F8))
+        .isEqualTo(new ServerDetails(true, DEMAND, Optional.empty(), Map.of(), false, known));
+
+    known.addAll(Set.of(Capability.REQUEST_DIGESTS, Capability.RETENTION_RULES));
+    assertThat(decode(OF_F3FA060))
+        .isEqualTo(new ServerDetails(true, DEMAND, ARCHIVE, Map.of(), false, known));
+
+    known.addAll(Set.of(Capability.LOGQL_RETENTION_RULES, Capability.DISCARDED_SHARDS));
+    assertThat(decode(OF_080D914))
+        .isEqualTo(new ServerDetails(true, DEMAND, ARCHIVE, PROBLEMS, false, known));
+  }
+
+  @Test
+  void capabilities_keepTheirCodes() {
+    assertThat(IntStream.rangeClosed(1, 9))
+        .flatMap(code -> decode("0000000000" + "010" + code).capabilities())
+        .containsExactly(
+            Capability.SHARDS,
+            Capability.REQUEST_DIGESTS,
+            Capability.RETENTION_RULES,
+            Capability.LOGQL_RETENTION_RULES,
+            Capability.DISCARDED_SHARDS,
+            Capability.BUSY_TENANT_LANES,
+            Capability.SCOPED_SERIES_RULES,
+            Capability.SAMPLE_ANNOUNCEMENTS,
+            Capability.TEAM_DETAILS);
+  }
+
+  /** The list is 300, 6 and 99, and a further field follows it. */
+  @Test
+  void newerServer_hasTheKnownCapabilitiesThatItStates_andNoOthers() {
+    assertThat(decode(OF_080D914 + "01" + "03" + "ac020663" + "ffff"))
+        .isEqualTo(
+            new ServerDetails(
+                true, DEMAND, ARCHIVE, PROBLEMS, true, Set.of(Capability.BUSY_TENANT_LANES)));
   }
 
   @Test
@@ -118,10 +125,10 @@ class HeartbeatTest {
     SplittableRandom random = Seeds.random("HeartbeatTest");
     Heartbeat beat =
         beat("a", Heartbeat.LeaseRequest.CLAIM, 9)
-            .with(new ShardingReport(false, Map.of("l", Map.of("t", 1L))));
+            .with(new ServerDetails(false, DEMAND, Optional.empty(), Map.of()));
     Set<Boolean> outcomes = new HashSet<>();
     for (int i = 0; i < 20_000; i++) {
-      byte[] bytes = Arrays.copyOf(payload(beat), 1 + random.nextInt(40));
+      byte[] bytes = Arrays.copyOf(payload(beat), 1 + random.nextInt(payload(beat).length));
       bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
       IngestFrame frame = beat.toFrame(Instant.EPOCH).withPayload(bytes, 0, bytes.length);
       outcomes.add(Heartbeat.of(frame).isPresent());

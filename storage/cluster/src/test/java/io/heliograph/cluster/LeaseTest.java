@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -313,13 +314,15 @@ class LeaseTest {
     assertThat(first.membership.isHeld()).isTrue();
   }
 
-  /** Appends the second server's heartbeat without the last byte, as release 080d914 does. */
+  /** Appends the second server's heartbeat as release 080d914 does. */
   private void appendAsReleased() throws Exception {
-    IngestFrame beat =
-        new Heartbeat(Heartbeat.LeaseRequest.NONE, 0, false, second.membership.report())
-            .with(ShardingReport.IDLE.withCanLead(true))
-            .toFrame(clock.instant());
-    log.append(beat.withPayload(beat.payload(), 0, beat.payloadLength() - 1)).join();
+    appendWithDetails("00000000");
+  }
+
+  private void appendWithDetails(String hex) throws Exception {
+    Heartbeat beat =
+        new Heartbeat(Heartbeat.LeaseRequest.NONE, 0, false, second.membership.report());
+    log.append(TestServer.frame(beat, hex, clock.instant())).join();
     listen();
   }
 
@@ -375,7 +378,7 @@ class LeaseTest {
 
   @Test
   void receiver_neverHoldsTheLease_andALaggingServerKeepsIt() throws Exception {
-    first.sharding = new ShardingReport(true, Map.of());
+    first.details = TestServer.idle(true);
     rounds(5, first, second);
     assertThat(second.membership.isHeld()).isTrue();
 
@@ -386,23 +389,21 @@ class LeaseTest {
     assertThat(second.membership.isHeld()).isTrue();
   }
 
-  /** Release 77075f8 omits the heartbeat's last three bytes, and 2aa342c the last five. */
+  /** Release 77075f8 ends the heartbeat after the demand, and 2aa342c before the details. */
   @Test
   void retries_areNotRemoved_whileAnOlderVersionRuns() throws Exception {
-    for (int omittedBytes : List.of(3, 5)) {
+    for (String details : List.of("0000", "")) {
       rounds(10, first, second);
-      assertThat(first.membership.doOthersRemoveRetries()).isTrue();
+      assertThat(first.membership.othersWithout(Capability.REQUEST_DIGESTS)).isEmpty();
 
-      IngestFrame beat =
-          new Heartbeat(Heartbeat.LeaseRequest.NONE, 0, false, second.membership.report())
-              .with(ShardingReport.IDLE)
-              .toFrame(clock.instant());
-      log.append(beat.withPayload(beat.payload(), 0, beat.payloadLength() - omittedBytes)).join();
-      first.listen();
-      assertThat(first.membership.doOthersRemoveRetries()).isFalse();
+      appendWithDetails(details);
+      assertThat(first.membership.othersWithout(Capability.REQUEST_DIGESTS))
+          .containsExactly("second");
 
       rounds(10, first);
-      assertThat(first.membership.doOthersRemoveRetries()).as("once it is silent").isTrue();
+      assertThat(first.membership.othersWithout(Capability.REQUEST_DIGESTS))
+          .as("once it is silent")
+          .isEmpty();
     }
   }
 
@@ -411,15 +412,32 @@ class LeaseTest {
     assertThat(first.membership.knowsOthers()).isFalse();
     rounds(2, first, second);
     assertThat(first.membership.knowsOthers()).isTrue();
-    assertThat(first.membership.doOthersRouteByLoad()).isTrue();
+    assertThat(missingCapabilities()).isEmpty();
 
     appendAsReleased();
-    assertThat(first.membership.doOthersRouteByLoad()).isFalse();
-    assertThat(first.membership.doOthersAnnounceSamples()).isFalse();
+    assertThat(missingCapabilities())
+        .contains(Capability.BUSY_TENANT_LANES, Capability.SAMPLE_ANNOUNCEMENTS)
+        .doesNotContain(Capability.LOGQL_RETENTION_RULES);
 
     rounds(1, first, second);
-    assertThat(first.membership.doOthersRouteByLoad()).as("once it is upgraded").isTrue();
-    assertThat(first.membership.doOthersAnnounceSamples()).isTrue();
+    assertThat(missingCapabilities()).as("once it is upgraded").isEmpty();
+  }
+
+  @Test
+  void receiver_ofRelease080d914_blocksNoFeatureOfTheStores() throws Exception {
+    rounds(2, first, second);
+
+    appendWithDetails("01000000");
+
+    assertThat(missingCapabilities())
+        .contains(Capability.SAMPLE_ANNOUNCEMENTS, Capability.TEAM_DETAILS)
+        .doesNotContain(Capability.BUSY_TENANT_LANES, Capability.SCOPED_SERIES_RULES);
+  }
+
+  private List<Capability> missingCapabilities() {
+    return Stream.of(Capability.values())
+        .filter(capability -> !first.membership.othersWithout(capability).isEmpty())
+        .toList();
   }
 
   @Test

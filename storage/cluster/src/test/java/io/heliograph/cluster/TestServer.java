@@ -2,14 +2,19 @@ package io.heliograph.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.ingestlog.FrameKind;
+import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.LogContents;
 import io.heliograph.testkit.VirtualClock;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -33,7 +38,7 @@ final class TestServer implements LocalStores, AutoCloseable {
   Map<String, String> errors = Map.of();
   Map<String, String> replaying = Map.of();
 
-  ShardingReport sharding = ShardingReport.IDLE;
+  ServerDetails details = idle(false);
 
   TestServer(String name, IngestLog log, Path directory, VirtualClock clock) {
     this.log = log;
@@ -41,7 +46,22 @@ final class TestServer implements LocalStores, AutoCloseable {
     this.membership =
         new Membership(
             members, this, new Membership.Options("1", 0, LAG_MAX, clock, clock::nanoTime));
-    membership.introduce(name, "http://" + name, () -> sharding);
+    membership.introduce(name, "http://" + name, () -> details);
+  }
+
+  /** The details of a server of this version without demand, archive or problems. */
+  static ServerDetails idle(boolean isReceiver) {
+    return new ServerDetails(isReceiver, Map.of(), Optional.empty(), Map.of());
+  }
+
+  /** A heartbeat whose details are the given bytes, as another release sends them. */
+  static IngestFrame frame(Heartbeat beat, String detailsHex, Instant now) {
+    ByteOutput out = new ByteOutput(64);
+    beat.encode(out);
+    for (byte next : HexFormat.of().parseHex(detailsHex)) {
+      out.u8(next);
+    }
+    return beat.toFrame(now).withPayload(out.array(), 0, out.length());
   }
 
   /** Reads the other servers' heartbeats. */

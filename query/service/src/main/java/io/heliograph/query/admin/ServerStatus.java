@@ -22,7 +22,9 @@ public interface ServerStatus {
     return List.of();
   }
 
-  /** Whether a running server of this server's shard has release 080d914 or an earlier one. */
+  /**
+   * Whether a running server of this server's shard cannot read a team's pods, hosts or namespaces.
+   */
   default boolean hasOlderServer() {
     return false;
   }

@@ -3,6 +3,7 @@ package io.heliograph.server.ingest;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.base.time.ServerClock;
+import io.heliograph.cluster.Capability;
 import io.heliograph.cluster.Membership;
 import io.heliograph.receiver.OtlpReceiver;
 import io.heliograph.receiver.ha.Elections;
@@ -50,7 +51,7 @@ public final class HaTracking implements AutoCloseable {
     if (cluster.isEmpty()) {
       return HaTracker.Peers.NONE;
     }
-    return cluster.get().doOthersAnnounceSamples()
+    return cluster.get().othersWithout(Capability.SAMPLE_ANNOUNCEMENTS).isEmpty()
         ? HaTracker.Peers.CURRENT
         : HaTracker.Peers.OLDER;
   }

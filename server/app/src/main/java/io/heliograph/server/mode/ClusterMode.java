@@ -8,7 +8,7 @@ import io.heliograph.cluster.Lease;
 import io.heliograph.cluster.Member;
 import io.heliograph.cluster.MemberList;
 import io.heliograph.cluster.Membership;
-import io.heliograph.cluster.ShardingReport;
+import io.heliograph.cluster.ServerDetails;
 import io.heliograph.cluster.snapshot.Snapshots;
 import io.heliograph.ingestlog.LogConsumer;
 import io.heliograph.kafkalog.KafkaIngestLog;
@@ -161,8 +161,8 @@ final class ClusterMode implements Mode {
     }
 
     @Override
-    public void announce(int queryPort, Supplier<ShardingReport> sharding) {
-      membership.start(settings.name(queryPort), settings.address(queryPort).toString(), sharding);
+    public void announce(int queryPort, Supplier<ServerDetails> details) {
+      membership.start(settings.name(queryPort), settings.address(queryPort).toString(), details);
     }
 
     @Override

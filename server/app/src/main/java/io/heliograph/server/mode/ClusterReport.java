@@ -10,7 +10,6 @@ import io.heliograph.cluster.ArchiveHealth;
 import io.heliograph.cluster.LeaseState;
 import io.heliograph.cluster.Member;
 import io.heliograph.cluster.ServerReport;
-import io.heliograph.cluster.ShardingReport;
 import io.heliograph.kafkalog.KafkaIngestLog;
 import io.heliograph.kafkalog.TopicState;
 import java.util.List;
@@ -31,11 +30,7 @@ final class ClusterReport {
   private static ClusterServer server(Member member, String ownName) {
     ServerReport report = member.report();
     ClusterServer.Builder server = ClusterServer.newBuilder();
-    member
-        .sharding()
-        .flatMap(ShardingReport::archive)
-        .map(ClusterReport::backup)
-        .ifPresent(server::setBackup);
+    member.details().archive().map(ClusterReport::backup).ifPresent(server::setBackup);
     return server
         .setName(member.name())
         .setAddress(report.identity().address())

@@ -3,9 +3,10 @@ package io.heliograph.server.mode;
 import com.linecorp.armeria.server.ServerBuilder;
 import io.heliograph.api.v1.ClusterStatus;
 import io.heliograph.base.blocker.Blocker;
+import io.heliograph.cluster.Capability;
 import io.heliograph.cluster.Lease;
 import io.heliograph.cluster.Membership;
-import io.heliograph.cluster.ShardingReport;
+import io.heliograph.cluster.ServerDetails;
 import io.heliograph.cluster.snapshot.Snapshots;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.LogConsumer;
@@ -106,13 +107,18 @@ public sealed interface Mode permits SingleMode, ClusterMode {
     /**
      * Announces this server to the cluster, once its ports are open.
      *
-     * @param sharding called for each heartbeat
+     * @param details called for each heartbeat
      */
-    default void announce(int queryPort, Supplier<ShardingReport> sharding) {}
+    default void announce(int queryPort, Supplier<ServerDetails> details) {}
 
     /** The topic that this server consumes, and its servers; empty for a single server. */
     default Optional<SharedLog> sharedLog() {
       return Optional.empty();
+    }
+
+    /** The other running servers of this shard that lack a capability. */
+    default List<String> serversWithout(Capability capability) {
+      return sharedLog().map(log -> log.membership().othersWithout(capability)).orElse(List.of());
     }
 
     /** The error that a shared log reports, if any. */

@@ -11,8 +11,8 @@ import io.heliograph.base.log.LogEnds;
 import io.heliograph.base.log.LogPosition;
 import io.heliograph.base.time.ServerClock;
 import io.heliograph.base.time.UnixNanos;
+import io.heliograph.cluster.Capability;
 import io.heliograph.cluster.Member;
-import io.heliograph.cluster.ShardingReport;
 import io.heliograph.consumer.ThinningPart;
 import io.heliograph.documentstore.DocumentLoss;
 import io.heliograph.documentstore.DocumentStore;
@@ -188,14 +188,12 @@ public final class ServerRetention implements RetentionHost {
     return running.sharedLog().stream()
         .flatMap(log -> log.membership().others().stream())
         .filter(Member::isRunning)
-        .filter(member -> !member.sharding().map(ShardingReport::isReceiver).orElse(false));
+        .filter(member -> !member.isReceiver());
   }
 
   private static Optional<String> pauseOf(Member replica) {
-    return replica
-        .sharding()
-        .flatMap(ShardingReport::problems)
-        .map(problems -> problems.get(OutageNotice.Kind.EXPIRY_PAUSED.alertName()));
+    return Optional.ofNullable(
+        replica.details().problems().get(OutageNotice.Kind.EXPIRY_PAUSED.alertName()));
   }
 
   @Override
@@ -223,25 +221,17 @@ public final class ServerRetention implements RetentionHost {
 
   @Override
   public List<String> olderServers() {
-    return running
-        .sharedLog()
-        .map(log -> log.membership().othersWithoutRetentionRules())
-        .orElse(List.of());
+    return running.serversWithout(Capability.RETENTION_RULES);
   }
 
-  /** The versions that do are those that report problems. */
   @Override
   public boolean doAllRunLogql() {
-    return running.sharedLog().stream()
-        .flatMap(log -> log.membership().others().stream())
-        .filter(Member::isRunning)
-        .allMatch(member -> member.sharding().flatMap(ShardingReport::problems).isPresent());
+    return running.serversWithout(Capability.LOGQL_RETENTION_RULES).isEmpty();
   }
 
-  /** The versions that do are those that route by load. */
   @Override
   public boolean doAllMaskSeries() {
-    return running.sharedLog().stream().allMatch(log -> log.membership().doOthersRouteByLoad());
+    return running.serversWithout(Capability.SCOPED_SERIES_RULES).isEmpty();
   }
 
   @Override

@@ -10,7 +10,7 @@ import io.heliograph.api.v1.ShardSpec;
 import io.heliograph.base.shard.Shard;
 import io.heliograph.base.shard.ShardMap;
 import io.heliograph.base.time.UnixNanos;
-import io.heliograph.cluster.Member;
+import io.heliograph.cluster.Capability;
 import io.heliograph.cluster.ServerReport;
 import io.heliograph.documentstore.ChangeResult;
 import io.heliograph.kafkalog.TopicException;
@@ -228,17 +228,8 @@ final class ShardAdministration {
   }
 
   private void requireNoOlderServer(boolean isDiscarding) {
-    List<String> older =
-        dependencies.log().membership().others().stream()
-            .filter(Member::isRunning)
-            // The versions that report problems can also read a map with discarded shards.
-            .filter(member ->
-                member
-                    .sharding()
-                    .filter(report -> !isDiscarding || report.problems().isPresent())
-                    .isEmpty())
-            .map(Member::name)
-            .toList();
+    Capability needed = isDiscarding ? Capability.DISCARDED_SHARDS : Capability.SHARDS;
+    List<String> older = dependencies.log().membership().othersWithout(needed);
     if (!older.isEmpty()) {
       throw failure(
           Status.FAILED_PRECONDITION,

@@ -1,7 +1,7 @@
 package io.heliograph.server.shard;
 
 import io.heliograph.cluster.Member;
-import io.heliograph.cluster.ShardingReport;
+import io.heliograph.cluster.ServerDetails;
 import io.heliograph.server.config.ConfigKey;
 import io.heliograph.storage.budget.TenantBuckets;
 import java.util.HashMap;
@@ -31,11 +31,8 @@ public final class SharedRates {
 
   /** Measures the demand, and sets the shares. To be called once per heartbeat interval. */
   void step(List<Member> others) {
-    List<ShardingReport> reports =
-        others.stream()
-            .filter(Member::isRunning)
-            .flatMap(member -> member.sharding().stream())
-            .toList();
+    List<ServerDetails> reports =
+        others.stream().filter(Member::isRunning).map(Member::details).toList();
     Map<String, Map<String, Long>> measured = new HashMap<>();
     limits.forEach((limit, buckets) -> {
       Map<String, Long> localDemand = buckets.takeDemand();

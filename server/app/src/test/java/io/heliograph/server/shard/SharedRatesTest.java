@@ -3,8 +3,8 @@ package io.heliograph.server.shard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.cluster.Member;
+import io.heliograph.cluster.ServerDetails;
 import io.heliograph.cluster.ServerReport;
-import io.heliograph.cluster.ShardingReport;
 import io.heliograph.server.config.ConfigKey;
 import io.heliograph.storage.budget.TenantBuckets;
 import io.heliograph.testkit.VirtualClock;
@@ -28,7 +28,8 @@ class SharedRatesTest {
     ServerReport report =
         new ServerReport(
             new ServerReport.Identity("other", "", "", 0), Duration.ZERO, "", List.of());
-    return new Member(report, 0, state, Optional.of(new ShardingReport(false, demand)));
+    return new Member(
+        report, 0, state, new ServerDetails(false, demand, Optional.empty(), Map.of()));
   }
 
   private long takeAll() {
