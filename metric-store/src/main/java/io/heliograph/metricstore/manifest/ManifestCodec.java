@@ -23,7 +23,7 @@ import java.util.TreeMap;
 /** Encodes the manifest's payload; {@code docs/format/metric-manifest.md} describes the fields. */
 final class ManifestCodec {
 
-  /** The newest version. */
+  /** The only version that is written. Release 080d914 reads it, so a rollback remains possible. */
   static final int VERSION = 12;
 
   /** The first version with late spans and dropped points. */
@@ -41,9 +41,6 @@ final class ManifestCodec {
   /** The first version with a shard's series allowance. */
   private static final int WITH_ALLOWANCE = 8;
 
-  /** The first version whose open steps of span metrics have a version of their own. */
-  private static final int WITH_VERSIONED_SPANS = 7;
-
   /** The first version with the series budget. */
   private static final int WITH_SERIES = 6;
 
@@ -60,33 +57,6 @@ final class ManifestCodec {
 
   private ManifestCodec() {}
 
-  /** The version that {@link #encode} writes for a manifest. */
-  static int version(Manifest manifest) {
-    if (manifest.log().omissions().length() > 0) {
-      return WITH_OMISSIONS;
-    }
-    if (!manifest.log().retention().equals(RetentionState.NONE)
-        || manifest.deletions().stream().anyMatch(deletion -> deletion.rules().isPresent())) {
-      return WITH_RULES;
-    }
-    if (manifest.log().backfills().length() + manifest.log().limits().length() > 0) {
-      return WITH_BACKFILLS;
-    }
-    if (manifest.log().retries().length() > 0) {
-      return WITH_RETRIES;
-    }
-    if (!manifest.log().series().allowance().equals(SeriesAllowance.WHOLE)) {
-      return WITH_ALLOWANCE;
-    }
-    if (SpanSteps.hasVersion(manifest.log().spans())) {
-      return WITH_VERSIONED_SPANS;
-    }
-    if (!manifest.log().series().equals(SeriesBudget.NONE)) {
-      return WITH_SERIES;
-    }
-    return manifest.postponed().isEmpty() ? WITH_SPANS : WITH_POSTPONED;
-  }
-
   static void encode(Manifest manifest, ByteOutput out) {
     Map<Integer, Long> positions = manifest.log().positions();
     out.varint(positions.size());
@@ -100,7 +70,7 @@ final class ManifestCodec {
     out.varint(manifest.blocks().size());
     manifest.blocks().forEach(block -> encode(block, out));
     out.varint(manifest.deletions().size());
-    manifest.deletions().forEach(deletion -> encode(version(manifest), deletion, out));
+    manifest.deletions().forEach(deletion -> encode(deletion, out));
     out.varint(manifest.settledWindow());
     out.varint(manifest.log().tenants().size());
     manifest
@@ -112,28 +82,14 @@ final class ManifestCodec {
         });
     manifest.log().log().encode(out);
     out.byteString(manifest.log().spans().unsafeArray());
-    if (version(manifest) >= WITH_POSTPONED) {
-      encodePostponed(manifest.postponed(), out);
-    }
-    if (version(manifest) >= WITH_SERIES) {
-      manifest.log().series().encode(out);
-    }
-    if (version(manifest) >= WITH_ALLOWANCE) {
-      manifest.log().series().allowance().encode(out);
-    }
-    if (version(manifest) >= WITH_RETRIES) {
-      out.byteString(manifest.log().retries().unsafeArray());
-    }
-    if (version(manifest) >= WITH_BACKFILLS) {
-      out.byteString(manifest.log().backfills().unsafeArray());
-      out.byteString(manifest.log().limits().unsafeArray());
-    }
-    if (version(manifest) >= WITH_RULES) {
-      manifest.log().retention().encode(out);
-    }
-    if (version(manifest) >= WITH_OMISSIONS) {
-      out.byteString(manifest.log().omissions().unsafeArray());
-    }
+    encodePostponed(manifest.postponed(), out);
+    manifest.log().series().encode(out);
+    manifest.log().series().allowance().encode(out);
+    out.byteString(manifest.log().retries().unsafeArray());
+    out.byteString(manifest.log().backfills().unsafeArray());
+    out.byteString(manifest.log().limits().unsafeArray());
+    manifest.log().retention().encode(out);
+    out.byteString(manifest.log().omissions().unsafeArray());
   }
 
   private static void encodePostponed(Map<TenantDay, Long> postponed, ByteOutput out) {
@@ -163,17 +119,15 @@ final class ManifestCodec {
     out.u64(block.frames().timeUnixNanos());
   }
 
-  private static void encode(int version, PointDeletion deletion, ByteOutput out) {
+  private static void encode(PointDeletion deletion, ByteOutput out) {
     out.byteString(deletion.tenant().getBytes(US_ASCII));
     out.varint(deletion.sequence());
     out.u64(deletion.startUnixNanos());
     out.u64(deletion.endUnixNanos());
     FilterCodec.encode(deletion.filter(), out);
     out.u64(deletion.logUnixNanos());
-    if (version >= WITH_RULES) {
-      out.u8(deletion.rules().isPresent() ? 1 : 0);
-      deletion.rules().ifPresent(rules -> rules.rules().encode(out));
-    }
+    out.u8(deletion.rules().isPresent() ? 1 : 0);
+    deletion.rules().ifPresent(rules -> rules.rules().encode(out));
   }
 
   static Manifest decode(int version, ByteInput in, RuleCompiler compiler) {

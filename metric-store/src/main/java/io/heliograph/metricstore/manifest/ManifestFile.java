@@ -70,7 +70,7 @@ public final class ManifestFile {
     ManifestCodec.encode(manifest, payload);
     ByteOutput out = new ByteOutput(HEADER_BYTES + payload.length());
     out.u32(MAGIC);
-    out.u32(ManifestCodec.version(manifest));
+    out.u32(ManifestCodec.VERSION);
     out.u32(payload.length());
     out.u32(Checksum.of(payload.array(), 0, payload.length()));
     out.bytes(payload);

@@ -106,8 +106,8 @@ public final class SpanSteps {
     return steps;
   }
 
-  /** Whether an encoded state is newer than version 1, which manifests up to version 6 have. */
-  public static boolean hasVersion(Bytes encoded) {
+  /** Whether an encoded state is newer than version 1, which has no version field. */
+  private static boolean hasVersion(Bytes encoded) {
     return encoded.length() > 1 && encoded.at(0) == 0;
   }
 

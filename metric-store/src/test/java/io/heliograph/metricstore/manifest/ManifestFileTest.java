@@ -1,127 +1,135 @@
 package io.heliograph.metricstore.manifest;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.ingestlog.ConsumerLogState;
 import io.heliograph.metricstore.block.BlockKind;
 import io.heliograph.metricstore.deletion.PointDeletion;
-import io.heliograph.metricstore.head.Omissions;
+import io.heliograph.metricstore.deletion.RuleCompiler;
+import io.heliograph.metricstore.deletion.SeriesRule;
+import io.heliograph.metricstore.deletion.SeriesRules;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Value;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.testkit.fs.FaultFileSystem;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
+/**
+ * The golden files are {@link #manifestOf} each version, as the encoder of release 080d914 wrote
+ * them. {@code GoldenFormatTest} has versions 2 and 3.
+ */
 class ManifestFileTest {
 
-  private final Path directory = FaultFileSystem.create().path("/metrics");
+  private static final SeriesRules RULES =
+      new SeriesRules(List.of(new SeriesRule("up", 0.5)), List.of(), true, false);
 
-  @Test
-  void manifest_published_isRead() throws IOException {
+  private final Path directory = FaultFileSystem.create().path("/metrics");
+  private final ManifestFile file = new ManifestFile(directory);
+
+  @BeforeEach
+  void createDirectory() throws IOException {
     Files.createDirectories(directory);
-    Filter filter = Filter.equal(Field.intrinsic("service"), Value.of("a"));
-    ConsumerLogState log = new ConsumerLogState();
-    log.given(3, 99);
-    FrameRange ended = new FrameRange(0, 5, 70, 40);
-    FrameRange open = FrameRange.from(3, 0, 44);
-    Manifest manifest =
-        new Manifest(
-            new LogState(
-                Map.of(0, 77L, 3, 1L), Map.of("a", 40L, "b", 44L), log, Bytes.utf8("steps")),
-            new Manifest.Numbers(12, 34, 56),
-            78,
-            List.of(
-                new BlockEntry(
-                    "a", BlockKind.SEALED, 1, 0, 0, ended, -5, 5, 8, 1_000, 10, 33, false),
-                new BlockEntry(
-                    "b", BlockKind.INCREMENT, 2, 9, 1, open, 6, 7, 9, 2_000, 20, 9, true)),
-            List.of(
-                new PointDeletion(
-                    "a", 33, filter, Long.MIN_VALUE, Long.MAX_VALUE, 55, Optional.empty())));
-    ManifestFile file = new ManifestFile(directory);
-    file.publish(manifest);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {4, 5, 6, 7, 8, 9, 10, 11, 12})
+  void releasedVersion_isRead_andPublishedAsVersion12(int version) throws IOException {
+    byte[] golden = golden(version);
+    assertThat(golden[4]).isEqualTo((byte) version);
+    Files.write(file.path(), golden);
+    assertFileHas(manifestOf(version));
+
+    file.publish(file.read());
+
+    assertThat(HexFormat.of().formatHex(Files.readAllBytes(file.path())))
+        .startsWith("48474d4d0c000000");
+    assertFileHas(manifestOf(version));
+  }
+
+  /** A rollback to that release needs this. */
+  @Test
+  void manifest_published_hasTheBytesOfRelease080d914() throws IOException {
+    file.publish(manifestOf(12));
+
+    assertThat(Files.readAllBytes(file.path())).isEqualTo(golden(12));
+  }
+
+  private void assertFileHas(Manifest expected) {
     assertThat(file.read())
         .usingRecursiveComparison()
         .withEqualsForType(Object::equals, Filter.class)
-        .isEqualTo(manifest);
+        .withEqualsForType(Object::equals, Bytes.class)
+        .isEqualTo(expected);
   }
 
-  @Test
-  void seriesBudget_published_hasTheBytesOfVersion6() throws IOException {
+  private byte[] golden(int version) throws IOException {
+    try (InputStream golden = getClass().getResourceAsStream("/format/manifest/v" + version)) {
+      return requireNonNull(golden).readAllBytes();
+    }
+  }
+
+  /** A manifest with a value in every field that a version has. */
+  private static Manifest manifestOf(int version) {
+    FrameRange ended = new FrameRange(0, 5, 70, 40);
+    FrameRange open = FrameRange.from(3, 0, 44);
+    Filter filter = Filter.equal(Field.intrinsic("service"), Value.of("a"));
+    Optional<PointDeletion.Rules> rules =
+        version < 11
+            ? Optional.empty()
+            : Optional.of(new PointDeletion.Rules(RULES, RuleCompiler.NONE));
+    return new Manifest(
+        logStateOf(version),
+        new Manifest.Numbers(12, 34, 56),
+        78,
+        List.of(
+            new BlockEntry("a", BlockKind.SEALED, 1, 0, 0, ended, -5, 5, 8, 1_000, 10, 33, false),
+            new BlockEntry("b", BlockKind.INCREMENT, 2, 9, 1, open, 6, 7, 9, 2_000, 20, 9, true)),
+        List.of(
+            new PointDeletion(
+                "a", 32, filter, Long.MIN_VALUE, Long.MAX_VALUE, 55, Optional.empty()),
+            new PointDeletion("b", 33, filter, 1, 2, 56, rules)),
+        version < 5 ? Map.of() : Map.of(new TenantDay("a", 0), 77L));
+  }
+
+  private static LogState logStateOf(int version) {
+    ConsumerLogState log = new ConsumerLogState();
+    log.given(3, 99);
     SeriesBudget budget =
-        SeriesBudget.NONE.announce(7, new SeriesCapacity(300, 5), 1).reserve(Map.of("a", 9), 2);
-
-    ManifestFile file = publish(budget, Bytes.EMPTY, Bytes.EMPTY);
-
-    assertThat(HexFormat.of().formatHex(Files.readAllBytes(file.path())))
-        .startsWith("48474d4d06000000")
-        .endsWith("010700000000000000ac02050100000000000000010161090200000000000000");
-    assertThat(file.read().log().series()).isEqualTo(budget);
-  }
-
-  @Test
-  void seriesAllowance_published_hasTheBytesOfVersion8() throws IOException {
-    SeriesBudget budget = SeriesBudget.NONE.with(new SeriesAllowance(4, Map.of("a", 300)));
-
-    ManifestFile file = publish(budget, Bytes.EMPTY, Bytes.EMPTY);
-
-    assertThat(HexFormat.of().formatHex(Files.readAllBytes(file.path())))
-        .startsWith("48474d4d08000000")
-        .endsWith("00000000000000000000" + "04010161ac02");
-    assertThat(file.read().log().series()).isEqualTo(budget);
-  }
-
-  @Test
-  void limitHistory_published_hasTheBytesOfVersion10() throws IOException {
-    ManifestFile file = publish(SeriesBudget.NONE, Bytes.utf8("ab"), Bytes.EMPTY);
-
-    assertThat(HexFormat.of().formatHex(Files.readAllBytes(file.path())))
-        .startsWith("48474d4d0a000000")
-        .endsWith("00" + "026162");
-    assertThat(file.read().log().limits()).isEqualTo(Bytes.utf8("ab"));
-  }
-
-  @Test
-  void omissions_published_haveTheBytesOfVersion12() throws IOException {
-    Omissions omissions = new Omissions();
-    omissions.add("a", "b", "d", new Omissions.Items(1, 3, 3));
-    omissions.add("a", "b", "c", new Omissions.Items(300, 5, 7));
-    omissions.add("a", "e", "", new Omissions.Items(2, 1, 2));
-
-    ManifestFile file = publish(SeriesBudget.NONE, Bytes.EMPTY, omissions.encode());
-
-    assertThat(HexFormat.of().formatHex(Files.readAllBytes(file.path())))
-        .startsWith("48474d4d0c000000")
-        .endsWith("19" + "0161016202" + "0163ac020a02" + "0164010300" + "0161016501" + "00020201");
-    assertThat(Omissions.decode(file.read().log().omissions()).of("a"))
-        .isEqualTo(omissions.of("a"));
-  }
-
-  private ManifestFile publish(SeriesBudget budget, Bytes limits, Bytes omissions)
-      throws IOException {
-    Files.createDirectories(directory);
-    LogState log =
-        new LogState(
-            Map.of(),
-            Map.of(),
-            new ConsumerLogState(),
-            Bytes.EMPTY,
-            budget,
-            Bytes.EMPTY,
-            Bytes.EMPTY,
-            limits,
-            omissions,
-            RetentionState.NONE);
-    ManifestFile file = new ManifestFile(directory);
-    file.publish(new Manifest(log, new Manifest.Numbers(1, 1, 1), 0, List.of(), List.of()));
-    return file;
+        version < 6
+            ? SeriesBudget.NONE
+            : SeriesBudget.NONE
+                .announce(7, new SeriesCapacity(300, 5), 1)
+                .reserve(Map.of("a", 9), 2);
+    TenantRetention retention =
+        new TenantRetention(
+            Duration.ofDays(90),
+            new TreeMap<>(Map.of(0L, new TenantRetention.Day(List.of(RULES), RULES))),
+            Map.of("down", 0L));
+    return new LogState(
+        Map.of(0, 77L, 3, 1L),
+        Map.of("a", 40L, "b", 44L),
+        log,
+        Bytes.utf8(version < 7 ? "steps" : "\0steps with a version"),
+        version < 8 ? budget : budget.with(new SeriesAllowance(4, Map.of("a", 300))),
+        version < 9 ? Bytes.EMPTY : Bytes.utf8("digests"),
+        version < 10 ? Bytes.EMPTY : Bytes.utf8("backfills"),
+        version < 10 ? Bytes.EMPTY : Bytes.utf8("limits"),
+        version < 12 ? Bytes.EMPTY : Bytes.utf8("omissions"),
+        version < 11 ? RetentionState.NONE : RetentionState.NONE.with("b", retention));
   }
 }
