@@ -67,7 +67,6 @@ public final class MetricStore extends StoredMetrics implements AutoCloseable {
     IndexCache indexes = new IndexCache(config.indexCacheBytes());
     super(
         catalog::tenant,
-        ingest::limitHistory,
         ingest::omissions,
         new ReadSession.Environment(
             indexes,

@@ -28,7 +28,6 @@ import io.heliograph.metricstore.deletion.PointDeletion;
 import io.heliograph.metricstore.head.Backfill;
 import io.heliograph.metricstore.head.FrameApplier;
 import io.heliograph.metricstore.head.Generation;
-import io.heliograph.metricstore.head.LimitHistory;
 import io.heliograph.metricstore.head.Omissions;
 import io.heliograph.metricstore.head.SeriesLimits;
 import io.heliograph.metricstore.manifest.FrameRange;
@@ -253,12 +252,7 @@ final class PointIngest implements LogConsumer {
     return log.gapWarnings(startUnixNanos, endUnixNanos);
   }
 
-  /** The points that exceeded a series limit. Thread-safe. */
-  LimitHistory limitHistory() {
-    return log.limits();
-  }
-
-  /** The late spans and dropped points. Thread-safe. */
+  /** The items that metrics lack. Thread-safe. */
   Omissions omissions() {
     return log.omissions();
   }
@@ -451,7 +445,7 @@ final class PointIngest implements LogConsumer {
             limits(tenant, time),
             isRepeated);
     FrameApplier.Records records =
-        new FrameApplier.Records(tenant.limited(), log.limits(), log.omissions(), backfill);
+        new FrameApplier.Records(tenant.limited(), log.omissions(), backfill);
     try {
       FrameApplier.Applied applied = applier.apply(frame, position, generation, bounds, records);
       points.addAndGet(applied.points());

@@ -2,7 +2,6 @@ package io.heliograph.metricstore;
 
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.metricstore.copy.SeriesCopies;
-import io.heliograph.metricstore.head.LimitHistory;
 import io.heliograph.metricstore.head.Omissions;
 import io.heliograph.metricstore.read.ReadMetricNames;
 import io.heliograph.metricstore.read.ReadSession;
@@ -34,7 +33,6 @@ import java.util.function.Supplier;
 public sealed class StoredMetrics permits MetricStore {
 
   private final Function<String, Optional<Tenant>> tenants;
-  private final Supplier<LimitHistory> limits;
   private final Supplier<Omissions> omissions;
   private final ReadSession.Environment environment;
 
@@ -43,12 +41,10 @@ public sealed class StoredMetrics permits MetricStore {
 
   StoredMetrics(
       Function<String, Optional<Tenant>> tenants,
-      Supplier<LimitHistory> limits,
       Supplier<Omissions> omissions,
       ReadSession.Environment environment,
       Map<String, ReadMetricNames> reads) {
     this.tenants = tenants;
-    this.limits = limits;
     this.omissions = omissions;
     this.environment = environment;
     this.reads = reads;
@@ -59,21 +55,20 @@ public sealed class StoredMetrics permits MetricStore {
    * is in both is read as one, and the shares of span metrics are added.
    */
   public StoredMetrics with(SeriesOwnership own, Optional<SeriesCopies> copies) {
-    return new StoredMetrics(tenants, limits, omissions, environment.with(own, copies), reads);
+    return new StoredMetrics(tenants, omissions, environment.with(own, copies), reads);
   }
 
   /**
    * Returns a reader of the series that satisfy a condition. It is as thread-safe as the condition.
    */
   public StoredMetrics matching(Predicate<SeriesParts> condition) {
-    return new StoredMetrics(tenants, limits, omissions, environment.matching(condition), reads);
+    return new StoredMetrics(tenants, omissions, environment.matching(condition), reads);
   }
 
   /** Returns a reader of copies alone. */
   public StoredMetrics only(SeriesCopies copies) {
     return new StoredMetrics(
         _ -> Optional.empty(),
-        LimitHistory::new,
         Omissions::new,
         environment.with(SeriesOwnership.ALL, Optional.of(copies)).with((_, _) -> List.of()),
         reads);
@@ -95,7 +90,7 @@ public sealed class StoredMetrics permits MetricStore {
     long end = session.endUnixNanos();
     return new SeriesScan(
         session,
-        limits.get().in(scope.tenant(), start, end),
+        omissions.get().limitsIn(scope.tenant(), start, end),
         omissions.get().lacksHeldSamples(scope.tenant(), start, end));
   }
 

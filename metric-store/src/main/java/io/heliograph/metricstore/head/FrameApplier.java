@@ -48,8 +48,7 @@ public final class FrameApplier {
       TimeRange times, long backfillEndUnixNanos, SeriesLimits limits, boolean isRepeated) {}
 
   /** The tenant's state that records a frame's old points, and those that exceed a limit. */
-  public record Records(
-      LimitedPoints limited, LimitHistory history, Omissions omissions, Backfill backfill) {}
+  public record Records(LimitedPoints limited, Omissions omissions, Backfill backfill) {}
 
   /**
    * The outcome of a frame.
@@ -118,8 +117,7 @@ public final class FrameApplier {
     private Generation generation = new Generation(0);
     private PointBuffer buffer = generation.buffer();
     private Bounds bounds = new Bounds(TimeRange.ALL, 0, new SeriesLimits(0, 0, () -> 0), false);
-    private Records records =
-        new Records(new LimitedPoints(), new LimitHistory(), new Omissions(), new Backfill());
+    private Records records = new Records(new LimitedPoints(), new Omissions(), new Backfill());
     private String tenant = "";
     private long receivedUnixNanos;
     private long accepted;
@@ -204,7 +202,9 @@ public final class FrameApplier {
     /** The times count as changed, because cached results for them lack the warning. */
     private void remember(Metric metric, boolean isOverflow, WrittenTimes times) {
       times.drain((first, last) -> {
-        records.history().add(tenant, metric, isOverflow, TimeRange.closed(first, last));
+        records
+            .omissions()
+            .addLimited(tenant, LimitEffect.on(metric, isOverflow), TimeRange.closed(first, last));
         written.add(first, last);
       });
     }
@@ -341,7 +341,7 @@ public final class FrameApplier {
       }
       boolean mayBeSummed = bounds.isRepeated() && finder.isSummable();
       if (mayBeSummed
-          && records.history().hasOverflowed(tenant, finder.currentMetric(), time)
+          && records.omissions().hasOverflowed(tenant, finder.currentMetric(), time)
           && !hadOwnSeries(point)) {
         return SeriesFinder.NONE;
       }

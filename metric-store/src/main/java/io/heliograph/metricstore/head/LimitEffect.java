@@ -1,6 +1,10 @@
 package io.heliograph.metricstore.head;
 
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.metricstore.series.Metric;
+import io.heliograph.metricstore.series.MetricType;
+import io.heliograph.metricstore.series.OtlpBytes;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +22,30 @@ public record LimitEffect(Optional<Metric> metric, boolean isOverflow) {
   public static final String WARNING_PREFIX = "cardinality limit reached: ";
 
   private static final int NAMED_WARNINGS_MAX = 5;
+
+  /** Limits the size of a tracked metric, because exporters control it. */
+  private static final int METRIC_BYTES_MAX = 512;
+
+  static LimitEffect on(Metric metric, boolean isOverflow) {
+    int size = metric.name().length() + metric.unit().length() + metric.metadata().length();
+    if (size > METRIC_BYTES_MAX) {
+      return onUntracked(isOverflow);
+    }
+    Metric withoutDescription =
+        new Metric(
+            metric.name(),
+            metric.unit(),
+            "",
+            metric.type(),
+            metric.temporality(),
+            metric.monotonic(),
+            metric.metadata());
+    return new LimitEffect(Optional.of(withoutDescription), isOverflow);
+  }
+
+  static LimitEffect onUntracked(boolean isOverflow) {
+    return new LimitEffect(Optional.empty(), isOverflow);
+  }
 
   /**
    * Describes effects for a query's response. The warnings have no times or counts, because a rule
@@ -41,5 +69,36 @@ public record LimitEffect(Optional<Metric> metric, boolean isOverflow) {
             isOverflow
                 ? "added to an overflow series, so only totals are correct"
                 : "dropped, so series may be missing");
+  }
+
+  void encode(ByteOutput out) {
+    out.u8(isOverflow ? 1 : 0);
+    out.u8(metric.isPresent() ? 1 : 0);
+    metric.ifPresent(tracked -> {
+      out.string(tracked.name());
+      out.string(tracked.unit());
+      out.u8(tracked.type().code());
+      out.u32(tracked.temporality());
+      out.u8(tracked.monotonic() ? 1 : 0);
+      out.byteString(tracked.metadata().array());
+    });
+  }
+
+  static LimitEffect decode(ByteInput in) {
+    boolean isOverflow = in.u8() != 0;
+    return in.u8() == 0
+        ? onUntracked(isOverflow)
+        : new LimitEffect(Optional.of(decodeMetric(in)), isOverflow);
+  }
+
+  private static Metric decodeMetric(ByteInput in) {
+    return new Metric(
+        in.string(),
+        in.string(),
+        "",
+        MetricType.of(in.u8()),
+        in.u32(),
+        in.u8() != 0,
+        new OtlpBytes(in.byteString()));
   }
 }

@@ -22,9 +22,9 @@ import java.util.TreeMap;
  * @param backfills the old points of open generations; see {@link
  *     io.heliograph.metricstore.head.Backfill}
  * @param limits the points that exceeded a series limit; see {@link
- *     io.heliograph.metricstore.head.LimitHistory}
+ *     io.heliograph.metricstore.head.Omissions#encodeRanges}
  * @param omissions the late spans and dropped points; see {@link
- *     io.heliograph.metricstore.head.Omissions}
+ *     io.heliograph.metricstore.head.Omissions#encodeCounts}
  * @param retention the effects of retention rules
  */
 public record LogState(

@@ -8,7 +8,6 @@ import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.LogEntry;
 import io.heliograph.ingestlog.retry.RetryFilter;
 import io.heliograph.metricstore.compaction.Windows;
-import io.heliograph.metricstore.head.LimitHistory;
 import io.heliograph.metricstore.head.Omissions;
 import io.heliograph.metricstore.manifest.LogState;
 import io.heliograph.metricstore.manifest.RetentionState;
@@ -58,7 +57,6 @@ public final class AppliedLog {
   private volatile SpanSteps spans;
   private volatile SeriesBudget series;
   private volatile RetentionState rules;
-  private volatile LimitHistory limits;
   private volatile Omissions omissions;
   private Backfills backfills;
 
@@ -75,8 +73,7 @@ public final class AppliedLog {
     this.spans = SpanSteps.decode(begin.spans());
     this.series = begin.series();
     this.rules = begin.retention();
-    this.limits = LimitHistory.decode(begin.limits());
-    this.omissions = Omissions.decode(begin.omissions());
+    this.omissions = Omissions.decode(begin.limits(), begin.omissions());
     this.backfills = Backfills.decode(begin.backfills());
     retries.restore(begin.retries().unsafeArray());
     offsets.putAll(begin.positions());
@@ -94,8 +91,7 @@ public final class AppliedLog {
     spans = SpanSteps.decode(begin.spans());
     series = begin.series();
     rules = begin.retention();
-    limits = LimitHistory.decode(begin.limits());
-    omissions = Omissions.decode(begin.omissions());
+    omissions = Omissions.decode(begin.limits(), begin.omissions());
     backfills = Backfills.decode(begin.backfills());
     retries.restore(begin.retries().unsafeArray());
     before.forEach((partition, end) -> await(partition, end, reason));
@@ -111,17 +107,12 @@ public final class AppliedLog {
         series,
         Bytes.copyOf(retries.encode()),
         backfills.encode(),
-        limits.encode(),
-        omissions.encode(),
+        omissions.encodeRanges(),
+        omissions.encodeCounts(),
         rules);
   }
 
-  /** The points that exceeded a series limit. Thread-safe. */
-  public LimitHistory limits() {
-    return limits;
-  }
-
-  /** The late spans and dropped points. Thread-safe. */
+  /** The items that metrics lack. Thread-safe. */
   public Omissions omissions() {
     return omissions;
   }
@@ -189,7 +180,6 @@ public final class AppliedLog {
     if (isInNewWindow) {
       long expired = Math.min(before, now) - longestAge().toNanos();
       log.forget(expired);
-      limits.forget(expired);
       omissions.forget(expired);
       backfills.end(position.partition());
     }
