@@ -10,6 +10,7 @@ import io.heliograph.metricstore.deletion.SeriesRules;
 import io.heliograph.metricstore.deletion.SeriesThinning;
 import io.heliograph.storage.budget.ThinnedRange;
 import io.heliograph.storage.search.TimeRange;
+import io.heliograph.storage.thinning.Thinning;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -49,9 +50,6 @@ public record TenantRetention(
   public static final TenantRetention NONE =
       new TenantRetention(Duration.ZERO, ImmutableSortedMap.of(), Map.of());
 
-  /** Each decision that removes series rewrites the day's blocks, possibly after a download. */
-  private static final int REWRITES_MAX = 2;
-
   /**
    * The decisions of one day.
    *
@@ -83,7 +81,7 @@ public record TenantRetention(
   public boolean removes(SeriesThinning decision) {
     List<SeriesRules> rewrites = rewritesOf(decision.dayUnixNanos());
     return !decision.metrics().isEmpty()
-        && rewrites.size() < REWRITES_MAX
+        && rewrites.size() < Thinning.REWRITES_MAX
         && !rewrites.contains(decision.rules());
   }
 

@@ -27,7 +27,10 @@ public record Thinning(
     Selection expired,
     Selection kept) {
 
-  /** After this many rewrites, a partition obeys only a decision that keeps none of its rows. */
+  /**
+   * Limits the cost of changing rules, because each rewrite may need a download. After this many, a
+   * partition obeys only a decision that keeps none of its rows, and a day of metrics obeys none.
+   */
   public static final int REWRITES_MAX = 2;
 
   public Thinning {
