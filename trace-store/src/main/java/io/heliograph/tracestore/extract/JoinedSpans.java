@@ -1,9 +1,11 @@
 package io.heliograph.tracestore.extract;
 
+import io.heliograph.storage.attribute.ValueType;
 import io.heliograph.storage.attribute.Values;
 import io.heliograph.storage.filter.ColumnResolver;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.page.BytesColumn;
+import io.heliograph.storage.page.BytesDictionary;
 import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.page.RowRanks;
 import io.heliograph.storage.page.RowSet;
@@ -13,6 +15,7 @@ import io.heliograph.tracestore.page.SharedSpanIds;
 import io.heliograph.tracestore.page.SpanPage;
 import io.heliograph.tracestore.page.SpanPage.RowRange;
 import io.heliograph.tracestore.span.SpanField;
+import io.heliograph.tracestore.span.SpanId;
 import io.heliograph.tracestore.span.TraceId;
 import io.heliograph.tracestore.tree.SpanParents;
 import java.util.ArrayList;
@@ -132,7 +135,25 @@ public final class JoinedSpans implements ColumnResolver {
   /** Omits empty values. */
   @Override
   public List<Values> resolve(Field field) {
-    return columns.computeIfAbsent(field, rows::values);
+    return columns.computeIfAbsent(
+        field,
+        _ ->
+            field.equals(Projection.PARENT_ID)
+                ? rows.values(field).stream().map(JoinedSpans::asSpanIds).toList()
+                : rows.values(field));
+  }
+
+  @Override
+  public List<Values> resolveForPresence(Field field) {
+    return field.equals(Projection.PARENT_ID) ? rows.values(field) : resolve(field);
+  }
+
+  private static Values asSpanIds(Values numbers) {
+    LongColumn ids = ((Values.Longs) numbers).column();
+    BytesDictionary entries = new BytesDictionary();
+    long[] references = new long[ids.count()];
+    Arrays.setAll(references, i -> entries.add(new SpanId(ids.at(i)).toBytes()));
+    return new Values.Binary(BytesColumn.of(entries, references), ValueType.BYTES, numbers.rows());
   }
 
   /** A field of which each span has one integer. */

@@ -17,6 +17,8 @@ import io.heliograph.storage.page.RowSet;
 import io.heliograph.tracestore.page.SpanPage;
 import io.heliograph.tracestore.page.SpanParts;
 import io.heliograph.tracestore.page.SpanResolver;
+import io.heliograph.tracestore.span.SpanField;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -39,6 +41,9 @@ public record Projection(Map<Field, Column> columns, SpanParts parts) {
     List<Values> in(SpanPage page, RowSet rows);
   }
 
+  /** Copied as numbers, which is cheaper, because most queries only test whether a span has one. */
+  static final Field PARENT_ID = SpanField.PARENT_SPAN_ID.field();
+
   public static final Projection NONE = of(List.of());
 
   /** The name of the column that {@link #withResources} adds. */
@@ -56,9 +61,19 @@ public record Projection(Map<Field, Column> columns, SpanParts parts) {
           !(field instanceof Field.Attribute attribute) || attribute.levels().size() == 1,
           "attribute has several levels: %s (expected: one)",
           field);
-      columns.put(field, (page, rows) -> new SpanResolver(page).resolve(field, rows));
+      columns.put(field, (page, _) -> new SpanResolver(page).resolve(field));
     }
+    columns.replace(PARENT_ID, Projection::parentIds);
     return new Projection(Map.copyOf(columns), SpanParts.of(fields));
+  }
+
+  private static List<Values> parentIds(SpanPage page, RowSet rows) {
+    RowSet children = page.children();
+    children.and(rows);
+    int[] childRows = children.toArray();
+    long[] ids = new long[childRows.length];
+    Arrays.setAll(ids, child -> page.parentSpanId(childRows[child]));
+    return List.of(new Values.Longs(LongColumn.of(ids), ValueRows.ranks(children)));
   }
 
   /**

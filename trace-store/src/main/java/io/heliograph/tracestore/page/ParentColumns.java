@@ -6,6 +6,7 @@ import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.page.LongColumnBuilder;
 import io.heliograph.storage.page.PageBuilder;
 import io.heliograph.storage.page.PageReader;
+import io.heliograph.storage.page.RowRanks;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.table.LongMap;
 import io.heliograph.tracestore.page.SpanPage.RowRange;
@@ -14,6 +15,7 @@ import io.heliograph.tracestore.tree.SpanParents;
 import io.heliograph.wire.Slice;
 import java.util.Arrays;
 import java.util.function.IntToLongFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes the parents of a page's spans.
@@ -116,7 +118,7 @@ final class ParentColumns {
     private final LongColumn codes;
     private final BytesColumn ids;
     private final IntToLongFunction spanIds;
-    private final RunningSum elsewhere;
+    private @Nullable RowRanks ranksElsewhere;
 
     /**
      * @param spanIds returns the span ID of a row
@@ -125,7 +127,6 @@ final class ParentColumns {
       this.codes = page.longs(SpanColumns.PARENT);
       this.ids = page.bytes(SpanColumns.PARENT_ID);
       this.spanIds = spanIds;
-      this.elsewhere = new RunningSum(row -> codes.at(row) == ELSEWHERE ? 1 : 0);
     }
 
     /** Whether a parent ID was sent, even if it is all zeros. */
@@ -168,7 +169,14 @@ final class ParentColumns {
       if (code >= NEAR) {
         return spanIds.applyAsLong(row - distance(code));
       }
-      return code == NONE ? 0 : SpanId.valueAt(ids.data(), ids.start(elsewhere.before(row)));
+      return code == NONE ? 0 : idElsewhere(row);
+    }
+
+    private long idElsewhere(int row) {
+      if (ranksElsewhere == null) {
+        ranksElsewhere = new RowRanks(codes.between(ELSEWHERE, ELSEWHERE));
+      }
+      return SpanId.valueAt(ids.data(), ids.start(ranksElsewhere.of(row)));
     }
 
     /**
@@ -177,14 +185,13 @@ final class ParentColumns {
      * @param idsOfRows the span IDs of those rows, at the same indexes
      */
     void read(RowRange rows, long[] idsOfRows, long[] target, int at) {
-      int next = elsewhere.before(rows.from());
       codes.read(rows.from(), rows.to(), target, at);
       for (int span = at; span < at + rows.size(); span++) {
         long code = target[span];
         if (code >= NEAR) {
           target[span] = idsOfRows[span - distance(code)];
         } else {
-          target[span] = code == NONE ? 0 : SpanId.valueAt(ids.data(), ids.start(next++));
+          target[span] = code == NONE ? 0 : idElsewhere(rows.from() + span - at);
         }
       }
     }

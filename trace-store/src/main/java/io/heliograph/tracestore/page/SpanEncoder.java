@@ -117,14 +117,17 @@ public final class SpanEncoder {
     }
   }
 
-  /** Locates a span's rows in a child table (events or links). */
+  /**
+   * Locates a span's rows in a child table (events or links). Each call moves from the previous
+   * row, so sequential access is fastest.
+   */
   static final class Children {
     private final LongColumn counts;
-    private final RunningSum sum;
+    private int position;
+    private int first;
 
     Children(PageReader page, ColumnKey counts) {
       this.counts = page.longs(counts);
-      this.sum = new RunningSum(this::count);
     }
 
     private int count(int row) {
@@ -136,7 +139,12 @@ public final class SpanEncoder {
       if (count == 0) {
         return RowRange.NONE;
       }
-      int first = sum.before(row);
+      while (position < row) {
+        first = Math.addExact(first, count(position++));
+      }
+      while (position > row) {
+        first -= count(--position);
+      }
       return new RowRange(first, first + count);
     }
   }

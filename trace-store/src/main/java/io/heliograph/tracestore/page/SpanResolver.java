@@ -49,11 +49,6 @@ public final class SpanResolver implements ColumnResolver {
     };
   }
 
-  /** As {@link #resolve(Field)}, but the values of other rows may be missing. */
-  public List<Values> resolve(Field field, RowSet rows) {
-    return field.equals(PARENT_ID) ? parentIds(rows) : resolve(field);
-  }
-
   @Override
   public List<Values> resolveForPresence(Field field) {
     if (!field.equals(PARENT_ID)) {
@@ -127,7 +122,7 @@ public final class SpanResolver implements ColumnResolver {
       case TRACE_ID -> binary(page.bytes(SpanColumns.TRACE_ID), span.traces());
       case SHORT_TRACE_ID -> binary(shortTraceIds(), span.traces());
       case SPAN_ID -> binary(page.bytes(SpanColumns.SPAN_ID), ValueRows.identity());
-      case PARENT_SPAN_ID -> parentIds(RowSet.all(page.rowCount()));
+      case PARENT_SPAN_ID -> parentIds();
     };
   }
 
@@ -159,9 +154,8 @@ public final class SpanResolver implements ColumnResolver {
   }
 
   /** Parents are stored as row distances, so this builds a temporary column of their IDs. */
-  private List<Values> parentIds(RowSet among) {
+  private List<Values> parentIds() {
     RowSet children = span.children();
-    children.and(among);
     try (PageBuilder builder = new PageBuilder(PageOptions.LIVE)) {
       BytesColumnBuilder column = builder.fixed(SpanColumns.PARENT_ID, SpanId.BYTES);
       for (int row : children.toArray()) {

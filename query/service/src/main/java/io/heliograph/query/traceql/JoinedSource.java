@@ -32,6 +32,11 @@ record JoinedSource(JoinedSpans spans) implements SpanColumnTable {
   }
 
   @Override
+  public List<Values> resolveForPresence(Field field) {
+    return spans.resolveForPresence(field);
+  }
+
+  @Override
   public RowSet visible() {
     return spans.visible();
   }
