@@ -151,28 +151,33 @@ public final class SpanSampler implements Sampler {
 
   @Override
   public void write(List<Row> rows, Consumer<ByteBuffer> sink) {
-    WireCursor cursor = new WireCursor();
-    SpanView view = new SpanView();
     try (SpanPageBuilder builder = new SpanPageBuilder(PageOptions.LIVE)) {
-      for (int i = 0; i < rows.size(); i++) {
-        Row row = rows.get(i);
-        boolean isSpan = cursor.reset(row.item(), 0, row.item().length).nextField();
-        assert isSpan : "an encoded span has a tag";
-        builder.add(
-            view.wrap(cursor.array(), cursor.offset(), cursor.length()),
-            row.resource(),
-            row.scope(),
-            row.logOffset());
-        if (i + 1 == rows.size() || !id(row).equals(id(rows.get(i + 1)))) {
-          builder.endTrace(id(row));
-        }
-      }
-      builder.finish();
+      build(rows, builder);
       sink.accept(builder.encode());
     }
   }
 
-  private static TraceId id(Row row) {
+  /** Fills and finishes a page. The copied rows of each trace must be consecutive. */
+  static void build(List<Row> rows, SpanPageBuilder builder) {
+    WireCursor cursor = new WireCursor();
+    SpanView view = new SpanView();
+    for (int i = 0; i < rows.size(); i++) {
+      Row row = rows.get(i);
+      boolean isSpan = cursor.reset(row.item(), 0, row.item().length).nextField();
+      assert isSpan : "an encoded span has a tag";
+      builder.add(
+          view.wrap(cursor.array(), cursor.offset(), cursor.length()),
+          row.resource(),
+          row.scope(),
+          row.logOffset());
+      if (i + 1 == rows.size() || !id(row).equals(id(rows.get(i + 1)))) {
+        builder.endTrace(id(row));
+      }
+    }
+    builder.finish();
+  }
+
+  static TraceId id(Row row) {
     return new TraceId(row.keyHigh(), row.keyLow());
   }
 }
