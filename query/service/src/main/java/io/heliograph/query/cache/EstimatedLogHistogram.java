@@ -21,30 +21,19 @@ import java.util.Optional;
  * Responds to a request for a log histogram, exactly or with an estimate. Confined to the thread of
  * the call.
  */
-public final class EstimatedLogHistogram implements EstimableQuery<LogHistogram, LogHistogram> {
+public record EstimatedLogHistogram(
+    ResultCache cache, Logs logs, Call call, TimeRange range, Filter filter, int buckets)
+    implements EstimableQuery<LogHistogram, LogHistogram> {
 
-  private static final int BUCKET_BYTES = 250;
+  private record Key(TimeRange range, Filter filter, int buckets) {}
 
-  /**
-   * The key has the filter and not the query text, whose meaning depends on the known attributes.
-   */
-  public record Request(TimeRange range, Filter filter, int buckets) {}
-
-  private final CachedLogHistogram cached;
-  private final Logs logs;
-  private final Call call;
-  private final Request request;
-
-  public EstimatedLogHistogram(CachedLogHistogram cached, Logs logs, Call call, Request request) {
-    this.cached = cached;
-    this.logs = logs;
-    this.call = call;
-    this.request = request;
+  private LogHistogramSteps steps() {
+    return new LogHistogramSteps(logs, call, range, filter, buckets);
   }
 
   @Override
   public Object key() {
-    return request;
+    return new Key(range, filter, buckets);
   }
 
   @Override
@@ -53,26 +42,20 @@ public final class EstimatedLogHistogram implements EstimableQuery<LogHistogram,
   }
 
   @Override
-  public TimeRange range() {
-    return request.range;
-  }
-
-  @Override
   public Read<LogHistogram> exact() {
-    LogHistogram found = cached.histogram(call, request.range, request.filter, request.buckets);
+    LogHistogram found = steps().through(cache);
     return found.statistics().read(found);
   }
 
   @Override
   public Optional<Read<LogHistogram>> estimate(long rows) {
-    LogHistogram found =
-        logs.sampledHistogram(call, request.range, request.filter, request.buckets, rows);
+    LogHistogram found = logs.sampledHistogram(call, range, filter, buckets, rows);
     return Optional.of(found.statistics().read(found));
   }
 
   @Override
   public long sizeBytes(LogHistogram estimate) {
-    return (long) BUCKET_BYTES * estimate.buckets().size();
+    return steps().sizeBytes(estimate);
   }
 
   public GetLogHistogramResponse response(Estimator estimator, Accuracy accuracy) {
@@ -111,21 +94,12 @@ public final class EstimatedLogHistogram implements EstimableQuery<LogHistogram,
     double missed = size.missedWeight(size.matchedRows(), (double) size.matchedWeightMax());
     GetLogHistogramResponse.Builder response = GetLogHistogramResponse.newBuilder();
     for (Bucket bucket : estimated) {
-      EstimatedValue count =
-          EstimatedValue.ofSum((double) bucket.total(), bucket.variance(), missed);
-      response
-          .addBuckets(message(bucket))
-          .getConfidenceBuilder()
-          .addLower(count.lower())
-          .addUpper(count.upper());
+      add(
+          bucket,
+          EstimatedValue.ofSum((double) bucket.total(), bucket.variance(), missed),
+          response);
     }
-    for (Bucket bucket : exact) {
-      response
-          .addBuckets(message(bucket))
-          .getConfidenceBuilder()
-          .addLower((double) bucket.total())
-          .addUpper((double) bucket.total());
-    }
+    exact.forEach(bucket -> add(bucket, EstimatedValue.exact((double) bucket.total()), response));
     long known = exact.stream().mapToLong(Bucket::total).sum();
     long rest = estimated.stream().mapToLong(Bucket::total).sum();
     EstimatedValue bounds =
@@ -142,6 +116,13 @@ public final class EstimatedLogHistogram implements EstimableQuery<LogHistogram,
     return response.setStatistics(outcome.statistics(call, from, end(estimate))).build();
   }
 
+  private static void add(Bucket bucket, EstimatedValue count, GetLogHistogramResponse.Builder to) {
+    to.addBuckets(message(bucket))
+        .getConfidenceBuilder()
+        .addLower(count.lower())
+        .addUpper(count.upper());
+  }
+
   private static boolean areLast(List<Bucket> some, List<Bucket> all) {
     return !some.isEmpty()
         && some.size() <= all.size()
@@ -151,8 +132,8 @@ public final class EstimatedLogHistogram implements EstimableQuery<LogHistogram,
 
   /** The end of the request, or of the buckets if it has none; 0 if there is neither. */
   private long end(LogHistogram histogram) {
-    if (request.range.endUnixNanos() != Long.MAX_VALUE) {
-      return request.range.endUnixNanos();
+    if (range.endUnixNanos() != Long.MAX_VALUE) {
+      return range.endUnixNanos();
     }
     return histogram.buckets().isEmpty() ? 0 : histogram.buckets().getLast().endUnixNanos();
   }

@@ -23,10 +23,10 @@ import io.heliograph.logindex.result.LogKeys;
 import io.heliograph.logindex.result.LogSearchResult;
 import io.heliograph.logindex.search.Sampling;
 import io.heliograph.logindex.searchbox.SearchBox;
-import io.heliograph.query.cache.CachedLogHistogram;
 import io.heliograph.query.cache.CachedLogql;
 import io.heliograph.query.cache.EstimatedLogHistogram;
 import io.heliograph.query.cache.Estimator;
+import io.heliograph.query.cache.ResultCache;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Budgets;
@@ -71,7 +71,7 @@ public final class LogApi implements BindableService {
   private final Tails tails;
   private final LogqlQueries logql;
   private final CachedLogql cachedLogql;
-  private final CachedLogHistogram histograms;
+  private final ResultCache cache;
 
   private LogApi(QueryContext context) {
     this.logs = context.logs();
@@ -79,7 +79,7 @@ public final class LogApi implements BindableService {
     this.estimator = context.estimator();
     this.logql = new LogqlQueries(logs, context.clock());
     this.cachedLogql = new CachedLogql(context.cache(), estimator, logql);
-    this.histograms = new CachedLogHistogram(context.cache(), logs);
+    this.cache = context.cache();
     this.tails = new Tails(logs, logql, context.backgroundBudgets());
   }
 
@@ -202,12 +202,13 @@ public final class LogApi implements BindableService {
 
   private GetLogHistogramResponse histogram(Call call, GetLogHistogramRequest request) {
     int buckets = ApiErrors.limit("buckets", request.getBuckets(), DEFAULT_BUCKETS, MAX_BUCKETS);
-    EstimatedLogHistogram.Request counts =
-        new EstimatedLogHistogram.Request(
+    return new EstimatedLogHistogram(
+            cache,
+            logs,
+            call,
             ApiConversions.range(request.getRange(), "range"),
             filter(call, request.getFilter(), request.getQuery()),
-            buckets);
-    return new EstimatedLogHistogram(histograms, logs, call, counts)
+            buckets)
         .response(estimator, request.getAccuracy());
   }
 
