@@ -29,7 +29,8 @@ public record LogIndexConfig(int pageRows, PageStoreConfig pages) {
               Duration.ofHours(6),
               8L << 30,
               Retention.UNLIMITED,
-              1_000));
+              1_000,
+              PageStoreConfig.SAMPLE_ROWS));
 
   public LogIndexConfig {
     checkArgument(

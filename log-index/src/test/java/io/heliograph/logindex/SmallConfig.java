@@ -21,6 +21,7 @@ final class SmallConfig {
             partitionAge,
             8 << 20,
             pages.retention(),
-            pages.maxTenants()));
+            pages.maxTenants(),
+            PageStoreConfig.SAMPLE_ROWS));
   }
 }

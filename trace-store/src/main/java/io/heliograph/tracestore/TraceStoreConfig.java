@@ -30,7 +30,8 @@ public record TraceStoreConfig(Duration quietTime, int pageSpans, PageStoreConfi
               Duration.ofHours(6),
               10L << 30,
               new Retention(Duration.ofDays(14), 0),
-              1_000));
+              1_000,
+              PageStoreConfig.SAMPLE_ROWS));
 
   public TraceStoreConfig {
     checkArgument(quietTime.isPositive(), "invalid quiet time: %s (expected: positive)", quietTime);

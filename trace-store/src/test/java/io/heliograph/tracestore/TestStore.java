@@ -58,7 +58,8 @@ final class TestStore implements AutoCloseable {
               Duration.ofMinutes(1),
               1 << 20,
               Retention.UNLIMITED,
-              10));
+              10,
+              PageStoreConfig.SAMPLE_ROWS));
 
   private static final Instant START = Instant.parse("2026-09-21T00:00:00Z");
 

@@ -23,7 +23,6 @@ import io.heliograph.bench.data.History;
 import io.heliograph.bench.data.RequestFile;
 import io.heliograph.bench.result.Figure;
 import io.heliograph.bench.result.Section;
-import io.heliograph.consumer.PageStoreConsumer;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.storage.remote.RemoteObjects;
 import java.io.IOException;
@@ -34,7 +33,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
@@ -84,18 +82,8 @@ public final class WeekBench {
   public List<Section> run() throws IOException, InterruptedException {
     try (Archived archived = new Archived(work)) {
       System.err.println("history: making a week");
-      int spanRequests =
-          make(
-              archived,
-              Signal.TRACES,
-              1,
-              path -> ArchivedApi.openSpans(path, RemoteObjects.NONE).consumer());
-      int logRequests =
-          make(
-              archived,
-              Signal.LOGS,
-              5,
-              path -> ArchivedApi.openLogs(path, RemoteObjects.NONE).consumer());
+      int spanRequests = make(archived, Signal.TRACES, 1);
+      int logRequests = make(archived, Signal.LOGS, 5);
       System.err.println("history: building its rollups");
       try (ArchivedApi api = new ArchivedApi(archived, false, work)) {
         Archived.seal(api.traces.consumer(), spanRequests, UnixNanos.of(end));
@@ -121,8 +109,7 @@ public final class WeekBench {
   }
 
   /** Adds a partition for every so many minutes, and returns the number of requests. */
-  private int make(
-      Archived archived, Signal signal, int every, Function<Path, PageStoreConsumer<?>> stores)
+  private int make(Archived archived, Signal signal, int every)
       throws IOException, InterruptedException {
     Duration interval = MINUTE.multipliedBy(every);
     RequestFile pass = pass(signal, end.minus(interval).plusSeconds(5));
@@ -132,7 +119,10 @@ public final class WeekBench {
             pass.size(),
             UnixNanos.of(end.minus(interval).plusSeconds(30)),
             interval,
-            stores)
+            path ->
+                signal == Signal.TRACES
+                    ? ArchivedApi.openSpans(path, RemoteObjects.NONE).consumer()
+                    : ArchivedApi.openLogs(path, RemoteObjects.NONE).consumer())
         .addTo(archived);
     return history.size();
   }

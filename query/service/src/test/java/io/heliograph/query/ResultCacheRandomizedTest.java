@@ -181,7 +181,8 @@ class ResultCacheRandomizedTest {
             Duration.ofMinutes(25),
             1 << 30,
             RETENTION,
-            10);
+            10,
+            PageStoreConfig.SAMPLE_ROWS);
     MetricStoreConfig metrics =
         new MetricStoreConfig(
             RETENTION, often, 1 << 20, 10_000, 10_000, 10, Duration.ofHours(1), 1 << 20);

@@ -321,7 +321,8 @@ class TruncationRandomizedTest {
             Duration.ofMinutes(230),
             1 << 30,
             new Retention(Duration.ofDays(2), 1L << 30),
-            10);
+            10,
+            PageStoreConfig.SAMPLE_ROWS);
     return new QueryFixture.Setup(
         new TraceStoreConfig(Duration.ofSeconds(5), 16, pages),
         new LogIndexConfig(16, pages),

@@ -57,7 +57,8 @@ class LaneFailureTest {
           Duration.ofHours(1),
           1 << 20,
           Retention.UNLIMITED,
-          1);
+          1,
+          PageStoreConfig.SAMPLE_ROWS);
 
   private final VirtualClock clock = new VirtualClock(Instant.parse("2026-03-01T12:00:00Z"));
   private final FaultFileSystem disk = FaultFileSystem.create();

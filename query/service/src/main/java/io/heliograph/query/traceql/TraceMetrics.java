@@ -167,14 +167,14 @@ public final class TraceMetrics {
               .toList();
       return new Found(steps, exact.series(), exact.intervals(), warnings, truncation);
     }
-    return scanShards(call, metrics, steps, range, exemplars).found(steps);
+    return scanShards(call, pinned(call, metrics, steps, range, exemplars)).found(steps);
   }
 
   /** Estimates a query from a sample of some rows in each shard; see {@link FromSample#merge}. */
   public Optional<FromSample<MergedSeries>> estimate(
       Call call, Query.Metrics metrics, MetricSteps steps, int exemplars, long rows) {
     TimeRange range = TimeRange.closed(steps.startUnixNanos(), steps.endUnixNanos());
-    Scan scan = new Scan(metrics, steps, range, exemplars, pin(call, metrics));
+    Scan scan = pinned(call, metrics, steps, range, exemplars);
     return FromSample.merge(
         shards.allIfKnown(call, SAMPLE, new SampleScan(scan, rows)),
         SampleScanned::found,
@@ -182,10 +182,11 @@ public final class TraceMetrics {
             merge(all, () -> scan.compile().sampleAccumulator(_ -> new long[0], 1, call.budget())));
   }
 
-  private Optional<LogEnds> pin(Call call, Query.Metrics metrics) {
-    return SpanSeriesQuery.needsWholeTraces(metrics)
-        ? ShardCopySources.pin(shards, call)
-        : Optional.empty();
+  private Scan pinned(
+      Call call, Query.Metrics metrics, MetricSteps steps, TimeRange range, int exemplars) {
+    boolean isPinned = SpanSeriesQuery.needsWholeTraces(metrics);
+    Optional<LogEnds> frames = isPinned ? ShardCopySources.pin(shards, call) : Optional.empty();
+    return new Scan(metrics, steps, range, exemplars, frames);
   }
 
   private ExactPasses.Scans exactScans(Call call, Scan scan) {
@@ -210,7 +211,7 @@ public final class TraceMetrics {
   /** Evaluates a query, without exemplars, on the spans that start in a part of its range. */
   public EncodedPartial partial(
       Call call, Query.Metrics metrics, MetricSteps steps, TimeRange part) {
-    MergedSeries merged = scanShards(call, metrics, steps, part, 0);
+    MergedSeries merged = scanShards(call, pinned(call, metrics, steps, part, 0));
     ByteOutput out = new ByteOutput(256);
     merged.total().encode(out);
     return new EncodedPartial(
@@ -231,11 +232,6 @@ public final class TraceMetrics {
         total.intervals(),
         parts.stream().flatMap(part -> part.warnings.stream()).distinct().toList(),
         Truncation.ofAll(parts.stream().map(EncodedPartial::truncation)));
-  }
-
-  private MergedSeries scanShards(
-      Call call, Query.Metrics metrics, MetricSteps steps, TimeRange range, int exemplars) {
-    return scanShards(call, new Scan(metrics, steps, range, exemplars, pin(call, metrics)));
   }
 
   private MergedSeries scanShards(Call call, Scan scan) {

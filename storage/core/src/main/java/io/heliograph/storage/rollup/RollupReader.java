@@ -121,19 +121,10 @@ public final class RollupReader implements AutoCloseable {
    * @throws SearchBudgetExceededException if the budget runs out
    */
   public RestOfPages slices(RollupKind<?> kind, TimeSteps steps, ObjIntConsumer<ByteInput> slices) {
-    return slices(kind, steps, kind.pages(), slices);
-  }
-
-  /** As {@link #slices(RollupKind, TimeSteps, ObjIntConsumer)}; the rest has only candidates. */
-  public RestOfPages slices(
-      RollupKind<?> kind,
-      TimeSteps steps,
-      Candidates candidates,
-      ObjIntConsumer<ByteInput> slices) {
     return select(
         kind,
         steps.range(),
-        candidates,
+        kind.pages(),
         slice -> StepSlice.of(slice, steps, slice.tables().subList(0, 1)),
         slice -> StepSlice.nearest(slice, steps, slice.tables().subList(0, 1)),
         slice -> {

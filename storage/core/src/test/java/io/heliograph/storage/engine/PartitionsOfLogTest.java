@@ -33,7 +33,8 @@ class PartitionsOfLogTest {
           Duration.ofMinutes(30),
           60 * TextStore.PAYLOAD_LENGTH,
           Retention.UNLIMITED,
-          TENANTS.length);
+          TENANTS.length,
+          PageStoreConfig.SAMPLE_ROWS);
 
   private record Sent(String tenant, long receivedUnixNanos) {}
 

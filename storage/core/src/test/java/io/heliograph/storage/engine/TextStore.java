@@ -65,7 +65,8 @@ final class TextStore implements AutoCloseable {
           Duration.ofHours(1),
           1 << 20,
           Retention.UNLIMITED,
-          3);
+          3,
+          PageStoreConfig.SAMPLE_ROWS);
 
   TextStore(Path directory, InstantSource clock) {
     this(directory, CONFIG, clock);

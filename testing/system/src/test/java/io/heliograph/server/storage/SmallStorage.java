@@ -74,7 +74,8 @@ final class SmallStorage {
         Duration.ofMinutes(2),
         64 << 10,
         PAGES,
-        10);
+        10,
+        PageStoreConfig.SAMPLE_ROWS);
   }
 
   private static Map<String, Duration> ages() {

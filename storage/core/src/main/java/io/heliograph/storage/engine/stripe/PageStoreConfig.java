@@ -58,28 +58,6 @@ public record PageStoreConfig(
     checkArgument(sampleRows > 0, "invalid rows per sample: %s (expected: > 0)", sampleRows);
   }
 
-  /** Creates settings with the default sample. */
-  public PageStoreConfig(
-      Duration publishInterval,
-      long liveBytes,
-      Duration checkpointInterval,
-      long checkpointBytes,
-      Duration partitionAge,
-      long partitionBytes,
-      Retention retention,
-      int maxTenants) {
-    this(
-        publishInterval,
-        liveBytes,
-        checkpointInterval,
-        checkpointBytes,
-        partitionAge,
-        partitionBytes,
-        retention,
-        maxTenants,
-        SAMPLE_ROWS);
-  }
-
   /** Returns a copy with different {@link #sampleRows}. */
   public PageStoreConfig sampling(long rows) {
     return new PageStoreConfig(
