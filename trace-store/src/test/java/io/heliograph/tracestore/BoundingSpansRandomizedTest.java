@@ -2,12 +2,15 @@ package io.heliograph.tracestore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import com.google.common.primitives.Longs;
 import com.google.protobuf.ByteString;
 import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.storage.aggregate.Aggregation;
+import io.heliograph.storage.budget.Attempt;
+import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
@@ -152,6 +155,42 @@ class BoundingSpansRandomizedTest {
       store.store().rollups().updateAll(List.of(TraceIdRollup.INSTANCE));
       assertThat(pages.getAsLong()).isEqualTo(2);
     }
+  }
+
+  @Test
+  void attempt_thatCannotAffordDistantPartitions_looksOnlyNearItsRange_andWarns()
+      throws IOException {
+    try (TestStore store = new TestStore(TestStore.SMALL, FaultFileSystem.create())) {
+      for (long start : List.of(BASE, BASE + 500 * SECOND, BASE + 9 * HOUR)) {
+        Span span = span(0, start).clearParentSpanId().build();
+        send(store, TracesData.newBuilder().addResourceSpans(spans(0, List.of(span))).build());
+        store.pass(Duration.ofDays(1));
+      }
+      List<String> warning = List.of(Attempt.WITHOUT_DISTANT_SPANS);
+      Duration tiny = Duration.ofNanos(1_000);
+
+      assertThat(end(store, tiny, true, warning)).isBetween(BASE + 500 * SECOND, BASE + HOUR);
+      assertThat(end(store, tiny, false, List.of())).isGreaterThanOrEqualTo(BASE + 9 * HOUR);
+      assertThat(end(store, Duration.ofSeconds(30), true, List.of()))
+          .isGreaterThanOrEqualTo(BASE + 9 * HOUR);
+    }
+  }
+
+  /** The end of the only trace, as a join of its first minute sees it. */
+  private static long end(
+      TestStore store, Duration limit, boolean isAttempt, List<String> warnings) {
+    JoinScan scan = scan(new TimeRange(BASE, BASE + 60 * SECOND), Filter.ALL, ROOTS);
+    Map<TraceId, Fields> found = new ConcurrentHashMap<>();
+    var limits = new SearchBudget.Limits(limit, Long.MAX_VALUE, Long.MAX_VALUE, 1 << 26);
+    try (SearchBudget budget = new SearchBudget(limits, new MemoryBudget(1 << 26), () -> 0)) {
+      if (isAttempt) {
+        budget.begin(new Attempt(limit, false));
+      }
+      TenantScope scope = TenantScope.all(TestStore.TENANT);
+      assertThat(store.store().join(scope, scan, budget, into(found)).warnings())
+          .isEqualTo(warnings);
+    }
+    return Iterables.getOnlyElement(found.values()).end;
   }
 
   private void send(TestStore store, TracesData request) {

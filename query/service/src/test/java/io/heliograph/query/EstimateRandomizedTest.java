@@ -31,6 +31,7 @@ import io.heliograph.query.cache.EstimatedSpans;
 import io.heliograph.query.cache.Estimator;
 import io.heliograph.query.cache.ResultCache;
 import io.heliograph.query.call.Call;
+import io.heliograph.storage.budget.Attempt;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.stripe.PageStoreConfig;
@@ -262,6 +263,44 @@ class EstimateRandomizedTest {
               .open(new SearchBudget.Limits(QueryFixture.TIMEOUT, Long.MAX_VALUE, MEMORY_BYTES))) {
         checkRefinement(fresh.channel(), request);
       }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void refinement_withoutTimeForDistantSpans_isMarked_andNoExactQueryReusesIt(boolean hasSteps) {
+    cluster.map(ShardMap.ofCount(1));
+    cluster.forEachServer(server -> server.nanosPerLook.set(0));
+    QueryTraceMetricsRequest.Builder request = request(PLOT, hasSteps ? STEP : 0, ACCURACY_REFINE);
+    request.getRangeBuilder().setEndUnixNano(START + LENGTH * 2 / 3);
+    // The clock stands still, so the limit on rows ends each round.
+    var limits =
+        new SearchBudget.Limits(Duration.ofMillis(1), Long.MAX_VALUE, 40_000, MEMORY_BYTES);
+    try (QueryService hurried = cluster.front().open(limits)) {
+      QueryTraceMetricsResponse first = send(hurried.channel(), request);
+      assertThat(first.getStatistics().hasEstimate()).isTrue();
+      for (int round = 0; round < 20 && first.getStatistics().hasEstimate(); round++) {
+        first = send(hurried.channel(), request);
+      }
+      QueryTraceMetricsResponse again = send(hurried.channel(), request);
+      request.getRangeBuilder().setStartUnixNano(START + STEP);
+      QueryTraceMetricsResponse shorter = send(hurried.channel(), request);
+      request.clearAccuracy();
+      QueryTraceMetricsResponse restarted = send(hurried.channel(), request);
+      QueryTraceMetricsResponse exact =
+          send(cluster.front().channel("cache-control", "no-cache"), request);
+
+      for (QueryTraceMetricsResponse marked : List.of(first, again, shorter)) {
+        assertThat(marked.getStatistics().hasEstimate()).isFalse();
+        assertThat(marked.getStatistics().getComplete()).isFalse();
+        assertThat(marked.getStatistics().getWarningsList())
+            .containsExactly(Attempt.WITHOUT_DISTANT_SPANS);
+      }
+      assertThat(again.getStatistics().getPagesDecoded()).isZero();
+      assertThat(restarted.getStatistics().getWarningsList())
+          .doesNotContain(Attempt.WITHOUT_DISTANT_SPANS);
+      assertThat(restarted.getStatistics().getPagesDecoded()).isPositive();
+      assertThat(shorter.getSeriesList()).isNotEmpty().isEqualTo(exact.getSeriesList());
     }
   }
 

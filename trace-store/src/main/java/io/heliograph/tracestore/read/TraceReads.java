@@ -1,6 +1,5 @@
 package io.heliograph.tracestore.read;
 
-import com.google.common.math.LongMath;
 import io.heliograph.base.file.CapacityExceededException;
 import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.base.log.LogEnds;
@@ -23,7 +22,6 @@ import io.heliograph.tracestore.page.ServiceTally;
 import io.heliograph.tracestore.page.SpanPage;
 import io.heliograph.tracestore.span.SpanFields;
 import io.heliograph.tracestore.span.TraceId;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -51,10 +49,7 @@ public final class TraceReads {
   /** Maximum number of decoded pages that a read caches. */
   private static final int PAGES_KEPT = 16;
 
-  /** Margin around a time range within which evicted spans count towards trace durations. */
-  private static final Duration HISTORY_MARGIN = Duration.ofMinutes(10);
-
-  /** Evicted partitions outside the margin also count if their total size is at most this. */
+  /** Evicted partitions far from the range also count if their total size is at most this. */
   private static final long HISTORY_BYTES_MAX = 16L << 20;
 
   private final SearchSnapshot snapshot;
@@ -217,13 +212,11 @@ public final class TraceReads {
    * except for distant evicted partitions that are too large to download.
    */
   public PageScan scanAround(TimeRange range) {
-    long margin = HISTORY_MARGIN.toNanos();
-    TimeRange wider =
-        new TimeRange(
-            LongMath.saturatedSubtract(range.startUnixNanos(), margin),
-            LongMath.saturatedAdd(range.endUnixNanos(), margin));
     return snapshot.scanAround(
-        wider, HISTORY_BYTES_MAX, "traces are ranked by duration without the spans", budget);
+        range.withTraceMargin(),
+        HISTORY_BYTES_MAX,
+        "traces are ranked by duration without the spans",
+        budget);
   }
 
   /** Opens a page unless it is already cached. */

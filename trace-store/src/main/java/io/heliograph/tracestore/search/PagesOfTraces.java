@@ -2,6 +2,7 @@ package io.heliograph.tracestore.search;
 
 import com.google.common.collect.Iterators;
 import com.google.common.collect.Lists;
+import io.heliograph.storage.budget.Attempt;
 import io.heliograph.storage.budget.Reservation;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.partition.PartitionReader;
@@ -16,6 +17,7 @@ import io.heliograph.tracestore.copy.NoCopySources;
 import io.heliograph.tracestore.read.TraceReads;
 import io.heliograph.tracestore.span.SpanFields;
 import io.heliograph.tracestore.span.TraceId;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -38,6 +40,10 @@ import java.util.stream.Stream;
  * <p>A few traces are looked up in the index. For many, {@link TracePeriods} first narrows down the
  * times. In each of those, and in the pages that the rollup does not cover, it is again cheaper
  * either to look them up or to read the trace IDs of all pages.
+ *
+ * <p>All of this grows with the retained data: ruling out 3 billion fragments takes 26 s, even for
+ * a range of one minute. An {@link Attempt} has only seconds, so with that much data it looks only
+ * near its range, as a sample does, and adds a warning.
  */
 final class PagesOfTraces {
 
@@ -53,10 +59,21 @@ final class PagesOfTraces {
   /** Opening a partition's rollup costs about as much as probing this many rows. */
   private static final int ROWS_PER_ROLLUP = 16 * ROWS_PER_LOOKUP;
 
+  /** The time to probe one row, which is the unit of the costs above. */
+  private static final int ROW_NANOS = 9;
+
+  /** An attempt spends at most this part of the query's time limit on distant partitions. */
+  private static final int DISTANT_TIME_DIVISOR = 32;
+
   private final TraceReads reads;
   private final List<TraceId> traceIds;
+  private final TimeRange range;
 
-  PagesOfTraces(TraceReads reads, List<TraceId> traceIds) {
+  /**
+   * @param range the range of the query
+   */
+  PagesOfTraces(TraceReads reads, List<TraceId> traceIds, TimeRange range) {
+    this.range = range;
     this.reads = reads;
     this.traceIds = traceIds;
   }
@@ -65,12 +82,14 @@ final class PagesOfTraces {
    * Visits each page that may have spans of the traces.
    *
    * @param candidates other pages may be omitted
+   * @param skippedTimes all pages that have a span in this range are among the skipped ones
    * @param isWanted true for the traces, and possibly for others
    * @param visitor receives a page and the traces to read from it; called concurrently
    */
   void visit(
       Candidates candidates,
       Set<PageKey> skipped,
+      TimeRange skippedTimes,
       Predicate<TraceId> isWanted,
       BiConsumer<ScannedPage, Predicate<TraceId>> visitor) {
     if (traceIds.isEmpty()) {
@@ -79,6 +98,7 @@ final class PagesOfTraces {
     Set<PageKey> seen = new HashSet<>();
     visitOwn(
         candidates,
+        skippedTimes,
         (scan, pages) -> {
           List<ScannedPage> unseen =
               pages.stream()
@@ -103,58 +123,86 @@ final class PagesOfTraces {
   /**
    * @param visitor receives some pages with the scan that listed them. A page can be repeated
    */
-  private void visitOwn(Candidates candidates, BiConsumer<PageScan, List<ScannedPage>> visitor) {
+  private void visitOwn(
+      Candidates candidates,
+      TimeRange skippedTimes,
+      BiConsumer<PageScan, List<ScannedPage>> visitor) {
     SearchSnapshot snapshot = reads.snapshot();
-    List<PartitionReader> all = snapshot.partitions();
     if (snapshot.isSample()) {
       // A sample looks its traces up in memory, and takes no other candidates.
       lookUp(
           traces -> snapshot.scanTraces(traces, TimeRange.ALL, reads.budget()), traceIds, visitor);
       return;
     }
-    long rows = snapshot.storageTotals().rows();
-    long rollupCost = rows / ROLLUP_SPEEDUP + (long) ROWS_PER_ROLLUP * all.size();
-    if (reads.rollups().isEmpty() || !areFewer(rollupCost, traceIds, all)) {
-      list(other -> scan(candidates, other, TimeRange.ALL), traceIds, all, rows, visitor);
+    TimeRange times = affordableTimes();
+    List<PartitionReader> all = meeting(snapshot.partitions(), times);
+    long rows = times.equals(TimeRange.ALL) ? snapshot.storageTotals().rows() : rows(all);
+    if (reads.rollups().isEmpty() || !areFewer(rollupCost(rows, all.size()), traceIds, all)) {
+      list(other -> scan(candidates, other, times), traceIds, all, rows, visitor);
       return;
     }
     Reservation memory = new Reservation(reads.budget());
     try {
       memory.growTo((long) TracePeriods.TRACE_BYTES * traceIds.size());
       TracePeriods periods = new TracePeriods(traceIds);
-      RestOfPages rest = periods.probe(reads.rollups().get(), candidates);
-      periods.forEach(period -> {
-        TimeRange range = period.range();
-        List<PartitionReader> near =
-            all.stream()
-                .filter(one ->
-                    range.meets(one.state().minTimeUnixNanos(), one.state().maxTimeUnixNanos()))
-                .toList();
-        list(
-            other -> scan(candidates, other, range),
-            period.traceIds(),
-            near,
-            period.rowCount(),
-            visitor);
-      });
+      RestOfPages rest = periods.probe(reads.rollups().get(), candidates, times, skippedTimes);
+      periods.forEach(period ->
+          list(
+              other -> scan(candidates, other, period.range()),
+              period.traceIds(),
+              meeting(all, period.range()),
+              period.rowCount(),
+              visitor));
       List<PartitionReader> uncovered = all.stream().filter(rest::canChoose).toList();
       list(
-          other ->
-              snapshot.scan(
-                  rest.among(other), TimeRange.ALL, ScanOrder.OLDEST_FIRST, reads.budget()),
+          other -> snapshot.scan(rest.among(other), times, ScanOrder.OLDEST_FIRST, reads.budget()),
           traceIds,
           uncovered,
-          uncovered.stream().mapToLong(one -> one.state().rows()).sum(),
+          rows(uncovered),
           visitor);
     } finally {
       memory.release();
     }
   }
 
-  private PageScan scan(Candidates candidates, Candidates other, TimeRange range) {
+  /** All times, unless an attempt cannot afford the partitions that are far from its range. */
+  private TimeRange affordableTimes() {
+    if (reads.budget().attemptLeft().isEmpty()) {
+      return TimeRange.ALL;
+    }
+    List<PartitionReader> all = reads.snapshot().partitions();
+    List<PartitionReader> near = meeting(all, range.withTraceMargin());
+    int distant = all.size() - near.size();
+    long cost =
+        Math.min(
+            (long) ROWS_PER_LOOKUP * traceIds.size() * distant,
+            rollupCost(rows(all) - rows(near), distant));
+    Duration affordable = reads.budget().limits().time().dividedBy(DISTANT_TIME_DIVISOR);
+    if (Duration.ofNanos(ROW_NANOS * cost).compareTo(affordable) <= 0) {
+      return TimeRange.ALL;
+    }
+    reads.warn(Attempt.WITHOUT_DISTANT_SPANS);
+    return range.withTraceMargin();
+  }
+
+  private static List<PartitionReader> meeting(List<PartitionReader> partitions, TimeRange times) {
+    return partitions.stream()
+        .filter(one -> times.meets(one.state().minTimeUnixNanos(), one.state().maxTimeUnixNanos()))
+        .toList();
+  }
+
+  private static long rows(List<PartitionReader> partitions) {
+    return partitions.stream().mapToLong(one -> one.state().rows()).sum();
+  }
+
+  private static long rollupCost(long rows, int partitions) {
+    return rows / ROLLUP_SPEEDUP + (long) ROWS_PER_ROLLUP * partitions;
+  }
+
+  private PageScan scan(Candidates candidates, Candidates other, TimeRange times) {
     return reads
         .snapshot()
-        .scanTraces(Candidates.allOf(List.of(candidates, other)), range, reads.budget());
+        .scanTraces(Candidates.allOf(List.of(candidates, other)), times, reads.budget());
   }
 
   /** Whether probing some rows is cheaper than looking up some traces in some partitions. */

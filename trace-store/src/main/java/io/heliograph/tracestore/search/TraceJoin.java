@@ -4,11 +4,13 @@ import com.google.common.annotations.VisibleForTesting;
 import io.heliograph.base.file.CapacityExceededException;
 import io.heliograph.storage.aggregate.Aggregation;
 import io.heliograph.storage.budget.Truncation;
+import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.search.PageKey;
 import io.heliograph.storage.search.PageScan;
 import io.heliograph.storage.search.ScanOrder;
 import io.heliograph.storage.search.ScannedPage;
+import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.copy.CopiedPage;
 import io.heliograph.tracestore.copy.NoCopySources;
 import io.heliograph.tracestore.extract.JoinedSpans;
@@ -64,13 +66,15 @@ public final class TraceJoin {
   /** The pages that are listed ahead. The workers wait for each other after that many. */
   private static final int PAGES_LISTED = 256;
 
+  private static final TimeRange NO_TIMES = new TimeRange(0, 0);
+
   private final TraceReads reads;
   private final JoinScan scan;
   private final Aggregation<JoinedSpans, ?> aggregation;
   private final MatchedRows rows;
   private final SpanExtractor extractor;
   private final CountedSpans counted;
-  private final long partBytes;
+  private long partBytes;
   private final AtomicLong reservedBytes = new AtomicLong();
 
   private final PageScan pages;
@@ -93,22 +97,6 @@ public final class TraceJoin {
       MatchedRows rows,
       CountedSpans counted,
       Aggregation<JoinedSpans, ?> aggregation) {
-    this(
-        reads,
-        scan,
-        rows,
-        counted,
-        aggregation,
-        reads.budget().limits().memoryBytes() / PARTS_PER_LIMIT);
-  }
-
-  private TraceJoin(
-      TraceReads reads,
-      JoinScan scan,
-      MatchedRows rows,
-      CountedSpans counted,
-      Aggregation<JoinedSpans, ?> aggregation,
-      long partBytes) {
     this.reads = reads;
     this.scan = scan;
     this.counted = counted;
@@ -116,7 +104,8 @@ public final class TraceJoin {
     this.rows = rows;
     this.pages = rows.scan(ScanOrder.NEWEST_FIRST);
     this.extractor = new SpanExtractor(reads, scan, rows, counted);
-    this.partBytes = Math.clamp(partBytes, 1, PART_BYTES_MAX);
+    this.partBytes =
+        Math.clamp(reads.budget().limits().memoryBytes() / PARTS_PER_LIMIT, 1, PART_BYTES_MAX);
   }
 
   /**
@@ -126,24 +115,22 @@ public final class TraceJoin {
    */
   public static ReadOutcome aggregate(
       TraceReads reads, JoinScan scan, Aggregation<JoinedSpans, ?> aggregation) {
-    return new TraceJoin(reads, scan, scan.rows(reads), CountedSpans.IN_RANGE, aggregation)
-        .outcome();
+    return aggregate(reads, scan, aggregation, PART_BYTES_MAX);
   }
 
-  /** As {@link #aggregate(TraceReads, JoinScan, Aggregation)}, with parts of a given size. */
+  /** As {@link #aggregate(TraceReads, JoinScan, Aggregation)}, with smaller parts. */
   @VisibleForTesting
   public static ReadOutcome aggregate(
       TraceReads reads, JoinScan scan, Aggregation<JoinedSpans, ?> aggregation, long partBytes) {
-    return new TraceJoin(
-            reads, scan, scan.rows(reads), CountedSpans.IN_RANGE, aggregation, partBytes)
-        .outcome();
-  }
-
-  /** A shard that leaves traces to other shards cannot know whether they reached them. */
-  private ReadOutcome outcome() {
-    reads.run(this::run);
+    TraceJoin join =
+        new TraceJoin(reads, scan, scan.rows(reads), CountedSpans.IN_RANGE, aggregation);
+    join.partBytes = Math.min(join.partBytes, partBytes);
+    reads.run(join::run);
+    // A shard that leaves traces to other shards cannot know whether they reached them.
     boolean hasOnlyOwnTraces = reads.sources() instanceof NoCopySources;
-    return reads.outcome().covering(() -> hasOnlyOwnTraces ? joined : Truncation.NOTHING_COVERED);
+    return reads
+        .outcome()
+        .covering(() -> hasOnlyOwnTraces ? join.joined : Truncation.NOTHING_COVERED);
   }
 
   void run() {
@@ -183,6 +170,23 @@ public final class TraceJoin {
       next.filter(page -> counted.canBeIn(page.summary())).ifPresent(unread::add);
     }
     return !unread.isEmpty();
+  }
+
+  /**
+   * The times whose pages are all in the current part, and need no search for fragments. They are
+   * known for the first part of a join that omits no page of its range.
+   */
+  private TimeRange timesOfPart() {
+    if (!earlier.isEmpty()
+        || !scan.filter().equals(Filter.ALL)
+        || !counted.equals(CountedSpans.IN_RANGE)) {
+      return NO_TIMES;
+    }
+    long last = listMore(1) ? unread.getFirst().summary().maxTimeUnixNanos() : Long.MIN_VALUE;
+    long end = scan.range().endUnixNanos();
+    return last < end
+        ? new TimeRange(Math.max(last + 1, scan.range().startUnixNanos()), end)
+        : NO_TIMES;
   }
 
   /**
@@ -268,11 +272,13 @@ public final class TraceJoin {
       TraceGroups groups, List<TraceId> traceIds, boolean isWhole, Set<PageKey> skipped) {
     Queue<SpanExtract> extracts = new ConcurrentLinkedQueue<>();
     long bytesMax = traceIds.size() == 1 ? Long.MAX_VALUE : GROWTH_MAX * partBytes;
+    TimeRange skippedTimes = skipped.isEmpty() ? NO_TIMES : timesOfPart();
     try {
-      new PagesOfTraces(reads, traceIds)
+      new PagesOfTraces(reads, traceIds, scan.range())
           .visit(
               extractor.candidates(isWhole),
               skipped,
+              skippedTimes,
               groups::contains,
               (page, isWanted) ->
                   extractor

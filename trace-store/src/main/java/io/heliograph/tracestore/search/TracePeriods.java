@@ -21,8 +21,8 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
- * Finds the times at which some traces have spans, by probing the {@link TraceIdRollup} of all
- * time. Confined to the searching thread.
+ * Finds the times at which some traces have spans, by probing the {@link TraceIdRollup}. Confined
+ * to the searching thread.
  *
  * <p>For example, the traces of 10:00 to 10:05 may give two periods: 09:59 to 10:06 with all of
  * them, and 14:30 with one trace that has a late span. No other page needs to be opened.
@@ -46,7 +46,9 @@ final class TracePeriods {
 
   /** The result for one slice; the traces are indexes into the list. */
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  private record Found(long firstUnixNanos, long lastUnixNanos, long rowCount, int[] traces) {}
+  private record Found(long firstUnixNanos, long lastUnixNanos, long rowCount, int[] traces) {
+    static final Found NOTHING = new Found(0, 0, 0, new int[0]);
+  }
 
   private final List<TraceId> traceIds;
   private final HashFilter filter;
@@ -76,13 +78,21 @@ final class TracePeriods {
     }
   }
 
-  /** Probes the stored slices, and returns the candidate pages that they do not cover. */
-  RestOfPages probe(RollupReader rollups, Candidates candidates) {
+  /**
+   * Probes the stored slices of a range, and returns the candidate pages that they do not cover.
+   *
+   * @param skipped the slices within this range are not needed
+   */
+  RestOfPages probe(
+      RollupReader rollups, Candidates candidates, TimeRange range, TimeRange skipped) {
     return rollups.select(
         TraceIdRollup.INSTANCE,
-        TimeRange.ALL,
+        range,
         candidates,
-        this::probe,
+        slice ->
+            skipped.contains(slice.firstUnixNanos()) && skipped.contains(slice.lastUnixNanos())
+                ? Optional.of(Found.NOTHING)
+                : probe(slice),
         _ -> Optional.empty(),
         slice -> {
           if (slice.traces.length > 0) {
@@ -114,7 +124,7 @@ final class TracePeriods {
         new Found(slice.firstUnixNanos(), slice.lastUnixNanos(), slice.rowCount(), numbers));
   }
 
-  /** Visits the periods, after {@link #probe(RollupReader, Candidates)}. */
+  /** Visits the periods, after probing. */
   void forEach(Consumer<Period> visitor) {
     found.sort(Comparator.comparingLong(Found::firstUnixNanos));
     for (int i = 0; i < found.size(); ) {

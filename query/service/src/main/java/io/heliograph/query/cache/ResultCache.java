@@ -88,6 +88,9 @@ public final class ResultCache {
       Call call, SteppedQuery<R> query, Entry entry, DataVersions.Update update) {
     @SuppressWarnings("unchecked") // The key has the query's class.
     R earlier = (R) entry.result();
+    if (query.isOnlyForAttempts(earlier) && call.budget().attemptLeft().isEmpty()) {
+      return Optional.empty();
+    }
     boolean isSameRange =
         entry.grid().equals(query.grid())
             && entry.progress().unread().isEmpty()

@@ -2,6 +2,7 @@ package io.heliograph.query.cache;
 
 import com.google.common.collect.Range;
 import com.google.common.collect.RangeSet;
+import io.heliograph.storage.budget.Attempt;
 import io.heliograph.storage.budget.Truncation;
 import io.heliograph.storage.change.DataChanges;
 import java.util.List;
@@ -31,7 +32,9 @@ interface SteppedQuery<R> {
 
     /** Empty if the result is not truncated, or if a warning reports another problem. */
     static Optional<Stop> of(Optional<Truncation> steps, List<String> warnings) {
-      return warnings.stream().allMatch(Truncation::isReason)
+      return warnings.stream()
+              .allMatch(
+                  one -> Truncation.isReason(one) || one.equals(Attempt.WITHOUT_DISTANT_SPANS))
           ? steps.map(covered -> new Stop(covered.coveredFromUnixNanos(), warnings))
           : Optional.empty();
     }
@@ -97,8 +100,13 @@ interface SteppedQuery<R> {
    */
   Optional<R> join(List<Piece<R>> pieces);
 
-  /** Whether a result has no warnings. Results with warnings are not cached. */
+  /** Whether a result has no warnings that keep it from being cached. */
   boolean isComplete(R result);
+
+  /** Whether only an attempt may use a result; see {@link Attempt#WITHOUT_DISTANT_SPANS}. */
+  default boolean isOnlyForAttempts(R result) {
+    return false;
+  }
 
   /** The exact steps of an incomplete result; empty if none of it may be cached. */
   default Optional<Stop> stop(R result) {

@@ -12,6 +12,7 @@ import io.heliograph.query.spancopy.ShardCopySources;
 import io.heliograph.query.traceql.TraceExtents;
 import io.heliograph.query.traceql.TraceMetrics;
 import io.heliograph.query.traceql.TraceMetrics.Found;
+import io.heliograph.storage.budget.Attempt;
 import io.heliograph.storage.budget.Truncation;
 import io.heliograph.storage.change.DataChanges;
 import io.heliograph.storage.filter.Filter;
@@ -31,6 +32,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** A TraceQL metrics query; a step is the end of its interval. Confined to the call's thread. */
 final class TraceqlSteps implements SteppedQuery<Found> {
@@ -177,8 +179,12 @@ final class TraceqlSteps implements SteppedQuery<Found> {
     }
     List<SpanMetricSeries> joined = splice.series();
     call.budget().reserve(ApiConversions.VALUE_BYTES * steps.count() * joined.size());
+    List<String> warnings =
+        pieces.stream().anyMatch(piece -> isOnlyForAttempts(piece.result()))
+            ? List.of(Attempt.WITHOUT_DISTANT_SPANS)
+            : List.of();
     return Optional.of(
-        new Found(steps, joined, List.copyOf(intervals.values()), List.of(), Optional.empty()));
+        new Found(steps, joined, List.copyOf(intervals.values()), warnings, Optional.empty()));
   }
 
   @Override
@@ -196,13 +202,19 @@ final class TraceqlSteps implements SteppedQuery<Found> {
   @Override
   public Found truncated(Found joined, Stop stop) {
     Truncation read = Truncation.after(stop.firstStepUnixNanos() - steps.stepNanos());
-    return new Found(
-        steps, joined.series(), joined.intervals(), stop.warnings(), Optional.of(read));
+    List<String> warnings =
+        Stream.concat(stop.warnings().stream(), joined.warnings().stream()).distinct().toList();
+    return new Found(steps, joined.series(), joined.intervals(), warnings, Optional.of(read));
   }
 
   @Override
   public boolean isComplete(Found found) {
-    return found.warnings().isEmpty();
+    return found.warnings().stream().allMatch(Attempt.WITHOUT_DISTANT_SPANS::equals);
+  }
+
+  @Override
+  public boolean isOnlyForAttempts(Found found) {
+    return found.warnings().contains(Attempt.WITHOUT_DISTANT_SPANS);
   }
 
   @Override

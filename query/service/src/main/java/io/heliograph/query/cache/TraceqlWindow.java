@@ -7,6 +7,7 @@ import io.heliograph.query.shard.Shards;
 import io.heliograph.query.traceql.TraceMetrics;
 import io.heliograph.query.traceql.TraceMetrics.EncodedPartial;
 import io.heliograph.query.traceql.TraceMetrics.Found;
+import io.heliograph.storage.budget.Attempt;
 import io.heliograph.storage.budget.Truncation;
 import io.heliograph.storage.change.DataChanges;
 import io.heliograph.storage.search.TimeRange;
@@ -189,7 +190,13 @@ final class TraceqlWindow implements SteppedQuery<TraceqlWindow.Result> {
 
   @Override
   public boolean isComplete(Result evaluated) {
-    return evaluated.found.warnings().isEmpty();
+    return evaluated.found.warnings().stream().allMatch(Attempt.WITHOUT_DISTANT_SPANS::equals);
+  }
+
+  @Override
+  public boolean isOnlyForAttempts(Result evaluated) {
+    return evaluated.parts.values().stream()
+        .anyMatch(part -> part.warnings().contains(Attempt.WITHOUT_DISTANT_SPANS));
   }
 
   @Override

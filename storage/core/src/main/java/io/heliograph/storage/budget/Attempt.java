@@ -20,6 +20,14 @@ public record Attempt(Duration time, boolean isLocal) {
       "search attempt limit exceeded (no sample is available yet); ask for the exact result";
 
   /**
+   * The warning of a join that had no time to look for the spans of its traces in all retained
+   * data. Another attempt would do the same, so attempts may share such a result.
+   */
+  public static final String WITHOUT_DISTANT_SPANS =
+      "traces lack any spans that start more than 10 minutes from the counted ones, because"
+          + " finding those takes too long; ask for the exact result";
+
+  /**
    * Runs work as this attempt, and releases the memory that it has reserved.
    *
    * @return empty if the work was stopped at a point where it has no partial result

@@ -1,7 +1,6 @@
 package io.heliograph.storage.sample;
 
 import com.google.common.collect.MapMaker;
-import com.google.common.math.LongMath;
 import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.base.file.StorageException;
 import io.heliograph.base.file.StorageUnavailableException;
@@ -17,7 +16,6 @@ import io.heliograph.storage.search.TimeRange;
 import io.heliograph.storage.view.LiveSource;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -27,9 +25,6 @@ import java.util.stream.Stream;
 
 /** The runs that one query has chosen, with their files. Thread-safe after {@link #choose}. */
 final class OpenRuns implements AutoCloseable {
-
-  /** Fragments that are further from the range are not looked for. */
-  private static final long TRACE_MARGIN_NANOS = Duration.ofMinutes(10).toNanos();
 
   private record OpenRun(TenantSample owner, Run run, RunFile file) {}
 
@@ -121,10 +116,7 @@ final class OpenRuns implements AutoCloseable {
 
   /** The range in which the query needs rows. */
   TimeRange wider() {
-    long margin = unit == Sample.Unit.TRACES ? TRACE_MARGIN_NANOS : 0;
-    return new TimeRange(
-        LongMath.saturatedSubtract(range.startUnixNanos(), margin),
-        LongMath.saturatedAdd(range.endUnixNanos(), margin));
+    return unit == Sample.Unit.TRACES ? range.withTraceMargin() : range;
   }
 
   /** All runs that match the snapshot. */

@@ -6,6 +6,7 @@ import com.google.common.math.LongMath;
 import io.heliograph.storage.index.PageSummary;
 import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.page.RowSet;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Event times from {@code startUnixNanos}, inclusive, to {@code endUnixNanos}, exclusive; {@link
@@ -71,6 +72,17 @@ public record TimeRange(long startUnixNanos, long endUnixNanos) {
   public TimeRange span(TimeRange other) {
     return new TimeRange(
         Math.min(startUnixNanos, other.startUnixNanos), Math.max(endUnixNanos, other.endUnixNanos));
+  }
+
+  /**
+   * Adds ten minutes on each side. A read that cannot afford to look for the other spans of its
+   * traces at all times looks for them here.
+   */
+  public TimeRange withTraceMargin() {
+    long margin = TimeUnit.MINUTES.toNanos(10);
+    return new TimeRange(
+        LongMath.saturatedSubtract(startUnixNanos, margin),
+        LongMath.saturatedAdd(endUnixNanos, margin));
   }
 
   /** The range that includes both times. */
