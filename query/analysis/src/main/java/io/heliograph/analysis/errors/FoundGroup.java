@@ -80,8 +80,9 @@ record FoundGroup(
    */
   boolean contains(String text) {
     String lowerCaseText = text.toLowerCase(Locale.ROOT);
-    return Stream.concat(members.memberIds().stream(), memberHistories().flatMap(FoundGroup::texts))
-        .anyMatch(part -> part.toLowerCase(Locale.ROOT).contains(lowerCaseText));
+    return text.isEmpty()
+        || Stream.concat(members.memberIds().stream(), memberHistories().flatMap(FoundGroup::texts))
+            .anyMatch(part -> part.toLowerCase(Locale.ROOT).contains(lowerCaseText));
   }
 
   private static Stream<String> texts(GroupHistory member) {

@@ -61,10 +61,13 @@ public record Fingerprint(
     return Hashing.farmHashFingerprint64().hashString(text, UTF_8).asLong();
   }
 
-  /** A query looks up the source of each batch of recordings, and the frames add little. */
+  /**
+   * A query looks up the source of each batch of recordings. One group can have hundreds of
+   * fingerprints that differ in their trail or former ID, while the frames follow from the ID.
+   */
   @Override
   public int hashCode() {
-    return id.hashCode();
+    return 31 * (31 * id.hashCode() + formerId.hashCode()) + trail.hashCode();
   }
 
   /** The group's IDs under the earlier versions of the rules, indexed by version. */

@@ -2,6 +2,8 @@ package io.heliograph.analysis.errors.scan;
 
 import com.google.common.collect.Interner;
 import com.google.common.collect.Interners;
+import io.heliograph.analysis.errors.fingerprint.Fingerprint;
+import io.heliograph.analysis.errors.fingerprint.ParsedException;
 import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.storage.budget.SearchBudget;
@@ -96,6 +98,8 @@ final class GroupedVariants {
   }
 
   private void groupPending() {
+    // An exception has a variant in each version, environment and instrumentation scope.
+    Map<Long, Fingerprint> known = new HashMap<>();
     pending
         .byId()
         .forEach((id, variant) -> {
@@ -104,7 +108,10 @@ final class GroupedVariants {
           if (stack != null
               && scope.contains(
                   new ServiceId(variant.origin().namespace(), variant.origin().service()))) {
-            add(id, variant, grouping.source(variant.origin(), variant.exception(), stack));
+            ParsedException exception = variant.exception();
+            Fingerprint group =
+                known.computeIfAbsent(exception.hash(), _ -> grouping.of(exception, stack));
+            add(id, variant, variant.origin().source(group));
           }
         });
     pending.byId().clear();

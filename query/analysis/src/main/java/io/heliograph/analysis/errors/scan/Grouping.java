@@ -1,5 +1,6 @@
 package io.heliograph.analysis.errors.scan;
 
+import io.heliograph.analysis.errors.fingerprint.Fingerprint;
 import io.heliograph.analysis.errors.fingerprint.Fingerprinter;
 import io.heliograph.analysis.errors.fingerprint.GroupingRules;
 import io.heliograph.analysis.errors.fingerprint.ParsedException;
@@ -20,10 +21,13 @@ record Grouping(Optional<GroupingRules> rules) {
   record Row(ExceptionRow row, GroupSource source) {}
 
   GroupSource source(Origin origin, ParsedException exception, Bytes stackTrace) {
-    return origin.source(
-        rules
-            .map(given -> Fingerprinter.SHARED.group(exception, stackTrace, given))
-            .orElse(exception.former()));
+    return origin.source(of(exception, stackTrace));
+  }
+
+  Fingerprint of(ParsedException exception, Bytes stackTrace) {
+    return rules
+        .map(given -> Fingerprinter.SHARED.group(exception, stackTrace, given))
+        .orElse(exception.former());
   }
 
   /** Groups the rows of a page. Call it on the thread of the page, while the page is open. */
