@@ -249,20 +249,22 @@ final class RequestReads {
     return listed();
   }
 
+  /** The dependencies with recent calls. */
   Map<Subject, ServiceWork> dependencies() {
     List<Dependency> all =
-        Dependency.of(graph(timeline.recent.range()), budget::reserve).stream()
+        Dependency.of(graph(timeline.aroundRecent()), budget::reserve).stream()
             .limit(SUBJECTS_MAX)
             .toList();
     for (Steps steps : List.of(timeline.recent, timeline.earlier)) {
       List<List<Step>> series = entries(catalogue.dependencySeries(all, steps), steps);
       for (int i = 0; i < all.size(); i++) {
-        // Calls have no keys for late errors. A long call that has failed is usually a timeout.
-        add(
-            Subject.of(all.get(i).node()),
-            new ServiceWork.Operation(SpanWork.NONE, "", false),
-            series.get(i),
-            true);
+        Subject subject = Subject.of(all.get(i).node());
+        if (steps.equals(timeline.recent)
+            ? !series.get(i).isEmpty()
+            : subjects.containsKey(subject)) {
+          // Calls have no keys for late errors. A long call that has failed is usually a timeout.
+          add(subject, new ServiceWork.Operation(SpanWork.NONE, "", false), series.get(i), true);
+        }
       }
     }
     return listed();

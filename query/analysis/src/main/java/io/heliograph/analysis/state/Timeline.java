@@ -62,6 +62,16 @@ final class Timeline {
     this.week = new Steps(new TimeRange(hour - 11 * DAY, hour - DAY), HOUR);
   }
 
+  /**
+   * The slices of 5 min that overlap {@link #recent}. A rollup may lack narrower ones, so that
+   * 09:51 to 10:06 needs a scan of two slices' spans, and 09:50 to 10:10 needs none.
+   */
+  TimeRange aroundRecent() {
+    long width = earlier.stepNanos();
+    return new TimeRange(
+        recent.range().startUnixNanos() / width * width, Math.ceilDiv(time, width) * width);
+  }
+
   /** An empty step that contains a time. The seconds after the end are a step of their own. */
   private Requests stepAt(long at) {
     Steps steps =

@@ -121,6 +121,29 @@ class StateApiTest {
   }
 
   @Test
+  void dependencies_are_listed_only_with_calls_in_the_last_15_minutes() {
+    TracesData.Builder data = requests("quotes", 1, 1).toBuilder();
+    for (Span.Builder span :
+        data.getResourceSpansBuilder(0).getScopeSpansBuilder(0).getSpansBuilderList()) {
+      span.setKind(Span.SpanKind.SPAN_KIND_CLIENT).setSpanId(ByteString.copyFromUtf8("database"));
+      span.addAttributesBuilder()
+          .setKey("db.system.name")
+          .getValueBuilder()
+          .setStringValue("redis");
+    }
+    cluster.send(1, Signal.TRACES, QueryFixture.TENANT, data.build());
+    cluster.tick();
+    front.server.detection.now = Instant.EPOCH.plusNanos(minute(20));
+
+    var subjects = ListStatesRequest.Subjects.SUBJECTS_DEPENDENCIES;
+    assertThat(states(at(minute(15)).setSubjects(subjects)))
+        .singleElement()
+        .asString()
+        .startsWith("redis");
+    assertThat(states(at(minute(16)).setSubjects(subjects))).isEmpty();
+  }
+
+  @Test
   void alert_of_a_team_changes_only_the_states_of_its_services() {
     var _ =
         front
