@@ -20,7 +20,7 @@ final class SyntheticSpans {
   private static final int DEPTH_MAX = 4;
 
   /** The traces of the previous request that get another span. */
-  private static final int LATE_TRACES = 10;
+  private static final int LATE_TRACES = 40;
 
   private record Call(long trace, long id, long parent, int kind, TimeSlice time) {}
 
