@@ -525,12 +525,13 @@ public final class LogIndex implements AutoCloseable {
     return store.tenants();
   }
 
-  /** The storage used by the tenant's records in {@code range}, by service and by attribute. */
-  public PageUsage usage(TenantScope scope, TimeRange range, SearchBudget budget) {
+  /**
+   * The storage used by the tenant's records in {@code range}; see {@link PageUsageReader#read}.
+   */
+  public PageUsage usage(TenantScope scope, TimeRange range, int samples, SearchBudget budget) {
     try (SearchSnapshot snapshot = store.snapshot(scope)) {
       snapshot.ignoreThinning();
-      return PageUsageReader.read(
-          snapshot, range, new PatternRows(), PageUsageReader.SAMPLED_PAGES, budget);
+      return PageUsageReader.read(snapshot, range, new PatternRows(), samples, budget);
     }
   }
 

@@ -56,7 +56,12 @@ class LogUsageTest {
 
   private static PageUsage usage(LogIndexFixture logs, TimeRange range) {
     try (SearchBudget budget = logs.budget()) {
-      return logs.index().usage(TenantScope.all(LogIndexFixture.TENANT), range, budget);
+      return logs.index()
+          .usage(
+              TenantScope.all(LogIndexFixture.TENANT),
+              range,
+              PageUsageReader.SAMPLED_PAGES,
+              budget);
     }
   }
 

@@ -42,13 +42,13 @@ record Volume(long items, long sizeBytes, TimeRange stored) {
       case TRACES ->
           of(
               range,
-              shard.traces().usage(TenantScope.all(tenant), range, call.budget()),
+              shard.traces().usage(TenantScope.all(tenant), range, /* samples= */ 0, call.budget()),
               shard.traces().storageTotals(tenant),
               shard.traces().gapWarnings(range));
       case LOGS ->
           of(
               range,
-              shard.logs().usage(TenantScope.all(tenant), range, call.budget()),
+              shard.logs().usage(TenantScope.all(tenant), range, /* samples= */ 0, call.budget()),
               shard.logs().storageTotals(tenant),
               shard.logs().gapWarnings(range));
       case METRICS -> {

@@ -649,12 +649,11 @@ public final class TraceStore implements AutoCloseable {
     return store.tenants();
   }
 
-  /** The storage used by the tenant's spans in {@code range}, by service and by attribute. */
-  public PageUsage usage(TenantScope scope, TimeRange range, SearchBudget budget) {
+  /** The storage used by the tenant's spans in {@code range}; see {@link PageUsageReader#read}. */
+  public PageUsage usage(TenantScope scope, TimeRange range, int samples, SearchBudget budget) {
     try (SearchSnapshot snapshot = store.snapshot(scope)) {
       snapshot.ignoreThinning();
-      return PageUsageReader.read(
-          snapshot, range, new ServiceTally.Usage(), PageUsageReader.SAMPLED_PAGES, budget);
+      return PageUsageReader.read(snapshot, range, new ServiceTally.Usage(), samples, budget);
     }
   }
 

@@ -15,6 +15,7 @@ import io.heliograph.storage.remote.SealedStore;
 import io.heliograph.storage.remote.SealedUnit;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.storage.usage.PageUsage;
+import io.heliograph.storage.usage.PageUsageReader;
 import io.heliograph.testkit.Seeds;
 import io.heliograph.testkit.fs.FaultFileSystem;
 import io.heliograph.tracestore.catalogue.AttributeValueRequest;
@@ -188,7 +189,8 @@ class EvictedSpansRandomizedTest {
     addQuery(
         "usage",
         budget -> {
-          PageUsage usage = spans().usage(TenantScope.all(TENANT), range, budget);
+          PageUsage usage =
+              spans().usage(TenantScope.all(TENANT), range, PageUsageReader.SAMPLED_PAGES, budget);
           return new Answer(
               usage.services().stream().mapToLong(PageUsage.OfService::rows).sum(),
               usage.warnings());

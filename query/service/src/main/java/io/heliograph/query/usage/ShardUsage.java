@@ -14,6 +14,7 @@ import io.heliograph.query.shard.transport.Replica;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.storage.usage.PageUsage;
+import io.heliograph.storage.usage.PageUsageReader;
 import io.heliograph.storage.view.StorageTotals;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -96,8 +97,8 @@ public final class ShardUsage {
             .usage(all, range.startUnixNanos(), range.endUnixNanos(), StoredUsage::service, budget);
     return ParallelParts.both(
         budget,
-        () -> shard.traces().usage(all, range, budget),
-        () -> shard.logs().usage(all, range, budget),
+        () -> shard.traces().usage(all, range, PageUsageReader.SAMPLED_PAGES, budget),
+        () -> shard.logs().usage(all, range, PageUsageReader.SAMPLED_PAGES, budget),
         (traces, logs) -> new InRange(traces, logs, metrics, totals(shard, call.tenant())));
   }
 

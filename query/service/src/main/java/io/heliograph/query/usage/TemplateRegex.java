@@ -53,7 +53,9 @@ final class TemplateRegex {
 
   /** Whether this expression also matches the messages of another pattern. */
   boolean covers(TemplateRegex other) {
-    return other.example.contains(longestLiteral) && compiled.get().matches(other.example);
+    return other.example.startsWith(literals.getFirst())
+        && other.example.contains(longestLiteral)
+        && compiled.get().matches(other.example);
   }
 
   /** Whether the messages continue after the template. */
@@ -67,7 +69,7 @@ final class TemplateRegex {
    */
   boolean isWiderThan(TemplateRegex other) {
     boolean areCut = isPrefix && other.isPrefix && template.length() >= CUT_LENGTH_MIN;
-    return !areCut && covers(other) && !other.covers(this);
+    return !areCut && !template.equals(other.template) && covers(other) && !other.covers(this);
   }
 
   /** The expression in RE2 syntax, anchored at the start. One that is too long becomes a prefix. */

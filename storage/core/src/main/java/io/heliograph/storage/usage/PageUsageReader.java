@@ -110,7 +110,7 @@ public final class PageUsageReader {
   /**
    * Computes the usage, stopping early if the budget is exhausted.
    *
-   * @param samples the maximum number of pages to sample
+   * @param samples the maximum number of pages to sample; 0 suffices for the total rows and bytes
    */
   public static PageUsage read(
       SearchSnapshot snapshot, TimeRange range, Services naming, int samples, SearchBudget budget) {
