@@ -525,9 +525,7 @@ public final class LogIndex implements AutoCloseable {
     return store.tenants();
   }
 
-  /**
-   * The storage used by the tenant's records in {@code range}; see {@link PageUsageReader#read}.
-   */
+  /** The storage used by the tenant's records in a range; see {@link PageUsageReader#read}. */
   public PageUsage usage(TenantScope scope, TimeRange range, int samples, SearchBudget budget) {
     try (SearchSnapshot snapshot = store.snapshot(scope)) {
       snapshot.ignoreThinning();

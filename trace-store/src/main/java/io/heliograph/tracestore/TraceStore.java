@@ -128,7 +128,7 @@ public final class TraceStore implements AutoCloseable {
   private final StoredSamples storedSamples;
 
   /** Present in the view of a {@link #sample}. */
-  private final Optional<SearchSnapshot> sampled;
+  private final Optional<Sample> sampled;
 
   private TraceStore(
       PageStoreConsumer<LiveSpans> consumer,
@@ -138,7 +138,7 @@ public final class TraceStore implements AutoCloseable {
       CopySources sources,
       int pageSpans,
       StoredSamples storedSamples,
-      Optional<SearchSnapshot> sampled) {
+      Optional<Sample> sampled) {
     this.storedSamples = storedSamples;
     this.sampled = sampled;
     this.pageSpans = pageSpans;
@@ -189,9 +189,9 @@ public final class TraceStore implements AutoCloseable {
     return view(others, sampled);
   }
 
-  private TraceStore view(CopySources others, Optional<SearchSnapshot> snapshot) {
+  private TraceStore view(CopySources others, Optional<Sample> sample) {
     return new TraceStore(
-        consumer, serviceRollups, rollups, outlines, others, pageSpans, storedSamples, snapshot);
+        consumer, serviceRollups, rollups, outlines, others, pageSpans, storedSamples, sample);
   }
 
   /** Opens a sample for the caller to close; see {@link StoredSamples#open}. */
@@ -201,7 +201,7 @@ public final class TraceStore implements AutoCloseable {
     try {
       all.limitGapsTo(range);
       Sample sample = storedSamples.open(scope.tenant(), all, range, rows, unit, budget);
-      return new SampledSpans(view(sources, Optional.of(sample.snapshot())), sample, all);
+      return new SampledSpans(view(sources, Optional.of(sample)), sample, all);
     } catch (RuntimeException e) {
       all.close();
       throw e;
@@ -474,7 +474,8 @@ public final class TraceStore implements AutoCloseable {
   /** Opens a snapshot to sample from. The caller must close it. */
   public SpanSamples samples(TenantScope scope, SearchBudget budget) {
     return new SpanSamples(
-        new TraceReads(sampled.orElseGet(() -> store.snapshot(scope)), budget, sources));
+        new TraceReads(
+            sampled.map(Sample::snapshot).orElseGet(() -> store.snapshot(scope)), budget, sources));
   }
 
   /** Lists the services that have spans starting in {@code range}, sorted by name. */
@@ -485,7 +486,7 @@ public final class TraceStore implements AutoCloseable {
         budget,
         reads ->
             reads.snapshot().isThinned(range)
-                ? Services.listThinned(new RedReads(view, reads, false), range)
+                ? Services.listThinned(new RedReads(view, reads, false, sampled), range)
                 : Services.list(reads, range));
   }
 
@@ -526,7 +527,8 @@ public final class TraceStore implements AutoCloseable {
   public RedSums sums(
       TenantScope scope, RedRequest request, boolean withNamespaces, SearchBudget budget) {
     ServiceView view = serviceRollups.view(scope.tenant());
-    return read(scope, budget, reads -> request.read(new RedReads(view, reads, withNamespaces)));
+    return read(
+        scope, budget, reads -> request.read(new RedReads(view, reads, withNamespaces, sampled)));
   }
 
   /** Runs this store's part of the analysis of a database, queue or external host. */
@@ -569,7 +571,7 @@ public final class TraceStore implements AutoCloseable {
 
   private <T> T read(TenantScope scope, SearchBudget budget, Function<TraceReads, T> action) {
     if (sampled.isPresent()) {
-      return action.apply(new TraceReads(sampled.get(), budget, sources));
+      return action.apply(new TraceReads(sampled.get().snapshot(), budget, sources));
     }
     try (SearchSnapshot snapshot = store.snapshot(scope)) {
       return action.apply(new TraceReads(snapshot, budget, sources));

@@ -9,6 +9,7 @@ import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.rollup.RestOfPages;
 import io.heliograph.storage.rollup.RollupSelection;
 import io.heliograph.storage.rollup.StepSlice;
+import io.heliograph.storage.sample.Sample;
 import io.heliograph.storage.search.PageScan;
 import io.heliograph.storage.search.RowMask;
 import io.heliograph.storage.search.ScanOrder;
@@ -20,12 +21,15 @@ import io.heliograph.tracestore.page.PageSums;
 import io.heliograph.tracestore.page.ServicePage;
 import io.heliograph.tracestore.page.SpanPage;
 import io.heliograph.tracestore.page.SpanResolver;
+import io.heliograph.tracestore.page.SpanSampler;
 import io.heliograph.tracestore.read.ReadOutcome;
 import io.heliograph.tracestore.read.TraceReads;
 import io.heliograph.tracestore.red.Red;
 import io.heliograph.tracestore.red.RedKey;
+import io.heliograph.tracestore.red.RedSink;
 import io.heliograph.tracestore.span.SpanFields;
 import io.heliograph.tracestore.span.SpanFilter;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,6 +50,7 @@ public final class RedReads {
   private final ServiceView rollups;
   private final TraceReads reads;
   private final boolean withNamespaces;
+  private final Optional<Sample> sample;
 
   /** Applies to keys instead of rows, because rollups have no rows and a call has two ends. */
   private final RowMask mask;
@@ -57,8 +62,11 @@ public final class RedReads {
    * @param rollups taken before the snapshot of {@code reads}
    * @param withNamespaces whether keys keep their namespaces. They always do in a scope that
    *     selects by namespace
+   * @param sample present if {@code reads} sees it. Queries then need a filter, or they use rollups
    */
-  public RedReads(ServiceView rollups, TraceReads reads, boolean withNamespaces) {
+  public RedReads(
+      ServiceView rollups, TraceReads reads, boolean withNamespaces, Optional<Sample> sample) {
+    this.sample = sample;
     this.withNamespaces = withNamespaces || reads.snapshot().mask().scope().selectsNamespaces();
     this.rollups = rollups;
     this.reads = reads.unmasked();
@@ -86,7 +94,10 @@ public final class RedReads {
           filter.equals(Filter.ALL)
               ? addRollups(query, candidates, totals)
               : new RestOfPages(candidates, range);
-      PageScan scan = reads.snapshot().scan(rest, range, ScanOrder.NEWEST_FIRST, reads.budget());
+      PageScan scan =
+          sample.isPresent()
+              ? reads.scan(candidates, range, ScanOrder.NEWEST_FIRST)
+              : reads.snapshot().scan(rest, range, ScanOrder.NEWEST_FIRST, reads.budget());
       // Calls are right only after their join.
       if (query.table() != RedTable.CALLS && !reads.isOver()) {
         remainder = Optional.of(scan);
@@ -161,21 +172,38 @@ public final class RedReads {
     return scanned -> {
       ServicePage page;
       RowSet rows;
+      Optional<long[]> weights = Optional.empty();
       if (filter.equals(Filter.ALL)) {
         page = rollups.newPages().open(scanned);
         rows = rest.rows(scanned, page.starts());
       } else {
         SpanPage columns = new SpanPage(scanned.open());
         page = new PageSums(columns);
+        weights = sample.flatMap(stored -> SpanSampler.weights(stored, columns));
         rows = RowSet.all(columns.rowCount());
         rows.and(compiled.evaluate(new SpanResolver(columns), reads.budget()));
       }
       query.steps().range().retain(rows, page.starts());
       if (!rows.isEmpty()) {
-        query.table().add(page, rows, partial);
+        weights.ifPresentOrElse(
+            all -> addWeighted(query.table(), page, rows, all, partial),
+            () -> query.table().add(page, rows, partial));
         pages.add(scanned);
       }
     };
+  }
+
+  /** Weights are powers of two, so a page has few distinct ones. */
+  private static void addWeighted(
+      RedTable table, ServicePage page, RowSet rows, long[] weights, RedSink sink) {
+    for (long factor : Arrays.stream(weights).distinct().toArray()) {
+      RedSink scaled = key -> times(factor, sink.of(key));
+      table.add(page, rows.where(row -> weights[row] == factor), scaled);
+    }
+  }
+
+  private static RedSink.Series times(long factor, RedSink.Series series) {
+    return (start, weight, isError, nanos) -> series.count(start, factor * weight, isError, nanos);
   }
 
   /** The read's warnings and statistics so far, and the times that it covered. */

@@ -4,6 +4,7 @@ import io.heliograph.analysis.change.OperationChanges.Operation;
 import io.heliograph.api.v1.GetChangesRequest;
 import io.heliograph.api.v1.GetChangesResponse;
 import io.heliograph.api.v1.SeriesChange;
+import io.heliograph.api.v1.SpanMetrics;
 import io.heliograph.api.v1.TraceSummary;
 import io.heliograph.exceptions.ExceptionAttributes;
 import io.heliograph.query.call.ApiConversions;
@@ -58,7 +59,7 @@ public final class Changes {
 
   /** Handles a GetChanges request. */
   public GetChangesResponse find(Call call, GetChangesRequest request) {
-    return find(call, request, OperationReads::exact);
+    return find(call, request, OperationReads::whole);
   }
 
   /**
@@ -110,14 +111,16 @@ public final class Changes {
       boolean isCovered = coverage.isCompleteFor(now.value());
       OperationChanges operations = operationChanges(call, now, before);
       if (!request.getWithoutLogs()) {
-        LogSampling sampling = new LogSampling(operations.metrics(), operations.baselineMetrics());
+        // The stored spans of an estimate do not show how the exporters sampled.
+        var spans = reads.isEstimate() ? SpanMetrics.getDefaultInstance() : operations.metrics();
+        LogSampling sampling = new LogSampling(spans, operations.baselineMetrics());
         others.add(beginPatterns(parts, query, isCovered, sampling));
       }
       GetChangesResponse.Builder response =
           response(compared, operations, coverage, since, request.getWithHistograms())
               .setBaselineIncomplete(!isCovered);
       others.forEach(other -> other.addTo(response));
-      boolean isEstimate = response.getStatistics().hasEstimate();
+      boolean isEstimate = reads.isEstimate() || response.getStatistics().hasEstimate();
       return response
           .setStatistics(ApiConversions.sampledIf(isEstimate, parts.statistics(call.budget())))
           .build();

@@ -4,11 +4,16 @@ import com.google.common.base.Suppliers;
 import com.google.common.math.LongMath;
 import io.heliograph.query.call.ParallelParts.Found;
 import io.heliograph.query.spans.Traces;
+import io.heliograph.storage.estimate.Estimation;
+import io.heliograph.storage.estimate.Read;
+import io.heliograph.storage.estimate.SampledRows;
+import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.catalogue.Listing;
 import io.heliograph.tracestore.catalogue.OperationSeries;
 import io.heliograph.tracestore.catalogue.SpanChoice;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -16,7 +21,12 @@ import java.util.function.Supplier;
 /**
  * Reads the RED metrics of a query's operations from the service rollups. Each bound that is inside
  * a slice of the rollups costs a scan of that slice's spans. At high traffic, only the ranges whose
- * bounds the request names get that scan. Thread-safe.
+ * bounds the request names get that scan.
+ *
+ * <p>Rollups lack resource attributes, so a filter on them needs a scan of the whole range. A
+ * request reads five ranges or more, and a pod's spans are in nearly all 13,000 pages of a day. If
+ * the requested range takes too long, all ranges are therefore estimated from the stored sample.
+ * Thread-safe.
  */
 final class OperationReads {
 
@@ -26,24 +36,66 @@ final class OperationReads {
   /** The number of stored spans per slice from which traffic is high. */
   static final long BUSY_SLICE_SPANS = 20_000;
 
+  /** A sample with 20,000 matches stands for millions of spans, which no scan reads in a second. */
+  private static final Estimation.Plan PLAN =
+      new Estimation.Plan(500_000, 500_000, Estimation.RARE_MATCHES, 20_000, Duration.ofSeconds(1));
+
+  /** The operations of the requested range, if a filter needs a scan. */
+  private final Optional<Read<List<OperationSeries>>> filtered;
+
   private final Traces traces;
   private final ChangeQuery query;
   private final Supplier<Boolean> isBusy = Suppliers.memoize(this::isBusy);
 
+  /** No other read may run on the call's budget meanwhile, because an attempt would stop it. */
   OperationReads(Traces traces, ChangeQuery query) {
     this.traces = traces;
     this.query = query;
+    boolean isFiltered = !query.selection().resource().equals(Filter.ALL);
+    this.filtered = isFiltered ? Optional.of(choose(query.ranges().range())) : Optional.empty();
   }
 
-  Found<List<OperationSeries>> exact(TimeRange range) {
-    Listing<OperationSeries> found = read(query.selection().spans(), range);
-    return Found.of(found.entries(), found.outcome().warnings());
+  private Read<List<OperationSeries>> choose(TimeRange range) {
+    var reads =
+        new Estimation<>(query.call().budget(), () -> scan(range), rows -> sample(range, rows));
+    reads.estimate(PLAN);
+    return reads.estimate().filter(_ -> !reads.isExact()).orElseGet(reads::finishExactly);
+  }
+
+  private Read<List<OperationSeries>> scan(TimeRange range) {
+    return result(read(query.selection().spans(), range), SampledRows.NONE);
+  }
+
+  private Optional<Read<List<OperationSeries>>> sample(TimeRange range, long rows) {
+    List<SampledRows> sizes = new ArrayList<>();
+    var sums = traces.sampledRed(query.call(), range, rows, sizes::add);
+    Listing<OperationSeries> found = sums.operationTotals(query.selection().spans(), range);
+    return sizes.stream().findFirst().map(size -> result(found, size.withMatches(spans(found))));
+  }
+
+  private static <T> Read<List<T>> result(Listing<T> found, SampledRows sample) {
+    return new Read<>(found.entries(), found.outcome().warnings(), sample);
+  }
+
+  /** Whether the reads use the stored sample. */
+  boolean isEstimate() {
+    return filtered.filter(Read::isEstimate).isPresent();
+  }
+
+  /** Reads a range with its exact bounds. */
+  Found<List<OperationSeries>> whole(TimeRange range) {
+    Read<List<OperationSeries>> found =
+        filtered
+            .filter(_ -> range.equals(query.ranges().range()))
+            .or(() -> isEstimate() ? sample(range, PLAN.rows()) : Optional.empty())
+            .orElseGet(() -> scan(range));
+    return Found.of(found.value(), found.warnings());
   }
 
   /** Reads about the given range, for its ratios and durations but not for its counts. */
   Found<List<OperationSeries>> probe(TimeRange range) {
     TimeRange aligned = aligned(range);
-    return exact(aligned.equals(range) || isBusy.get() ? aligned : range);
+    return whole(aligned.equals(range) || isBusy.get() ? aligned : range);
   }
 
   /** At high traffic, moves a baseline back by less than a slice, so that it ends with one. */
@@ -75,11 +127,14 @@ final class OperationReads {
   /** Counts all of the tenant's spans, because the selected ones share their pages. */
   private boolean isBusy() {
     TimeRange range = aligned(query.ranges().range());
-    long spans =
-        read(SpanChoice.of(Optional.empty(), Optional.empty()), range).entries().stream()
-            .mapToLong(operation -> operation.steps().getFirst().red().storedSpanCount())
-            .sum();
+    long spans = spans(read(SpanChoice.of(Optional.empty(), Optional.empty()), range));
     return (double) spans * SLICE_NANOS / ComparedRanges.lengthNanos(range) >= BUSY_SLICE_SPANS;
+  }
+
+  private static long spans(Listing<OperationSeries> found) {
+    return found.entries().stream()
+        .mapToLong(one -> one.steps().getFirst().red().storedSpanCount())
+        .sum();
   }
 
   private Listing<OperationSeries> read(SpanChoice spans, TimeRange range) {

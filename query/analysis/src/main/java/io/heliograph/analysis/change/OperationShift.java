@@ -86,10 +86,12 @@ record OperationShift(double worse, double other) {
   }
 
   private static double moreCalls(Red one, Red other, double durationRatio) {
+    // A range without spans has no weight, and may be sampled as sparsely as the other.
+    boolean hasBoth = one.storedSpanCount() > 0 && other.storedSpanCount() > 0;
     return Confidence.leastFactor(
         (double) one.storedSpanCount(),
         (double) other.storedSpanCount(),
-        durationRatio * weight(one) / weight(other));
+        hasBoth ? durationRatio * weight(one) / weight(other) : durationRatio);
   }
 
   /** The number of calls that a stored span represents. Only stored spans are evidence. */

@@ -249,7 +249,6 @@ final class RequestReads {
     return listed();
   }
 
-  /** The dependencies with recent calls. */
   Map<Subject, ServiceWork> dependencies() {
     List<Dependency> all =
         Dependency.of(graph(timeline.aroundRecent()), budget::reserve).stream()
@@ -259,9 +258,8 @@ final class RequestReads {
       List<List<Step>> series = entries(catalogue.dependencySeries(all, steps), steps);
       for (int i = 0; i < all.size(); i++) {
         Subject subject = Subject.of(all.get(i).node());
-        if (steps.equals(timeline.recent)
-            ? !series.get(i).isEmpty()
-            : subjects.containsKey(subject)) {
+        boolean hasRecentCalls = steps.equals(timeline.recent) && !series.get(i).isEmpty();
+        if (hasRecentCalls || subjects.containsKey(subject)) {
           // Calls have no keys for late errors. A long call that has failed is usually a timeout.
           add(subject, new ServiceWork.Operation(SpanWork.NONE, "", false), series.get(i), true);
         }

@@ -2,19 +2,37 @@ package io.heliograph.analysis.change;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.heliograph.analysis.AnalysisFixture;
 import io.heliograph.api.v1.CorrelationServiceGrpc;
 import io.heliograph.api.v1.GetChangesRequest;
 import io.heliograph.api.v1.GetChangesResponse;
 import io.heliograph.api.v1.TimeRange;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.query.QueryFixture;
+import io.heliograph.query.ShardedFixture;
 import io.heliograph.query.Telemetry;
+import io.heliograph.query.call.Call;
+import io.heliograph.query.records.Logs;
+import io.heliograph.query.series.Metrics;
+import io.heliograph.query.shard.Shards;
+import io.heliograph.query.spans.Traces;
+import io.heliograph.storage.budget.MemoryBudget;
+import io.heliograph.storage.budget.SearchBudget;
 import io.opentelemetry.proto.common.v1.AnyValue;
+import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.logs.v1.LogRecord;
+import io.opentelemetry.proto.trace.v1.ScopeSpans;
+import io.opentelemetry.proto.trace.v1.TracesData;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,6 +64,97 @@ class EstimatedChangesTest {
           .extracting(change -> change.getPattern().getTemplate())
           .containsExactly("flood");
     }
+  }
+
+  /** Each shard has 8,000 spans per minute. Half are of the pod, and a tenth of those fail. */
+  @Test
+  void resourceFilter_isEstimatedInBothRanges_onlyIfTheScanIsStopped(@TempDir Path directory) {
+    try (ShardedFixture cluster = new ShardedFixture(directory, 2, AnalysisFixture.SAMPLING)) {
+      for (int batch = 0; batch < 8; batch++) {
+        cluster.send(
+            batch % 2,
+            Signal.TRACES,
+            QueryFixture.TENANT,
+            spans(batch, batch / 2 % 2 == 0 ? "a" : "b", START + batch / 4 * MINUTE));
+      }
+      cluster.tick();
+      cluster.advance(Duration.ofMinutes(3));
+      cluster.tick();
+      cluster.checkpoint();
+      cluster.tick();
+      cluster.forEachServer(AnalysisFixture::rollUp);
+
+      GetChangesResponse exact = changesOfPod(cluster.front(), Duration.ZERO);
+      assertThat(exact.getStatistics().hasEstimate()).isFalse();
+      assertThat(exact.getMetrics().getStoredSpanCount()).isEqualTo(8_000);
+
+      GetChangesResponse estimated = changesOfPod(cluster.front(), Duration.ofSeconds(2));
+      assertThat(estimated.getStatistics().hasEstimate()).isTrue();
+      assertThat(estimated.getStatistics().getWarningsList()).isEmpty();
+      assertThat(List.of(estimated.getMetrics(), estimated.getBaselineMetrics()))
+          .allSatisfy(spans -> {
+            assertThat(spans.getStoredSpanCount()).isLessThan(6_000);
+            assertThat(spans.getSpanCount()).isBetween(7_600L, 8_400L);
+            assertThat(spans.getErrorCount()).isBetween(700L, 900L);
+          });
+    }
+  }
+
+  private static TracesData spans(int batch, String pod, long start) {
+    TracesData.Builder data = TracesData.newBuilder();
+    ScopeSpans.Builder spans =
+        data.addResourceSpansBuilder()
+            .setResource(Telemetry.resource("shop").toBuilder().addAttributes(pod(pod)))
+            .addScopeSpansBuilder();
+    for (int i = 0; i < 4_000; i++) {
+      spans
+          .addSpansBuilder()
+          .setTraceId(Telemetry.traceId(1 + 4_000 * batch + i))
+          .setSpanId(ByteString.copyFromUtf8("any span"))
+          .setStartTimeUnixNano(start + i)
+          .setEndTimeUnixNano(start + i + 1_000)
+          .getStatusBuilder()
+          .setCodeValue(i % 10 == 0 ? 2 : 0);
+    }
+    return data.build();
+  }
+
+  private static KeyValue.Builder pod(String name) {
+    return KeyValue.newBuilder().setKey("pod").setValue(AnyValue.newBuilder().setStringValue(name));
+  }
+
+  /**
+   * @param scanDelay passes once the attempt to scan has begun, which is the only local one
+   */
+  private static GetChangesResponse changesOfPod(QueryFixture front, Duration scanDelay) {
+    AtomicLong nanos = new AtomicLong();
+    AtomicReference<@Nullable SearchBudget> watched = new AtomicReference<>();
+    LongSupplier clock =
+        () -> {
+          // Asking for the attempt reads this clock again.
+          SearchBudget budget = watched.getAndSet(null);
+          if (budget != null
+              && budget
+                  .attemptLeft()
+                  .filter(left -> left.isLocal() && left.time().toSeconds() == 1)
+                  .isPresent()) {
+            nanos.addAndGet(scanDelay.toNanos());
+          } else if (budget != null) {
+            watched.set(budget);
+          }
+          return nanos.get();
+        };
+    SearchBudget budget = SearchBudget.unlimited(new MemoryBudget(1L << 30), clock);
+    watched.set(budget);
+    Shards shards = front.shards();
+    return new Changes(new Traces(shards), new Logs(shards), new Metrics(shards))
+        .find(
+            new Call(TenantScope.all(QueryFixture.TENANT), budget),
+            GetChangesRequest.newBuilder()
+                .setRange(minuteFrom(START + MINUTE))
+                .addResource(pod("a"))
+                .setWithoutTraces(true)
+                .build());
   }
 
   private static void send(QueryFixture server, long unixNanos, String body, int count) {

@@ -55,7 +55,7 @@ class OperationReadsTest {
 
       send(fixture, "quotes", seconds(0, 10), OperationReads.BUSY_SLICE_SPANS);
       assertThat(count(reads(fixture).probe(RANGE))).isEqualTo(10);
-      assertThat(count(reads(fixture).exact(RANGE))).isEqualTo(17);
+      assertThat(count(reads(fixture).whole(RANGE))).isEqualTo(17);
       assertThat(reads(fixture).shifted(seconds(-23, -3))).isEqualTo(seconds(-30, -10));
     }
   }

@@ -84,6 +84,14 @@ class OperationShiftTest {
 
   /** Of operations that go on as before hardly one is news, however many calls they have. */
   @Test
+  void oneSampledCall_isNoChangeFromNone() {
+    Red sampled = calls(1, 0, 10);
+    sampled.scale(128);
+
+    assertThat(between(sampled, calls(0, 0, 10)).other()).isEqualTo(OperationShift.NONE);
+  }
+
+  @Test
   void chance_makesNoNews() {
     int operations = 2_000;
     int news = 0;

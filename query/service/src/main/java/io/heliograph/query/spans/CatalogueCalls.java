@@ -46,6 +46,10 @@ final class CatalogueCalls {
   /** A release omits {@code withNamespaces}. It would keep only one of the keys of namesakes. */
   record Sum(RedRequest request, boolean withNamespaces) {}
 
+  record SumSample(RedRequest request, boolean withNamespaces, TimeRange range, long rows) {}
+
+  record SampledSums(Optional<FromSample<RedSums>> found) {}
+
   record Known(Set<ServiceId> services) {}
 
   record Holdings() {}
@@ -103,6 +107,10 @@ final class CatalogueCalls {
                   .traces()
                   .sums(call.scope(), sum.request(), sum.withNamespaces(), call.budget()));
 
+  static final ShardCall<SumSample, SampledSums> SAMPLED_SUMS =
+      ShardCall.of(
+          "traces.sumsSample", SumSample.class, SampledSums.class, CODECS, CatalogueCalls::sums);
+
   static final ShardCall<Holdings, Known> KNOWN =
       ShardCall.of(
           "traces.knownServices",
@@ -119,6 +127,14 @@ final class CatalogueCalls {
           .light();
 
   private CatalogueCalls() {}
+
+  private static SampledSums sums(LocalShard shard, Call call, SumSample sample) {
+    Function<SampledSpans, RedSums> read =
+        spans ->
+            spans.store().sums(call.scope(), sample.request, sample.withNamespaces, call.budget());
+    return new SampledSums(
+        FromSample.read(shard, shard.traces(), call, sample.range, sample.rows, ROWS, read));
+  }
 
   private static SampledKeys keys(LocalShard shard, Call call, KeySample sample) {
     KeyRequest keys = sample.request;

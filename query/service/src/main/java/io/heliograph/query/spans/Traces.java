@@ -11,6 +11,7 @@ import io.heliograph.query.spancopy.ShardCopySources;
 import io.heliograph.query.spancopy.SpanCopyCalls;
 import io.heliograph.query.traceql.FromSample;
 import io.heliograph.storage.count.AttributeKey;
+import io.heliograph.storage.estimate.SampledRows;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.storage.view.StorageTotals;
@@ -21,6 +22,8 @@ import io.heliograph.tracestore.catalogue.AttributeValueRequest;
 import io.heliograph.tracestore.catalogue.AttributeValues;
 import io.heliograph.tracestore.catalogue.Listing;
 import io.heliograph.tracestore.catalogue.RedCatalogue;
+import io.heliograph.tracestore.catalogue.RedRequest;
+import io.heliograph.tracestore.catalogue.RedSums;
 import io.heliograph.tracestore.catalogue.ServiceCount;
 import io.heliograph.tracestore.catalogue.Services;
 import io.heliograph.tracestore.read.ReadOutcome;
@@ -61,6 +64,7 @@ public final class Traces {
           CatalogueCalls.SAMPLED_KEYS,
           CatalogueCalls.SAMPLED_VALUES,
           CatalogueCalls.SUMS,
+          CatalogueCalls.SAMPLED_SUMS,
           CatalogueCalls.KNOWN,
           CatalogueCalls.HOLDINGS);
 
@@ -208,6 +212,25 @@ public final class Traces {
         names,
         !shards.isSingle(),
         call.budget());
+  }
+
+  /**
+   * Estimates the sums of requests that have a filter, as {@link #sampledKeys} does.
+   *
+   * @param sizes receives the size of the sample. If there is none, the sums are empty
+   */
+  public RedCatalogue sampledRed(
+      Call call, TimeRange range, long rows, Consumer<SampledRows> sizes) {
+    ServiceNames names = serviceNames(call);
+    Function<RedRequest, List<RedSums>> sums =
+        request -> {
+          var sample = new CatalogueCalls.SumSample(request, names.hasNamesakes(), range, rows);
+          var responses = shards.allIfKnown(call, CatalogueCalls.SAMPLED_SUMS, sample);
+          var found = FromSample.merge(responses, CatalogueCalls.SampledSums::found, all -> all);
+          found.map(FromSample::size).ifPresent(sizes);
+          return found.map(FromSample::value).orElse(List.of());
+        };
+    return new RedCatalogue(sums, names, !shards.isSingle(), call.budget());
   }
 
   public StorageTotals storageTotals(Call call) {

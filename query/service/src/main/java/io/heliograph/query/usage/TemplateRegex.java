@@ -53,9 +53,7 @@ final class TemplateRegex {
 
   /** Whether this expression also matches the messages of another pattern. */
   boolean covers(TemplateRegex other) {
-    return other.example.startsWith(literals.getFirst())
-        && other.example.contains(longestLiteral)
-        && compiled.get().matches(other.example);
+    return other.example.contains(longestLiteral) && compiled.get().matches(other.example);
   }
 
   /** Whether the messages continue after the template. */

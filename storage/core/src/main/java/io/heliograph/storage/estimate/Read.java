@@ -27,7 +27,7 @@ public record Read<T>(
   }
 
   /** False also for the sample of a small tenant, which has all rows. */
-  boolean isEstimate() {
+  public boolean isEstimate() {
     return sample.sampledRows() < sample.representedRows();
   }
 }

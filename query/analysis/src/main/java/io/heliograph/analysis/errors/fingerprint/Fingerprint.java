@@ -61,10 +61,7 @@ public record Fingerprint(
     return Hashing.farmHashFingerprint64().hashString(text, UTF_8).asLong();
   }
 
-  /**
-   * A query looks up the source of each batch of recordings. One group can have hundreds of
-   * fingerprints that differ in their trail or former ID, while the frames follow from the ID.
-   */
+  /** Cheap, but not the ID alone: a group can have hundreds of trails and former IDs. */
   @Override
   public int hashCode() {
     return 31 * (31 * id.hashCode() + formerId.hashCode()) + trail.hashCode();

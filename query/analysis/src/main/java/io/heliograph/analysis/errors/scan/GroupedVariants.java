@@ -108,9 +108,8 @@ final class GroupedVariants {
           if (stack != null
               && scope.contains(
                   new ServiceId(variant.origin().namespace(), variant.origin().service()))) {
-            ParsedException exception = variant.exception();
-            Fingerprint group =
-                known.computeIfAbsent(exception.hash(), _ -> grouping.of(exception, stack));
+            ParsedException parsed = variant.exception();
+            var group = known.computeIfAbsent(parsed.hash(), _ -> grouping.of(parsed, stack));
             add(id, variant, variant.origin().source(group));
           }
         });
