@@ -91,8 +91,7 @@ public final class WireCursor {
 
   /**
    * Reads the next field if it has a length-delimited tag of one byte and is shorter than 128
-   * bytes. This is an optional fast path for fields in their usual order, and does not set {@link
-   * #tag}.
+   * bytes. This is an optional fast path for fields in their usual order.
    */
   public boolean nextShort(int expectedTag) {
     int at = position;
@@ -103,13 +102,14 @@ public final class WireCursor {
     if (bytes > limit - at - 2) {
       return false;
     }
+    tag = expectedTag;
     offset = at + 2;
     length = bytes;
     position = at + 2 + bytes;
     return true;
   }
 
-  /** As {@link #nextShort}, for a varint below 128. */
+  /** As {@link #nextShort}, for a varint below 128. It does not set {@link #tag}. */
   public boolean nextSmallVarint(int expectedTag) {
     int at = position;
     if (limit - at < 2 || array[at] != expectedTag || array[at + 1] < 0) {
@@ -120,7 +120,7 @@ public final class WireCursor {
     return true;
   }
 
-  /** As {@link #nextShort}, for a fixed64. */
+  /** As {@link #nextSmallVarint}, for a fixed64. */
   public boolean nextFixed64(int expectedTag) {
     int at = position;
     if (limit - at <= Long.BYTES || array[at] != expectedTag) {

@@ -24,6 +24,7 @@ public final class LogRecordView extends SpanContextView {
   /** Points this view at the LogRecord in {@code array[offset, offset + length)}. */
   public LogRecordView wrap(byte[] array, int offset, int length) {
     clear(array, offset, length);
+    readUsualStart();
     while (cursor.nextField()) {
       switch (cursor.tag()) {
         case OtlpTag.LogRecord.TIME_UNIX_NANO -> timeUnixNanos = cursor.fixed64();
@@ -42,6 +43,25 @@ public final class LogRecordView extends SpanContextView {
     }
     body.wrap(bodyMessage);
     return this;
+  }
+
+  /** A fast path for fields in the order of their numbers. The loop reads whatever is left. */
+  private void readUsualStart() {
+    if (cursor.nextFixed64(OtlpTag.LogRecord.TIME_UNIX_NANO)) {
+      timeUnixNanos = cursor.fixed64();
+    }
+    if (cursor.nextSmallVarint(OtlpTag.LogRecord.SEVERITY_NUMBER)) {
+      severityNumber = (int) cursor.varint();
+    }
+    if (cursor.nextShort(OtlpTag.LogRecord.SEVERITY_TEXT)) {
+      severityText.wrap(cursor);
+    }
+    if (cursor.nextShort(OtlpTag.LogRecord.BODY)) {
+      bodyMessage.wrap(cursor);
+    }
+    if (cursor.nextShort(OtlpTag.LogRecord.ATTRIBUTES)) {
+      attributes.add(cursor);
+    }
   }
 
   private void clear(byte[] array, int offset, int length) {
