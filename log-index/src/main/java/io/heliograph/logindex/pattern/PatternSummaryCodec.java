@@ -13,11 +13,15 @@ import java.util.function.Predicate;
 /** The stored form of a {@link PatternSummary}. docs/format/rollup.md describes it. */
 final class PatternSummaryCodec {
 
+  /** More than a usual cell takes, so that a buffer rarely has to grow. */
+  private static final int CELL_BYTES = 24;
+
   private PatternSummaryCodec() {}
 
   static void write(PatternSummary summary, ByteOutput out) {
     LongNumbers used = new LongNumbers();
-    ByteOutput groups = new ByteOutput(1 << 12);
+    int cellCount = summary.groups().values().stream().mapToInt(SummaryCounts::size).sum();
+    ByteOutput groups = new ByteOutput((1 << 12) + CELL_BYTES * cellCount);
     groups.varint(summary.groups().size());
     summary
         .groups()
@@ -30,6 +34,7 @@ final class PatternSummaryCodec {
           groups.byteString(cells.array(), 0, cells.length());
         });
     BytesDictionary templates = summary.templates();
+    var _ = out.reserve(templates.sizeBytes() + Short.BYTES * used.size() + groups.length());
     out.varint(used.size());
     for (int i = 0; i < used.size(); i++) {
       int template = (int) used.key(i);
@@ -39,7 +44,7 @@ final class PatternSummaryCodec {
   }
 
   private static ByteOutput cells(SummaryCounts counts, LongNumbers used) {
-    ByteOutput out = new ByteOutput(16 * counts.size());
+    ByteOutput out = new ByteOutput(CELL_BYTES * counts.size());
     long time = 0;
     long offset = 0;
     for (int cell = 0; cell < counts.size(); cell++) {

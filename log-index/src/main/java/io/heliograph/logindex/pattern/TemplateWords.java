@@ -3,6 +3,7 @@ package io.heliograph.logindex.pattern;
 import com.google.common.primitives.Ints;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.page.BytesDictionary;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
@@ -27,6 +28,7 @@ final class TemplateWords {
   private int[][] wordsOf = {};
 
   private int[] shapeOf = {};
+  private final List<int[]> firstOfShape = new ArrayList<>();
 
   /** For each word, the last call of {@link #distinct} that saw it. */
   private int[] seenAt = {};
@@ -69,12 +71,26 @@ final class TemplateWords {
         shapeBuffer[length++] = text[at++];
       } else {
         shapeBuffer[length++] = WORD;
-        wordBuffer[count++] = words.add(text, at, end - at);
+        // The word's position and length, until the shape is known.
+        wordBuffer[count++] = at << Short.SIZE | (end - at);
         at = end;
       }
     }
-    shapeOf[template] = shapes.add(shapeBuffer, 0, length);
-    wordsOf[template] = Arrays.copyOf(wordBuffer, count);
+    int shape = shapes.add(shapeBuffer, 0, length);
+    int[] numbers = new int[count];
+    if (shape == firstOfShape.size()) {
+      firstOfShape.add(numbers);
+    }
+    // Templates of one shape share most words, and a comparison is cheaper than a lookup.
+    int[] guesses = firstOfShape.get(shape);
+    for (int i = 0; i < count; i++) {
+      int at = wordBuffer[i] >>> Short.SIZE;
+      int bytes = (short) wordBuffer[i];
+      numbers[i] =
+          words.isEntry(guesses[i], text, at, bytes) ? guesses[i] : words.add(text, at, bytes);
+    }
+    shapeOf[template] = shape;
+    wordsOf[template] = numbers;
   }
 
   /**
