@@ -87,19 +87,19 @@ public final class SpanSampler implements Sampler {
     int[] services = page.resources().toInts();
     Arrays.setAll(services, row -> serviceOfResource[services[row]]);
     int[] names = page.names().entryCodes();
-    int[] serviceSpans = Importance.count(services, page.services().entryCount());
-    int[] nameSpans = Importance.count(names, page.names().entryCount());
+    double[] serviceRarity = rarities(services, page.services().entryCount());
+    double[] nameRarity = rarities(names, page.names().entryCount());
 
     double[] failures = new double[sizes.length];
-    double[] longest = new double[sizes.length];
+    long[] longest = new long[sizes.length];
     double[] rarity = new double[sizes.length];
     boolean[] isFailed = new boolean[sizes.length];
     for (int trace = 0, row = 0; trace < sizes.length; trace++) {
       for (int end = row + sizes[trace]; row < end; row++) {
         failures[trace] += errors.contains(row) ? 1 : 0;
         isFailed[trace] |= errors.contains(row) && page.isRoot(row);
-        longest[trace] = Math.max(longest[trace], (double) durations[row]);
-        rarity[trace] += 1.0 / serviceSpans[services[row]] + 1.0 / nameSpans[names[row]];
+        longest[trace] = Math.max(longest[trace], durations[row]);
+        rarity[trace] += serviceRarity[services[row]] + nameRarity[names[row]];
       }
     }
     Importance importance = new Importance(sizes);
@@ -118,6 +118,10 @@ public final class SpanSampler implements Sampler {
           boosts, rows.from(), rows.to(), importance.boost(trace, Inclusion.TRACE_BOOST_MAX));
     }
     return boosts;
+  }
+
+  private static double[] rarities(int[] groupOfRow, int groups) {
+    return Arrays.stream(Importance.count(groupOfRow, groups)).mapToDouble(n -> 1.0 / n).toArray();
   }
 
   @Override

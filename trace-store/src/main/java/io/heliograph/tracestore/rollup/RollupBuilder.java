@@ -23,6 +23,7 @@ final class RollupBuilder {
   static final int KEYS_MAX = 100_000;
 
   private static final Duration RESOLUTION = Duration.ofSeconds(10);
+  private static final long RESOLUTION_NANOS = RESOLUTION.toNanos();
 
   private final Rollup<ServiceHeader> base;
   private final RollupKeys keys;
@@ -77,7 +78,8 @@ final class RollupBuilder {
   }
 
   private ServiceSums sumsAt(long startUnixNanos) {
-    long number = batch.slotOf(startUnixNanos);
+    // The JIT compiler replaces a division by a constant with a multiplication.
+    long number = Math.floorDiv(startUnixNanos, RESOLUTION_NANOS);
     if (latest == null || number != latestNumber) {
       latestNumber = number;
       latest = batch.slot(number);

@@ -34,10 +34,16 @@ final class TimeGroups {
     int[] previousRows = new int[times.length];
     SortedMap<Long, Group> groups = new TreeMap<>();
     Group group = new Group();
+    long current = 0;
     for (int row = rows.next(0); row >= 0; row = rows.next(row + 1)) {
       long time = times[row];
       if (time < group.firstUnixNanos || time > group.lastUnixNanos) {
-        group = groups.computeIfAbsent(groupOfTime.applyAsLong(time), _ -> new Group());
+        // Ascending times extend the same group with every row.
+        long number = groupOfTime.applyAsLong(time);
+        if (group.lastRow < 0 || number != current) {
+          group = groups.computeIfAbsent(number, _ -> new Group());
+          current = number;
+        }
         group.firstUnixNanos = Math.min(group.firstUnixNanos, time);
         group.lastUnixNanos = Math.max(group.lastUnixNanos, time);
       }
