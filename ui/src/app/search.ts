@@ -136,7 +136,7 @@ export interface LogsSearch extends SharedSearch {
   readonly at?: string;
   /** The open record: its time, and its ID where it has one, as `TIME~ID`. */
   readonly open?: string;
-  /** The scope of the open record's context, and its number of records on each side. */
+  /** The kind of the open record's context, and its number of records on each side. */
   readonly context?: string;
   readonly lines?: string;
   /** Fields that are columns, each encoded, separated by commas. */

@@ -14,8 +14,8 @@ const WHOLE_WIDTH = { width: "100%" };
 /** The notes in the time range. */
 export default function ChangeNotes() {
   const { range } = useSession();
-  const scope = { range, services: [] };
-  const { notes = [], total = 0 } = useNotes(scope).data ?? {};
+  const filter = { range, services: [] };
+  const { notes = [], total = 0 } = useNotes(filter).data ?? {};
   const [opened, open] = useState<Note | NoteContent>();
   return (
     <>
@@ -42,7 +42,7 @@ export default function ChangeNotes() {
       >
         {total > SHOWN ? `Add a note, or see ${formatCount(total - SHOWN)} more` : "Add a note"}
       </button>
-      {opened && <NoteDialog scope={scope} first={opened} close={() => open(undefined)} />}
+      {opened && <NoteDialog filter={filter} first={opened} close={() => open(undefined)} />}
     </>
   );
 }

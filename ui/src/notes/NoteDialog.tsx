@@ -5,11 +5,11 @@ import { Dialog } from "../app/Dialog";
 import { formatCount } from "../time/format";
 import { NoteForm } from "./NoteForm";
 import { byline, headline } from "./noteText";
-import { useNotes, type NoteScope } from "./useNotes";
+import { useNotes, type NoteFilter } from "./useNotes";
 import css from "./notes.module.css";
 
 interface NoteDialogProps {
-  readonly scope: NoteScope;
+  readonly filter: NoteFilter;
   /** The form's initial content: an existing note, or defaults for a new one. */
   readonly first: Note | NoteContent;
   readonly close: () => void;
@@ -19,8 +19,8 @@ interface NoteDialogProps {
 const stop = (event: SyntheticEvent) => event.stopPropagation();
 
 /** The form for one note, and a list of the other notes in the range to switch to. */
-export function NoteDialog({ scope, first, close }: NoteDialogProps) {
-  const { data, error } = useNotes(scope);
+export function NoteDialog({ filter, first, close }: NoteDialogProps) {
+  const { data, error } = useNotes(filter);
   const [shown, show] = useState(first);
   const id = "id" in shown ? shown.id : "";
   const others = data?.notes.filter((one) => one.id !== id) ?? [];

@@ -21,12 +21,12 @@ interface NoteLayerProps {
 
 /**
  * Notes as marks over a chart. The button or a double click adds one. On a service's page, notes
- * are scoped to that service.
+ * are limited to that service.
  */
 export default function NoteLayer({ range, left, right, marked }: NoteLayerProps) {
   const { service = "" } = useParams({ strict: false });
-  const scope = { range, services: service === "" ? [] : [service] };
-  const notes = useNotes(scope).data?.notes ?? [];
+  const filter = { range, services: service === "" ? [] : [service] };
+  const notes = useNotes(filter).data?.notes ?? [];
   const layer = useRef<HTMLDivElement>(null);
   const [opened, open] = useState<Note | NoteContent>();
   const openAt = useEffectEvent(({ clientX }: MouseEvent) => {
@@ -68,7 +68,7 @@ export default function NoteLayer({ range, left, right, marked }: NoteLayerProps
       >
         <Flag size={13} aria-hidden="true" />
       </Button>
-      {opened && <NoteDialog scope={scope} first={opened} close={() => open(undefined)} />}
+      {opened && <NoteDialog filter={filter} first={opened} close={() => open(undefined)} />}
     </div>
   );
 }

@@ -4,14 +4,14 @@ import { useSession } from "../app/session";
 import type { ResolvedRange } from "../time/range";
 
 /** Selects the notes for a part of a page. */
-export interface NoteScope {
+export interface NoteFilter {
   readonly range: ResolvedRange;
   /** Empty means all services. */
   readonly services: readonly string[];
 }
 
 /** One query for all charts of a page. Keeps the previous notes while the range changes. */
-export function useNotes({ range, services }: NoteScope) {
+export function useNotes({ range, services }: NoteFilter) {
   const { http, nowMillis } = useSession();
   const whose = JSON.stringify([http.tenant, services]);
   return useQuery({

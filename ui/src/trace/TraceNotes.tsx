@@ -5,7 +5,7 @@ import { Button } from "../controls/Button";
 import { NoteDialog } from "../notes/NoteDialog";
 import { NoteMarks } from "../notes/NoteMarks";
 import { byline, headline } from "../notes/noteText";
-import { useNotes, type NoteScope } from "../notes/useNotes";
+import { useNotes, type NoteFilter } from "../notes/useNotes";
 import { formatRough } from "../time/format";
 import { MINUTE, unixNanos } from "../time/units";
 import type { Skeleton } from "./skeleton";
@@ -18,7 +18,7 @@ const BEFORE_NANOS = 30 * MINUTE;
 
 const after = ({ start }: Skeleton, nanos: number) => unixNanos(start + BigInt(Math.round(nanos)));
 
-function scopeOf(skeleton: Skeleton): NoteScope {
+function filterOf(skeleton: Skeleton): NoteFilter {
   return {
     range: { start: after(skeleton, -BEFORE_NANOS), end: after(skeleton, skeleton.duration + 1) },
     services: skeleton.services,
@@ -35,7 +35,7 @@ export function TraceNotes({ skeleton }: { readonly skeleton: Skeleton }) {
       </Button>
       {isOpen && (
         <NoteDialog
-          scope={scopeOf(skeleton)}
+          filter={filterOf(skeleton)}
           first={{
             text: "",
             service: "",
@@ -53,8 +53,8 @@ export function TraceNotes({ skeleton }: { readonly skeleton: Skeleton }) {
 export function NoteLane({ view }: { readonly view: WaterfallView }) {
   const { skeleton } = view.trace;
   const { window } = useParts(view, ["window"]);
-  const scope = scopeOf(skeleton);
-  const { notes = [], total = 0 } = useNotes(scope).data ?? {};
+  const filter = filterOf(skeleton);
+  const { notes = [], total = 0 } = useNotes(filter).data ?? {};
   const [opened, open] = useState<Note>();
   const latest = notes.at(0);
   const gap = latest ? Number(skeleton.start - (latest.end ?? latest.start)) : 0;
@@ -84,7 +84,7 @@ export function NoteLane({ view }: { readonly view: WaterfallView }) {
           </div>
         </div>
       )}
-      {opened && <NoteDialog scope={scope} first={opened} close={() => open(undefined)} />}
+      {opened && <NoteDialog filter={filter} first={opened} close={() => open(undefined)} />}
     </>
   );
 }

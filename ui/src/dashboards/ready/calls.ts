@@ -207,7 +207,7 @@ const MESSAGING: Template = {
         "group topic",
         highest("kafka_consumer_group_lag_sum_ratio"),
       ),
-      isUnscoped: true,
+      isUnfiltered: true,
     },
   ],
 };

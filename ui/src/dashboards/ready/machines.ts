@@ -144,14 +144,14 @@ const missing = (desired: string[], there: string[]) =>
   combined(highest(...desired), highest(...there), (a, b) => `${a} - ${b}`);
 const ofNodes = (title: string, unit: string, measure: ReturnType<typeof level>) => ({
   ...chart(title, unit, "k8s_node_name", measure),
-  isUnscoped: true,
+  isUnfiltered: true,
 });
 
 /** The Collector reports a pod's phase as a number. */
 const inPhase = (name: string, number: number) =>
-  either(level(`k8s_pod_status_phase{k8s_pod_status_phase="${name}"}`), ({ scope, by }) => [
+  either(level(`k8s_pod_status_phase{k8s_pod_status_phase="${name}"}`), ({ where, by }) => [
     {
-      text: aggregated("sum", by, `k8s_pod_phase{${scope}} == bool ${number}`),
+      text: aggregated("sum", by, `k8s_pod_phase{${where}} == bool ${number}`),
       needs: ["k8s_pod_phase"],
     },
   ]);

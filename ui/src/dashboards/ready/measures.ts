@@ -18,7 +18,7 @@ export interface Spelling {
 
 /** Which series, as matchers, and by which labels. */
 interface Grouping {
-  readonly scope: string;
+  readonly where: string;
   /** A label list, see `aggregation`. */
   readonly by: string;
   /** Further labels that identify a measured device. Series that agree in all of them are duplicates. */
@@ -43,7 +43,7 @@ function measure(
       sources.flatMap((text) => {
         const [name, ...own] = text.replaceAll("}", "").split("{");
         const choices = (own.length > 0 ? own : [""]).map((one) =>
-          [grouping.scope, one].filter(Boolean).join(", "),
+          [grouping.where, one].filter(Boolean).join(", "),
         );
         const selectors = (suffix = "") =>
           choices.map((one) => `${name}${suffix}${one && `{${one}}`}`);

@@ -23,7 +23,7 @@ export interface Chart {
   /** Keyed by legend suffix. */
   readonly measures: Readonly<Record<string, Measure>>;
   /** Whether the dashboard's variables are no labels of its metrics. */
-  readonly isUnscoped?: boolean;
+  readonly isUnfiltered?: boolean;
   /** Whether its lines add up services, each of which may use another spelling. */
   readonly isOfAllServices?: boolean;
 }
@@ -74,13 +74,13 @@ export function dashboardFor(
       queries: lines.map(([end, all]) => queryOf(one, end, all)),
     };
   });
-  const scoped = shown
-    .filter((one) => !one.chart.isUnscoped)
+  const filtered = shown
+    .filter((one) => !one.chart.isUnfiltered)
     .flatMap(({ lines }) => lines.flatMap(([, all]) => all.flatMap((one) => one.needs)));
   return {
     version: 1,
     title: template.title,
-    variables: scoped.length === 0 ? [] : variablesOf(template, [...new Set(scoped)]),
+    variables: filtered.length === 0 ? [] : variablesOf(template, [...new Set(filtered)]),
     panels,
   };
 }
@@ -88,10 +88,10 @@ export function dashboardFor(
 /** All candidate queries of a chart, keyed by legend suffix. */
 export function spellingsOf(
   template: Template,
-  { by, measures, isUnscoped, isOfAllServices }: Chart,
+  { by, measures, isUnfiltered, isOfAllServices }: Chart,
 ): (readonly [end: string, spellings: Spelling[]])[] {
   const grouping = {
-    scope: isUnscoped ? "" : matchers(Object.keys(template.variables)).join(", "),
+    where: isUnfiltered ? "" : matchers(Object.keys(template.variables)).join(", "),
     by: isOfAllServices ? `job instance ${by}` : by,
   };
   return Object.entries(measures).map(([end, measure]) => [end, measure(grouping)]);

@@ -16,12 +16,12 @@ const asSet = (names: readonly string[]): ReadonlySet<string> => new Set(names);
 export function useMetricNames({ selector, tenant, enabled }: MetricNamesOptions = {}) {
   const { http, range, key } = useSession();
   const owner = tenant ?? http.tenant;
-  const scope = JSON.stringify([owner, selector]);
+  const selection = JSON.stringify([owner, selector]);
   return useQuery({
-    queryKey: ["metric names", scope, ...key],
+    queryKey: ["metric names", selection, ...key],
     queryFn: ({ signal }) =>
       listLabelValues(new HttpClient(owner), "__name__", selector ? [selector] : [], range, signal),
-    placeholderData: (data, before) => (before?.queryKey[1] === scope ? data : undefined),
+    placeholderData: (data, before) => (before?.queryKey[1] === selection ? data : undefined),
     select: asSet,
     enabled,
   });

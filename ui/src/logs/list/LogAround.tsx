@@ -8,12 +8,12 @@ import { IfComplete } from "../../controls/partial";
 import { plainText } from "../../controls/plainText";
 import { formatDistance } from "../../time/format";
 import { Severity } from "../../controls/Severity";
-import { isCutOff, recordsAround, scopesOf, type Scope } from "./around";
+import { isCutOff, recordsAround, contextsOf, type Context } from "./around";
 import css from "./list.module.css";
 
 /** Records on each side, at first and after each "Show more". */
 const COUNTS = [6, 25, 100, 500];
-const NAMES: Readonly<Record<Scope, string>> = {
+const NAMES: Readonly<Record<Context, string>> = {
   service: "This service",
   host: "This host",
   trace: "This trace",
@@ -23,18 +23,18 @@ const NAMES: Readonly<Record<Scope, string>> = {
 /** The records before and after a record, in list order, with their distance from it. */
 export function LogAround({ record }: { readonly record: LogRecord }) {
   const { http } = useSession();
-  const scopes = scopesOf(record);
+  const contexts = contextsOf(record);
   const search = useSearch({ from: "/logs" });
   const navigate = useNavigate({ from: "/logs" });
   const change = (part: LogsSearch) =>
     void navigate({ replace: true, search: (before) => ({ ...before, ...part }) });
-  const scope = scopes.find((one) => one === search.context) ?? scopes[0];
+  const context = contexts.find((one) => one === search.context) ?? contexts[0];
   const count = COUNTS.find((one) => String(one) === search.lines) ?? COUNTS[0];
   const around = useQuery({
-    queryKey: ["log context", http.tenant, record.id, String(record.time), scope, count],
-    queryFn: ({ signal }) => recordsAround(http, record, scope, count, signal),
+    queryKey: ["log context", http.tenant, record.id, String(record.time), context, count],
+    queryFn: ({ signal }) => recordsAround(http, record, context, count, signal),
     // The records stay while more of them load.
-    placeholderData: (shown, query) => (query?.queryKey.includes(scope) ? shown : undefined),
+    placeholderData: (shown, query) => (query?.queryKey.includes(context) ? shown : undefined),
     structuralSharing: false,
   });
   const next = COUNTS.find((one) => one > count);
@@ -44,12 +44,12 @@ export function LogAround({ record }: { readonly record: LogRecord }) {
     <section aria-label="Context">
       <h3>
         Context
-        <span className={css.scopes} role="group" aria-label="Context scope">
-          {scopes.map((one) => (
+        <span className={css.contexts} role="group" aria-label="Log context">
+          {contexts.map((one) => (
             <button
               key={one}
               type="button"
-              aria-pressed={one === scope}
+              aria-pressed={one === context}
               onClick={() => change({ context: one })}
             >
               {NAMES[one]}
@@ -66,13 +66,13 @@ export function LogAround({ record }: { readonly record: LogRecord }) {
             key={one.record.id}
             className={css.around}
             aria-current={one.isItself || undefined}
-            data-named={scope !== "service" || undefined}
+            data-named={context !== "service" || undefined}
           >
             <span className="text3 number">
               {one.isItself ? "0" : formatDistance(one.distanceNanos)}
             </span>
             <Severity record={one.record} />
-            {scope !== "service" && <span className="text3 cut">{one.record.service}</span>}
+            {context !== "service" && <span className="text3 cut">{one.record.service}</span>}
             <span className="cut">{plainText(one.record.body || one.record.eventName)}</span>
           </div>
         ))}

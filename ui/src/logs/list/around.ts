@@ -4,7 +4,7 @@ import type { FilterJson } from "../../api/generated/heliograph/v1/common_pb";
 import { attributeText } from "../../api/attribute";
 import { nanosBetween, SECOND, unixNanos, type UnixNanos } from "../../time/units";
 
-export type Scope = "service" | "host" | "trace" | "everything";
+export type Context = "service" | "host" | "trace" | "everything";
 
 export interface AroundRecord {
   readonly record: LogRecord;
@@ -17,8 +17,8 @@ const WINDOW_NANOS = BigInt(60 * SECOND);
 
 const HOST_KEYS = ["host.name", "k8s.node.name", "host.id"] as const;
 
-/** The scopes that a record has neighbours in. */
-export function scopesOf(record: LogRecord): Scope[] {
+/** The contexts that a record has neighbours in. */
+export function contextsOf(record: LogRecord): Context[] {
   return [
     ...(record.id === "" ? [] : ["service" as const]),
     ...(HOST_KEYS.some((key) => attributeText(record.resource, key)) ? ["host" as const] : []),
@@ -31,14 +31,14 @@ export function scopesOf(record: LogRecord): Scope[] {
 export async function recordsAround(
   http: HttpClient,
   record: LogRecord,
-  scope: Scope,
+  context: Context,
   count: number,
   signal?: AbortSignal,
 ): Promise<AroundRecord[]> {
   const found =
-    scope === "service"
+    context === "service"
       ? (await getLogContext(http, record.id, count, signal)).records
-      : await searchAround(http, record, scope, count, signal);
+      : await searchAround(http, record, context, count, signal);
   return [...found]
     .reverse()
     .map((one) => ({
@@ -58,14 +58,14 @@ export function isCutOff(records: readonly AroundRecord[], count: number): boole
 async function searchAround(
   http: HttpClient,
   record: LogRecord,
-  scope: Scope,
+  context: Context,
   count: number,
   signal?: AbortSignal,
 ): Promise<LogRecord[]> {
   const filter =
-    scope === "host"
+    context === "host"
       ? hostFilter(record)
-      : scope === "trace"
+      : context === "trace"
         ? equals({ intrinsic: "trace_id" }, record.traceId)
         : undefined;
   const search = (start: bigint, end: bigint, oldestFirst: boolean) =>
