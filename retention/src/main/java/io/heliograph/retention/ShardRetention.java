@@ -110,15 +110,11 @@ final class ShardRetention {
           DecisionRange.class,
           TraceSet.class,
           TraceMatches.CODECS,
-          (shard, call, decision) ->
+          (shard, call, part) ->
               shard
                   .traces()
                   .splitTraces(
-                      call.scope(),
-                      decision.afterOffset,
-                      decision.lastOffset,
-                      decision.range,
-                      call.budget())
+                      call.scope(), part.afterOffset, part.lastOffset, part.range, call.budget())
                   .orElseThrow(() -> CompleteReads.failure("some spans are unreadable")));
 
   static final ShardCall<SeriesDay, SeriesThinning> DECIDE_SERIES =

@@ -27,10 +27,10 @@ import java.util.function.Supplier;
  */
 public final class OpenPages implements StripeRows {
 
-  private static final int SERVICE_SETS_MAX = 8;
+  private static final int SETS_MAX = 8;
 
   /** The average number of pages that a service set must fill between two checkpoints. */
-  private static final int PAGES_PER_SERVICE_SET = 2;
+  private static final int PAGES_PER_SET = 2;
 
   /** The memory of an empty builder. Its attribute cache adds as much again as the page grows. */
   private static final long BUILDER_BYTES = 128 << 10;
@@ -160,8 +160,7 @@ public final class OpenPages implements StripeRows {
   @Override
   public void clear() {
     long pages = fullPages + Math.max(rowCount() / pageRows, sizeBytes() / pageBytes);
-    serviceSets =
-        Integer.highestOneBit(Math.clamp(pages / PAGES_PER_SERVICE_SET, 1, SERVICE_SETS_MAX));
+    serviceSets = Integer.highestOneBit(Math.clamp(pages / PAGES_PER_SET, 1, SETS_MAX));
     fillsPages = pages > 0;
     fullPages = 0;
     open.forEach((remainder, page) -> {

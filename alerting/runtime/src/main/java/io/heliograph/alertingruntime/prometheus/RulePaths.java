@@ -1,6 +1,5 @@
 package io.heliograph.alertingruntime.prometheus;
 
-import static io.heliograph.gateway.prometheus.PrometheusCalls.service;
 import static io.heliograph.gateway.prometheus.PrometheusPaths.API;
 import static io.heliograph.gateway.prometheus.PrometheusPaths.ROOT;
 
@@ -37,17 +36,16 @@ public final class RulePaths {
 
   /** Adds the routes to a server. */
   public void install(ServerBuilder builder) {
-    builder.route().get(API + "/rules").build(service(this::groups));
-    builder.route().get(API + "/alerts").build(service(this::alerts));
-    builder.route().get(API + "/alertmanagers").build(service(this::alertmanagers));
+    builder.route().get(API + "/rules").build(PrometheusCalls.service(this::groups));
+    builder.route().get(API + "/alerts").build(PrometheusCalls.service(this::alerts));
+    builder.route().get(API + "/alertmanagers").build(PrometheusCalls.service(this::alertmanagers));
     builder.route().post(ROOT + "/-/reload").put(ROOT + "/-/reload").build(this::reload);
     builder.route().get("/graph").build(RulePaths::graph);
   }
 
   private List<GroupStatus> visibleGroups(ServiceRequestContext context) {
-    ServiceScope scope =
-        ApiErrors.checked(
-            ServiceScope.HEADER, () -> ServiceScope.decode(CallBridge.scope(context)));
+    String text = CallBridge.scope(context);
+    ServiceScope scope = ApiErrors.checked(ServiceScope.HEADER, () -> ServiceScope.decode(text));
     return rules.groups(CallBridge.tenant(context), scope);
   }
 

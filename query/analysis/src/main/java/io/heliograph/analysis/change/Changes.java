@@ -240,11 +240,10 @@ public final class Changes {
   /** An operation's log records and series are taken from the services that have it. */
   private static ChangeQuery withServices(
       ChangeQuery compared, Part<List<OperationSeries>> now, Part<List<OperationSeries>> before) {
-    return compared.selection().isOfUnknownServices()
+    ChangeSelection selection = compared.selection();
+    return selection.isOfUnknownServices()
         ? compared.of(
-            compared
-                .selection()
-                .ofServices(operationChanges(compared.call(), now, before).services()))
+            selection.ofServices(operationChanges(compared.call(), now, before).services()))
         : compared;
   }
 

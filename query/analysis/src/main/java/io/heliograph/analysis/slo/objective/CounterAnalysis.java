@@ -36,9 +36,9 @@ final class CounterAnalysis {
   /**
    * The result for a subexpression.
    *
-   * @param matchers the matchers on labels that its series still have
+   * @param kept the matchers on labels that its series still have
    */
-  private record Sum(List<Term> terms, Set<LabelMatcher> matchers, Optional<String> inexact) {
+  private record Sum(List<Term> terms, Set<LabelMatcher> kept, Optional<String> inexact) {
 
     static final Sum ZERO = new Sum(List.of(), Set.of(), Optional.empty());
 
@@ -49,11 +49,11 @@ final class CounterAnalysis {
 
     Sum flagged(Expr expression, String reason) {
       String own = EventExpression.excerpt(expression) + " " + reason;
-      return new Sum(terms, matchers, Optional.of(inexact.orElse(own)));
+      return new Sum(terms, kept, Optional.of(inexact.orElse(own)));
     }
 
     Sum map(UnaryOperator<Term> change) {
-      return new Sum(terms.stream().map(change).toList(), matchers, inexact);
+      return new Sum(terms.stream().map(change).toList(), kept, inexact);
     }
 
     Sum times(double factor) {
@@ -63,15 +63,13 @@ final class CounterAnalysis {
     Sum plus(Sum other) {
       return new Sum(
           Stream.concat(terms.stream(), other.terms.stream()).toList(),
-          matchers,
+          kept,
           inexact.or(other::inexact));
     }
 
     Sum withLabels(Predicate<String> isKept) {
       return new Sum(
-          terms,
-          matchers.stream().filter(one -> isKept.test(one.name())).collect(toSet()),
-          inexact);
+          terms, kept.stream().filter(one -> isKept.test(one.name())).collect(toSet()), inexact);
     }
 
     boolean includes(Sum other) {
@@ -203,9 +201,7 @@ final class CounterAnalysis {
         matching.cardinality() == VectorMatching.Cardinality.ONE_TO_ONE
             && matching.fillLeft().orElse(0.0) == 0
             && matching.fillRight().orElse(0.0) == 0
-            && (isSum
-                ? right.matchers.equals(left.matchers)
-                : right.matchers.containsAll(left.matchers));
+            && (isSum ? right.kept.equals(left.kept) : right.kept.containsAll(left.kept));
     return isPlain
         ? left.plus(right.times(isSum ? 1 : -1))
         : Sum.inexact(binary, "depends on which series match; put sum() around each side");
