@@ -386,5 +386,21 @@
         </plugins>
       </build>
     </profile>
+    <!--
+      PIT, for testing/runner/mutants.sh. No module inherits these dependencies. From 1.23, PIT needs a separate
+      plugin for its history file.
+    -->
+    <profile>
+      <id>mutants</id>
+      <activation>
+        <property><name>heliograph.mutants</name></property>
+        <file><exists>${basedir}/testing/mutants.txt</exists></file>
+      </activation>
+      <dependencies>
+        <dependency><groupId>org.pitest</groupId><artifactId>pitest-command-line</artifactId><version>1.22.1</version><scope>test</scope></dependency>
+        <dependency><groupId>org.pitest</groupId><artifactId>pitest-junit5-plugin</artifactId><version>1.2.3</version><scope>test</scope></dependency>
+        <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId><scope>test</scope></dependency>
+      </dependencies>
+    </profile>
   </profiles>
 </project>

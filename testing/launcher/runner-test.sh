@@ -98,7 +98,7 @@ prints "--quick starts no server" "fast | testing/system | | ui-unit | testing/s
 prints "--slow runs only its tests" "slow | trace-store | AIT | slow-browser docs test/a.test.ts |" \
   plan_of --slow trace-store,AIT,a.test.ts,docs
 prints "two selections are rejected" \
-  "heliograph: choose one of --all (or --part), --quick, --slow and a list of modules" plan_of --quick ui
+  "heliograph: choose one of --all (or --part), --quick, --slow, --mutants and a list of modules" plan_of --quick ui
 
 mkdir -p "$root/java/bin"
 echo 'JAVA_VERSION="99"' >"$root/java/release"
@@ -189,3 +189,74 @@ mkdir -p "$root/query/promql/target/classes/io" "$root/query/logql/target/classe
 summary passed "$passing" promql >/dev/null
 prints "a linted module is compiled again" "$root/query/logql/target/classes/io" find "$root/query" -name io
 prints "Error Prone skips only the other modules" "|query/logql|" grep -oE '[|]query/(prom|log)ql[|]' "$root/calls"
+
+# The packages, classes and tests of testing/mutants.txt that no longer exist.
+missing_mutant_subjects() (
+  root=$repository
+  . "$repository/testing/runner/mutants.sh"
+  grep '^[a-z]' "$root/testing/mutants.txt" | while read -r _ subject testers; do
+    [ -n "$(sources_named "$subject")" ] || echo "$subject"
+    for tester in $testers; do
+      [ -n "$(tests_named "$tester" || true)" ] || echo "$tester"
+    done
+  done
+)
+
+prints "the code and tests of testing/mutants.txt exist" "" missing_mutant_subjects
+
+main=src/main/java/io/heliograph
+for file in "base/$main/a/A" "base/$main/a/b/B" "base/$main/a/package-info" "base/$main/ab/C" "otlp/$main/d/D" \
+  base/src/test/java/ATest base/src/test/java/AFuzzer base/src/test/java/BIT otlp/src/test/java/DTest; do
+  mkdir -p "$root/${file%/*}"
+  touch "$root/$file.java"
+done
+printf '%s\n' '# comment' 'one a.b otlp' 'one ab.C BIT' 'two d' >"$root/testing/mutants.txt"
+cat >"$root/mvnw" <<'END'
+#!/bin/sh
+cd "$(dirname -- "$0")"
+for module in . base otlp; do mkdir -p $module/target && echo lib.jar >$module/target/mutants-classpath.txt; done
+END
+# Stands in for PIT: records its arguments, and reports a mutant of B for each status in TESTS.
+cat >"$root/java/bin/java" <<'END'
+#!/bin/sh
+printf '%s\n' "$@" >../../../../calls
+mkdir ../report
+line=11
+for status in $TESTS; do
+  line=$((line - 1))
+  echo "<mutation detected='false' status='$status'><mutatedClass>io.heliograph.a.b.B\$C</mutatedClass>" \
+    "<lineNumber>$line</lineNumber><description>removed call to java/util/List::clear</description></mutation>"
+done >../report/mutations.xml
+[ -z "$TESTS" ] || echo '</mutations>' >>../report/mutations.xml
+END
+
+# Prints the sorted values of one option of PIT. Takes that option, then those of "heliograph test".
+pit_option() {
+  option=$1
+  shift
+  summary '^$' KILLED "$@" || true
+  grep -A 1 -x -- "$option" "$root/calls" | tail -n 1 | tr , '\n' | sed 's/^io.heliograph.//' | LC_ALL=C sort
+}
+
+prints "a package is mutated with its subpackages and nested classes" 'a.A a.A$* a.b.B a.b.B$*' \
+  pit_option --targetClasses --mutants a
+prints "an area is mutated with all its rows" 'a.b.B a.b.B$* ab.C ab.C$*' pit_option --targetClasses --mutants one
+prints "only the unit tests of the module run against mutants" ATest pit_option --targetTests --mutants a.A
+prints "a class gets the tests of its package's row" "ATest DTest" pit_option --targetTests --mutants a.b.B
+prints "a row can add a test class" "ATest BIT DTest" pit_option --targetTests --mutants one
+prints "mutants that were not killed are listed by line, and counted" \
+  "base/$main/a/b/B.java:9: no_coverage: removed call to List::clear base/$main/a/b/B.java:10: survived: removed call to List::clear 3 of 5 mutants killed (60.0 %), 1 of them by a timeout" \
+  summary . 'SURVIVED NO_COVERAGE KILLED KILLED TIMED_OUT NON_VIABLE' --mutants a
+prints "an incomplete report of PIT fails" "status 1" summary . '' --mutants a
+prints "an unknown package is rejected" "status 1" summary . KILLED --mutants e
+prints "--sample without --mutants is rejected" "heliograph: --sample needs --mutants" plan_of --sample 10
+
+# Takes the percentage and the seed.
+sample_of() (
+  . "$repository/testing/runner/mutants.sh"
+  sample=$1 seed=$2
+  seq 10 29 | sampled
+)
+
+prints "a sample is a share of the files" "14 17 18 21 22 23 25" sample_of 25 0
+prints "another seed selects another sample" "10 18 29" sample_of 25 1f

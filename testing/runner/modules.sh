@@ -51,7 +51,7 @@ owning_modules() {
   while IFS= read -r file; do
     case $file in
       pom.xml | .mvn/*) java_modules ;;
-      heliograph | .ci/* | testing/launcher/* | testing/runner/* | testing/slow-tests.txt) echo launcher ;;
+      heliograph | .ci/* | testing/launcher/* | testing/runner/* | testing/slow-tests.txt | testing/mutants.txt) echo launcher ;;
       proto/heliograph/* | otlp/*/Convention.java) echo ui ;;
     esac
     for module in $known; do

@@ -4,6 +4,7 @@ test_usage() {
   cat <<'END'
 Usage: heliograph test [--all [--part PART] | --quick | --slow LIST | MODULE...] [--lint]
                        [--third-party DIR] [--seed HEX] [--coverage] [--allowed-skips FILE] [--long]
+       heliograph test --mutants NAME [--sample PERCENT [--seed HEX]]
 
 Builds everything and runs the fast tests: every module, a server, a cluster and the browser.
 
@@ -18,6 +19,8 @@ Builds everything and runs the fast tests: every module, a server, a cluster and
   --coverage         write reports to MODULE/target/site/jacoco and ui/test-output/coverage
   --allowed-skips F  fail on a skipped test that matches no regular expression in this file
   --long             the long form of Java's randomized and crash tests; alone, it implies --all
+  --mutants NAME     mutation testing of a package, a class, or an area of testing/mutants.txt
+  --sample PERCENT   mutate only a random sample of the source files; --seed selects another
 END
 }
 
@@ -28,6 +31,9 @@ read_test_options() {
   lint=
   long=
   test_part=
+  mutated=
+  sample=
+  seed=0
   third_party=
   allowed_skips=
   maven_options=
@@ -54,6 +60,21 @@ read_test_options() {
         esac
         shift
         ;;
+      --mutants)
+        set_test_mode mutants
+        mutated=${2:-}
+        case $mutated in
+          '' | [.-]* | *[!A-Za-z0-9.-]*) fail "--mutants: '$mutated' (expected: a package, a class or an area)" ;;
+        esac
+        shift
+        ;;
+      --sample)
+        case ${2:-} in
+          [1-9] | [1-9][0-9] | 100) sample=$2 ;;
+          *) fail "--sample: '${2:-}' (expected: 1 to 100)" ;;
+        esac
+        shift
+        ;;
       --coverage) maven_options="$maven_options -Pcoverage" ui_options=--coverage ;;
       --third-party)
         [ -d "${2:-}" ] || fail "--third-party: '${2:-}' is not a directory"
@@ -69,7 +90,7 @@ read_test_options() {
         case ${2:-} in
           '' | *[!0-9a-f]* | ?????????????????*) fail "--seed: '${2:-}' (expected: 1 to 16 hexadecimal digits)" ;;
         esac
-        maven_options="$maven_options -Dheliograph.test.seed=$2"
+        maven_options="$maven_options -Dheliograph.test.seed=$2" seed=$2
         shift
         ;;
       --long) maven_options="$maven_options -Dheliograph.test.long=true" time_limits='' long=yes ;;
@@ -85,11 +106,12 @@ read_test_options() {
     shift
   done
   [ "$mode$long" != defaultyes ] || mode=all
+  [ -z "$sample" ] || [ "$mode" = mutants ] || fail "--sample needs --mutants"
 }
 
 set_test_mode() {
   [ "$mode" = default ] || [ "$mode" = "$1" ] ||
-    fail "choose one of --all (or --part), --quick, --slow and a list of modules"
+    fail "choose one of --all (or --part), --quick, --slow, --mutants and a list of modules"
   mode=$1
 }
 
@@ -145,7 +167,7 @@ omitted_tests() {
 }
 
 run_test() {
-  for script in check modules reports stages; do
+  for script in check modules mutants reports stages; do
     # shellcheck disable=SC1090 # a script beside this one
     . "$root/testing/runner/$script.sh"
   done
@@ -155,6 +177,10 @@ run_test() {
   plan_tests
   require_java
   forget_access
+  if [ "$mode" = mutants ]; then
+    test_mutants
+    return
+  fi
   run_began=$(date +%s)
   results=$root/target/test-results
   rm -rf "$results" "$root"/*/target/*-reports "$root"/*/*/target/*-reports "$root/ui/test-output"
