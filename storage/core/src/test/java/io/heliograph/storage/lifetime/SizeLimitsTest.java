@@ -1,6 +1,7 @@
 package io.heliograph.storage.lifetime;
 
 import static java.time.Duration.ofDays;
+import static java.time.Duration.ofMinutes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableTable;
@@ -13,8 +14,10 @@ import io.heliograph.storage.RetentionGuard;
 import io.heliograph.storage.RulePeriods;
 import io.heliograph.storage.SizePressure.EarlyThinning;
 import io.heliograph.storage.SizePressure.Risk;
+import io.heliograph.storage.lifetime.StoredUnit.State;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -36,19 +39,21 @@ class SizeLimitsTest {
                   ofDays(365), ofDays(365), ofDays(365), List.of(ofDays(1), ofDays(7)))));
 
   private final List<StoredUnit<Integer>> units = new ArrayList<>();
-  private long now;
+  private long now = ofDays(1_000).toNanos();
   private long freeBytes = 1L << 40;
   private RulePeriods rules = RULES;
   private final DiskSpace disk = new DiskSpace(() -> freeBytes, 1L << 30);
   private final RetentionGuard guard = new RetentionGuard(() -> now, disk, DELAY);
-  private final SizeLimits<Integer> limits = new SizeLimits<>(guard, (_, _) -> false);
+  private SizeLimits<Integer> limits = new SizeLimits<>(guard, (_, _) -> false);
 
   /** Adds a unit that is newer than all others. */
   private void add(String tenant, int thinnedDays) {
+    add(tenant, thinnedDays, State.SEALED);
+  }
+
+  private void add(String tenant, int thinnedDays, State state) {
     int id = units.size();
-    units.add(
-        new StoredUnit<>(
-            id, tenant, id, id, 10, ofDays(thinnedDays).toNanos(), StoredUnit.State.SEALED));
+    units.add(new StoredUnit<>(id, tenant, id, id, 10, ofDays(thinnedDays).toNanos(), state));
   }
 
   private Set<Integer> dropped(long limitBytes) {
@@ -61,6 +66,20 @@ class SizeLimitsTest {
     return limits
         .select(new Lifetime("logs", configured, rules, _ -> Duration.ZERO), units, cutoffs)
         .keySet();
+  }
+
+  private Map<Integer, DropReason> select(Retention configured) {
+    return limits.select(
+        new Lifetime("logs", configured, rules, _ -> Duration.ZERO), units, Map.of());
+  }
+
+  /** Asserts that the limit drops a unit when exactly this time has passed. */
+  private void assertDroppedAfter(Duration wait, long limitBytes, int unit) {
+    assertThat(dropped(limitBytes)).isEmpty();
+    now += wait.toNanos() - 1;
+    assertThat(dropped(limitBytes)).isEmpty();
+    now++;
+    assertThat(dropped(limitBytes)).containsExactly(unit);
   }
 
   private List<Long> thinned() {
@@ -94,7 +113,7 @@ class SizeLimitsTest {
 
     assertThat(dropped(10)).isEmpty();
     assertThat(risks())
-        .containsExactly(new Risk("logs", "audit", "max-size", DELAY.toNanos(), false));
+        .containsExactly(new Risk("logs", "audit", "max-size", now + DELAY.toNanos(), false));
     now += DELAY.toNanos() - 1;
     assertThat(dropped(10)).isEmpty();
     now++;
@@ -103,7 +122,10 @@ class SizeLimitsTest {
     units.removeFirst();
     assertThat(dropped(10)).isEmpty();
     assertThat(risks()).singleElement().returns(true, Risk::isDropped);
-    now += ofDays(2).toNanos();
+    now += ofDays(1).toNanos();
+    assertThat(dropped(10)).isEmpty();
+    assertThat(risks()).hasSize(1);
+    now++;
     assertThat(dropped(10)).isEmpty();
     assertThat(risks()).isEmpty();
   }
@@ -170,9 +192,122 @@ class SizeLimitsTest {
     assertThat(dropped(0)).isEmpty();
     assertThat(thinned()).containsExactly(2L);
 
-    now += DELAY.toNanos();
+    now += ofMinutes(1).toNanos();
+    assertThat(dropped(0)).isEmpty();
+    assertThat(thinned()).containsExactly(2L);
+    now++;
     assertThat(dropped(0)).isEmpty();
     assertThat(thinned()).isEmpty();
+  }
+
+  @Test
+  void olderUnit_goesFirst_whereverItIsInTheList() {
+    add("plain", 0);
+    add("plain", 0);
+    add("audit", 7);
+    add("audit", 7);
+    Collections.reverse(units);
+    assertThat(dropped(30)).containsExactly(0);
+
+    units.removeIf(unit -> unit.tenant().equals("plain"));
+    assertDroppedAfter(DELAY, 10, 2);
+  }
+
+  @Test
+  void thinning_hasATwelfthOfTheDelay_beforeTheRiskIsReported() {
+    add("audit", 7);
+    add("audit", 1);
+    assertThat(dropped(10)).isEmpty();
+
+    now += ofMinutes(5).toNanos() - 1;
+    assertThat(dropped(10)).isEmpty();
+    assertThat(risks()).isEmpty();
+    now++;
+    assertThat(dropped(10)).isEmpty();
+    assertThat(risks())
+        .containsExactly(new Risk("logs", "audit", "max-size", now + DELAY.toNanos(), false));
+    assertDroppedAfter(DELAY, 10, 1);
+  }
+
+  @Test
+  void thinningInProgress_getsATwelfthOfTheDelayMore() {
+    add("audit", 7);
+    add("audit", 1, State.THINNING);
+    assertThat(dropped(10)).isEmpty();
+    assertThat(thinned()).isEmpty();
+
+    now += ofMinutes(5).toNanos();
+    assertDroppedAfter(ofMinutes(65), 10, 1);
+  }
+
+  @Test
+  void unitWithoutKeptItems_isThinned_butDroppedAtOnceOnAFullDisk() {
+    var day = new RulePeriods.Period(ofDays(1), ofDays(1), ofDays(7), List.of(ofDays(1)));
+    rules = new RulePeriods(1, ImmutableTable.of("logs", "debug", day));
+    add("debug", 0);
+    add("debug", 0);
+
+    assertThat(dropped(10)).isEmpty();
+    assertThat(thinned()).containsExactly(0L);
+    freeBytes = 0;
+    assertThat(dropped(10)).containsExactly(0);
+    assertThat(risks()).isEmpty();
+  }
+
+  @Test
+  void delayOfZero_stillWaitsAMinuteForTheRules() {
+    limits = new SizeLimits<>(new RetentionGuard(() -> now, disk, Duration.ZERO), (_, _) -> false);
+    add("audit", 7);
+    add("audit", 7);
+    assertThat(dropped(10)).containsExactly(0);
+
+    rules = RulePeriods.UNKNOWN;
+    assertDroppedAfter(ofMinutes(1), 10, 0);
+  }
+
+  @Test
+  void spaceThatATenantsLimitFrees_countsForTheStoresLimit() {
+    add("plain", 0);
+    add("limited", 0);
+    add("limited", 0);
+
+    assertThat(select(new Retention(ofDays(7), 20, Map.of(), Map.of("limited", 10L))))
+        .isEqualTo(Map.of(1, DropReason.TENANT_SIZE));
+    assertThat(limits.isWaiting()).isFalse();
+  }
+
+  @Test
+  void onlyTheTenantWhoseLimitSparesData_isWaiting() {
+    add("audit", 7);
+    add("audit", 7);
+    add("plain", 0);
+
+    assertThat(select(new Retention(ofDays(7), 0, Map.of(), Map.of("*", 10L)))).isEmpty();
+    assertThat(limits.isWaiting()).isTrue();
+    assertThat(limits.isWaiting("audit")).isTrue();
+    assertThat(limits.isWaiting("plain")).isFalse();
+  }
+
+  @Test
+  void unitThatGoesWithAnother_sparesTheNextOne() {
+    limits = new SizeLimits<>(guard, (other, dropped) -> other == 3 && dropped == 1);
+    add("audit", 0);
+    add("plain", 0);
+    add("plain", 0);
+    add("plain", 0);
+
+    assertThat(dropped(10)).containsExactly(1, 3);
+    assertThat(thinned()).containsExactly(0L);
+  }
+
+  @Test
+  void unitThatIsOpen_orHasOtherPeriods_doesNotGoWithAnother() {
+    limits = new SizeLimits<>(guard, (_, _) -> true);
+    add("plain", 0);
+    add("plain", 0, State.OPEN);
+    add("audit", 1);
+
+    assertThat(dropped(10)).containsExactly(0);
   }
 
   @Test
