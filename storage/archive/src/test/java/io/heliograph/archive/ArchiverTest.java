@@ -337,15 +337,21 @@ final class ArchiverTest {
   }
 
   @Test
-  void snapshotWithCorruptData_isSkipped() throws Exception {
+  void snapshotWithCorruptData_isSkipped_andReportedByVerify() throws Exception {
     passHours(1, holder);
     holder.units.write(2, ROWS);
     Files.writeString(holder.unsealed.resolve("head"), "rows");
     holder.round();
 
-    bucket.get(bucket.keys("/snapshots/", ".data").getLast()).orElseThrow()[0] ^= 1;
+    assertThat(TextServer.restored(bucket, directory, Long.MAX_VALUE).orElseThrow()).hasSize(2);
+
+    String key = bucket.keys("/snapshots/", ".data").getLast();
+    bucket.get(key).orElseThrow()[0] ^= 1;
 
     assertThat(TextServer.restored(bucket, directory, Long.MAX_VALUE)).contains(Map.of(1, ROWS));
+    List<String> corruption = new ArrayList<>();
+    var _ = ArchiveVerifier.verify(bucket, Map.of(), corruption::add);
+    assertThat(corruption).singleElement().asString().contains(key, "checksum mismatch");
   }
 
   @Test
