@@ -7,6 +7,22 @@ import io.heliograph.detection.model.State;
 /**
  * A service's alert state. An alert opens when the evidence stays at or above the threshold, and
  * closes when it stays well below.
+ *
+ * <p>Each step of waiting delays a real alert by 10 s, but without waiting, every brief spike would
+ * alert. So the wait depends on the evidence: noise only grazes the threshold, and a spike starts
+ * from nothing, while a fault builds up and passes the threshold clearly. With a threshold of 1 and
+ * the standard two steps:
+ *
+ * <pre>
+ * Evidence in consecutive steps   Result
+ * 0.1  1.5  0.4                   no alert: a spike
+ * 0.1  1.5  1.5                   opens in the second step above 1
+ * 0.7  0.9  1.2                   opens in the first step above 1: it has built up
+ * 1.05 in every step              opens in the sixth step: it is marginal
+ * </pre>
+ *
+ * <p>The alert closes after 30 consecutive steps below 0.75, so evidence that hovers around 1 gives
+ * one alert instead of many.
  */
 final class AlertState {
 

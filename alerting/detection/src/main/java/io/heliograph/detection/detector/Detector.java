@@ -26,11 +26,29 @@ import java.util.function.LongFunction;
 import java.util.function.Predicate;
 
 /**
- * The models of one tenant's operations, and their incidents. The same steps, decisions and
- * calendars give the same result, bit for bit, also if the state is encoded and decoded between
- * them.
+ * Scores a tenant's traffic in steps of 10 s, and turns anomalies into incidents.
  *
- * <p>Confined to one thread.
+ * <p>One fault is anomalous in many places: a failing database raises the errors of every service
+ * that waits for it. A failing Collector makes all services look silent although none is. Users
+ * need one incident for each of these. So a step passes through three stages:
+ *
+ * <ol>
+ *   <li>{@link MissingSpansDetector} checks whether the counts can be trusted. If they cannot, no
+ *       service is scored or trained.
+ *   <li>A {@link ServiceDetector} for each service combines the scores of its models into evidence,
+ *       which opens or closes the service's alert.
+ *   <li>{@link IncidentGroups} puts the alerts of one fault into one incident.
+ * </ol>
+ *
+ * <p>Example: web calls checkout, which calls ledger. A tenth of ledger's requests fail from 12:00
+ * to 12:10. The alerts of ledger and web open within a minute of each other, and share an incident.
+ * Checkout was first deployed an hour ago, so it is still in training. By itself it would alert
+ * only for a gross failure, but beside a related alert, any anomalous errors make it <i>follow</i>
+ * that incident. The alerts close five minutes after the errors end, at about 12:15, and the
+ * incident closes with the last of them.
+ *
+ * <p>The same steps, decisions and calendars give the same result, bit for bit, also if the state
+ * is encoded and decoded between them. Confined to one thread.
  */
 public final class Detector {
 

@@ -9,6 +9,12 @@ import java.util.Optional;
  * {@linkplain #lead leading symptom}, because the entry service has the same symptoms for most
  * faults.
  *
+ * <p>Example: web calls ledger and search. Ledger fails from 12:00 to 12:03, and so does web. At
+ * 12:05, before the incident has closed, search fails and web's errors resume. Ledger's errors lead
+ * before that time, and search's lead after it. Ledger's had stopped, so once search's have lasted
+ * 50 s, they move to a new incident with web's new errors. If ledger had failed again instead, that
+ * would be a relapse of the same incident.
+ *
  * @param before the leading symptom before that time
  * @param later the ongoing symptoms that have started or resumed since
  * @param after the leading one of those

@@ -16,8 +16,22 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Groups the alerts of services that call each other into one incident per fault. A service has an
- * alert in each incident that has some of its symptoms.
+ * Groups the alerts of services into one incident per fault.
+ *
+ * <p>A fault makes several services alert, but two unrelated faults can also overlap in time. An
+ * alert therefore joins an incident only if one of the services calls the other, directly or
+ * indirectly, and the times fit. Its symptoms must start at most 5 min after the other alert
+ * opened, and at most 1 min after that alert's symptoms ended.
+ *
+ * <p>Example: web calls checkout and search, and checkout calls ledger. Ledger's alert opens at
+ * 12:00:20. Web's errors start at 12:00:10, so its alert joins the incident. Ledger stays the root,
+ * because errors pass from callee to caller. A batch service that calls none of them, and fails in
+ * the same minute, gets its own incident. So does a slowdown of search that starts at 12:10.
+ *
+ * <p>An entry service such as web has the symptoms of most faults, and its alert can stay open from
+ * one fault to the next. Each step therefore looks for a {@link FaultBoundary} in each incident,
+ * and moves the later symptoms to another one. A service then has an alert in each incident that
+ * has some of its symptoms.
  */
 final class IncidentGroups {
 

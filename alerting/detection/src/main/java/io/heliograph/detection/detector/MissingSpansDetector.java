@@ -8,9 +8,18 @@ import io.heliograph.detection.model.State;
 import java.util.List;
 
 /**
- * Detects a loss of spans that no single service explains: the whole tenant is silent, or all busy
- * services drop sharply at once and none of them calls all the others. The counts are meaningless
- * during that time.
+ * Detects a loss of spans that no single service explains, such as an outage of the Collector.
+ *
+ * <p>To each service's own models, such a loss looks like a drop in traffic. All services would
+ * alert, and their baselines would learn the gap. So the tenant's counts are checked first. Spans
+ * are missing if the whole tenant is silent, or if at least three busy services exist and all drop
+ * below a quarter of their baselines. A drop does not count if one of them calls all the others,
+ * because an outage of that entry service has the same effect.
+ *
+ * <p>Example: three services that do not call each other have 100 calls per step each. If all fall
+ * to 20, one incident opens in the third such step. If all fall to 0, scoring stops at once, but
+ * the incident opens only in the sixth step, or later if the tenant has {@link RecurringGaps}. It
+ * closes after three steps in which two of the services have at least 50 calls.
  */
 final class MissingSpansDetector {
 

@@ -8,6 +8,9 @@ import java.util.Deque;
 /**
  * Learns how long a tenant is normally silent, for example while its only collector restarts. As
  * with a nightly job, a gap becomes normal when it has occurred twice.
+ *
+ * <p>Without such gaps, a silence opens an incident after 1 min. After gaps of 2 and 3 min within
+ * four weeks, it does so after 2.5 min: the second-longest gap, and a margin of 30 s.
  */
 final class RecurringGaps {
 

@@ -19,7 +19,26 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.DoublePredicate;
 
-/** Combines the anomaly scores of one service's monitors, and decides whether to alert. */
+/**
+ * Combines the anomaly scores of one service's monitors, and decides whether to alert.
+ *
+ * <p>A service has hundreds of signals, each scored 8,640 times per day, so some score high by
+ * chance. One signal must therefore be extreme, or two must agree. The <i>evidence</i> expresses
+ * both conditions as one number, for which 1 is the threshold: the highest score divided by 5.8, or
+ * the second-highest divided by 4.4, with the standard settings. Only {@linkplain Monitor#isPrimary
+ * primary} signals can agree, because the others count the same calls again. {@link AlertState}
+ * decides how long the evidence must last, and {@link ThresholdLearner} raises the threshold of a
+ * noisy service.
+ *
+ * <p>Example: an operation's errors score 5.0 standard deviations. The evidence is 5.0 / 5.8 =
+ * 0.86, and nothing happens. If its latency also scores 4.9, the evidence is 4.9 / 4.4 = 1.11, and
+ * an alert opens. In the first five minutes of a new version, the scores are halved unless the
+ * change is larger than a startup explains.
+ *
+ * <p>Scores count only after training. Until then, the evidence comes from gross failures. While
+ * the alert is open, {@link Symptoms} follows each anomalous signal, and closes the alert if they
+ * recover before their scores have decayed. Confined to one thread.
+ */
 final class ServiceDetector {
 
   /** Five minutes in which a new version may behave differently. */

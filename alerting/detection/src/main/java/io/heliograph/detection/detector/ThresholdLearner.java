@@ -10,6 +10,10 @@ import java.util.List;
  * Finds the lowest threshold multiplier that would have given a service at most one alert in its
  * last week. This suppresses noise from services whose traffic doesn't fit the model.
  *
+ * <p>It replays the week's evidence with multipliers that rise by 5%. If the evidence stayed at
+ * 1.2, 1.3 and 2.0 on three occasions, the result is 1.34, which leaves only the third alert. If a
+ * user has confirmed the third as a problem, it does not count, and 1.22 suffices.
+ *
  * @param unixSeconds when the week ends
  * @param problems periods in which alerts were true positives
  */

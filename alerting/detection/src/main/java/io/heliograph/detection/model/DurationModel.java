@@ -2,7 +2,17 @@ package io.heliograph.detection.model;
 
 import io.heliograph.detection.DetectionSignal;
 
-/** Scores whether calls take longer than in the last hours, or than in the last minutes. */
+/**
+ * Scores whether calls take longer than in the last hours, or than in the last minutes.
+ *
+ * <p>A plain mean follows outliers. If one of 100 calls takes 10 s instead of 10 ms, it rises
+ * elevenfold. The model therefore uses the mean of the logarithms, which rises by only 7% there,
+ * but doubles when all calls take twice as long. {@link TailModel} scores the outliers.
+ *
+ * <p>That mean is compared with two {@link DurationLevel}s. The level of the last hours shows a
+ * slowdown that builds up gradually. The level of the last minutes shows a sudden one, also for an
+ * operation whose latency wanders so much that the first comparison tolerates it.
+ */
 final class DurationModel extends WindowedModel {
 
   /** The default minimum change in log units: about 10%, whatever the duration. */
@@ -135,8 +145,9 @@ final class DurationModel extends WindowedModel {
 
   @Override
   void resetBaseline() {
-    if (episode().calls() > 0) {
-      restart(level() + (episode().seen() - episode().baseline()) / episode().calls());
+    Observation anomaly = episode().observed();
+    if (anomaly.calls() > 0) {
+      restart(level() + (anomaly.seen() - anomaly.baseline()) / anomaly.calls());
     }
   }
 
@@ -170,8 +181,8 @@ final class DurationModel extends WindowedModel {
 
   @Override
   public boolean exceedsStartupEffects() {
-    return (episode().seen() - episode().baseline()) / Math.max(1, episode().calls())
-        > START_SLOWDOWN;
+    Observation anomaly = episode().observed();
+    return (anomaly.seen() - anomaly.baseline()) / Math.max(1, anomaly.calls()) > START_SLOWDOWN;
   }
 
   /**

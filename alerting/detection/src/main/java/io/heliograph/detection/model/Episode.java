@@ -1,8 +1,18 @@
 package io.heliograph.detection.model;
 
 /**
- * The period since a signal began to deviate, with its counts. It begins where the cumulative sum
- * (CUSUM) of deviations was last zero, which is the most likely change point.
+ * The period since a signal began to deviate, with its counts.
+ *
+ * <p>A score crosses its threshold some time after the fault began, but a finding must show the
+ * start and the size of the fault itself. So each step adds its deviation, less a slack of 0.75, to
+ * a cumulative sum (CUSUM). The episode begins where that sum was last zero, which is the most
+ * likely change point.
+ *
+ * <p>Example: five steps deviate by 1.5, -1, 2, 2 and 2 standard deviations. The sum is 0.75, 0,
+ * 1.25, 2.5 and 3.75, so the episode consists of the last three. Five steps at the baseline end it.
+ *
+ * <p>A slight drift can keep the sum above zero long before a fault. If later steps have at least
+ * twice the excess of the earlier ones, beyond chance, {@link #sinceOnset} starts with them.
  */
 final class Episode {
 
@@ -29,10 +39,7 @@ final class Episode {
   private double sum;
   private boolean isSignificant;
 
-  private long steps;
-  private double calls;
-  private double seen;
-  private double baseline;
+  private Observation observed = Observation.NONE;
 
   /** The steps before the latest jump; none if there was no jump. */
   private Observation drift = Observation.NONE;
@@ -51,24 +58,17 @@ final class Episode {
       boolean wasSignificant = isSignificant;
       isSignificant = false;
       sum = 0;
-
-      steps = 0;
+      observed = Observation.NONE;
       drift = Observation.NONE;
-      calls = 0;
-      seen = 0;
-      baseline = 0;
       return wasSignificant;
     }
 
     isSignificant |= sum >= SIGNIFICANT_SUM;
-    if (isJump(observed().minus(drift), step, model)) {
-      drift = observed();
+    if (isJump(observed.minus(drift), step, model)) {
+      drift = observed;
     }
-    steps++;
-    calls += step.calls();
-    seen += step.seen();
-    baseline += step.baseline();
-    if (drift.steps() > 0 && !isJump(drift, observed().minus(drift), model)) {
+    observed = observed.plus(step);
+    if (drift.steps() > 0 && !isJump(drift, observed.minus(drift), model)) {
       drift = Observation.NONE;
     }
     return false;
@@ -86,27 +86,11 @@ final class Episode {
 
   /** The episode without the drift that preceded its latest jump. */
   Observation sinceOnset() {
-    return drift.steps() < DRIFT_STEPS_MIN ? observed() : observed().minus(drift);
-  }
-
-  long steps() {
-    return steps;
-  }
-
-  double calls() {
-    return calls;
-  }
-
-  double seen() {
-    return seen;
-  }
-
-  double baseline() {
-    return baseline;
+    return drift.steps() < DRIFT_STEPS_MIN ? observed : observed.minus(drift);
   }
 
   Observation observed() {
-    return new Observation(steps, calls, seen, baseline);
+    return observed;
   }
 
   void transfer(State state) {
@@ -118,9 +102,6 @@ final class Episode {
       // Earlier versions kept the start time.
       var _ = state.of(0L);
     }
-    steps = state.of(steps);
-    calls = state.of(calls);
-    seen = state.of(seen);
-    baseline = state.of(baseline);
+    observed = observed.transfer(state);
   }
 }

@@ -3,7 +3,18 @@ package io.heliograph.detection.model;
 import io.heliograph.detection.DetectionSignal;
 import io.heliograph.detection.DetectorSettings;
 
-/** Scores failed calls against their baseline ratio, given the number of calls. */
+/**
+ * Scores failed calls against their baseline ratio, given the number of calls.
+ *
+ * <p>A ratio alone misleads: one failure in three calls is 33%, and proves nothing. So the model
+ * compares the number of failures with the number that the baseline ratio predicts for the same
+ * calls, as a Poisson count. It also learns how far that number drifts in health. One step can add
+ * only a limited score, so that a single burst does not alert.
+ *
+ * <p>Example: an operation has had 10,000 calls without a failure. With the prior, its baseline is
+ * about 0.01%. One or two failures are improbable, but a score needs at least three. For another
+ * operation, 2% is normal. Its ratio must exceed 1.5 * 2% + 0.2% = 3.2%, however many calls it has.
+ */
 sealed class ErrorModel extends WindowedModel permits TailModel {
 
   /** The minimum excess of failed calls, in effective counts: about three recent ones. */
@@ -178,8 +189,8 @@ sealed class ErrorModel extends WindowedModel permits TailModel {
 
   @Override
   public boolean exceedsStartupEffects() {
-    return (episode().seen() - episode().baseline()) / Math.max(1, episode().calls())
-        > START_ERRORS;
+    Observation anomaly = episode().observed();
+    return (anomaly.seen() - anomaly.baseline()) / Math.max(1, anomaly.calls()) > START_ERRORS;
   }
 
   /**

@@ -8,8 +8,22 @@ import java.util.function.DoublePredicate;
 
 /**
  * Sets the {@linkplain SignalModel#grossEvidence gross evidence} of an operation or a dependency in
- * training. Its daily cycle is still unknown, so a change must be larger than a healthy day
- * explains. The minimum changes fall with the logarithm of the history.
+ * training.
+ *
+ * <p>The anomaly scores need a day of history, but a service can break on its first day. Its daily
+ * cycle is still unknown then, so a change must be larger than a healthy day explains, and must
+ * last five steps; see {@link GrossRun}. The minimum changes fall with the logarithm of the
+ * history:
+ *
+ * <pre>
+ * History   Rise of the error ratio   Slowdown   Slowdown of a dependency
+ * 15 min    5 percentage points       2.5 times  5 times
+ * 2.5 h     4                         2.2        4.5
+ * 24 h      3                         2          4
+ * </pre>
+ *
+ * <p>A consumer also fails if it loses 95% of its traffic while its producers keep theirs. Smaller
+ * shares of failed or slow calls are left to {@link SparseRun}.
  */
 final class GrossFailures {
 

@@ -68,8 +68,9 @@ final class SurgeModel extends SignalModel {
 
   @Override
   void resetBaseline() {
-    if (episode().steps() > 0) {
-      rate = Math.max(rate, episode().seen() / episode().steps());
+    Observation anomaly = episode().observed();
+    if (anomaly.steps() > 0) {
+      rate = Math.max(rate, anomaly.seen() / anomaly.steps());
     }
     resetScore();
   }

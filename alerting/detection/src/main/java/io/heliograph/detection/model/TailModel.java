@@ -141,7 +141,8 @@ final class TailModel extends ErrorModel {
 
   @Override
   public boolean exceedsStartupEffects() {
-    return episode().seen() > START_SHARE * episode().calls();
+    Observation anomaly = episode().observed();
+    return anomaly.seen() > START_SHARE * anomaly.calls();
   }
 
   @Override

@@ -6,7 +6,16 @@ import io.heliograph.detection.calendar.LocalStep;
 
 /**
  * Detects a drop in an operation's traffic below both its recent level and its seasonal baseline.
- * Calls are modelled as counts, so a drop at low traffic is weaker evidence.
+ *
+ * <p>Compared only with the season, every quiet day would be a drop. Compared only with the last
+ * minutes, every evening and the end of every spike would be one. So the expected calls are those
+ * of the season, multiplied by the lower of two levels: the ratio of observed to seasonal calls in
+ * the last minutes (fast), and in the last day (slow). Calls are modelled as counts, so a drop at
+ * low traffic is weaker evidence.
+ *
+ * <p>Example: the season has 100 calls per step. On a day with 70, the fast level settles at 0.7,
+ * and a drop is reported only below 60% of that, 42 calls. After an hour at 300, the slow level has
+ * hardly moved, so the return to 100 is no drop.
  */
 final class TrafficModel extends WindowedModel {
 
@@ -124,8 +133,9 @@ final class TrafficModel extends WindowedModel {
 
   @Override
   void resetBaseline() {
-    if (episode().steps() > 0) {
-      double factor = episode().seen() / Math.max(1e-3, episode().baseline());
+    Observation anomaly = episode().observed();
+    if (anomaly.steps() > 0) {
+      double factor = anomaly.seen() / Math.max(1e-3, anomaly.baseline());
       fastCalls *= factor;
       slowCalls *= factor;
       resetScore();

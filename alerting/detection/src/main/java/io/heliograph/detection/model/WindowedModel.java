@@ -3,7 +3,20 @@ package io.heliograph.detection.model;
 import java.util.List;
 import java.util.function.Function;
 
-/** A signal whose score is the highest of several {@linkplain Window windows}. */
+/**
+ * A signal whose score is the highest of several {@linkplain Window windows}.
+ *
+ * <p>A short window finds a large change within seconds, but has too few calls to prove a small
+ * one. A long window proves the small change, but dilutes the start of a large one. So each signal
+ * is summed at the three time scales of {@link Decay}.
+ *
+ * <p>Example: a change of one standard deviation per step lasts for hours. Without drift, it ends
+ * up 3 standard deviations from the baseline in the shortest window, 7.7 in the next, and 19 in the
+ * longest. With a threshold of 5.8, only the longer two report it.
+ *
+ * <p>At high traffic, even a negligible change is significant. A window therefore counts only if it
+ * is also {@linkplain #isReportable reportable}.
+ */
 abstract sealed class WindowedModel extends SignalModel
     permits TrafficModel, ErrorModel, DurationModel {
 
