@@ -175,7 +175,7 @@ record Alerting(
       WorkStates states =
           new WorkStates(dependencies.shards(), storage.documents(), leased, queries);
       StateIncidents stateIncidents = new StateIncidents(leaderIncidents, notifier);
-      stateIncidents.register(meter);
+      stateIncidents.skipped().register(meter);
       var _ =
           open.add(
               watchStates(
@@ -201,7 +201,7 @@ record Alerting(
             Set<String> trained = detection.trainedServices(call.tenant());
             incidents.check(call.tenant(), states.abnormal(call, now), trained::contains, now);
           } else {
-            incidents.skip(call.tenant(), "indexing of traces lags");
+            incidents.skipped().skip(call.tenant(), "indexing of traces lags");
           }
         });
   }

@@ -97,9 +97,9 @@ class StateIncidentsTest {
     assertThat(openIncidents().getFirst().getEndUnixNano()).isPositive();
     restart();
     check(60, failing);
-    assertThat(checks.skippedChecks()).isEmpty();
+    assertThat(checks.skipped().counts()).isEmpty();
     check(new WorkStates.Abnormal(List.of(), false, 0));
-    assertThat(checks.skippedChecks()).containsEntry(TENANT, 1L);
+    assertThat(checks.skipped().counts()).containsEntry(TENANT, 1L);
     assertThat(openIncidents().getFirst().getEndUnixNano()).isZero();
 
     restart();

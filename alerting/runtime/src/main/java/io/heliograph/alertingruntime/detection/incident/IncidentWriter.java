@@ -23,10 +23,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores the incidents that a tenant's detector finds, and triggers notifications. Finding an
- * incident again, as after a restart, does not change its stored state. In a cluster, the leader
- * writes; other servers keep an incident pending until its document matches. Confined to one
- * thread.
+ * Stores the incidents that a tenant's detector finds, and triggers notifications.
+ *
+ * <p>The same incident is found more than once: by each server of a cluster, and again when a
+ * restarted server replays its steps. It must be stored and notified once, even if the leader fails
+ * at that moment. So each server queues its {@link IncidentUpdate}s, which change nothing when they
+ * are applied again. The leader writes its queue, and notifies if a document has changed. Any other
+ * server keeps an update until the document already contains it.
+ *
+ * <p>Example: servers A and B both open an incident at 12:00:20. A leads, so it writes the document
+ * and notifies, and B drops its update when it sees that document. If A crashes before it writes, B
+ * still has the update, and writes it on becoming the leader. If A's detector never finds the
+ * incident, B drops it after an hour.
+ *
+ * <p>Confined to one thread.
  */
 public final class IncidentWriter {
 
@@ -89,7 +99,7 @@ public final class IncidentWriter {
     return !findings.isEmpty()
         && findings.stream()
             .allMatch(finding ->
-                incidents.stream(tenant).anyMatch(one -> StateIncidents.covers(one, finding)));
+                incidents.stream(tenant).anyMatch(one -> StateCoverage.covers(one, finding)));
   }
 
   private static IncidentUpdate update(

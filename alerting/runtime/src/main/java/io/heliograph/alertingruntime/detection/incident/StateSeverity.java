@@ -1,0 +1,50 @@
+package io.heliograph.alertingruntime.detection.incident;
+
+import io.heliograph.analysis.state.WorkStates;
+import io.heliograph.api.v1.SubjectState;
+import io.heliograph.detection.model.SparseRun;
+import java.util.function.Predicate;
+
+/**
+ * Decides which abnormal states are worth an incident.
+ *
+ * <p>The states know no daily pattern, so a service that is slow every morning would notify every
+ * morning. A busy service with a trained detector is therefore left to that detector, unless a
+ * tenth of its requests fail. Any other service notifies if it is slow or silent, or if its error
+ * ratio rises by one percentage point and quadruples: from 0 to 1%, or from 1% to 4%.
+ *
+ * @param isTrained whether the detector has a daily pattern for a service
+ * @param areMostSilent a market's close or an outage of the Collector, which the detector tells
+ *     apart. Then only the silence of a scheduled job counts
+ */
+record StateSeverity(Predicate<String> isTrained, boolean areMostSilent) {
+
+  /** Smaller error ratios are left to a trained detector, which knows how much they vary. */
+  private static final double CRITICAL_ERRORS = 0.1;
+
+  /** From this rate, a trained detector judges latency and traffic by the time of day. */
+  private static final double BUSY_PER_SECOND = 0.1;
+
+  static StateSeverity of(WorkStates.Abnormal states, Predicate<String> isTrained) {
+    long silent =
+        states.states().stream()
+            .filter(one -> one.getState() == SubjectState.State.STATE_SILENT)
+            .count();
+    return new StateSeverity(isTrained, 2 * silent > states.activeCount());
+  }
+
+  boolean isSevere(SubjectState state) {
+    boolean isBusy = state.getBaseline().getRequestsPerSecond() >= BUSY_PER_SECOND;
+    boolean hasPattern = isBusy && isTrained.test(state.getNode().getName());
+    double errors = state.getCurrent().getErrorRatio();
+    double usualErrors = state.getBaseline().getErrorRatio();
+    boolean isScheduled = state.getPeriodNanos() > 0 && !isBusy;
+    return switch (state.getState()) {
+      case STATE_FAILING ->
+          errors >= CRITICAL_ERRORS
+              || (!hasPattern && errors - usualErrors >= SparseRun.minRise(usualErrors));
+      case STATE_SILENT -> !hasPattern && (isScheduled || !areMostSilent);
+      default -> !hasPattern;
+    };
+  }
+}
