@@ -7,7 +7,11 @@ function matches(pattern: string, text: string): boolean {
   return new RegExp(`^${literals.join(".*")}$`, "s").test(text);
 }
 
-/** A plain name can be in any namespace: `shop/*` may select `api`, but not `billing/api`. */
+/**
+ * Forms and buttons need the owners before any request, also of a name that is being typed, so the
+ * patterns are matched here. The server decides, with `ServiceScope`. Only it knows the namespace of
+ * a plain name, so this errs towards a match: `shop/*` may select `api`, but not `billing/api`.
+ */
 function maySelect(pattern: string, service: string): boolean {
   return (
     matches(pattern, service) ||

@@ -143,7 +143,7 @@ function Overview() {
   };
   useKeys({ Escape: () => box && go({ box: undefined }) });
   // Only the server knows whether a plain name is in a namespace of the user's teams.
-  if (operationHealth.statistics?.warnings.some((one) => one.includes(` ${service} is outside`))) {
+  if (operationHealth.statistics?.hiddenServices.includes(service)) {
     return <HiddenService service={service} />;
   }
   return (

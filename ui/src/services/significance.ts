@@ -1,3 +1,6 @@
+// The browser compares ranges and versions that the user chooses, for which the server has no state.
+// It uses the test and the minimums of the server's `Share` and `Measure`; change them together.
+
 /** A fraction that was observed in a sample. */
 interface Share {
   readonly share: number;

@@ -1,7 +1,6 @@
 package io.heliograph.query.call;
 
 import com.google.protobuf.Message;
-import io.heliograph.api.text.OutsideScope;
 import io.heliograph.api.v1.Comparison;
 import io.heliograph.api.v1.Condition;
 import io.heliograph.api.v1.QueryResponse;
@@ -19,9 +18,14 @@ import java.util.stream.Stream;
  * the scope: it is the same for a service that does not exist, and so reveals nothing.
  */
 public final class HiddenServices {
-  private static final int WARNINGS_MAX = 3;
+  private static final int SERVICES_MAX = 3;
 
-  /** An equality in PromQL, LogQL, TraceQL or the search syntax. */
+  /**
+   * An equality in PromQL, LogQL or TraceQL, such as {@code service_name="pricing"}, with the key
+   * in group 1 and the name in group 2; or in the search syntax, such as {@code service:pricing},
+   * with the name in group 3. The parsers cannot replace it cheaply: this runs on any request,
+   * without knowing its language. A wrong match changes only a warning, never the data.
+   */
   private static final Pattern EQUALITY =
       Pattern.compile(
           "(?<![\\w.:!-])(?:((?:resource)?\\.?service[._]name|service|job)\\s*=\\s*[\"`]([^\"`\\\\]{1,300})[\"`]"
@@ -36,13 +40,13 @@ public final class HiddenServices {
         && ServiceId.ofQualified(name).stream().noneMatch(scope::contains);
   }
 
-  static List<String> warnings(Message request, Object response, ServiceScope scope) {
+  /** The hidden services that a request names. */
+  static List<String> of(Message request, Object response, ServiceScope scope) {
     boolean isEmpty = response instanceof QueryResponse promql && promql.getSeriesCount() == 0;
     return named("", request, isEmpty)
         .filter(service -> !service.isEmpty() && hides(scope, service))
         .distinct()
-        .limit(WARNINGS_MAX)
-        .map(OutsideScope::warning)
+        .limit(SERVICES_MAX)
         .toList();
   }
 

@@ -8,6 +8,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import io.grpc.MethodDescriptor;
 import io.grpc.protobuf.ProtoMethodDescriptorSupplier;
+import io.heliograph.api.text.OutsideScope;
 import io.heliograph.api.v1.QueryStatistics;
 import io.heliograph.storage.budget.ThinnedRange;
 import java.util.List;
@@ -29,13 +30,14 @@ final class ResponseMarker {
   private final List<String> warnings;
   private final boolean isIncomplete;
   private final List<ThinnedRange> thinned;
+  private final List<String> hidden;
   private final boolean keepsCosts;
   private boolean hasMarked;
 
   /**
    * @param warnings the reasons why the response is incomplete
    * @param thinned these add warnings too, but a retry would give no more
-   * @param hidden the warnings of {@link HiddenServices}, which leave the response complete too
+   * @param hidden the {@link HiddenServices}, whose warnings leave the response complete too
    * @param keepsCosts false for a scoped call: the index covers hidden rows too, so the number of
    *     candidate pages would reveal whether one of them has a value
    */
@@ -44,10 +46,13 @@ final class ResponseMarker {
     this.keepsCosts = keepsCosts;
     this.warnings =
         Streams.concat(
-                hidden.stream(), warnings.stream(), thinned.stream().map(ThinnedWarnings::sentence))
+                hidden.stream().map(OutsideScope::warning),
+                warnings.stream(),
+                thinned.stream().map(ThinnedWarnings::sentence))
             .toList();
     this.isIncomplete = !warnings.isEmpty();
     this.thinned = thinned;
+    this.hidden = hidden;
   }
 
   /** Whether a message had a field for the warnings. */
@@ -108,6 +113,9 @@ final class ResponseMarker {
     }
     if (isIncomplete) {
       statistics.setField(fields.apply(QueryStatistics.COMPLETE_FIELD_NUMBER), false);
+    }
+    if (!hidden.isEmpty()) {
+      statistics.setField(fields.apply(QueryStatistics.HIDDEN_SERVICES_FIELD_NUMBER), hidden);
     }
     for (ThinnedRange range : thinned) {
       statistics.addRepeatedField(

@@ -35,7 +35,7 @@ final class ShardWarningsCall<ReqT, RespT> extends SimpleForwardingServerCall<Re
       return;
     }
     List<String> hidden =
-        HiddenServices.warnings(context.request().message(), message, context.scope().services());
+        HiddenServices.of(context.request().message(), message, context.scope().services());
     ResponseMarker marker = new ResponseMarker(warnings, thinned, hidden, context.scope().isAll());
     RespT marked = marker.mark(getMethodDescriptor(), message);
     isMarked = isMarked || (marker.hasMarked() && !warnings.isEmpty());

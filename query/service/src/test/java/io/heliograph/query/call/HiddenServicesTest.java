@@ -3,16 +3,18 @@ package io.heliograph.query.call;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
-import io.heliograph.api.text.OutsideScope;
 import io.heliograph.api.v1.Comparison;
 import io.heliograph.api.v1.Condition;
 import io.heliograph.api.v1.Filter;
 import io.heliograph.api.v1.FilterList;
 import io.heliograph.api.v1.ListIncidentsRequest;
+import io.heliograph.api.v1.ListStatesResponse;
 import io.heliograph.api.v1.QueriedSeries;
 import io.heliograph.api.v1.QueryRequest;
 import io.heliograph.api.v1.QueryResponse;
+import io.heliograph.api.v1.QueryStatistics;
 import io.heliograph.api.v1.SearchTracesRequest;
+import io.heliograph.api.v1.StateServiceGrpc;
 import io.heliograph.base.tenant.ServiceScope;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import java.util.List;
@@ -22,10 +24,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class HiddenServicesTest {
   private static final ServiceScope SCOPE = ServiceScope.of(List.of("shop"), List.of("cart*"));
-  private static final String WARNING = OutsideScope.warning("pricing");
 
-  private static List<String> warnings(Message request) {
-    return HiddenServices.warnings(
+  private static List<String> hidden(Message request) {
+    return HiddenServices.of(
         request,
         QueryResponse.newBuilder().addSeries(QueriedSeries.getDefaultInstance()).build(),
         SCOPE);
@@ -45,7 +46,7 @@ class HiddenServicesTest {
         "sum(traces_spanmetrics_calls_total{service=\"pricing\"}) or vector(0)"
       })
   void query_names_a_hidden_service(String text) {
-    assertThat(warnings(query(text))).containsExactly(WARNING);
+    assertThat(hidden(query(text))).containsExactly("pricing");
   }
 
   @ParameterizedTest
@@ -61,15 +62,15 @@ class HiddenServicesTest {
         "kube_pod_info{job=\"kube-state-metrics\", service=\"pricing\"}"
       })
   void query_names_none(String text) {
-    assertThat(warnings(query(text))).isEmpty();
+    assertThat(hidden(query(text))).isEmpty();
   }
 
   @Test
   void job_explains_an_empty_result() {
     assertThat(
-            HiddenServices.warnings(
+            HiddenServices.of(
                 query("up{job=\"pricing\"}"), QueryResponse.getDefaultInstance(), SCOPE))
-        .containsExactly(WARNING);
+        .containsExactly("pricing");
   }
 
   @Test
@@ -84,15 +85,35 @@ class HiddenServicesTest {
             .build();
     SearchTracesRequest.Builder search = SearchTracesRequest.newBuilder();
 
-    assertThat(warnings(ListIncidentsRequest.newBuilder().setService("pricing").build()))
-        .containsExactly(WARNING);
+    assertThat(hidden(ListIncidentsRequest.newBuilder().setService("pricing").build()))
+        .containsExactly("pricing");
     assertThat(
-            warnings(
+            hidden(
                 search
                     .setFilter(
                         Filter.newBuilder().setAllOf(FilterList.newBuilder().addFilters(pricing)))
                     .build()))
-        .containsExactly(WARNING);
-    assertThat(warnings(search.setFilter(Filter.newBuilder().setNot(pricing)).build())).isEmpty();
+        .containsExactly("pricing");
+    assertThat(hidden(search.setFilter(Filter.newBuilder().setNot(pricing)).build())).isEmpty();
+  }
+
+  @Test
+  void statistics_name_the_service_and_stay_complete() {
+    ListStatesResponse response =
+        ListStatesResponse.newBuilder()
+            .setStatistics(QueryStatistics.newBuilder().setComplete(true))
+            .build();
+
+    ListStatesResponse marked =
+        new ResponseMarker(List.of(), List.of(), List.of("pricing"), false)
+            .mark(StateServiceGrpc.getListStatesMethod(), response);
+
+    assertThat(marked.getStatistics())
+        .isEqualTo(
+            QueryStatistics.newBuilder()
+                .setComplete(true)
+                .addHiddenServices("pricing")
+                .addWarnings("the service pricing is outside your scope, so its data is hidden")
+                .build());
   }
 }

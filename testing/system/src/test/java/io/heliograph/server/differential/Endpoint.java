@@ -161,6 +161,11 @@ public final class Endpoint implements AutoCloseable {
       result.setField(
           warnings, all.stream().filter(one -> !isAboutHiddenService(one.toString())).toList());
     }
+    Descriptors.FieldDescriptor hidden = type.findFieldByName("hidden_services");
+    if (hidden != null) {
+      List<?> all = (List<?>) response.getField(hidden);
+      result.setField(hidden, all.stream().filter(one -> scope.contains(one.toString())).toList());
+    }
     return result.build();
   }
 

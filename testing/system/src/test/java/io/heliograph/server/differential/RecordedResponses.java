@@ -31,6 +31,7 @@ public final class RecordedResponses {
           "span_condition",
           "burn",
           "covered",
+          "hidden_services",
           "burn_reason");
 
   /** A release did not store late spans, so its upgrade removes this notice from an SLO. */
