@@ -57,7 +57,7 @@ export function CallDetail({ edge, from, to, seconds, shared }: CallDetailProps)
               to="/trace/$traceId"
               params={{ traceId: one.traceId }}
               search={{ ...shared, span: one.matchedSpanIds[0] }}
-              className={css.slow}
+              className={css.traceLine}
             >
               <Timestamp time={one.start} />
               <span className={css.length}>
