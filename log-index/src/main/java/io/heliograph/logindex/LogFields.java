@@ -4,7 +4,6 @@ import io.heliograph.logindex.record.RecordFields;
 import io.heliograph.logindex.record.RecordIndexedFields;
 import io.heliograph.storage.filter.Field;
 import java.util.List;
-import java.util.Set;
 
 /**
  * The log record fields, other than attributes, that a filter can use.
@@ -41,19 +40,6 @@ public final class LogFields {
 
   /** The version of the instrumentation scope. */
   public static final Field SCOPE_VERSION = Field.intrinsic(RecordFields.SCOPE_VERSION);
-
-  /** All fields above. */
-  public static final Set<Field> ALL =
-      Set.of(
-          SEVERITY,
-          SEVERITY_TEXT,
-          BODY,
-          EVENT_NAME,
-          SERVICE,
-          TRACE_ID,
-          SPAN_ID,
-          SCOPE_NAME,
-          SCOPE_VERSION);
 
   /** The attributes that a word search covers in addition to the body: the exception's. */
   public static final List<Field> EXCEPTION = RecordIndexedFields.INSTANCE.errorWords().fields();

@@ -87,7 +87,7 @@ class LogHistogramRandomizedTest {
       if (time >= bucket.startUnixNanos()
           && time < bucket.endUnixNanos()
           && record.text().contains(text)) {
-        expected[SeverityRange.of(record.severity()).number()]++;
+        expected[SeverityRange.numberOf(record.severity())]++;
       }
     }
     assertThat(bucket.counts()).isEqualTo(Longs.asList(expected));

@@ -266,7 +266,17 @@ class LogIndexRandomizedTest {
 
   private Field field() {
     if (random.nextInt(2) == 0) {
-      return pick(List.copyOf(LogFields.ALL));
+      return pick(
+          List.of(
+              LogFields.SEVERITY,
+              LogFields.SEVERITY_TEXT,
+              LogFields.BODY,
+              LogFields.EVENT_NAME,
+              LogFields.SERVICE,
+              LogFields.TRACE_ID,
+              LogFields.SPAN_ID,
+              LogFields.SCOPE_NAME,
+              LogFields.SCOPE_VERSION));
     }
     String key =
         switch (random.nextInt(6)) {

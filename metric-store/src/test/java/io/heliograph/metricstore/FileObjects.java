@@ -40,12 +40,12 @@ final class FileObjects implements RemoteObjects {
       public void read(long position, byte[] target, int targetOffset, int length) {
         requests.incrementAndGet();
         if (isUnavailable.getAsBoolean()) {
-          throw new RemoteReadException(object, "away", null).at(stub, position);
+          throw new RemoteReadException(object, "away", null).at(stub);
         }
         try (ReadableFile file = ReadableFile.open(data(object.key()))) {
           file.read(position, target, targetOffset, length);
         } catch (IOException e) {
-          throw new RemoteReadException(object, "gone", e).at(stub, position);
+          throw new RemoteReadException(object, "gone", e).at(stub);
         }
       }
 

@@ -62,17 +62,6 @@ public final class OtlpReceiver implements AutoCloseable {
     this.drainTimeout = drainTimeout;
   }
 
-  /** Opens both ports without TLS, authentication, rate limits or redaction. */
-  public static OtlpReceiver open(
-      ReceiverConfig config,
-      IngestLog log,
-      IngestListener listener,
-      InstantSource clock,
-      Duration drainTimeout)
-      throws IOException {
-    return open(config, Safeguards.NONE, log, listener, clock, drainTimeout);
-  }
-
   /**
    * Opens both ports.
    *

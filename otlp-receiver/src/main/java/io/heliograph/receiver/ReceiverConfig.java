@@ -24,15 +24,6 @@ public record ReceiverConfig(
     List<String> allowedOrigins,
     int workerThreads) {
 
-  /** OTLP's recommendation. */
-  public static final int DEFAULT_MAX_REQUEST_BYTES = 64 << 20;
-
-  /** Allows one maximum-size request and many typical ones in a 512 MiB heap. */
-  public static final long DEFAULT_MAX_IN_FLIGHT_BYTES = 128L << 20;
-
-  /** An exporter's own timeout is 10 s by default, so slower clients are dead or malicious. */
-  public static final Duration DEFAULT_REQUEST_TIMEOUT = Duration.ofSeconds(60);
-
   public ReceiverConfig {
     if (maxRequestBytes < 1) {
       throw new IllegalArgumentException(

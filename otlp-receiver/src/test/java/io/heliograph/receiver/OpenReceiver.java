@@ -23,7 +23,9 @@ import java.util.concurrent.LinkedBlockingQueue;
 /** A receiver with the defaults, but on free ports and over a {@link RecordingLog}. */
 final class OpenReceiver implements AutoCloseable {
 
-  static final int MAX_REQUEST_BYTES = ReceiverConfig.DEFAULT_MAX_REQUEST_BYTES;
+  static final int MAX_REQUEST_BYTES = 64 << 20;
+  private static final long MAX_IN_FLIGHT_BYTES = 128L << 20;
+  private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(60);
 
   final RecordingLog log = new RecordingLog();
   final BlockingQueue<IngestEvent> events = new LinkedBlockingQueue<>();
@@ -58,7 +60,7 @@ final class OpenReceiver implements AutoCloseable {
   }
 
   static OpenReceiver open() {
-    return open(ReceiverConfig.DEFAULT_MAX_IN_FLIGHT_BYTES);
+    return open(MAX_IN_FLIGHT_BYTES);
   }
 
   static OpenReceiver open(long maxInFlightBytes) {
@@ -68,10 +70,7 @@ final class OpenReceiver implements AutoCloseable {
   static OpenReceiver open(int maxRequestBytes, long maxInFlightBytes) {
     try {
       return new OpenReceiver(
-          maxRequestBytes,
-          maxInFlightBytes,
-          List.of("https://ui.example"),
-          ReceiverConfig.DEFAULT_REQUEST_TIMEOUT);
+          maxRequestBytes, maxInFlightBytes, List.of("https://ui.example"), REQUEST_TIMEOUT);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -80,11 +79,7 @@ final class OpenReceiver implements AutoCloseable {
   static OpenReceiver open(IngestPolicy policy) {
     try {
       return new OpenReceiver(
-          MAX_REQUEST_BYTES,
-          ReceiverConfig.DEFAULT_MAX_IN_FLIGHT_BYTES,
-          List.of(),
-          ReceiverConfig.DEFAULT_REQUEST_TIMEOUT,
-          policy);
+          MAX_REQUEST_BYTES, MAX_IN_FLIGHT_BYTES, List.of(), REQUEST_TIMEOUT, policy);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -92,8 +87,7 @@ final class OpenReceiver implements AutoCloseable {
 
   static OpenReceiver openImpatient(Duration requestTimeout) {
     try {
-      return new OpenReceiver(
-          MAX_REQUEST_BYTES, ReceiverConfig.DEFAULT_MAX_IN_FLIGHT_BYTES, List.of(), requestTimeout);
+      return new OpenReceiver(MAX_REQUEST_BYTES, MAX_IN_FLIGHT_BYTES, List.of(), requestTimeout);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -22,11 +22,6 @@ final class JsonOutput {
   /** Whether a value has just ended, so that the next one at this level needs a comma. */
   private boolean afterValue;
 
-  void reset() {
-    size = 0;
-    afterValue = false;
-  }
-
   int size() {
     return size;
   }

@@ -11,11 +11,11 @@ import java.nio.charset.StandardCharsets;
  * strings; default values are omitted. Unknown fields are dropped, and bytes that aren't UTF-8
  * become U+FFFD.
  *
- * <p>Each call appends one JSON object to the output; {@link #reset} clears the output and keeps
- * the memory. Bytes that aren't protobuf throw {@link io.heliograph.wire.MalformedOtlpException},
- * and so do values nested deeper than the validator accepts; the output must then be discarded.
+ * <p>Each call appends one JSON object to the output. Bytes that aren't protobuf throw {@link
+ * io.heliograph.wire.MalformedOtlpException}, and so do values nested deeper than the validator
+ * accepts; the output must then be discarded.
  *
- * <p>Mutable and reusable. Confined to one thread.
+ * <p>Confined to one thread.
  */
 public final class OtlpJsonWriter {
   private final JsonOutput text = new JsonOutput();
@@ -69,12 +69,6 @@ public final class OtlpJsonWriter {
   /** Appends {@code bytes} unchanged. No comma is inserted after them. */
   public OtlpJsonWriter raw(byte[] bytes) {
     text.raw(bytes);
-    return this;
-  }
-
-  /** Clears the output. */
-  public OtlpJsonWriter reset() {
-    text.reset();
     return this;
   }
 

@@ -34,9 +34,4 @@ public final class Doubles {
   public double at(int index) {
     return values[Objects.checkIndex(index, size)];
   }
-
-  /** A copy of the values. */
-  public double[] toDoubleArray() {
-    return Arrays.copyOf(values, size);
-  }
 }

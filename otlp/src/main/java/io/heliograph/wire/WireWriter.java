@@ -160,11 +160,6 @@ public final class WireWriter {
     return fixed64(tag, Double.doubleToRawLongBits(value));
   }
 
-  /** Writes a double unless it is +0.0; -0.0 isn't the default. */
-  public WireWriter float64UnlessDefault(int tag, double value) {
-    return fixed64UnlessDefault(tag, Double.doubleToRawLongBits(value));
-  }
-
   /** Writes bytes, a string that is UTF-8 already, or a whole message. */
   public WireWriter bytes(int tag, byte[] value, int offset, int length) {
     assert WireType.of(tag) == WireType.LENGTH_DELIMITED;

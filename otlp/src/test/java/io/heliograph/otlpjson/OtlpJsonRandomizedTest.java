@@ -20,11 +20,10 @@ final class OtlpJsonRandomizedTest {
   void json_randomMessage_holdsEveryField(OtlpSignal signal) throws Exception {
     System.out.println("heliograph.test.seed=" + Long.toHexString(SEED));
     Random random = new Random(SEED);
-    OtlpJsonWriter writer = new OtlpJsonWriter();
     for (int round = 0; round < 1_000; round++) {
       byte[] bytes = new RandomOtlp(random, 5 + random.nextInt(5), 2).message(signal.type());
       Message expected = signal.parseDynamically(bytes);
-      String json = OtlpJsonExamplesTest.write(writer.reset(), signal, bytes).toString();
+      String json = OtlpJsonExamplesTest.write(new OtlpJsonWriter(), signal, bytes).toString();
       Message read = new JsonToMessage(false).read(Json.parse(json), expected.newBuilderForType());
       assertThat(read).as("round %d: %s", round, json).isEqualTo(expected);
     }

@@ -89,7 +89,8 @@ final class OtlpJsonWriterTest {
     assertThat(json(TracesData.newBuilder().addResourceSpans(one).addResourceSpans(one).build()))
         .isEqualTo("{\"resourceSpans\":[" + RESOURCE_SPANS + "," + RESOURCE_SPANS + "]}");
     byte[] single = one.toByteArray();
-    assertThat(writer.reset().resourceSpans(single, 0, single.length)).hasToString(RESOURCE_SPANS);
+    assertThat(new OtlpJsonWriter().resourceSpans(single, 0, single.length))
+        .hasToString(RESOURCE_SPANS);
   }
 
   @Test
@@ -232,7 +233,7 @@ final class OtlpJsonWriterTest {
 
   private String json(Message message) {
     byte[] bytes = message.toByteArray();
-    writer.reset();
+    OtlpJsonWriter writer = new OtlpJsonWriter();
     return switch (message) {
       case TracesData traces -> writer.traces(bytes, 0, bytes.length).toString();
       case LogsData logs -> writer.logs(bytes, 0, bytes.length).toString();

@@ -21,6 +21,7 @@ import io.opentelemetry.proto.metrics.v1.SummaryDataPoint;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Rebuilds the generated message of a metric request. */
 final class ReferenceMetrics implements MetricVisitor {
@@ -117,7 +118,9 @@ final class ReferenceMetrics implements MetricVisitor {
             .setCount(view.count())
             .addAllBucketCounts(numbers(view.bucketCounts()))
             .addAllExplicitBounds(
-                Arrays.stream(view.explicitBounds().toDoubleArray()).boxed().toList())
+                IntStream.range(0, view.explicitBounds().size())
+                    .mapToObj(view.explicitBounds()::at)
+                    .toList())
             .addAllExemplars(exemplars(view))
             .setFlags(view.flags());
     if (view.hasSum()) {

@@ -102,7 +102,6 @@ final class WireWriterTest {
         .sint32UnlessDefault(OtlpTag.Buckets.OFFSET, 0)
         .fixed32UnlessDefault(OtlpTag.Span.FLAGS, 0)
         .fixed64UnlessDefault(OtlpTag.Span.START_TIME_UNIX_NANO, 0)
-        .float64UnlessDefault(OtlpTag.Quantile.VALUE, 0.0)
         .bytesUnlessDefault(OtlpTag.Span.NAME, new Slice())
         .bytesIfPresent(OtlpTag.Span.STATUS, new Slice())
         .stringUnlessDefault(OtlpTag.Span.NAME, "")
@@ -110,7 +109,6 @@ final class WireWriterTest {
         .packedFloat64(OtlpTag.HistogramPoint.EXPLICIT_BOUNDS_PACKED, new Doubles())
         .packedVarints(OtlpTag.Buckets.BUCKET_COUNTS_PACKED, new Longs());
     assertThat(writer.size()).isZero();
-    assertThat(writer.float64UnlessDefault(OtlpTag.Quantile.VALUE, -0.0).size()).isEqualTo(9);
   }
 
   @Test

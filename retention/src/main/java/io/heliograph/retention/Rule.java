@@ -134,10 +134,6 @@ record Rule(RuleSignal signal, String filter, double sampleRate, Duration period
     return new Rule(signal, filter, sampleRate, limits.inForce(signal, period));
   }
 
-  boolean matchesAll() {
-    return filter.isEmpty() && sampleRate == 1;
-  }
-
   /** Whether this rule is known to match every item that the other matches. */
   boolean covers(Rule other) {
     return signal == other.signal

@@ -8,7 +8,6 @@ public final class CorruptFileException extends StorageException {
   private static final long serialVersionUID = 1L;
 
   private final String path;
-  private final long offset;
 
   /**
    * @param path the corrupt file
@@ -18,7 +17,6 @@ public final class CorruptFileException extends StorageException {
   public CorruptFileException(Path path, long offset, String detail) {
     super("corrupt file " + path + " at offset " + offset + ": " + detail);
     this.path = path.toString();
-    this.offset = offset;
   }
 
   /**
@@ -29,13 +27,11 @@ public final class CorruptFileException extends StorageException {
   public CorruptFileException(Path path, long offset, Exception cause) {
     super("corrupt file " + path + " at offset " + offset + ": " + cause.getMessage(), cause);
     this.path = path.toString();
-    this.offset = offset;
   }
 
-  private CorruptFileException(String message, Path path, long offset, Exception cause) {
+  private CorruptFileException(String message, Path path, Exception cause) {
     super(message, cause);
     this.path = path.toString();
-    this.offset = offset;
   }
 
   /**
@@ -44,15 +40,11 @@ public final class CorruptFileException extends StorageException {
    *
    * @param cause an exception whose message names the data and the reason
    */
-  public static CorruptFileException unread(Path path, long offset, Exception cause) {
-    return new CorruptFileException(String.valueOf(cause.getMessage()), path, offset, cause);
+  public static CorruptFileException unread(Path path, Exception cause) {
+    return new CorruptFileException(String.valueOf(cause.getMessage()), path, cause);
   }
 
   public String path() {
     return path;
-  }
-
-  public long offset() {
-    return offset;
   }
 }

@@ -1,17 +1,13 @@
 package io.heliograph.bench.load;
 
 import io.grpc.CallOptions;
-import io.grpc.ChannelCredentials;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.KnownLength;
 import io.grpc.ManagedChannel;
-import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.StatusRuntimeException;
-import io.grpc.TlsChannelCredentials;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
-import io.grpc.stub.MetadataUtils;
 import io.heliograph.ingestlog.Signal;
 import io.opentelemetry.proto.collector.logs.v1.LogsServiceGrpc;
 import io.opentelemetry.proto.collector.metrics.v1.MetricsServiceGrpc;
@@ -20,7 +16,6 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -37,31 +32,9 @@ public final class GrpcTarget implements OtlpTarget {
 
   /** Connects at the first request. */
   public GrpcTarget(int port, int connections) {
-    this(port, connections, InsecureChannelCredentials.create(), new Metadata());
-  }
-
-  /**
-   * Creates a target that uses TLS and a bearer token.
-   *
-   * @param caFile the PEM file of the CA that issued the server's certificate
-   */
-  public static GrpcTarget secured(int port, int connections, Path caFile, String token)
-      throws IOException {
-    Metadata headers = new Metadata();
-    headers.put(
-        Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER), "Bearer " + token);
-    return new GrpcTarget(
-        port,
-        connections,
-        TlsChannelCredentials.newBuilder().trustManager(caFile.toFile()).build(),
-        headers);
-  }
-
-  private GrpcTarget(int port, int connections, ChannelCredentials credentials, Metadata headers) {
     for (int i = 0; i < connections; i++) {
       channels.add(
-          NettyChannelBuilder.forAddress("127.0.0.1", port, credentials)
-              .intercept(MetadataUtils.newAttachHeadersInterceptor(headers))
+          NettyChannelBuilder.forAddress("127.0.0.1", port, InsecureChannelCredentials.create())
               .flowControlWindow(1 << 20)
               .build());
     }

@@ -33,19 +33,13 @@ public record ServerCommandLine(List<String> words) {
     return command;
   }
 
-  /** Returns a command line that runs another main class with the server's JVM options. */
-  public List<String> running(Class<?> main, List<String> arguments) {
-    return running(main, System.getProperty("java.class.path"), arguments);
-  }
-
-  /** Like {@link #running}, but with the server's classes before those of the benchmarks. */
+  /**
+   * Returns a command line that runs another main class with the server's JVM options, and with the
+   * server's classes before those of the benchmarks.
+   */
   public List<String> hosting(Class<?> main, List<String> arguments) {
     String server = words.get(words.indexOf("-cp") + 1);
-    return running(
-        main, server + File.pathSeparator + System.getProperty("java.class.path"), arguments);
-  }
-
-  private List<String> running(Class<?> main, String classes, List<String> arguments) {
+    String classes = server + File.pathSeparator + System.getProperty("java.class.path");
     int classPath = words.indexOf("-cp");
     List<String> command = new ArrayList<>(words.subList(0, classPath));
     // JVM options may also appear between the class path and the main class.

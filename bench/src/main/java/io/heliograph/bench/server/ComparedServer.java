@@ -60,19 +60,6 @@ public final class ComparedServer implements AutoCloseable {
       return (cpuNanos - compilingNanos) / 1e3 / items;
     }
 
-    /** The increase after {@code earlier}. */
-    public Count since(Count earlier) {
-      Histogram later = ackNanos.copy();
-      later.subtract(earlier.ackNanos);
-      return new Count(
-          items - earlier.items,
-          throttled - earlier.throttled,
-          busyNanos - earlier.busyNanos,
-          cpuNanos - earlier.cpuNanos,
-          compilingNanos - earlier.compilingNanos,
-          later);
-    }
-
     public double itemMicrosWithCompiling() {
       return cpuNanos / 1e3 / items;
     }

@@ -1,10 +1,8 @@
 package io.heliograph.bench.server;
 
 import io.grpc.ManagedChannel;
-import io.grpc.Metadata;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
-import io.grpc.stub.MetadataUtils;
 import io.heliograph.api.v1.ListMetricsRequest;
 import io.heliograph.api.v1.ListServicesRequest;
 import io.heliograph.api.v1.SearchLogsRequest;
@@ -55,7 +53,6 @@ public final class ServerUnderTest implements AutoCloseable {
   private final int grpcPort;
   private final int httpPort;
   private final String queryAddress;
-  private final Metadata headers = new Metadata();
 
   private ServerUnderTest(
       MeasuredProcess process, Path dataDirectory, int grpcPort, int httpPort, int queryPort) {
@@ -157,18 +154,11 @@ public final class ServerUnderTest implements AutoCloseable {
     return "http://" + queryAddress + "/prometheus/api/v1";
   }
 
-  /** Sets the token that clients created from now on will send. */
-  public void authorize(String token) {
-    headers.put(
-        Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER), "Bearer " + token);
-  }
-
   /** Opens a channel to the query port, which the caller must close. */
   public ManagedChannel channel() {
     return NettyChannelBuilder.forTarget(queryAddress)
         .usePlaintext()
         .maxInboundMessageSize(Integer.MAX_VALUE)
-        .intercept(MetadataUtils.newAttachHeadersInterceptor(headers))
         .build();
   }
 

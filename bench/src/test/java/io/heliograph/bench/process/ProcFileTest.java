@@ -55,7 +55,7 @@ class ProcFileTest {
   void serverCommand_runsAnotherProgram_inTheSameJvm() {
     ServerCommandLine command =
         new ServerCommandLine(List.of("java", "-Xmx512m", "-cp", "a.jar", "-Dx=y", "Main"));
-    List<String> words = command.running(ProcFileTest.class, List.of("one"));
+    List<String> words = command.hosting(ProcFileTest.class, List.of("one"));
     assertThat(words).startsWith("java", "-Xmx512m", "-Dx=y", "-cp");
     assertThat(words).endsWith(ProcFileTest.class.getName(), "one");
     assertThat(words).doesNotContain("a.jar", "Main");

@@ -28,11 +28,6 @@ public enum RecordIndexedFields implements IndexedFields {
               Field.attribute(Level.ITEM, ExceptionAttributes.TYPE),
               Field.attribute(Level.ITEM, ExceptionAttributes.MESSAGE)));
 
-  /** Pages with a record of the trace. */
-  public static Candidates trace(Bytes traceId) {
-    return new Candidates.Term(RecordTerms.TRACE_FIELD, traceId);
-  }
-
   /** Pages with a record whose severity is in {@code [least, greatest]}, within 1 to 24. */
   public static Candidates severities(int least, int greatest) {
     return Candidates.anyOf(

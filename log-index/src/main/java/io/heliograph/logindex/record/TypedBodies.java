@@ -12,11 +12,6 @@ import io.heliograph.storage.page.BytesColumn;
 @SuppressWarnings("ArrayRecordComponent") // a view of a page being read, never compared
 public record TypedBodies(BytesColumn column, int[] rows) {
 
-  /** The record of a body. */
-  public int row(int body) {
-    return rows[body];
-  }
-
   /** Maps the column's entries to the page rows that have them as their body. */
   ValueRows rowsOfEntries(int rowCount) {
     return ValueRows.references(column).andThen(ValueRows.parents(rows, rowCount));

@@ -11,8 +11,6 @@ public enum SeverityRange {
   ERROR(17, 20),
   FATAL(21, 24);
 
-  private static final SeverityRange[] ALL = values();
-
   private final int least;
   private final int greatest;
 
@@ -39,10 +37,5 @@ public enum SeverityRange {
   /** Returns the index in the API's histogram of a severity number's range. */
   public static int numberOf(long severityNumber) {
     return severityNumber < 1 || severityNumber > 24 ? 0 : (int) (severityNumber + 3) / 4;
-  }
-
-  /** The range of a severity number. */
-  public static SeverityRange of(long number) {
-    return ALL[numberOf(number)];
   }
 }

@@ -176,11 +176,12 @@ final class DecimalVector {
     for (int i = 0; i < exceptionCount; i++) {
       size += ByteOutput.varintLength(gap(i));
     }
-    return size + Long.BYTES * (exceptionsAreEqual() ? 1 : exceptionCount);
+    return size
+        + Long.BYTES * (IntegerVector.allEqual(exceptionBits, exceptionCount) ? 1 : exceptionCount);
   }
 
   private void putExceptions(ByteOutput out) {
-    boolean equal = exceptionsAreEqual();
+    boolean equal = IntegerVector.allEqual(exceptionBits, exceptionCount);
     out.varint((long) exceptionCount << 1 | (equal ? 1 : 0));
     for (int i = 0; i < exceptionCount; i++) {
       out.varint(gap(i));
@@ -208,15 +209,6 @@ final class DecimalVector {
   private int gap(int exception) {
     int previous = exception == 0 ? -1 : exceptionPositions[exception - 1];
     return exceptionPositions[exception] - previous - 1;
-  }
-
-  private boolean exceptionsAreEqual() {
-    for (int i = 1; i < exceptionCount; i++) {
-      if (exceptionBits[i] != exceptionBits[0]) {
-        return false;
-      }
-    }
-    return true;
   }
 
   /** The pairs that are cheapest on a sample. */

@@ -264,7 +264,7 @@ final class IntegerVector {
     }
   }
 
-  private static boolean allEqual(long[] values, int count) {
+  static boolean allEqual(long[] values, int count) {
     for (int i = 1; i < count; i++) {
       if (values[i] != values[0]) {
         return false;

@@ -77,7 +77,7 @@ public final class VectorEncoder {
   /** Encodes the bits of doubles {@code bits[from, from + count)}. */
   public void encodeDoubles(long[] bits, int from, int count, ByteOutput out) {
     System.arraycopy(bits, from, vector, 0, count);
-    if (isConstant(count)) {
+    if (IntegerVector.allEqual(vector, count)) {
       out.u8(Scheme.CONST.code());
       out.doubleBits(vector[0]);
       return;
@@ -100,15 +100,6 @@ public final class VectorEncoder {
     } else {
       putXor(count, out);
     }
-  }
-
-  private boolean isConstant(int count) {
-    for (int i = 1; i < count; i++) {
-      if (vector[i] != vector[0]) {
-        return false;
-      }
-    }
-    return true;
   }
 
   private int planDecimal(int count) {

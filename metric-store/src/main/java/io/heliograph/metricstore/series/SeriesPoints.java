@@ -148,10 +148,6 @@ public final class SeriesPoints {
     return Double.longBitsToDouble(scalars[3][point]);
   }
 
-  public boolean hasMax(int point) {
-    return has(Presence.MAX, point);
-  }
-
   public double max(int point) {
     return Double.longBitsToDouble(scalars[4][point]);
   }

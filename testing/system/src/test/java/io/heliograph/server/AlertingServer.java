@@ -20,6 +20,7 @@ import io.heliograph.server.storage.DataDirectory;
 import io.heliograph.server.storage.Storage;
 import io.heliograph.server.storage.StoreConfigs;
 import io.heliograph.server.telemetry.SelfTelemetry;
+import io.heliograph.storage.RetentionGuard;
 import io.heliograph.storage.engine.lane.LaneThreads;
 import io.heliograph.storage.remote.RemoteObjects;
 import java.nio.file.Path;
@@ -30,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongUnaryOperator;
 
 /** The alerting components of one cluster member, with its own stores on a shared log. */
 final class AlertingServer implements AutoCloseable {
@@ -62,7 +64,9 @@ final class AlertingServer implements AutoCloseable {
                     LaneThreads.ofConsumer(Runnable::run),
                     Runnable::run,
                     1,
-                    RemoteObjects.NONE)));
+                    RemoteObjects.NONE,
+                    RetentionGuard.none(),
+                    LongUnaryOperator.identity())));
     agents =
         open.add(
             ConsumerAgents.start(

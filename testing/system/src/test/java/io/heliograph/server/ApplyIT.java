@@ -505,7 +505,7 @@ class ApplyIT {
 
   @Test
   void documentsApi_storesOnlyRules_andRejectsAnEmptyFile() throws Exception {
-    editInUi("rule-file/a", AlertDocuments.ruleFileJson(RULES + "---\n" + SECRET));
+    editInUi("rule-file/a", AlertDocuments.withText("{}", RULES + "---\n" + SECRET));
     assertThat(get(GatedServer.API + "documents/rule-file/a"))
         .contains("Down")
         .doesNotContain("swordfish");

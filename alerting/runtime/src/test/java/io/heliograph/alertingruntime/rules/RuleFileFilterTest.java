@@ -20,10 +20,10 @@ class RuleFileFilterTest {
 
   private static final DocumentKey KEY = new DocumentKey("rule-file", "shop", "");
   private static final String RULES = "groups:\n- name: g\n";
-  private static final String CLEAN = AlertDocuments.ruleFileJson(RULES);
+  private static final String CLEAN = AlertDocuments.withText("{}", RULES);
   private static final String MIXED =
-      AlertDocuments.ruleFileJson(
-          RULES + "---\n{apiVersion: v1, \"kind\": Secret, data: {key: swordfish}}");
+      AlertDocuments.withText(
+          "{}", RULES + "---\n{apiVersion: v1, \"kind\": Secret, data: {key: swordfish}}");
 
   private static void change(DocumentStore store, int base, @Nullable String json) {
     store

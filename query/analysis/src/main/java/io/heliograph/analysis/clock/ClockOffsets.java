@@ -51,16 +51,6 @@ public final class ClockOffsets {
   }
 
   /**
-   * Scans the whole traces of a range.
-   *
-   * @param range must have both bounds
-   * @param environment empty for all
-   */
-  public HostClocks read(Call call, TimeRange range, String environment) {
-    return read(call, range, environment, List.of());
-  }
-
-  /**
    * Reads only some traces. The bounds are as valid as those from all traces, but wider.
    *
    * @param traceIds empty for all

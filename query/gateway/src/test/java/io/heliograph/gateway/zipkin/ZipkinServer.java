@@ -3,6 +3,7 @@ package io.heliograph.gateway.zipkin;
 import io.heliograph.query.QueryFixture;
 import io.heliograph.receiver.OtlpReceiver;
 import io.heliograph.receiver.ReceiverConfig;
+import io.heliograph.receiver.Safeguards;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -46,13 +47,8 @@ final class ZipkinServer extends QueryFixture {
     try {
       return OtlpReceiver.open(
           new ReceiverConfig(
-              anyPort,
-              anyPort,
-              ReceiverConfig.DEFAULT_MAX_REQUEST_BYTES,
-              ReceiverConfig.DEFAULT_MAX_IN_FLIGHT_BYTES,
-              ReceiverConfig.DEFAULT_REQUEST_TIMEOUT,
-              List.of(),
-              1),
+              anyPort, anyPort, 64 << 20, 128L << 20, Duration.ofSeconds(60), List.of(), 1),
+          Safeguards.NONE,
           log,
           event -> {},
           clock,

@@ -127,7 +127,7 @@ final class LogQueryParser {
   }
 
   /** Parses a stream selector. */
-  List<LabelMatcher> selector() {
+  private List<LabelMatcher> selector() {
     String where = "selector";
     tokens.expect("{", where);
     return tokens.itemsUntil("}", where, () -> matcher(where));

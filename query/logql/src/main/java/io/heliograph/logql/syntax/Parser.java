@@ -1,11 +1,9 @@
 package io.heliograph.logql.syntax;
 
-import io.heliograph.promql.syntax.LabelMatcher;
 import io.heliograph.syntax.SourceRange;
 import io.heliograph.syntax.SyntaxException;
 import io.heliograph.syntax.Token.Kind;
 import io.heliograph.syntax.Tokens;
-import java.util.List;
 import java.util.function.Function;
 
 /** Parses LogQL. Confined to one thread. */
@@ -39,15 +37,6 @@ public final class Parser {
     }
     String problem = "unexpected metric query (expected: a log query)";
     throw withMessage(new SyntaxException(text, SourceRange.NONE, problem));
-  }
-
-  /**
-   * Reads a selector, such as <code>{app="api"}</code>.
-   *
-   * @throws SyntaxException if the query is of another kind
-   */
-  public static List<LabelMatcher> parseSelector(String text) {
-    return read(text, parser -> parser.queries.selector());
   }
 
   private Expr query() {

@@ -160,8 +160,6 @@ class ParserTest {
   void otherKinds_areRejected() {
     assertThatThrownBy(() -> Parser.parseLogQuery("vector(1)"))
         .hasMessageContaining("line 1, col 1: unexpected metric query");
-    assertThatThrownBy(() -> Parser.parseSelector("{} | json")).hasMessageContaining("col 4");
-    assertThat(Parser.parseSelector("{a=\"b\"}")).hasSize(1);
   }
 
   @ParameterizedTest

@@ -38,10 +38,6 @@ public final class AlertDocuments {
     return read(json, AlertRuleFile.newBuilder(), RULE_FILE_LENGTH_MAX).build();
   }
 
-  public static String ruleFileJson(String text) {
-    return withText("{}", text);
-  }
-
   /** Replaces the text of a rule file, and keeps its owner. */
   public static String withText(String ruleFileJson, String text) {
     String team =

@@ -92,7 +92,7 @@ public final class ParallelParts implements AutoCloseable {
   }
 
   /** Runs a task unless it has started, and waits for its result. */
-  private static <T> T resultOf(FutureTask<T> task) {
+  public static <T> T resultOf(FutureTask<T> task) {
     task.run();
     try {
       return Uninterruptibles.getUninterruptibly(task);

@@ -1,9 +1,7 @@
 package io.heliograph.query.promql;
 
-import static java.util.Objects.requireNonNull;
-
-import com.google.common.base.Throwables;
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.heliograph.query.call.ParallelParts;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
@@ -70,7 +68,7 @@ public final class OrderedParallelEvaluator<P, R> {
         while (!oldest.isDone() && runUnclaimed()) {
           // The calling thread works instead of waiting.
         }
-        sink.accept(result(inFlight.remove()));
+        sink.accept(ParallelParts.resultOf(inFlight.remove()));
       }
     } finally {
       isFinished = true;
@@ -114,18 +112,6 @@ public final class OrderedParallelEvaluator<P, R> {
       task.run();
     }
     return task != null;
-  }
-
-  /** Evaluates the part on this thread unless another thread has started it. */
-  private static <R> R result(FutureTask<R> task) {
-    task.run();
-    try {
-      return Uninterruptibles.getUninterruptibly(task);
-    } catch (ExecutionException e) {
-      Throwable cause = requireNonNull(e.getCause(), "cause");
-      Throwables.throwIfUnchecked(cause);
-      throw new IllegalStateException(cause);
-    }
   }
 
   private static void await(FutureTask<?> task) {

@@ -1,7 +1,6 @@
 package io.heliograph.query.promql;
 
-import io.heliograph.base.encoding.ByteInput;
-import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.logql.pipeline.LabelsCodec;
 import io.heliograph.promql.evaluation.StepValues;
 import io.heliograph.promql.histogram.BucketCounts;
 import io.heliograph.promql.histogram.BucketSchema;
@@ -18,28 +17,12 @@ final class PromqlCodecs {
   /** The codecs for the calls of this package. */
   static final ShardCodecs ALL =
       ShardCodecs.DEFAULT
-          .with(Labels.class, PromqlCodecs::write, PromqlCodecs::readLabels)
+          .with(Labels.class, LabelsCodec::write, LabelsCodec::read)
           .via(StepValues.class, SentValues.class, SentValues::of, SentValues::values)
           .via(BucketSchema.class, SentSchema.class, SentSchema::of, SentSchema::schema)
           .via(BucketCounts.class, SentBuckets.class, SentBuckets::of, SentBuckets::buckets);
 
   private PromqlCodecs() {}
-
-  private static void write(Labels labels, ByteOutput out) {
-    out.varint(labels.size());
-    labels.forEach((name, value) -> {
-      out.string(name);
-      out.string(value);
-    });
-  }
-
-  private static Labels readLabels(ByteInput in) {
-    Map<String, String> labels = new HashMap<>();
-    for (int remaining = in.count(); remaining > 0; remaining--) {
-      labels.put(in.string(), in.string());
-    }
-    return Labels.of(labels);
-  }
 
   @SuppressWarnings("ArrayRecordComponent") // Never compared.
   private record SentValues(double[] floats, Map<Integer, FloatHistogram> histograms) {

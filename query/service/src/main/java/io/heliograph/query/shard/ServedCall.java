@@ -103,7 +103,9 @@ final class ServedCall {
 
   private <Q, R> void run(ShardCall<Q, R> method) throws InterruptedException {
     Q request = decode(method.signature(), first);
-    await(method.precondition().apply(shard, request));
+    Precondition precondition = method.precondition().apply(shard, request);
+    awaitStores();
+    runner.await(call, stream.responses, precondition);
     AtomicReference<byte[]> body = new AtomicReference<>(NO_BODY);
     run(
         method.delivery() == Delivery.HEDGED ? querySlot() : Slot.WAITING,
@@ -113,7 +115,7 @@ final class ServedCall {
 
   private <Q, S, R> void run(ShardSession<Q, S, R> method) throws InterruptedException {
     Q request = decode(method.signature(), first);
-    await(method.precondition().apply(shard, request));
+    awaitStores();
     AtomicReference<Optional<Opened<S, R>>> holder = new AtomicReference<>(Optional.empty());
     run(querySlot(), () -> holder.set(Optional.of(method.part().run(shard, call, request))));
     try (Opened<S, R> opened = holder.get().orElseThrow()) {
@@ -139,7 +141,7 @@ final class ServedCall {
 
   private <Q, R> void run(ShardStream<Q, R> method) throws InterruptedException {
     Q request = decode(method.signature(), first);
-    await(method.precondition().apply(shard, request));
+    awaitStores();
     ShardStream.Sink<R> sink =
         new ShardStream.Sink<>() {
           @Override
@@ -184,14 +186,13 @@ final class ServedCall {
     }
   }
 
-  private void await(Precondition methodPrecondition) throws InterruptedException {
+  private void awaitStores() throws InterruptedException {
     if (first.policy().isStrong() || ShardEnds.has(first.required(), shard.number())) {
       runner.await(
           call,
           stream.responses,
           (_, watermark, timeout) -> catchUp(watermark.of(first.policy().store()), timeout));
     }
-    runner.await(call, stream.responses, methodPrecondition);
   }
 
   /** A strong call's first request writes a marker. Later ones wait only for its position. */

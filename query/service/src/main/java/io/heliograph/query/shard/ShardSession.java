@@ -1,18 +1,13 @@
 package io.heliograph.query.shard;
 
-import io.heliograph.query.call.Precondition;
 import io.heliograph.query.shard.codec.ShardCodecs;
-import java.util.function.BiFunction;
 
 /**
  * A method that keeps state on the shard, such as a snapshot, for further {@link ShardRound}s. See
  * {@link Shards#open}.
  */
 public record ShardSession<Q, S, R>(
-    Signature<Q, R> signature,
-    ShardPart<LocalShard, Q, Opened<S, R>> part,
-    BiFunction<LocalShard, Q, Precondition> precondition)
-    implements ShardMethod {
+    Signature<Q, R> signature, ShardPart<LocalShard, Q, Opened<S, R>> part) implements ShardMethod {
 
   /**
    * The outcome of the first round.
@@ -44,12 +39,6 @@ public record ShardSession<Q, S, R>(
       Class<R> result,
       ShardCodecs codecs,
       ShardPart<LocalShard, Q, Opened<S, R>> part) {
-    return new ShardSession<>(
-        new Signature<>(name, request, result, codecs), part, (_, _) -> Precondition.NONE);
-  }
-
-  /** Makes a remote shard wait before it takes a query slot. */
-  public ShardSession<Q, S, R> after(BiFunction<LocalShard, Q, Precondition> first) {
-    return new ShardSession<>(signature, part, first);
+    return new ShardSession<>(new Signature<>(name, request, result, codecs), part);
   }
 }

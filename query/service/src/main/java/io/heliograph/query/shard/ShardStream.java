@@ -1,19 +1,14 @@
 package io.heliograph.query.shard;
 
 import io.heliograph.query.call.Call;
-import io.heliograph.query.call.Precondition;
 import io.heliograph.query.shard.codec.ShardCodecs;
-import java.util.function.BiFunction;
 
 /**
  * A method with a stream of partial results. It takes no query slot on a remote shard: a reader
  * that merges in order would hold slots on some shards while it waits for others. See {@link
  * Shards#stream}, {@link Shards#forEach} and {@link Shards#subscribe}.
  */
-public record ShardStream<Q, R>(
-    Signature<Q, R> signature,
-    Producer<Q, R> part,
-    BiFunction<LocalShard, Q, Precondition> precondition)
+public record ShardStream<Q, R>(Signature<Q, R> signature, Producer<Q, R> part)
     implements ShardMethod {
 
   /** The part that runs on one shard. */
@@ -42,12 +37,6 @@ public record ShardStream<Q, R>(
 
   public static <Q, R> ShardStream<Q, R> of(
       String name, Class<Q> request, Class<R> result, ShardCodecs codecs, Producer<Q, R> part) {
-    return new ShardStream<>(
-        new Signature<>(name, request, result, codecs), part, (_, _) -> Precondition.NONE);
-  }
-
-  /** Makes a remote shard wait before it starts. */
-  public ShardStream<Q, R> after(BiFunction<LocalShard, Q, Precondition> first) {
-    return new ShardStream<>(signature, part, first);
+    return new ShardStream<>(new Signature<>(name, request, result, codecs), part);
   }
 }

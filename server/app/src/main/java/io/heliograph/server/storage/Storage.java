@@ -93,29 +93,7 @@ public final class Storage implements AutoCloseable {
       int pagesAtOnce,
       RemoteObjects remote,
       RetentionGuard guard,
-      LongUnaryOperator receivedTime) {
-
-    /** Creates an environment that always trusts the clock and assumes unlimited disk space. */
-    public Environment(
-        InstantSource clock,
-        LongSupplier nanoTime,
-        RandomGenerator random,
-        LaneThreads lanes,
-        Executor compaction,
-        int pagesAtOnce,
-        RemoteObjects remote) {
-      this(
-          clock,
-          nanoTime,
-          random,
-          lanes,
-          compaction,
-          pagesAtOnce,
-          remote,
-          RetentionGuard.none(),
-          LongUnaryOperator.identity());
-    }
-  }
+      LongUnaryOperator receivedTime) {}
 
   private Storage(
       Closeables open,

@@ -15,8 +15,8 @@ public final class RemoteReadException extends IOException {
   }
 
   /** Wraps this exception in the type that file readers throw. */
-  public CorruptFileException at(Path stub, long position) {
-    return CorruptFileException.unread(stub, position, this);
+  public CorruptFileException at(Path stub) {
+    return CorruptFileException.unread(stub, this);
   }
 
   /** Whether a failure was caused by a remote read error rather than by corruption. */

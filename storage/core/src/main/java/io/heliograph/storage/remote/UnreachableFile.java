@@ -13,7 +13,7 @@ record UnreachableFile(RemoteObject object, Path path) implements ReadableFile {
 
   @Override
   public void read(long position, byte[] target, int targetOffset, int length) {
-    throw new RemoteReadException(object, "object-store.url is not set", null).at(path, position);
+    throw new RemoteReadException(object, "object-store.url is not set", null).at(path);
   }
 
   @Override

@@ -18,8 +18,6 @@ import java.util.List;
  */
 public record Selection(TraceSet traces, double traceSampleRate, List<Records> records) {
 
-  public static final Selection NONE = new Selection(TraceSet.EMPTY, 0, List.of());
-
   public static final Selection ALL =
       new Selection(TraceSet.EMPTY, 1, List.of(new Records(Filter.ALL, 1)));
 

@@ -124,8 +124,7 @@ public final class MemoryObjects implements RemoteObjects {
         reads.incrementAndGet();
         byte[] data = objects.get(object.key());
         if (isUnavailable.getAsBoolean() || data == null) {
-          throw new RemoteReadException(object, data == null ? "gone" : "away", null)
-              .at(stub, position);
+          throw new RemoteReadException(object, data == null ? "gone" : "away", null).at(stub);
         }
         System.arraycopy(data, Math.toIntExact(position), target, targetOffset, length);
       }

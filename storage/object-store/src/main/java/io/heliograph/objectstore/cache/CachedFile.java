@@ -39,7 +39,7 @@ record CachedFile(BlockCache cache, RemoteObject object, Path path) implements R
           e instanceof NoSuchFileException
               ? "it is not in the object store"
               : Objects.requireNonNullElse(e.getMessage(), e.toString());
-      throw new RemoteReadException(object, reason, e).at(path, position);
+      throw new RemoteReadException(object, reason, e).at(path);
     }
   }
 

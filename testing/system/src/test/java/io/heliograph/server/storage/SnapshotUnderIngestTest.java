@@ -20,6 +20,7 @@ import io.heliograph.ingestlog.Signal;
 import io.heliograph.ingestlog.TimeFrames;
 import io.heliograph.ingestlog.aside.DeadLetterDirectory;
 import io.heliograph.server.NumberedRequests;
+import io.heliograph.storage.RetentionGuard;
 import io.heliograph.storage.engine.lane.LaneThreads;
 import io.heliograph.storage.remote.RemoteObjects;
 import io.heliograph.testkit.Seeds;
@@ -50,6 +51,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -373,7 +375,9 @@ class SnapshotUnderIngestTest {
             LaneThreads.ofConsumer(maintenance),
             compaction,
             1,
-            RemoteObjects.NONE));
+            RemoteObjects.NONE,
+            RetentionGuard.none(),
+            LongUnaryOperator.identity()));
   }
 
   private static ConsumerAgents agents(Storage storage, IngestLog log) {

@@ -6,6 +6,7 @@ import io.heliograph.ingestlog.FrameDelivery;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.LogConsumer;
+import io.heliograph.storage.RetentionGuard;
 import io.heliograph.storage.engine.lane.LaneThreads;
 import io.heliograph.storage.remote.RemoteObjects;
 import io.heliograph.testkit.VirtualClock;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongUnaryOperator;
 
 /**
  * The server's storage, stepped manually: stores consume frames on demand, and seals and merges are
@@ -57,7 +59,9 @@ final class SteppedStorage implements AutoCloseable {
                 LaneThreads.ofConsumer(maintenance),
                 compaction,
                 1,
-                RemoteObjects.NONE));
+                RemoteObjects.NONE,
+                RetentionGuard.none(),
+                LongUnaryOperator.identity()));
     SteppedStorage stepped = new SteppedStorage(clock, maintenance, compaction, storage);
     boolean isOpen = false;
     try {

@@ -2,6 +2,7 @@ package io.heliograph.server.storage;
 
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.ingestlog.aside.DeadLetterDirectory;
+import io.heliograph.storage.RetentionGuard;
 import io.heliograph.storage.engine.lane.LaneThreads;
 import io.heliograph.storage.remote.RemoteObjects;
 import java.io.ByteArrayOutputStream;
@@ -16,6 +17,7 @@ import java.time.Instant;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongUnaryOperator;
 
 /**
  * The child process of the kill tests: the server's storage and its threads, without ports. It
@@ -92,7 +94,9 @@ final class StorageLife {
                     LaneThreads.ofPools(lanes, lanes, 4),
                     compaction,
                     Runtime.getRuntime().availableProcessors(),
-                    RemoteObjects.NONE)));
+                    RemoteObjects.NONE,
+                    RetentionGuard.none(),
+                    LongUnaryOperator.identity())));
     ConsumerAgents agents =
         open.add(
             ConsumerAgents.start(
