@@ -11,6 +11,7 @@ import io.heliograph.base.file.StoreSnapshot;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -103,6 +104,11 @@ public final class ConsumerAgent implements AutoCloseable {
 
   public String name() {
     return consumer.name();
+  }
+
+  /** See {@link LogConsumer#replayedDeletions}. */
+  public CompletableFuture<Void> replayedDeletions(String tenant) {
+    return consumer.replayedDeletions(tenant);
   }
 
   public int partition() {

@@ -132,6 +132,11 @@ public final class TestServerView implements ReadWatermark, IngestFeed {
   }
 
   @Override
+  public boolean awaitDeletions(String tenant, Duration timeout) {
+    return true;
+  }
+
+  @Override
   public boolean flush(Duration timeout) {
     return isCaughtUp;
   }

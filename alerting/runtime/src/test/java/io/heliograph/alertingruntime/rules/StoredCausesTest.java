@@ -60,6 +60,11 @@ class StoredCausesTest {
     }
 
     @Override
+    public boolean awaitDeletions(String tenant, Duration timeout) {
+      return true;
+    }
+
+    @Override
     public boolean flush(Duration timeout) {
       return false;
     }

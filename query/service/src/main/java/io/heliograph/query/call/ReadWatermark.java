@@ -52,9 +52,7 @@ public interface ReadWatermark {
    *
    * @return false if {@code timeout} elapsed first
    */
-  default boolean awaitDeletions(String tenant, Duration timeout) throws InterruptedException {
-    return true;
-  }
+  boolean awaitDeletions(String tenant, Duration timeout) throws InterruptedException;
 
   /**
    * Makes all data acknowledged before this call durable in every store.

@@ -25,6 +25,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
@@ -189,6 +192,19 @@ public final class ConsumerAgents implements ReadWatermark, AutoCloseable {
       }
     }
     return true;
+  }
+
+  @Override
+  public boolean awaitDeletions(String tenant, Duration timeout) throws InterruptedException {
+    long deadline = nanoTime.getAsLong() + timeout.toNanos();
+    try {
+      for (ConsumerAgent agent : agents) {
+        agent.replayedDeletions(tenant).get(remaining(deadline).toNanos(), TimeUnit.NANOSECONDS);
+      }
+      return true;
+    } catch (ExecutionException | TimeoutException e) {
+      return false;
+    }
   }
 
   private Duration remaining(long deadlineNanos) {
