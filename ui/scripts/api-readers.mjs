@@ -112,11 +112,15 @@ function readField(field, json, imports) {
   }
   const { type, read, empty } = element(field, imports);
   switch (field.fieldKind) {
-    case "list":
+    case "list": {
+      // A reader with one parameter is passed directly, which makes the script smaller.
+      const each =
+        read && (/^(read\w+)\(one\)$/.exec(read("one"))?.[1] ?? `(one) => ${read("one")}`);
       return {
         type: `readonly (${type})[]`,
-        value: read ? `(${json} ?? []).map((one) => ${read("one")})` : `${json} ?? []`,
+        value: each ? `(${json} ?? []).map(${each})` : `${json} ?? []`,
       };
+    }
     case "map":
       return read
         ? {

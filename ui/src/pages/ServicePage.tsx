@@ -43,9 +43,7 @@ import css from "../services/services.module.css";
 
 const ExplainPanel = lazy(() => import("../explain/ExplainPanel"));
 const DeployPage = lazy(() => import("../deploys/DeployPage"));
-const HiddenService = lazy(async () => ({
-  default: (await import("../services/HiddenService")).HiddenService,
-}));
+const HiddenService = lazy(() => import("../services/HiddenService"));
 const ServiceAlerts = lazy(() => import("./ServiceAlerts"));
 const RuntimePanels = lazy(() => import("../dashboards/ready/RuntimePanels"));
 

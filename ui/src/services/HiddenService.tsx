@@ -17,7 +17,7 @@ export function HiddenServiceMessage({ service }: { readonly service: string }) 
 }
 
 /** The page of another team's service: its calls with the user's services are all that is known. */
-export function HiddenService({ service }: { readonly service: string }) {
+export default function HiddenService({ service }: { readonly service: string }) {
   const shared = keepShared(useSearch({ strict: false }) as SharedSearch);
   const { range } = useSession();
   const whole = useServiceGraph().data?.graph;
