@@ -7,11 +7,13 @@ import io.heliograph.logindex.search.RecordSource;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.sample.Sample;
-import io.heliograph.storage.search.ParallelPageEvaluator;
+import io.heliograph.storage.search.PageSampler;
+import io.heliograph.storage.search.ScanOrder;
 import io.heliograph.storage.search.SearchSnapshot;
 import io.heliograph.storage.search.SliceScan;
-import java.util.List;
+import io.heliograph.storage.search.TimeRange;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -40,20 +42,22 @@ public final class LogSamples implements AutoCloseable {
   }
 
   /**
-   * Reads pages from the queries round-robin until the taker has enough of each.
+   * Reads a range's pages with a {@link PageSampler}.
    *
-   * @param queries created by {@link RecordQuery#sample}
+   * @param filter skips pages that cannot match; the other pages are evaluated whole
    * @param evaluation returns empty to skip a page; called concurrently
-   * @param consumer called on the calling thread
-   * @return whether the read completed; if not, {@link #statistics} gives the reason
+   * @return whether the sink got all pages that it wanted; if not, {@link #statistics} says why
    */
   public <T> boolean read(
-      List<RecordQuery> queries,
+      TimeRange range,
+      Filter filter,
       Function<MatchedPage, Optional<T>> evaluation,
-      ParallelPageEvaluator.ResultConsumer<T> consumer) {
-    List<ParallelPageEvaluator<T>> pages =
-        queries.stream().map(query -> source.evaluate(query, evaluation)).toList();
-    return source.run(() -> ParallelPageEvaluator.readRoundRobin(pages, consumer));
+      PageSampler.Sink<T> sink) {
+    RecordQuery query = RecordQuery.wholePages(filter, range, ScanOrder.SCATTERED);
+    AtomicBoolean isComplete = new AtomicBoolean();
+    return source.run(
+            () -> isComplete.set(PageSampler.read(source.evaluate(query, evaluation), sink)))
+        && isComplete.get();
   }
 
   /**

@@ -40,16 +40,6 @@ public record RecordQuery(
   }
 
   /**
-   * Returns a query for sampling a range. Its pages come in scattered order.
-   *
-   * @param filter skips pages that cannot match; the other pages are returned whole
-   * @throws IllegalArgumentException as {@link #of}
-   */
-  public static RecordQuery sample(Filter filter, TimeRange range) {
-    return wholePages(filter, range, ScanOrder.SCATTERED);
-  }
-
-  /**
    * All records of the pages in which the index cannot rule out a match of a filter.
    *
    * @throws IllegalArgumentException as {@link #of}

@@ -17,6 +17,7 @@ import io.heliograph.api.v1.CorrelationServiceGrpc.CorrelationServiceBlockingStu
 import io.heliograph.api.v1.FindRootCauseRequest;
 import io.heliograph.api.v1.FindRootCauseResponse;
 import io.heliograph.api.v1.RootCause;
+import io.heliograph.api.v1.RootCause.MissingData;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.ingestlog.Signal;
@@ -26,6 +27,7 @@ import io.heliograph.query.Telemetry;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.document.Notes;
 import io.heliograph.storage.budget.MemoryBudget;
+import io.heliograph.storage.budget.Overload;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
@@ -36,7 +38,9 @@ import io.opentelemetry.proto.trace.v1.TracesData;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -82,12 +86,19 @@ class RootCauseSampleTest {
   }
 
   private static <T> T read(ShardedFixture fixture, Function<Call, T> reader) {
+    return read(fixture, 0, reader);
+  }
+
+  /** Reads in a call that has already used a share of its time. */
+  private static <T> T read(ShardedFixture fixture, double usedShare, Function<Call, T> reader) {
+    AtomicLong nanos = new AtomicLong();
     fixture.tick();
     long memoryBytes = 64L << 20;
     SearchBudget.Limits limits =
         new SearchBudget.Limits(QueryFixture.TIMEOUT, Long.MAX_VALUE, memoryBytes);
     try (SearchBudget budget =
-        new SearchBudget(limits, new MemoryBudget(memoryBytes), System::nanoTime)) {
+        new SearchBudget(limits, new MemoryBudget(memoryBytes), nanos::get)) {
+      nanos.set((long) (usedShare * limits.time().toNanos()));
       return reader.apply(new Call(TenantScope.all(TENANT), budget));
     }
   }
@@ -141,6 +152,64 @@ class RootCauseSampleTest {
     assertThat(cause.getSuspects(0).getDetailsList())
         .anyMatch(one -> one.getText().contains("XLON"));
     assertThat(analyse(sharded)).isEqualTo(cause);
+  }
+
+  @Test
+  @Tag("slow")
+  void slowAnalysis_readsLess_andSaysSo() {
+    story.before(600, _ -> {});
+    story.after(600, in("ledger", ledger -> ledger.exception = "Deadlock"));
+    RootCauses causes = new RootCauses(spans(single), logs(single), new Notes(documents));
+    Function<Call, List<Object>> analysis =
+        call -> {
+          RootCause cause = causes.find(call, CauseStory.request().build()).getRootCause();
+          return List.of(
+              cause.getSuspects(0).getService(), cause.getMissingData(), call.shards().warnings());
+        };
+    Function<Call, Integer> spanCount =
+        call -> spanCount(spans(single).sample(call, RANGE, Filter.ALL));
+
+    assertThat(read(single, 0.09, analysis))
+        .containsExactly("ledger", MissingData.MISSING_DATA_UNSPECIFIED, List.of());
+    assertThat(read(single, 0.11, analysis))
+        .containsExactly("ledger", MissingData.MISSING_DATA_NOT_READ, List.of(Overload.REDUCED));
+    assertThat(read(single, 0.11, spanCount)).isBetween(SAMPLE_SPANS / 4 - 20, SAMPLE_SPANS / 4);
+    assertThat(read(single, 0.16, spanCount)).isBetween(SAMPLE_SPANS / 16 - 20, SAMPLE_SPANS / 16);
+    assertThat(
+            read(single, 0.11, call -> logs(single).sample(call, RANGE, Filter.ALL))
+                .all()
+                .records())
+        .hasSizeBetween(11 * SLICE_RECORDS / 5, 11 * SLICE_RECORDS / 4);
+  }
+
+  /** The slices take 2 s, which alone reduces nothing, but predicts over 4 s for the traces. */
+  @Test
+  @Tag("slow")
+  void slowSlices_reduceTheTraces() {
+    story.after(600, _ -> {});
+    single.tick();
+    AtomicLong reads = new AtomicLong();
+    // The budget and the sampler each read the clock once before the first slice.
+    LongSupplier clock = () -> reads.incrementAndGet() <= 2 ? 0 : Duration.ofSeconds(2).toNanos();
+    SearchBudget.Limits limits = new SearchBudget.Limits(Duration.ofSeconds(30), 1L << 40, 1 << 26);
+    try (SearchBudget budget = new SearchBudget(limits, new MemoryBudget(1 << 26), clock)) {
+      Call call = new Call(TenantScope.all(TENANT), budget);
+
+      assertThat(spanCount(spans(single).sample(call, RANGE, Filter.ALL)))
+          .isBetween(SAMPLE_SPANS / 4 - 20, SAMPLE_SPANS / 4);
+      assertThat(call.shards().warnings()).containsExactly(Overload.REDUCED);
+    }
+  }
+
+  @Test
+  void slowAnalysisOfLittleData_isComplete() {
+    story.before(20, _ -> {});
+    story.after(20, in("ledger", ledger -> ledger.exception = "Deadlock"));
+    RootCauses causes = new RootCauses(single.front().shards(), new Notes(documents));
+    Function<Call, RootCause> analysis =
+        call -> causes.find(call, CauseStory.request().build()).getRootCause();
+
+    assertThat(read(single, 0.5, analysis)).isEqualTo(read(single, analysis));
   }
 
   /** The number of traces that fill the sample is far from its estimate, in either direction. */

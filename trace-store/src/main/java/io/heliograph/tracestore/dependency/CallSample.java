@@ -5,8 +5,7 @@ import io.heliograph.storage.filter.CandidateDerivation;
 import io.heliograph.storage.filter.SharedPageFilter;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.page.Bytes;
-import io.heliograph.storage.page.RowSet;
-import io.heliograph.storage.rollup.RestOfPages;
+import io.heliograph.storage.search.PageSampler;
 import io.heliograph.storage.search.PageScan;
 import io.heliograph.storage.search.ScanOrder;
 import io.heliograph.storage.search.ScannedPage;
@@ -20,12 +19,13 @@ import io.heliograph.tracestore.read.TraceReads;
 import io.heliograph.tracestore.red.GraphNode;
 import io.heliograph.tracestore.red.RedKey;
 import io.heliograph.tracestore.span.SpanFields;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.ObjDoubleConsumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -42,9 +42,6 @@ public record CallSample(Set<RedKey.Calls> keys, TimeRange range, double share) 
 
   /** The sample grows until it can be expected to have this many calls. */
   static final double CALLS_MIN = 200;
-
-  /** The pages that rollups do not cover are few, and a share of them could be a single one. */
-  private static final int REST_PAGES_MIN = 8;
 
   /** Selects all calls of some edges. */
   public static CallSample all(List<ServiceCall> edges, TimeRange range) {
@@ -85,82 +82,71 @@ public record CallSample(Set<RedKey.Calls> keys, TimeRange range, double share) 
     return share < 1;
   }
 
+  /** Changes or drops the selected calls that were found within a page. */
+  interface Adjustment {
+    List<PageCall> apply(ScannedPage scanned, SpanPage page, List<PageCall> calls);
+  }
+
+  /** Returns a thread-safe function that evaluates a page, if it has selected calls. */
+  <T> Function<ScannedPage, Optional<T>> evaluating(
+      TraceReads reads, Adjustment adjustment, BiFunction<SpanPage, List<PageCall>, T> evaluation) {
+    SharedPageFilter namesPeer = SharedPageFilter.compile(PeerFilter.of(keys));
+    return scanned -> {
+      SpanPage page = new SpanPage(scanned.openMasked());
+      boolean hasPeer = !namesPeer.evaluate(new SpanResolver(page), reads.budget()).isEmpty();
+      List<PageCall> found = hasPeer ? new PageSums(page).calls(keys, range) : List.of();
+      List<PageCall> calls = adjustment.apply(scanned, page, found);
+      return calls.isEmpty() ? Optional.empty() : Optional.of(evaluation.apply(page, calls));
+    };
+  }
+
   /**
-   * Evaluates each page that has selected calls.
+   * Evaluates all selected calls, after joining them across pages.
    *
-   * @param evaluation called concurrently
    * @param sink called on this thread, in a repeatable order
    */
-  <T> void read(
+  <T> void readAll(
       TraceReads reads, BiFunction<SpanPage, List<PageCall>, T> evaluation, Consumer<T> sink) {
-    SharedPageFilter namesPeer = SharedPageFilter.compile(PeerFilter.of(keys));
-    CallChanges changes = new CallChanges(keys, range);
-    reads.run(() ->
-        reads.evaluateAll(
-            isPartial() ? sample(reads) : join(reads, withPeer(), changes),
-            scanned -> {
-              SpanPage page = new SpanPage(scanned.open());
-              return Optional.of(changes.apply(scanned, calls(page, namesPeer, reads)))
-                  .filter(calls -> !calls.isEmpty())
-                  .map(calls -> evaluation.apply(page, calls));
-            },
-            sink));
-  }
-
-  /**
-   * Evaluates the calls that rollups do not have, in at least the sample's share of their pages.
-   *
-   * @param sink receives each result with the weight that turns it into one of the sample's share
-   */
-  <T> void readRest(
-      TraceReads reads,
-      RestOfPages rest,
-      BiFunction<SpanPage, List<PageCall>, T> evaluation,
-      ObjDoubleConsumer<T> sink) {
-    PageScan scan = reads.snapshot().scan(rest, range, ScanOrder.SCATTERED, reads.budget());
-    List<ScannedPage> pages = scan.rest();
-    int count = Math.min(pages.size(), Math.max(REST_PAGES_MIN, pagesOfShare(pages)));
-    SharedPageFilter namesPeer = SharedPageFilter.compile(PeerFilter.of(keys));
-    reads.evaluateAll(
-        scan.again(pages.subList(0, count)),
-        scanned -> {
-          SpanPage page = new SpanPage(scanned.open());
-          RowSet rows = rest.rows(scanned, page.starts());
-          return Optional.of(
-                  calls(page, namesPeer, reads).stream()
-                      .filter(call -> rows.contains(call.row()))
-                      .toList())
-              .filter(calls -> !calls.isEmpty())
-              .map(calls -> evaluation.apply(page, calls));
-        },
-        result -> sink.accept(result, share * pages.size() / count));
-  }
-
-  List<PageCall> calls(SpanPage page, SharedPageFilter namesPeer, TraceReads reads) {
-    return namesPeer.evaluate(new SpanResolver(page), reads.budget()).isEmpty()
-        ? List.of()
-        : new PageSums(page).calls(keys, range);
-  }
-
-  /** Joins the calls across pages, and returns all pages that may then have selected calls. */
-  private PageScan join(TraceReads reads, Candidates withPeer, CallChanges changes) {
     // A span can inherit its peer from a span in another page.
     PageScan scan = reads.scan(ofServices(), range, ScanOrder.SCATTERED);
     List<ScannedPage> pages = scan.rest();
+    CallChanges changes = new CallChanges(keys, range);
     changes.find(reads, pages);
-    return scan.again(
-        pages.stream().filter(page -> changes.has(page) || page.canMatch(withPeer)).toList());
+    Candidates withPeer = withPeer();
+    reads.evaluateAll(
+        scan.again(
+            pages.stream().filter(page -> changes.has(page) || page.canMatch(withPeer)).toList()),
+        evaluating(reads, (scanned, _, calls) -> changes.apply(scanned, calls), evaluation),
+        sink);
   }
 
-  /** A sample is not joined: that would read all pages, and its counts are scaled anyway. */
-  private PageScan sample(TraceReads reads) {
-    PageScan scan = reads.scan(candidates(), range, ScanOrder.SCATTERED);
-    List<ScannedPage> pages = scan.rest();
-    return scan.again(pages.subList(0, pagesOfShare(pages)));
-  }
-
-  private int pagesOfShare(List<ScannedPage> pages) {
-    return (int) Math.ceil(share * pages.size());
+  /**
+   * Reads the sample's share of a scattered scan, or less if the query is late. The calls are not
+   * joined, because that would read all pages.
+   *
+   * @param pagesMin the number of pages to read even if they exceed the share
+   * @return the weight that turns the results into those of the sample's share
+   */
+  <T> double readShare(
+      TraceReads reads,
+      PageScan scan,
+      int pagesMin,
+      Function<ScannedPage, Optional<T>> evaluation,
+      Consumer<T> sink) {
+    if (!isPartial()) {
+      reads.run(() -> reads.evaluateAll(scan, evaluation, sink));
+      return 1;
+    }
+    DoubleSummaryStatistics shares = new DoubleSummaryStatistics();
+    reads.run(() ->
+        PageSampler.read(
+            reads.snapshot().evaluate(scan, evaluation),
+            (result, read) -> {
+              result.ifPresent(sink);
+              shares.accept(read);
+              return read < share || shares.getCount() < pagesMin;
+            }));
+    return shares.getCount() == 0 ? 1 : share / shares.getMax();
   }
 
   /** The pages in which selected calls can be found without a join. */

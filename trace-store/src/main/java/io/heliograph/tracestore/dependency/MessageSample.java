@@ -30,11 +30,7 @@ final class MessageSample {
           groups.computeIfAbsent(
               new Group(message.consumer(), message.isReceive()),
               _ -> new TreeSet<>(ConsumedMessage.BY_HASH));
-      if (kept.size() < size || ConsumedMessage.BY_HASH.compare(message, kept.last()) <= 0) {
-        kept.add(message);
-      } else {
-        isPartial = true;
-      }
+      kept.add(message);
       if (kept.size() > size) {
         kept.removeLast();
         isPartial = true;

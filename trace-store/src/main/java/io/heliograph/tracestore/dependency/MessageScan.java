@@ -1,16 +1,17 @@
 package io.heliograph.tracestore.dependency;
 
 import io.heliograph.storage.rollup.RollupReader;
+import io.heliograph.storage.search.PageScan;
+import io.heliograph.storage.search.ScanOrder;
 import io.heliograph.tracestore.catalogue.Dependency;
 import io.heliograph.tracestore.page.PageCall;
 import io.heliograph.tracestore.page.SpanPage;
 import io.heliograph.tracestore.read.ReadOutcome;
 import io.heliograph.tracestore.read.TraceReads;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.IntToDoubleFunction;
 
 /**
  * Samples the messages that consumers took from a queue, in one shard. Immutable.
@@ -52,29 +53,38 @@ public record MessageScan(CallSample sample, int perConsumer)
     AtomicReference<MessageSample> chosen = new AtomicReference<>(new MessageSample(perConsumer));
     reads.run(() ->
         stored
-            .read(calls, this::ofShare, () -> new MessageSample(perConsumer), MessageSample::addAll)
+            .read(
+                calls,
+                this::ofShare,
+                ConsumedMessage::of,
+                () -> new MessageSample(perConsumer),
+                MessageSample::addAll)
             .filter(found ->
                 found.messages().stream().filter(ConsumedMessage::isLinked).count() <= LINKED_MAX)
-            .ifPresentOrElse(
-                chosen::set, () -> calls.read(reads, ConsumedMessage::of, chosen.get()::addAll)));
+            .ifPresentOrElse(chosen::set, () -> readPages(calls, reads, chosen.get())));
     MessageSample kept = chosen.get();
     return new Result(kept.messages(), kept.isPartial(), reads.outcome());
   }
 
+  private static void readPages(CallSample calls, TraceReads reads, MessageSample messages) {
+    if (calls.isPartial()) {
+      PageScan scan = reads.scan(calls.candidates(), calls.range(), ScanOrder.SCATTERED);
+      var evaluation = calls.evaluating(reads, (_, _, found) -> found, ConsumedMessage::of);
+      var _ = calls.readShare(reads, scan, 1, evaluation, messages::addAll);
+    } else {
+      calls.readAll(reads, ConsumedMessage::of, messages::addAll);
+    }
+  }
+
   /**
-   * The messages that the requested share has. The stored sample favours slow traces, which would
-   * otherwise take most places. At a share of 1/100, a call of weight 10 is kept with the
+   * Keeps the calls that the requested share has. The stored sample favours slow traces, which
+   * would otherwise take most places. At a share of 1/100, a call of weight 10 is kept with the
    * probability 0.1, and one of weight 200 counts twice.
    */
-  private List<ConsumedMessage> ofShare(
-      SpanPage page, List<PageCall> calls, IntToDoubleFunction weight) {
-    List<PageCall> kept = new ArrayList<>();
-    for (PageCall call : calls) {
-      double expected = weight.applyAsDouble(call.row()) * sample.share();
-      if (new SplittableRandom(page.spanId(call.row())).nextDouble() < expected) {
-        kept.add(call.times(Math.max(1, expected)));
-      }
-    }
-    return ConsumedMessage.of(page, kept);
+  private Optional<PageCall> ofShare(SpanPage page, PageCall call, double traces) {
+    double expected = traces * sample.share();
+    return new SplittableRandom(page.spanId(call.row())).nextDouble() < expected
+        ? Optional.of(call.times(Math.max(1, expected)))
+        : Optional.empty();
   }
 }

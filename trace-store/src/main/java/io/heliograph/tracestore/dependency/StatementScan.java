@@ -1,7 +1,10 @@
 package io.heliograph.tracestore.dependency;
 
+import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.rollup.RestOfPages;
 import io.heliograph.storage.rollup.RollupReader;
+import io.heliograph.storage.search.PageScan;
+import io.heliograph.storage.search.ScanOrder;
 import io.heliograph.tracestore.page.PageCall;
 import io.heliograph.tracestore.page.PageRelations;
 import io.heliograph.tracestore.page.SpanPage;
@@ -14,14 +17,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.IntToDoubleFunction;
 
 /** Groups a shard's calls by normalized statement. Immutable. */
 public record StatementScan(CallSample sample) implements DependencyRead<StatementScan.Result> {
 
   /** The calls of further statements are counted under {@link OtherNames#NAME}. */
   static final int STATEMENTS_MAX = 10_000;
+
+  /** The pages that rollups do not cover are few, and a share of them could be a single one. */
+  private static final int REST_PAGES_MIN = 8;
 
   /** Memory in bytes, excluding the text. */
   private static final long STATEMENT_BYTES = 1_500;
@@ -46,10 +50,9 @@ public record StatementScan(CallSample sample) implements DependencyRead<Stateme
     Totals totals = new Totals(reads);
     boolean isThinned = reads.snapshot().isThinned(calls.range());
     if (!calls.isPartial() && !isThinned) {
-      calls.read(reads, StatementScan::evaluate, page -> totals.add(page, 1));
+      reads.run(() -> calls.readAll(reads, StatementScan::evaluate, totals::add));
       return totals.result();
     }
-    AtomicReference<Totals> chosen = new AtomicReference<>(totals);
     reads.run(() -> {
       RestOfPages rest =
           rollups.select(
@@ -65,20 +68,33 @@ public record StatementScan(CallSample sample) implements DependencyRead<Stateme
           totals.statements.isEmpty()
               ? stored.read(
                   calls,
-                  StatementScan::evaluateWeighted,
+                  (_, call, traces) -> Optional.of(call.times(traces)),
+                  StatementScan::evaluate,
                   () -> new Totals(reads),
-                  (sum, page) -> sum.add(page, calls.share()))
+                  Totals::add)
               : Optional.empty();
-      sampled.ifPresentOrElse(
-          chosen::set, () -> calls.readRest(reads, rest, StatementScan::evaluate, totals::add));
+      Totals read = sampled.orElseGet(() -> new Totals(reads));
+      double weight = sampled.isPresent() ? calls.share() : readRest(calls, reads, rest, read);
+      totals.add(read.statements.values(), read.repeats, weight);
     });
-    return chosen.get().result();
+    return totals.result();
   }
 
-  private static PageResult evaluateWeighted(
-      SpanPage page, List<PageCall> calls, IntToDoubleFunction weight) {
-    return evaluate(
-        page, calls.stream().map(call -> call.times(weight.applyAsDouble(call.row()))).toList());
+  /** Samples the calls that rollups do not have, and returns their weight. */
+  private static double readRest(
+      CallSample calls, TraceReads reads, RestOfPages rest, Totals totals) {
+    PageScan scan = reads.snapshot().scan(rest, calls.range(), ScanOrder.SCATTERED, reads.budget());
+    CallSample.Adjustment uncounted =
+        (scanned, page, found) -> {
+          RowSet rows = rest.rows(scanned, page.starts());
+          return found.stream().filter(call -> rows.contains(call.row())).toList();
+        };
+    return calls.readShare(
+        reads,
+        scan,
+        REST_PAGES_MIN,
+        calls.evaluating(reads, uncounted, StatementScan::evaluate),
+        totals::add);
   }
 
   private static PageResult evaluate(SpanPage page, List<PageCall> calls) {
@@ -107,8 +123,8 @@ public record StatementScan(CallSample sample) implements DependencyRead<Stateme
       return new Result(List.copyOf(statements.values()), repeats, reads.outcome());
     }
 
-    void add(PageResult page, double weight) {
-      add(page.statements, page.repeats, weight);
+    void add(PageResult page) {
+      add(page.statements, page.repeats, 1);
     }
 
     void add(Collection<StatementCalls> more, Collection<RepeatedCalls> repeated, double weight) {

@@ -4,7 +4,6 @@ import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.estimate.Estimation;
 import io.heliograph.storage.estimate.Read;
 import io.heliograph.storage.estimate.SampledRows;
-import io.heliograph.storage.filter.SharedPageFilter;
 import io.heliograph.storage.sample.Sample;
 import io.heliograph.storage.sample.StoredSamples;
 import io.heliograph.storage.search.ScanOrder;
@@ -13,12 +12,13 @@ import io.heliograph.tracestore.page.PageCall;
 import io.heliograph.tracestore.page.SpanPage;
 import io.heliograph.tracestore.page.SpanSampler;
 import io.heliograph.tracestore.read.TraceReads;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.IntToDoubleFunction;
 import java.util.function.Supplier;
 
 /**
@@ -73,7 +73,11 @@ public final class StoredCalls {
    * @return empty if the sample is too sparse, has too few calls, or could not be read in time
    */
   <T, A> Optional<A> read(
-      CallSample calls, Evaluation<T> evaluation, Supplier<A> totals, BiConsumer<A, T> add) {
+      CallSample calls,
+      Weighing weighing,
+      BiFunction<SpanPage, List<PageCall>, T> evaluation,
+      Supplier<A> totals,
+      BiConsumer<A, T> add) {
     if (!isDense(calls)) {
       return Optional.empty();
     }
@@ -83,47 +87,40 @@ public final class StoredCalls {
         PLAN,
         () -> new Read<>(Optional.<A>empty(), List.of(), SampledRows.NONE),
         rows -> {
-          A sum = totals.get();
-          SampledRows size = read(calls, rows, evaluation, result -> add.accept(sum, result));
-          return Optional.of(new Read<>(Optional.of(sum), List.of(), size));
+          try (Sample sample = open(calls, rows, Sample.Unit.TRACES)) {
+            A sum = totals.get();
+            LongAdder found = new LongAdder();
+            TraceReads view = view(sample).unmasked();
+            view.evaluateAll(
+                view.scan(calls.candidates(), calls.range(), ScanOrder.OLDEST_FIRST),
+                calls.evaluating(view, weighed(sample, weighing, found), evaluation),
+                result -> add.accept(sum, result));
+            return Optional.of(
+                new Read<>(Optional.of(sum), List.of(), sample.size().withMatches(found.sum())));
+          }
         },
         reads::warn);
   }
 
-  private <T> SampledRows read(
-      CallSample calls, long rows, Evaluation<T> evaluation, Consumer<T> sink) {
-    SharedPageFilter namesPeer = SharedPageFilter.compile(PeerFilter.of(calls.keys()));
-    LongAdder found = new LongAdder();
-    try (Sample sample = open(calls, rows, Sample.Unit.TRACES)) {
-      TraceReads view = view(sample).unmasked();
-      view.evaluateAll(
-          view.scan(calls.candidates(), calls.range(), ScanOrder.OLDEST_FIRST),
-          scanned -> {
-            SpanPage page = new SpanPage(scanned.openMasked());
-            Optional<long[]> weights = SpanSampler.weights(sample, page);
-            IntToDoubleFunction weight =
-                row -> weights.isPresent() ? (double) weights.get()[row] : 1;
-            List<PageCall> visible =
-                calls.calls(page, namesPeer, view).stream()
-                    .filter(call -> weight.applyAsDouble(call.row()) > 0)
-                    .toList();
-            found.add(visible.size());
-            return visible.isEmpty()
-                ? Optional.empty()
-                : Optional.of(evaluation.apply(page, visible, weight));
-          },
-          sink);
-      return sample.size().withMatches(found.sum());
-    }
+  /** Weighs or drops a call, given the number of traces that its trace represents. */
+  interface Weighing {
+    Optional<PageCall> apply(SpanPage page, PageCall call, double traces);
   }
 
-  /** Evaluates the calls of a page. */
-  interface Evaluation<T> {
-
-    /**
-     * @param weight returns the number of traces that the trace of a row represents
-     */
-    T apply(SpanPage page, List<PageCall> calls, IntToDoubleFunction weight);
+  private static CallSample.Adjustment weighed(Sample sample, Weighing weighing, LongAdder found) {
+    return (_, page, calls) -> {
+      Optional<long[]> weights =
+          calls.isEmpty() ? Optional.empty() : SpanSampler.weights(sample, page);
+      List<PageCall> weighed = new ArrayList<>();
+      for (PageCall call : calls) {
+        long weight = weights.isPresent() ? weights.get()[call.row()] : 1;
+        if (weight > 0) {
+          found.increment();
+          weighing.apply(page, call, (double) weight).ifPresent(weighed::add);
+        }
+      }
+      return weighed;
+    };
   }
 
   /** Runs a lookup by trace ID on the sample from which {@link #read} would read the calls. */

@@ -3,7 +3,7 @@ package io.heliograph.tracestore.search;
 import io.heliograph.storage.filter.CandidateDerivation;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.index.Candidates;
-import io.heliograph.storage.search.PageScan;
+import io.heliograph.storage.search.PageSampler;
 import io.heliograph.storage.search.ParallelPageEvaluator;
 import io.heliograph.storage.search.ScanOrder;
 import io.heliograph.storage.search.ScannedPage;
@@ -15,7 +15,6 @@ import io.heliograph.tracestore.span.SpanFields;
 import io.heliograph.tracestore.span.SpanFilter;
 import io.heliograph.tracestore.span.TraceId;
 import java.util.Collection;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -34,38 +33,32 @@ public final class SpanSamples implements AutoCloseable {
   }
 
   /**
-   * Reads pages from the scans round-robin until the consumer has enough of each.
+   * Reads a range's pages with a {@link PageSampler}.
    *
-   * @param scans the scans; their extent is always treated as {@link SpanScan.Extent#SPANS}
+   * @param filter skips pages that cannot match; the other pages are evaluated whole
    * @param evaluation returns empty to skip a page; called concurrently
-   * @param consumer called on the calling thread
-   * @return whether the read completed; if not, {@link #outcome} gives the reason
-   * @throws IllegalArgumentException if a filter is malformed
+   * @return whether the sink got all pages that it wanted; if not, {@link #outcome} has the reason
+   * @throws IllegalArgumentException if the filter is malformed
    */
   public <T> boolean read(
-      List<SpanScan> scans,
+      TimeRange range,
+      Filter filter,
       Function<SpanRows, Optional<T>> evaluation,
-      ParallelPageEvaluator.ResultConsumer<T> consumer) {
-    List<ParallelPageEvaluator<T>> pages =
-        scans.stream().map(scan -> evaluate(scan, evaluation)).toList();
+      PageSampler.Sink<T> sink) {
+    MatchedRows inRange = new MatchedRows(reads, Filter.ALL, range);
+    ParallelPageEvaluator<T> pages =
+        reads
+            .snapshot()
+            .evaluate(
+                reads.scan(candidates(filter), range, ScanOrder.SCATTERED),
+                page -> inRange.evaluate(page).map(SpanSamples::rows).flatMap(evaluation));
     AtomicBoolean isComplete = new AtomicBoolean();
-    reads.run(() -> {
-      ParallelPageEvaluator.readRoundRobin(pages, consumer);
-      isComplete.set(true);
-    });
+    reads.run(() -> isComplete.set(PageSampler.read(pages, sink)));
     return isComplete.get();
   }
 
-  private <T> ParallelPageEvaluator<T> evaluate(
-      SpanScan scan, Function<SpanRows, Optional<T>> evaluation) {
-    MatchedRows inRange = new MatchedRows(reads, Filter.ALL, scan.range());
-    Candidates candidates =
-        CandidateDerivation.derive(SpanFilter.bind(scan.filter()), SpanFields.INSTANCE);
-    PageScan pages = reads.scan(candidates, scan.range(), ScanOrder.SCATTERED);
-    return reads
-        .snapshot()
-        .evaluate(
-            pages, page -> inRange.evaluate(page).flatMap(spans -> evaluation.apply(rows(spans))));
+  private static Candidates candidates(Filter filter) {
+    return CandidateDerivation.derive(SpanFilter.bind(filter), SpanFields.INSTANCE);
   }
 
   private static SpanRows rows(MatchedRows.MatchedPage spans) {
@@ -85,8 +78,7 @@ public final class SpanSamples implements AutoCloseable {
    */
   public void readSlices(SliceScan slices, Filter filter, Consumer<SpanRows> visitor) {
     MatchedRows matches = new MatchedRows(reads, filter, slices.range());
-    Candidates candidates =
-        CandidateDerivation.derive(SpanFilter.bind(filter), SpanFields.INSTANCE);
+    Candidates candidates = candidates(filter);
     reads.run(() ->
         slices.forEachPage(
             slice -> reads.scan(candidates, slice, ScanOrder.OLDEST_FIRST),

@@ -26,8 +26,9 @@ public final class StoredCauses implements IncidentCauses.Analysis {
 
   private static final long MEMORY_BYTES = 192L << 20;
 
+  /** With twice a query's time limit, an analysis reduces its samples to end in 10 s. */
   private static final SearchBudget.Limits LIMITS =
-      new SearchBudget.Limits(Duration.ofSeconds(15), Long.MAX_VALUE, MEMORY_BYTES);
+      new SearchBudget.Limits(Duration.ofSeconds(60), Long.MAX_VALUE, MEMORY_BYTES);
 
   private static final Duration INDEXING_TIMEOUT = Duration.ofSeconds(15);
 

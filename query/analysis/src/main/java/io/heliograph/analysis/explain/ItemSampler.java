@@ -6,39 +6,35 @@ import io.heliograph.analysis.explain.compare.PackedCounts;
 import io.heliograph.base.encoding.ByteHash;
 import io.heliograph.storage.estimate.Estimation;
 import io.heliograph.storage.page.LongColumn;
-import io.heliograph.storage.search.ParallelPageEvaluator;
-import java.util.List;
+import io.heliograph.storage.search.PageSampler;
 import java.util.Optional;
 
 /**
  * Reads the items of one or both sets from a source, and passes them to a counter.
  *
  * <p>Pages come in an order that is independent of their content. After a number of items, a set is
- * read only until its sample is large enough. The sample depends only on the data, not on thread
- * scheduling, so a second pass reads the same items. Confined to the thread of the call, except for
+ * read only until its sample is large enough. Unless the query is late, the sample depends only on
+ * the data, so a second pass reads the same items. Confined to the thread of the call, except for
  * {@link #evaluate}.
  *
  * @param <P> a page of the store
  * @param <T> the counts of one page
  */
 final class ItemSampler<P extends ItemPage, T>
-    implements ParallelPageEvaluator.ResultConsumer<ItemSampler.Counted<P, T>> {
+    implements PageSampler.Sink<ItemSampler.Counted<P, T>> {
 
   /**
    * The items to read from a source.
    *
    * @param sets the mask of the sets
-   * @param itemsMax the number of items that are read in full. A single set counts all items of its
-   *     pages, because each of its own may cost a page
+   * @param itemsMax the number of items that are read in full
+   * @param countsPages whether all items of the pages count towards that number. They do for a set
+   *     that is compared with a stored sample, because each of its own items may cost a page
    * @param weights as {@link PackedCounts}, the items that each counted one represents. At least
    *     the weight of each row
    */
-  record Pass<P extends ItemPage>(ItemSource<P> source, long sets, long itemsMax, long weights) {
-
-    static <P extends ItemPage> Pass<P> ofPages(ItemSource<P> source, long sets, long itemsMax) {
-      return new Pass<>(source, sets, itemsMax, PackedCounts.of(1, 1));
-    }
-  }
+  record Pass<P extends ItemPage>(
+      ItemSource<P> source, long sets, long itemsMax, boolean countsPages, long weights) {}
 
   /**
    * The counts of a page.
@@ -49,7 +45,6 @@ final class ItemSampler<P extends ItemPage, T>
   record Counted<P, T>(P page, long wanted, long all, T counts) {}
 
   private final Pass<P> pass;
-  private final List<ItemSets.Scan> scans;
   private final ItemCount<T> count;
 
   /** The mask of the sets that need more items. Written by the thread of the call. */
@@ -62,18 +57,13 @@ final class ItemSampler<P extends ItemPage, T>
 
   ItemSampler(Pass<P> pass, ItemCount<T> count) {
     this.pass = pass;
-    this.scans = pass.source.sets().scans();
     this.count = count;
     this.wanted = pass.sets;
   }
 
-  /** Reads the sample. Returns false if the budget was exhausted first. */
+  /** Reads the sample. Returns false if the query's time or budget ended it first. */
   boolean read() {
-    boolean isComplete = pass.source.read(page -> evaluate(page, wanted), this);
-    if (isComplete) {
-      recordShare(wanted, 1);
-    }
-    return isComplete;
+    return pass.source.read(page -> evaluate(page, wanted), this);
   }
 
   /** Counts a page; empty if no item of the wanted sets is in it. Thread-safe. */
@@ -113,53 +103,38 @@ final class ItemSampler<P extends ItemPage, T>
     }
   }
 
+  /** The newest pages of a stored sample have few of its items, so their rows prove nothing. */
   @Override
-  public boolean wantsMore(int scan) {
-    return (scans.get(scan).sets() & wanted) != 0;
+  public boolean isUsable() {
+    return pass.source.sample().isEmpty() || withFewer(ShardSample.PLAN.usable()) == 0;
   }
 
   @Override
-  public void take(int scan, Counted<P, T> page, double share) {
-    if (page.wanted() == wanted) {
-      add(page);
-    } else {
-      // The page was evaluated before one of the sets had enough items.
-      evaluate(page.page(), wanted).ifPresent(this::add);
-    }
-    recordShare(scans.get(scan).sets() & wanted, share);
-    wanted = incomplete();
+  public boolean take(Optional<Counted<P, T>> counted, double share) {
+    // A page is counted again if one of the sets has got enough items since its evaluation.
+    counted
+        .flatMap(page -> page.wanted == wanted ? counted : evaluate(page.page, wanted))
+        .ifPresent(this::add);
+    selectionShare = (wanted & PackedCounts.SELECTION) != 0 ? share : selectionShare;
+    baselineShare = (wanted & PackedCounts.BASELINE) != 0 ? share : baselineShare;
+    wanted = spent <= pass.itemsMax ? pass.sets : withFewer(Estimation.SUFFICIENT_MATCHES);
+    return wanted != 0;
   }
 
   private void add(Counted<P, T> page) {
-    count.add(page.counts(), page.all());
-    items += page.all();
+    count.add(page.counts, page.all);
+    items += page.all;
     spent +=
-        pass.sets == PackedCounts.BOTH
-            ? PackedCounts.selection(page.all()) + PackedCounts.baseline(page.all())
-            : page.page().rows().count();
+        pass.countsPages
+            ? page.page.rows().count()
+            : PackedCounts.selection(page.all) + PackedCounts.baseline(page.all);
   }
 
-  private void recordShare(long setMask, double share) {
-    if ((setMask & PackedCounts.SELECTION) != 0) {
-      selectionShare = share;
-    }
-    if ((setMask & PackedCounts.BASELINE) != 0) {
-      baselineShare = share;
-    }
-  }
-
-  /** The mask of the sets that need more items. */
-  private long incomplete() {
-    if (spent <= pass.itemsMax) {
-      return pass.sets;
-    }
+  /** The mask of the sets that have fewer items than are enough. */
+  private long withFewer(long enough) {
     return pass.sets
-        & ((PackedCounts.selection(items) < Estimation.SUFFICIENT_MATCHES
-                ? PackedCounts.SELECTION
-                : 0)
-            | (PackedCounts.baseline(items) < Estimation.SUFFICIENT_MATCHES
-                ? PackedCounts.BASELINE
-                : 0));
+        & ((PackedCounts.selection(items) < enough ? PackedCounts.SELECTION : 0)
+            | (PackedCounts.baseline(items) < enough ? PackedCounts.BASELINE : 0));
   }
 
   /** The items that were read. A set that the pass lacks has the share 1. */

@@ -5,39 +5,25 @@ import io.heliograph.analysis.explain.compare.PackedCounts;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.search.TimeRange;
-import java.util.List;
 import java.util.Optional;
 
 /**
- * The two sets that are compared. Thread-safe.
+ * The two sets that are compared, for one scan: their ranges overlap, or one is empty. Thread-safe.
  *
  * @param baseline the set to compare with; if absent, all other items in the selection's range
  */
 record ItemSets<P extends ItemPage>(ItemSet<P> selection, Optional<ItemSet<P>> baseline) {
 
-  /**
-   * A range to scan.
-   *
-   * @param candidates matches the wanted items
-   * @param sets the mask of the sets that have items in the range
-   */
-  record Scan(TimeRange range, Filter candidates, long sets) {}
+  /** The range that contains both sets. */
+  TimeRange range() {
+    return selection.range().span(baseline.orElse(selection).range());
+  }
 
-  /** The ranges to scan. Overlapping ranges are merged, so nothing is read twice. */
-  List<Scan> scans() {
-    if (baseline.isEmpty()) {
-      return List.of(new Scan(selection.range(), Filter.ALL, PackedCounts.BOTH));
-    }
-    ItemSet<P> other = baseline.get();
-    TimeRange first = selection.range();
-    TimeRange second = other.range();
-    if (!first.meets(second.startUnixNanos(), second.lastUnixNanos())) {
-      return List.of(
-          new Scan(first, selection.candidates(), PackedCounts.SELECTION),
-          new Scan(second, other.candidates(), PackedCounts.BASELINE));
-    }
-    Filter either = Filter.or(selection.candidates(), other.candidates());
-    return List.of(new Scan(first.span(second), either, PackedCounts.BOTH));
+  /** Matches the items of both sets. */
+  Filter candidates() {
+    return baseline
+        .map(set -> Filter.or(selection.candidates(), set.candidates()))
+        .orElse(Filter.ALL);
   }
 
   /**

@@ -3,7 +3,7 @@ package io.heliograph.analysis.explain;
 import io.heliograph.analysis.explain.compare.ItemPage;
 import io.heliograph.query.call.Call;
 import io.heliograph.storage.sample.Sample;
-import io.heliograph.storage.search.ParallelPageEvaluator;
+import io.heliograph.storage.search.PageSampler;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -33,14 +33,12 @@ interface ItemSource<P extends ItemPage> extends AutoCloseable {
   Optional<long[]> weights(P page);
 
   /**
-   * Reads pages of the {@link ItemSets#scans} alternately, until the consumer has enough of each.
+   * Reads the pages that can have items of the sets, as {@link PageSampler#read} does.
    *
    * @param evaluation called concurrently; returns empty if the page has no relevant items
-   * @param consumer called on this thread
    * @return whether all wanted pages were read; if not, {@link #warnings} gives the reason
    */
-  <T> boolean read(
-      Function<P, Optional<T>> evaluation, ParallelPageEvaluator.ResultConsumer<T> consumer);
+  <T> boolean read(Function<P, Optional<T>> evaluation, PageSampler.Sink<T> sink);
 
   /** The reasons why items are missing so far. */
   List<String> warnings();

@@ -4,7 +4,6 @@ import io.heliograph.analysis.explain.compare.ItemPage;
 import io.heliograph.logindex.LogSamples;
 import io.heliograph.logindex.record.RecordPage;
 import io.heliograph.logindex.search.MatchedPage;
-import io.heliograph.logindex.search.RecordQuery;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.LocalShard;
 import io.heliograph.storage.attribute.AttributeColumns;
@@ -15,7 +14,7 @@ import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.sample.Sample;
-import io.heliograph.storage.search.ParallelPageEvaluator;
+import io.heliograph.storage.search.PageSampler;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -97,14 +96,9 @@ record RecordItems(MatchedPage records) implements ItemPage {
 
     @Override
     public <T> boolean read(
-        Function<RecordItems, Optional<T>> evaluation,
-        ParallelPageEvaluator.ResultConsumer<T> consumer) {
+        Function<RecordItems, Optional<T>> evaluation, PageSampler.Sink<T> sink) {
       return records.read(
-          sets.scans().stream()
-              .map(scan -> RecordQuery.sample(scan.candidates(), scan.range()))
-              .toList(),
-          page -> evaluation.apply(new RecordItems(page)),
-          consumer);
+          sets.range(), sets.candidates(), evaluation.compose(RecordItems::new), sink);
     }
 
     @Override

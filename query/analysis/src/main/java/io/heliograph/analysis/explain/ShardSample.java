@@ -56,7 +56,7 @@ final class ShardSample<P extends ItemPage> implements AutoCloseable {
   private static final long ITEMS_MAX = 1_000_000;
   private static final long SAMPLE_ROWS = 1_000_000;
 
-  private static final Estimation.Plan PLAN =
+  static final Estimation.Plan PLAN =
       new Estimation.Plan(
           SAMPLE_ROWS,
           SAMPLE_ROWS,
@@ -142,7 +142,7 @@ final class ShardSample<P extends ItemPage> implements AutoCloseable {
             ? countRare(request, itemsMax, chosen).value()
             : chosen;
 
-    long rest = counter.added.isEmpty() ? PackedCounts.BOTH : ~counter.added.getFirst().sets();
+    long rest = ~counter.added.stream().mapToLong(Pass::sets).sum();
     stored.forEach(sets -> sets.pass(rest).ifPresent(counter::add));
     passes.addAll(counter.added);
     return new Count(counter.size, counter.fields.result(), counter.isWhole, warnings());
@@ -187,12 +187,22 @@ final class ShardSample<P extends ItemPage> implements AutoCloseable {
         LongStream.of(PackedCounts.SELECTION, PackedCounts.BASELINE)
             .filter(set -> matches(set) < PLAN.sufficient())
             .sum();
-    if (rare == 0) {
-      return new Read<>(counter, List.of(), SampledRows.NONE);
+    List<String> problems = new ArrayList<>();
+    for (long part : request.parts()) {
+      if ((part & rare) != 0) {
+        ItemSource<P> pages = open(request.only(part & rare), 0);
+        long left = itemsMax - PackedCounts.selection(counter.size.items());
+        counter.add(
+            new Pass<>(
+                pages,
+                part & rare,
+                Math.max(left, itemsMax / 2),
+                rare != PackedCounts.BOTH,
+                PackedCounts.of(1, 1)));
+        problems.addAll(pages.warnings());
+      }
     }
-    ItemSource<P> pages = open(request.only(rare), 0);
-    counter.add(Pass.ofPages(pages, rare, itemsMax));
-    return new Read<>(counter, pages.warnings(), SampledRows.NONE);
+    return new Read<>(counter, problems, SampledRows.NONE);
   }
 
   private ItemSource<P> open(RequestedSets sets, long sampleRows) {

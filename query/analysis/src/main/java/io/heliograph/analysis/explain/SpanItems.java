@@ -12,7 +12,7 @@ import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.sample.Sample;
-import io.heliograph.storage.search.ParallelPageEvaluator;
+import io.heliograph.storage.search.PageSampler;
 import io.heliograph.tracestore.SampledSpans;
 import io.heliograph.tracestore.TraceStore;
 import io.heliograph.tracestore.page.SpanPage;
@@ -20,7 +20,6 @@ import io.heliograph.tracestore.page.SpanPageCopy;
 import io.heliograph.tracestore.page.SpanResolver;
 import io.heliograph.tracestore.search.SpanRows;
 import io.heliograph.tracestore.search.SpanSamples;
-import io.heliograph.tracestore.search.SpanScan;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -143,15 +142,8 @@ record SpanItems(SpanRows spans) implements ItemPage {
     }
 
     @Override
-    public <T> boolean read(
-        Function<SpanItems, Optional<T>> evaluation,
-        ParallelPageEvaluator.ResultConsumer<T> consumer) {
-      return spans.read(
-          sets.scans().stream()
-              .map(scan -> new SpanScan(scan.range(), scan.candidates(), SpanScan.Extent.SPANS))
-              .toList(),
-          rows -> evaluation.apply(new SpanItems(rows)),
-          consumer);
+    public <T> boolean read(Function<SpanItems, Optional<T>> evaluation, PageSampler.Sink<T> sink) {
+      return spans.read(sets.range(), sets.candidates(), evaluation.compose(SpanItems::new), sink);
     }
 
     @Override

@@ -2,16 +2,16 @@ package io.heliograph.analysis.explain;
 
 import io.heliograph.analysis.explain.compare.ItemPage;
 import io.heliograph.analysis.explain.compare.PackedCounts;
-import io.heliograph.storage.search.ParallelPageEvaluator;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * The sizes of one or both sets, as a stored sample estimates them. Confined to the thread of the
  * call.
  */
-final class StoredSets<P extends ItemPage>
-    implements ParallelPageEvaluator.ResultConsumer<List<StoredSets.Size>> {
+final class StoredSets<P extends ItemPage> {
 
   /**
    * @param items the sum of the weights of a set's rows
@@ -40,7 +40,7 @@ final class StoredSets<P extends ItemPage>
   StoredSets(ItemSource<P> source, long sets) {
     this.source = source;
     this.sets = sets;
-    var _ = source.read(page -> Optional.of(sizes(page)), this);
+    var _ = source.read(page -> Optional.of(sizes(page)), this::take);
   }
 
   private List<Size> sizes(P page) {
@@ -52,27 +52,18 @@ final class StoredSets<P extends ItemPage>
   }
 
   private static Size size(long[] members, long set, Optional<long[]> weights) {
-    long items = 0;
-    long greatest = 1;
-    for (int row = 0; row < members.length; row++) {
-      if ((members[row] & set) != 0) {
-        long weight = weights.isPresent() ? weights.get()[row] : 1;
-        items += weight;
-        greatest = Math.max(greatest, weight);
-      }
-    }
-    return new Size(items, greatest);
+    LongSummaryStatistics found =
+        IntStream.range(0, members.length)
+            .filter(row -> (members[row] & set) != 0)
+            .mapToLong(row -> weights.isPresent() ? weights.get()[row] : 1)
+            .summaryStatistics();
+    return new Size(found.getSum(), Math.max(1, found.getMax()));
   }
 
-  @Override
-  public boolean wantsMore(int scan) {
+  private boolean take(Optional<List<Size>> page, double share) {
+    selection = page.map(List::getFirst).orElse(Size.NONE).plus(selection);
+    baseline = page.map(List::getLast).orElse(Size.NONE).plus(baseline);
     return true;
-  }
-
-  @Override
-  public void take(int scan, List<Size> page, double share) {
-    selection = selection.plus(page.getFirst());
-    baseline = baseline.plus(page.getLast());
   }
 
   long items() {
@@ -92,6 +83,6 @@ final class StoredSets<P extends ItemPage>
         (PackedCounts.of(selection.weight, baseline.weight) & own) | (PackedCounts.of(1, 1) & ~own);
     return own == 0
         ? Optional.empty()
-        : Optional.of(new ItemSampler.Pass<>(source, own, Long.MAX_VALUE, weights));
+        : Optional.of(new ItemSampler.Pass<>(source, own, Long.MAX_VALUE, false, weights));
   }
 }

@@ -14,7 +14,7 @@ import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.sample.Sample;
-import io.heliograph.storage.search.ParallelPageEvaluator;
+import io.heliograph.storage.search.PageSampler;
 import io.heliograph.storage.search.TimeRange;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -90,16 +90,15 @@ class ItemSamplerTest {
     }
 
     @Override
-    public <T> boolean read(
-        Function<Page, Optional<T>> evaluation, ParallelPageEvaluator.ResultConsumer<T> taker) {
+    public <T> boolean read(Function<Page, Optional<T>> evaluation, PageSampler.Sink<T> sink) {
       Queue<Optional<T>> evaluated = new ArrayDeque<>();
       int next = 0;
-      for (int page = 1; page <= pages && taker.wantsMore(0); page++) {
+      boolean wantsMore = true;
+      for (int page = 1; page <= pages && wantsMore; page++) {
         while (next < Math.min(pages, page + ahead)) {
           evaluated.add(evaluation.apply(new Page(next++)));
         }
-        double share = (double) page / pages;
-        evaluated.remove().ifPresent(result -> taker.take(0, result, share));
+        wantsMore = sink.take(evaluated.remove(), (double) page / pages);
       }
       return true;
     }
@@ -134,7 +133,9 @@ class ItemSamplerTest {
   }
 
   private static ItemSampler<Page, String> sampler(Source source, Pages pages) {
-    return new ItemSampler<>(ItemSampler.Pass.ofPages(source, PackedCounts.BOTH, 1_000_000), pages);
+    return new ItemSampler<>(
+        new ItemSampler.Pass<>(source, PackedCounts.BOTH, 1_000_000, false, PackedCounts.of(1, 1)),
+        pages);
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.heliograph.storage.estimate;
 
 import io.heliograph.storage.budget.Attempt;
+import io.heliograph.storage.budget.Overload;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.Truncation;
 import io.heliograph.storage.search.TimeRange;
@@ -49,7 +50,6 @@ public final class Estimation<R, E> {
   private static final List<Duration> TRIES =
       List.of(Duration.ofSeconds(1), Duration.ofSeconds(1), Duration.ofSeconds(10));
 
-  private static final String REDUCED = "the sample was reduced, because reading it took too long";
   private static final int TRIAL_DIVISOR = 5;
 
   /** Under overload, a poor estimate is better than a timeout. */
@@ -106,7 +106,7 @@ public final class Estimation<R, E> {
       return estimation.finishExactly().value();
     }
     if (estimation.isReduced) {
-      warnings.accept(REDUCED);
+      warnings.accept(Overload.REDUCED);
     }
     return estimation.sampled.get().value();
   }
@@ -215,6 +215,8 @@ public final class Estimation<R, E> {
 
   /** Empty unless a usable sample was read that lacks some rows. It warns if that was reduced. */
   public Optional<Read<E>> estimate() {
-    return sampled.filter(Read::isEstimate).map(read -> isReduced ? read.with(REDUCED) : read);
+    return sampled
+        .filter(Read::isEstimate)
+        .map(read -> isReduced ? read.with(Overload.REDUCED) : read);
   }
 }

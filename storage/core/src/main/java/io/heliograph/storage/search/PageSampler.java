@@ -1,5 +1,7 @@
 package io.heliograph.storage.search;
 
+import io.heliograph.storage.budget.Overload;
+import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.index.PageRange;
 import io.heliograph.storage.index.PageSummary;
 import io.heliograph.storage.table.IndexSort;
@@ -7,12 +9,17 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Orders pages so that every prefix is a stratified sample: it has about the same share of the rows
- * of each <i>service set</i>, spread evenly over time. The order depends only on the pages.
+ * Reads a sample of the pages that the index lists for a query.
+ *
+ * <p>The pages are ordered so that every prefix is a stratified sample: it has about the same share
+ * of the rows of each <i>service set</i>, spread evenly over time. The order depends only on the
+ * pages. A read can therefore stop after any page. If it has read 200,000 of 8 million rows, each
+ * of them represents 40.
  */
 public final class PageSampler {
 
@@ -21,6 +28,9 @@ public final class PageSampler {
 
   /** The name that releases have stored. */
   private static final String SERVICE_SET_RANGE = "cluster";
+
+  /** A late query still reads this many rows, so small results do not depend on the load. */
+  private static final long ROWS_MIN = 100_000;
 
   /** The fractional part of the golden ratio, times 2^64. */
   private static final long GOLDEN_RATIO = 0x9E3779B97F4A7C15L;
@@ -38,7 +48,49 @@ public final class PageSampler {
    */
   private record Ranked(ScannedPage page, double share) {}
 
+  /** Receives the pages of a sample, on the searching thread. */
+  public interface Sink<T> {
+
+    /**
+     * @param result empty if the page has none, or is corrupt
+     * @param share the fraction of the scan's rows that is read so far; 1 after its last page
+     * @return whether the sample needs more pages
+     */
+    boolean take(Optional<T> result, double share);
+
+    /** Whether the pages so far give a result, if the query is late. */
+    default boolean isUsable() {
+      return true;
+    }
+  }
+
   private PageSampler() {}
+
+  /**
+   * Reads the pages of a {@linkplain ScanOrder#SCATTERED scattered} scan until the sink has enough.
+   * Under {@link Overload}, it stops after one tick, and the snapshot gets a warning. An attempt is
+   * exempt, because its caller has a fallback.
+   *
+   * @return false if it stopped because the query is late
+   * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the budget is exhausted
+   */
+  public static <T> boolean read(ParallelPageEvaluator<T> pages, Sink<T> sink) {
+    SearchBudget budget = pages.scan.budget;
+    double start = Overload.ticks(budget);
+    boolean wantsMore = true;
+    while (wantsMore && pages.hasPage(pages.scan.widestBound())) {
+      if (pages.rowsDone >= ROWS_MIN
+          && Overload.divisor(budget) > 1
+          && Overload.ticks(budget) - start >= 1
+          && sink.isUsable()
+          && budget.attemptLeft().isEmpty()) {
+        pages.scan.missing.addAll(List.of(Overload.REDUCED));
+        return false;
+      }
+      wantsMore = sink.take(pages.takePage(), (double) pages.rowsDone / pages.scan.rows());
+    }
+    return true;
+  }
 
   /** Marks the summary of a page that has only the services of one service set. */
   public static PageRange mark(int serviceSet) {

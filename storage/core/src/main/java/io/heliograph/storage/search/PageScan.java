@@ -92,10 +92,10 @@ public final class PageScan {
   private final RowMask mask;
   private final TimeRange range;
   private final ScanOrder order;
-  private final SearchBudget budget;
+  final SearchBudget budget;
   private final ColumnCache cache;
   private Queue<Step> steps;
-  private final MissingParts corruption;
+  final MissingParts missing;
   private Comparator<Step> first;
   private final EvictedPartitions evicted;
   private final UnfinishedPages unfinished = new UnfinishedPages();
@@ -110,7 +110,7 @@ public final class PageScan {
   private @Nullable PageScan unordered;
 
   /**
-   * @param corruption the snapshot's warnings, to which the scan adds
+   * @param missing the snapshot's warnings, to which the scan adds
    */
   PageScan(
       PageSelector choice,
@@ -119,14 +119,14 @@ public final class PageScan {
       ScanOrder order,
       SearchBudget budget,
       ColumnCache cache,
-      MissingParts corruption) {
+      MissingParts missing) {
     this.choice = choice;
     this.mask = mask;
     this.range = range;
     this.order = order;
     this.budget = budget;
     this.cache = cache;
-    this.corruption = corruption;
+    this.missing = missing;
     boolean isNewestFirst = order == ScanOrder.NEWEST_FIRST;
     Comparator<PageSummary> pageOrder =
         isNewestFirst
@@ -137,7 +137,7 @@ public final class PageScan {
             ? Comparator.comparingLong(Step::maxTime).reversed()
             : Comparator.comparingLong(Step::minTime);
     this.steps = new PriorityQueue<>(first);
-    this.evicted = new EvictedPartitions(choice, order, budget, corruption);
+    this.evicted = new EvictedPartitions(choice, order, budget, missing);
     this.readAhead =
         new ReadAhead(
             new PriorityQueue<>(Comparator.comparing(ReadAhead.Page::summary, pageOrder)));
@@ -151,10 +151,10 @@ public final class PageScan {
     this.order = ScanOrder.SCATTERED;
     this.budget = all.budget;
     this.cache = all.cache;
-    this.corruption = all.corruption;
+    this.missing = all.missing;
     this.first = all.first;
     this.steps = new ArrayDeque<>();
-    this.evicted = new EvictedPartitions(choice, order, budget, corruption);
+    this.evicted = new EvictedPartitions(choice, order, budget, missing);
     this.readAhead = new ReadAhead(new ArrayDeque<>());
   }
 
@@ -380,7 +380,7 @@ public final class PageScan {
 
   /** Records a skipped corrupt page for {@link SearchSnapshot#missing}. */
   public void skip(CorruptFileException reason) {
-    corruption.add(reason);
+    missing.add(reason);
   }
 
   private boolean isWithin(Step step, long bound) {

@@ -7,13 +7,10 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import io.heliograph.base.file.CorruptFileException;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 
 /**
  * Evaluates upcoming pages of a scan on other threads while the searching thread consumes earlier
@@ -33,13 +30,13 @@ public final class ParallelPageEvaluator<T> {
 
   private record InFlight<T>(ScannedPage page, FutureTask<Optional<T>> result) {}
 
-  private final PageScan scan;
+  final PageScan scan;
   private final Function<ScannedPage, Optional<T>> evaluation;
   private final int max;
   private final Deque<InFlight<T>> inFlight = new ArrayDeque<>();
   private int pagesAtOnce = 1;
   private int pagesQueued;
-  private long rowsDone;
+  long rowsDone;
   private volatile boolean isOver;
 
   /**
@@ -64,58 +61,30 @@ public final class ParallelPageEvaluator<T> {
    * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the budget is exhausted
    */
   public Optional<T> next(long boundUnixNanos) {
-    begin(boundUnixNanos);
-    while (!inFlight.isEmpty() && scan.isWithin(inFlight.element().page(), boundUnixNanos)) {
-      rowsDone += inFlight.element().page().summary().rowCount();
-      Optional<T> result = result(inFlight.remove().result());
+    while (hasPage(boundUnixNanos)) {
+      Optional<T> result = takePage();
       if (result.isPresent()) {
-        pagesQueued = 0;
         return result;
       }
-      if (max > 1 && pagesQueued < QUEUED_PER_CORE * max) {
-        pagesQueued++;
-      }
-      begin(boundUnixNanos);
     }
     return Optional.empty();
   }
 
-  /** Consumes page results from several scans until it has enough from each. */
-  public interface ResultConsumer<T> {
-
-    /** Whether another page is needed from the scan with this index. */
-    boolean wantsMore(int scan);
-
-    /**
-     * Consumes the result of a page.
-     *
-     * @param share the fraction of the scan's rows examined so far; greater than 0 and at most 1
-     */
-    void take(int scan, T result, double share);
+  boolean hasPage(long boundUnixNanos) {
+    begin(boundUnixNanos);
+    return !inFlight.isEmpty() && scan.isWithin(inFlight.element().page(), boundUnixNanos);
   }
 
-  /**
-   * Reads several scans round-robin, one page at a time. The order is deterministic, also for
-   * scattered scans.
-   *
-   * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the budget is used up
-   */
-  public static <T> void readRoundRobin(
-      List<ParallelPageEvaluator<T>> scans, ResultConsumer<T> consumer) {
-    Queue<Integer> open = new ArrayDeque<>(IntStream.range(0, scans.size()).boxed().toList());
-    while (!open.isEmpty()) {
-      int scan = open.remove();
-      ParallelPageEvaluator<T> pages = scans.get(scan);
-      Optional<T> result = consumer.wantsMore(scan) ? pages.next() : Optional.empty();
-      if (result.isPresent()) {
-        consumer.take(scan, result.get(), pages.share());
-        open.add(scan);
-      }
+  /** The result of the page that {@link #hasPage} has found. */
+  Optional<T> takePage() {
+    rowsDone += inFlight.element().page().summary().rowCount();
+    Optional<T> result = result(inFlight.remove().result());
+    if (result.isPresent()) {
+      pagesQueued = 0;
+    } else if (max > 1 && pagesQueued < QUEUED_PER_CORE * max) {
+      pagesQueued++;
     }
-  }
-
-  private double share() {
-    return (double) rowsDone / scan.rows();
+    return result;
   }
 
   private void begin(long boundUnixNanos) {

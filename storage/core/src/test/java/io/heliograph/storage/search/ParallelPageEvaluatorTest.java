@@ -130,37 +130,6 @@ class ParallelPageEvaluatorTest {
     assertThat(once.subList(0, PAGES / 2)).anyMatch(time -> time >= PAGES / 2);
   }
 
-  /** Consumes the pages' results, and stops after three from the first scan. */
-  private static final class ThreeOfTheFirst implements ParallelPageEvaluator.ResultConsumer<Long> {
-    final List<Integer> scans = new ArrayList<>();
-    final List<Double> sharesOfFirst = new ArrayList<>();
-
-    @Override
-    public boolean wantsMore(int scan) {
-      return scan > 0 || sharesOfFirst.size() < 3;
-    }
-
-    @Override
-    public void take(int scan, Long time, double share) {
-      scans.add(scan);
-      if (scan == 0) {
-        sharesOfFirst.add(share);
-      }
-    }
-  }
-
-  @Test
-  void scans_are_read_in_turn_until_there_is_enough_of_each() {
-    ThreeOfTheFirst taker = new ThreeOfTheFirst();
-    ParallelPageEvaluator.readRoundRobin(
-        List.of(
-            evaluate(ScanOrder.SCATTERED, Optional::of),
-            evaluate(ScanOrder.SCATTERED, Optional::of)),
-        taker);
-    assertThat(taker.scans).startsWith(0, 1, 0, 1, 0, 1, 1).hasSize(3 + PAGES);
-    assertThat(taker.sharesOfFirst).containsExactly(0.05, 0.1, 0.15);
-  }
-
   @Test
   void corrupt_pages_are_skipped_and_reported() {
     ParallelPageEvaluator<Long> pages =

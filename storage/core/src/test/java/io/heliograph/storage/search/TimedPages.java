@@ -17,10 +17,10 @@ public final class TimedPages {
 
   private TimedPages() {}
 
-  private record Row(long time) implements LiveSource {
+  private record Row(long time, int rows) implements LiveSource {
     @Override
     public PageSummary summary() {
-      return new PageSummary(1, time, time, 0, 0, List.of());
+      return new PageSummary(rows, time, time, 0, 0, List.of());
     }
 
     @Override
@@ -30,7 +30,12 @@ public final class TimedPages {
   }
 
   public static SearchSnapshot snapshot(int pages, int pagesAtOnce) {
-    List<Row> rows = IntStream.range(0, pages).mapToObj(Row::new).toList();
+    return snapshot(pages, pagesAtOnce, 1);
+  }
+
+  /** A snapshot with larger pages. */
+  static SearchSnapshot snapshot(int pages, int pagesAtOnce, int pageRows) {
+    List<Row> rows = IntStream.range(0, pages).mapToObj(time -> new Row(time, pageRows)).toList();
     StripeView view =
         new StripeView(0, 0, new SealedReaders(List.of()), List.of(), Optional.empty(), rows);
     return new SearchSnapshot(

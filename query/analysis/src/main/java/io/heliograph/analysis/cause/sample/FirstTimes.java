@@ -6,7 +6,10 @@ import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.search.SliceScan;
 import io.heliograph.storage.search.TimeRange;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.stream.Stream;
 
 /** Collects the earliest times of the items in each slice, on a shard. Confined to one thread. */
@@ -29,32 +32,48 @@ final class FirstTimes {
   record Times(List<long[]> bySlice) {}
 
   private final Slices slices;
-  private final List<Smallest> bySlice;
+  private final int limit;
+
+  /** The earliest times so far. The head of a queue is the latest of them. */
+  private final List<Queue<Long>> bySlice =
+      Stream.<Queue<Long>>generate(() -> new PriorityQueue<>(Comparator.reverseOrder()))
+          .limit(Slices.STRATA)
+          .toList();
 
   FirstTimes(TimesRequest request) {
     this.slices = request.slices;
-    this.bySlice = Stream.generate(() -> new Smallest(request.limit)).limit(Slices.STRATA).toList();
+    this.limit = request.limit;
+  }
+
+  /** Times from this one on cannot change the result of a slice. */
+  private long bound(int slice) {
+    return bySlice.get(slice).size() < limit ? Long.MAX_VALUE : bySlice.get(slice).element();
   }
 
   /** Returns a scan that stops reading each slice as soon as its first times are known. */
   SliceScan scan() {
-    return new SliceScan(slices.all(), slice -> bySlice.get(slice).bound());
+    return new SliceScan(slices.all(), this::bound);
   }
 
   void add(RowSet rows, LongColumn times) {
     for (int i = 0; i < bySlice.size(); i++) {
       TimeRange slice = slices.all().get(i);
-      Smallest first = bySlice.get(i);
+      Queue<Long> first = bySlice.get(i);
       RowSet early =
-          times.between(slice.startUnixNanos(), Math.min(slice.lastUnixNanos(), first.bound()));
+          times.between(slice.startUnixNanos(), Math.min(slice.lastUnixNanos(), bound(i)));
       early.and(rows);
       for (int row = early.next(0); row >= 0; row = early.next(row + 1)) {
-        first.add(times.at(row));
+        if (times.at(row) < bound(i) && first.add(times.at(row)) && first.size() > limit) {
+          first.remove();
+        }
       }
     }
   }
 
   Times times() {
-    return new Times(bySlice.stream().map(Smallest::toArray).toList());
+    return new Times(
+        bySlice.stream()
+            .map(first -> first.stream().mapToLong(time -> time).sorted().toArray())
+            .toList());
   }
 }

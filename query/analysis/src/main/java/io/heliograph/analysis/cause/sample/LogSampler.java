@@ -11,6 +11,7 @@ import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.query.spans.Traces;
+import io.heliograph.storage.budget.Overload;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Value;
 import io.heliograph.storage.search.TimeRange;
@@ -19,7 +20,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Samples the log records of a time range: the first ones of each stratum. Thread-safe.
+ * Samples the log records of a time range: the first ones of each stratum, and fewer under {@link
+ * Overload}. Thread-safe.
  *
  * @param sliceRecords the number of records after which a slice ends
  */
@@ -67,7 +69,8 @@ public record LogSampler(Shards shards, int sliceRecords) {
   }
 
   /** A slice ends before the time of its last record, because that time may have more records. */
-  private Sliced first(Call call, Slices slices, Filter filter, int limit) {
+  private Sliced first(Call call, Slices slices, Filter filter, int usual) {
+    int limit = Math.ceilDiv(usual, Overload.divisor(call.budget()));
     Slices cut =
         slices.cutOrSkip(
             DENSE_NANOS,
@@ -76,6 +79,9 @@ public record LogSampler(Shards shards, int sliceRecords) {
               List<Times> times = shards.all(call, RecordReads.TIMES, request).values();
               return some.cut(slice -> request.lastUnixNanos(times, slice));
             });
+    if (limit < usual && !cut.equals(slices)) {
+      call.shards().warn(Overload.REDUCED);
+    }
     ServiceNames names = new Traces(shards).serviceNames(call);
     List<SampledRecord> records =
         shards.all(call, RecordReads.RECORDS, new RecordsRequest(cut, filter)).values().stream()

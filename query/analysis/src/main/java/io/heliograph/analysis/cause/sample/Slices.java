@@ -63,6 +63,11 @@ public record Slices(TimeRange range, List<TimeRange> all) {
     return nanos(all.getLast()) == 0;
   }
 
+  /** The number of strata that are sampled. */
+  int count() {
+    return isSparse() ? RETAINED.size() : STRATA;
+  }
+
   /** The number of slices that have enough items before the end of their strata. */
   int cutCount() {
     List<TimeRange> strata = whole(range).all;

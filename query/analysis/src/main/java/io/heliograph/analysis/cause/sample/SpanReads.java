@@ -18,7 +18,6 @@ import io.heliograph.tracestore.search.SpanRows;
 import io.heliograph.tracestore.search.SpanSamples;
 import io.heliograph.tracestore.span.TraceId;
 import java.util.List;
-import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -78,8 +77,10 @@ final class SpanReads {
           RowSet sliced = request.slices.select(rows.inRange(), rows.page().starts());
           TraceRows traces = rows.page().traces();
           for (int trace = 0; trace < traces.count(); trace++) {
-            if (hasAny(sliced, traces.rows(trace))) {
-              addId(traces.id(trace), lowest, request.limit);
+            if (hasAny(sliced, traces.rows(trace))
+                && lowest.add(traces.id(trace))
+                && lowest.size() > request.limit) {
+              lowest.pollLast();
             }
           }
         };
@@ -88,14 +89,6 @@ final class SpanReads {
         call,
         spans -> spans.readSlices(new SliceScan(request.slices.all()), request.filter, add));
     return new Ids(List.copyOf(lowest));
-  }
-
-  private static void addId(TraceId id, NavigableSet<TraceId> lowest, int limit) {
-    boolean isLow =
-        lowest.size() < limit || TraceCollector.HASH_ORDER.compare(id, lowest.last()) < 0;
-    if (isLow && lowest.add(id) && lowest.size() > limit) {
-      lowest.pollLast();
-    }
   }
 
   private static boolean hasAny(RowSet rows, RowRange range) {

@@ -12,6 +12,7 @@ import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.query.spans.Traces;
+import io.heliograph.storage.budget.Overload;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.span.TraceId;
@@ -24,7 +25,8 @@ import java.util.function.UnaryOperator;
 
 /**
  * Samples the traces of a time range in three steps: it cuts time slices, lists the traces in them
- * that have the lowest ID hashes, and reads those traces. Thread-safe.
+ * that have the lowest ID hashes, and reads those traces. Under {@link Overload}, it reads fewer
+ * traces. Thread-safe.
  *
  * @param sliceSpans the number of spans after which a slice ends
  * @param spansMax the maximum number of spans in a sample; half as many if most slices are cut
@@ -36,6 +38,12 @@ public record SpanSampler(Shards shards, int sliceSpans, int spansMax) {
 
   private static final int TRACES_MAX = 10_000;
   private static final double ESTIMATE_MARGIN = 1.15;
+
+  /**
+   * Reading the traces and comparing them takes about as long as cutting and listing this many
+   * slices. The time of those cheap steps therefore shows an overload before the expensive ones.
+   */
+  private static final int REST_SLICES = 24;
 
   /** Every trace of a focused sample has the operation, so fewer are enough. */
   private static final int FOCUS_DIVISOR = 4;
@@ -55,16 +63,19 @@ public record SpanSampler(Shards shards, int sliceSpans, int spansMax) {
 
   /** Samples the traces that have a matching span in the range. */
   public SpanSample sample(Call call, TimeRange range, Filter filter) {
+    double startTicks = Overload.ticks(call.budget());
     Slices dense = cut(call, Slices.whole(range), Filter.ALL, sliceSpans);
-    return sample(call, extended(call, dense, filter), filter, spansMax);
+    return sample(call, extended(call, dense, filter), filter, spansMax, startTicks);
   }
 
   /** A smaller sample of a rare operation's traces, which starts from the slices of another one. */
   public SpanSample focus(Call call, Slices slices, Filter filter) {
-    return sample(call, extended(call, slices, filter), filter, spansMax / FOCUS_DIVISOR);
+    double startTicks = Overload.ticks(call.budget());
+    return sample(
+        call, extended(call, slices, filter), filter, spansMax / FOCUS_DIVISOR, startTicks);
   }
 
-  private SpanSample sample(Call call, Slices slices, Filter filter, int spans) {
+  private SpanSample sample(Call call, Slices slices, Filter filter, int spans, double startTicks) {
     List<TraceId> ids =
         shards
             .all(call, SpanReads.IDS, new IdsRequest(slices, filter, TRACES_MAX + 1))
@@ -74,7 +85,10 @@ public record SpanSampler(Shards shards, int sliceSpans, int spansMax) {
             .distinct()
             .sorted(TraceCollector.HASH_ORDER)
             .toList();
-    int limit = slices.isSparse() || 2 * slices.cutCount() > Slices.STRATA ? spans / 2 : spans;
+    int usual = slices.isSparse() || 2 * slices.cutCount() > Slices.STRATA ? spans / 2 : spans;
+    double sliceTicks = (Overload.ticks(call.budget()) - startTicks) / slices.count();
+    int limit =
+        Math.min(usual, spansMax / Overload.divisor(call.budget(), REST_SLICES * sliceTicks));
     TraceCollector collector = new TraceCollector(limit);
     if (ids.size() > TRACES_MAX) {
       collector.add(new Collected(List.of(), TraceCollector.hash(ids.get(TRACES_MAX))));
@@ -88,6 +102,9 @@ public record SpanSampler(Shards shards, int sliceSpans, int spansMax) {
       }
     }
     Collected collected = collector.collected();
+    if (limit < usual && collected.hashLimit() < Long.MAX_VALUE) {
+      call.shards().warn(Overload.REDUCED);
+    }
     ServiceNames names = new Traces(shards).serviceNames(call);
     Map<SpanType, SpanType> types = new HashMap<>();
     UnaryOperator<SampledSpan> named =
