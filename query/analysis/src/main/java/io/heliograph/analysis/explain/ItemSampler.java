@@ -103,10 +103,11 @@ final class ItemSampler<P extends ItemPage, T>
     }
   }
 
-  /** The newest pages of a stored sample have few of its items, so their rows prove nothing. */
+  /** Rows prove nothing: the first 100,000 of 5 million probably have none of 20 selected items. */
   @Override
   public boolean isUsable() {
-    return pass.source.sample().isEmpty() || withFewer(ShardSample.PLAN.usable()) == 0;
+    boolean isStored = pass.source.sample().isPresent();
+    return withFewer(isStored ? ShardSample.PLAN.usable() : Estimation.RARE_MATCHES) == 0;
   }
 
   @Override

@@ -41,12 +41,11 @@ final class MergedSample {
   }
 
   /**
-   * Recounts, on all shards, the values that some pages did not keep. The original counts are kept
-   * if a shard cannot finish.
+   * Recounts, on all shards, the values that some pages did not keep. If a shard cannot finish, the
+   * original counts are kept, with a warning.
    */
   void recount() {
-    if (!PackedCounts.areBoth(size.items())
-        || !parts.stream().allMatch(ShardSample.Count::isWhole)) {
+    if (!PackedCounts.areBoth(size.items())) {
       return;
     }
     List<ComparedValue> values = fields.uncertain(size.items());
@@ -54,7 +53,9 @@ final class MergedSample {
       return;
     }
     List<ShardSample.Recount> recounts =
-        shards.next(ShardSample.RECOUNT, new ShardSample.Wanted(values)).values();
+        parts.stream().allMatch(ShardSample.Count::isWhole)
+            ? shards.next(ShardSample.RECOUNT, new ShardSample.Wanted(values)).values()
+            : List.of();
     recounts.forEach(recount -> warnings.addAll(recount.warnings()));
     if (recounts.size() == parts.size()
         && recounts.stream().allMatch(ShardSample.Recount::isWhole)) {
@@ -65,6 +66,8 @@ final class MergedSample {
         }
         fields.correct(values.get(value), counts);
       }
+    } else {
+      warnings.add("some counts of the sample are lower bounds");
     }
   }
 

@@ -190,16 +190,26 @@ final class ShardSample<P extends ItemPage> implements AutoCloseable {
     List<String> problems = new ArrayList<>();
     for (long part : request.parts()) {
       if ((part & rare) != 0) {
-        ItemSource<P> pages = open(request.only(part & rare), 0);
-        long left = itemsMax - PackedCounts.selection(counter.size.items());
-        counter.add(
-            new Pass<>(
-                pages,
-                part & rare,
-                Math.max(left, itemsMax / 2),
-                rare != PackedCounts.BOTH,
-                PackedCounts.of(1, 1)));
-        problems.addAll(pages.warnings());
+        // A set that used up the budget would leave the set that is read next empty.
+        double ofPages = part == PackedCounts.SELECTION ? 0.5 : 1;
+        double share = rare == PackedCounts.BOTH ? ofPages : Estimation.EXACT_SHARE;
+        double used = Math.min(1, call.budget().usedShare());
+        double allowed = call.budget().allowed();
+        call.budget().allow(allowed * (1 - (1 - share) * (1 - used)));
+        try {
+          ItemSource<P> pages = open(request.only(part & rare), 0);
+          long left = itemsMax - PackedCounts.selection(counter.size.items());
+          counter.add(
+              new Pass<>(
+                  pages,
+                  part & rare,
+                  Math.max(left, itemsMax / 2),
+                  rare != PackedCounts.BOTH,
+                  PackedCounts.of(1, 1)));
+          problems.addAll(pages.warnings());
+        } finally {
+          call.budget().allow(allowed);
+        }
       }
     }
     return new Read<>(counter, problems, SampledRows.NONE);

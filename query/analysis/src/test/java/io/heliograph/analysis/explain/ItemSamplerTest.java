@@ -76,8 +76,14 @@ class ItemSamplerTest {
    * Gives some pages.
    *
    * @param ahead how many are evaluated before the first of them is taken
+   * @param isLate whether the read stops as soon as the sink allows it
    */
-  private record Source(ItemSets<Page> sets, int pages, int ahead) implements ItemSource<Page> {
+  private record Source(ItemSets<Page> sets, int pages, int ahead, boolean isLate)
+      implements ItemSource<Page> {
+
+    Source(ItemSets<Page> sets, int pages, int ahead) {
+      this(sets, pages, ahead, false);
+    }
 
     @Override
     public Optional<Sample> sample() {
@@ -95,6 +101,9 @@ class ItemSamplerTest {
       int next = 0;
       boolean wantsMore = true;
       for (int page = 1; page <= pages && wantsMore; page++) {
+        if (isLate && sink.isUsable()) {
+          return false;
+        }
         while (next < Math.min(pages, page + ahead)) {
           evaluated.add(evaluation.apply(new Page(next++)));
         }
@@ -161,6 +170,13 @@ class ItemSamplerTest {
     assertThat(reading.read()).isTrue();
     assertThat(reading.size().items()).isEqualTo(PackedCounts.of(1_000, 101 * 9_998));
     assertThat(reading.size().share()).isBetween(0.02, 0.021);
+  }
+
+  @Test
+  void lateRead_continuesUntilEachSetHasTenItems() {
+    ItemSampler<Page, String> reading = sampler(new Source(selected(1), 20, 0, true), new Pages());
+    assertThat(reading.read()).isFalse();
+    assertThat(reading.size().items()).isEqualTo(PackedCounts.of(10, 99_990));
   }
 
   @Test

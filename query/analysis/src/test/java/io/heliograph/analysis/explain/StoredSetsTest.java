@@ -3,6 +3,7 @@ package io.heliograph.analysis.explain;
 import static io.heliograph.analysis.explain.compare.PackedCounts.baseline;
 import static io.heliograph.analysis.explain.compare.PackedCounts.selection;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import com.google.common.collect.Lists;
@@ -195,6 +196,39 @@ class StoredSetsTest {
     assertThat(count.isWhole()).isTrue();
     assertThat(count.size().share()).isEqualTo(0.5);
     assertThat(count.warnings()).isEmpty();
+  }
+
+  @Test
+  void selectionThatExceedsTheRowLimit_leavesRowsForTheBaseline() {
+    RequestedSets halves = SelectionProfile.halves(ofSpans("{ name = \"cart\" }").selection());
+    RequestedSets rare = ofSpans("{ span.user = \"rare\" }");
+
+    assertThat(baselineAfterRowLimit(halves, 1_000_000)).isEqualTo(ITEMS / 4);
+    assertThat(baselineAfterRowLimit(rare, ITEMS_MAX)).isBetween(4_800L, 5_200L);
+  }
+
+  /** Opening the pages of the selection uses all rows that are allowed. */
+  private long baselineAfterRowLimit(RequestedSets sets, long itemsMax) {
+    ItemSource.Opener<SpanItems> opener =
+        (call, some, rows) -> {
+          if (rows == 0 && some.selection().equals(sets.selection())) {
+            assertThatThrownBy(
+                    () -> {
+                      while (true) {
+                        call.budget().reading(1);
+                      }
+                    })
+                .hasMessageContaining("row limit");
+          }
+          return spans(call, some, rows);
+        };
+    var limits = new SearchBudget.Limits(Duration.ofSeconds(30), 1L << 40, 1_000_000, 1 << 28);
+    try (SearchBudget budget = new SearchBudget(limits, new MemoryBudget(1 << 28), nanos::get);
+        ShardSample<SpanItems> sample = new ShardSample<>(opener, new Call(ALL, budget))) {
+      Count count = sample.count(sets, itemsMax, budget);
+      assertThat(count.warnings()).anyMatch(warning -> warning.contains("row limit"));
+      return baseline(count.size().items());
+    }
   }
 
   @Test
