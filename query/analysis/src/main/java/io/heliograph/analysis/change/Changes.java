@@ -111,9 +111,15 @@ public final class Changes {
       boolean isCovered = coverage.isCompleteFor(now.value());
       OperationChanges operations = operationChanges(call, now, before);
       if (!request.getWithoutLogs()) {
-        // The stored spans of an estimate do not show how the exporters sampled.
-        var spans = reads.isEstimate() ? SpanMetrics.getDefaultInstance() : operations.metrics();
-        LogSampling sampling = new LogSampling(spans, operations.baselineMetrics());
+        LogSampling sampling = new LogSampling(operations.metrics(), operations.baselineMetrics());
+        if (reads.isEstimate()) {
+          SpanMetrics none = SpanMetrics.getDefaultInstance();
+          TimeRange range = compared.ranges().range();
+          TimeRange earlier = compared.ranges().baseline();
+          var sent = parts.begin("sampling", none, () -> reads.exported(range, now.value()));
+          var past = parts.begin("sampling", none, () -> reads.exported(earlier, before.value()));
+          sampling = new LogSampling(sent.value(), past.value());
+        }
         others.add(beginPatterns(parts, query, isCovered, sampling));
       }
       GetChangesResponse.Builder response =

@@ -2,6 +2,7 @@ package io.heliograph.analysis.change;
 
 import com.google.common.base.Suppliers;
 import com.google.common.math.LongMath;
+import io.heliograph.api.v1.SpanMetrics;
 import io.heliograph.query.call.ParallelParts.Found;
 import io.heliograph.query.spans.Traces;
 import io.heliograph.storage.estimate.Estimation;
@@ -80,6 +81,26 @@ final class OperationReads {
   /** Whether the reads use the stored sample. */
   boolean isEstimate() {
     return filtered.filter(Read::isEstimate).isPresent();
+  }
+
+  /**
+   * An estimate does not show how the exporters sampled, so each operation gets the rate that the
+   * rollups have for all its resources: at a rate of 25 %, 8,000 spans count as 2,000 stored ones.
+   */
+  Found<SpanMetrics> exported(TimeRange range, List<OperationSeries> estimate) {
+    SpanChoice own = query.selection().spans();
+    var all = read(SpanChoice.of(own.environment(), own.service()), aligned(range));
+    var rollups = OperationChanges.byOperation(all.entries());
+    long spans = 0;
+    double stored = 0;
+    for (var operation : OperationChanges.byOperation(estimate).entrySet()) {
+      var rate = rollups.getOrDefault(operation.getKey(), operation.getValue());
+      long count = operation.getValue().spanCount();
+      spans += count;
+      stored += (double) count * rate.storedSpanCount() / Math.max(1, rate.spanCount());
+    }
+    var sums = SpanMetrics.newBuilder().setSpanCount(spans).setStoredSpanCount(Math.round(stored));
+    return Found.of(sums.build(), all.outcome().warnings());
   }
 
   /** Reads a range with its exact bounds. */

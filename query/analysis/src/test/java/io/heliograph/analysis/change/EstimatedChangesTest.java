@@ -23,6 +23,7 @@ import io.heliograph.storage.budget.SearchBudget;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.logs.v1.LogRecord;
+import io.opentelemetry.proto.logs.v1.LogsData;
 import io.opentelemetry.proto.trace.v1.ScopeSpans;
 import io.opentelemetry.proto.trace.v1.TracesData;
 import java.nio.file.Path;
@@ -77,12 +78,7 @@ class EstimatedChangesTest {
             QueryFixture.TENANT,
             spans(batch, batch / 2 % 2 == 0 ? "a" : "b", START + batch / 4 * MINUTE));
       }
-      cluster.tick();
-      cluster.advance(Duration.ofMinutes(3));
-      cluster.tick();
-      cluster.checkpoint();
-      cluster.tick();
-      cluster.forEachServer(AnalysisFixture::rollUp);
+      rollUp(cluster);
 
       GetChangesResponse exact = changesOfPod(cluster.front(), Duration.ZERO);
       assertThat(exact.getStatistics().hasEstimate()).isFalse();
@@ -100,17 +96,62 @@ class EstimatedChangesTest {
     }
   }
 
+  /** In the baseline, the exporter sent a quarter of the traces, and only their log records. */
+  @Test
+  void estimate_correctsPatternsForTheSamplingOfTheExporter(@TempDir Path directory) {
+    try (ShardedFixture cluster = new ShardedFixture(directory, 1, AnalysisFixture.SAMPLING)) {
+      for (int batch = 0; batch < 4; batch++) {
+        boolean isBaseline = batch < 2;
+        long start = isBaseline ? START : START + MINUTE;
+        TracesData spans =
+            isBaseline ? spans(batch, "a", start, 1_000, "ot=th:c") : spans(batch, "a", start);
+        cluster.send(0, Signal.TRACES, QueryFixture.TENANT, spans);
+        sendOfPod(cluster, start, "received", isBaseline ? 100 : 400);
+        sendOfPod(cluster, start, "completed", isBaseline ? 100 : 400);
+        sendOfPod(cluster, start, "retrying", isBaseline ? 10 : 400);
+      }
+      rollUp(cluster);
+
+      GetChangesResponse estimated = changesOfPod(cluster.front(), Duration.ofSeconds(2));
+
+      assertThat(estimated.getMetrics().getStoredSpanCount()).isLessThan(6_000);
+      assertThat(estimated.getPatternsList())
+          .extracting(change -> change.getPattern().getTemplate())
+          .containsExactly("retrying");
+    }
+  }
+
+  private static void sendOfPod(ShardedFixture cluster, long unixNanos, String body, int count) {
+    LogsData.Builder logs = logs(unixNanos, body, count).toBuilder();
+    logs.getResourceLogsBuilder(0).getResourceBuilder().addAttributes(pod("a"));
+    cluster.send(0, Signal.LOGS, QueryFixture.TENANT, logs.build());
+  }
+
+  private static void rollUp(ShardedFixture cluster) {
+    cluster.tick();
+    cluster.advance(Duration.ofMinutes(3));
+    cluster.tick();
+    cluster.checkpoint();
+    cluster.tick();
+    cluster.forEachServer(AnalysisFixture::rollUp);
+  }
+
   private static TracesData spans(int batch, String pod, long start) {
+    return spans(batch, pod, start, 4_000, "");
+  }
+
+  private static TracesData spans(int batch, String pod, long start, int count, String traceState) {
     TracesData.Builder data = TracesData.newBuilder();
     ScopeSpans.Builder spans =
         data.addResourceSpansBuilder()
             .setResource(Telemetry.resource("shop").toBuilder().addAttributes(pod(pod)))
             .addScopeSpansBuilder();
-    for (int i = 0; i < 4_000; i++) {
+    for (int i = 0; i < count; i++) {
       spans
           .addSpansBuilder()
           .setTraceId(Telemetry.traceId(1 + 4_000 * batch + i))
           .setSpanId(ByteString.copyFromUtf8("any span"))
+          .setTraceState(traceState)
           .setStartTimeUnixNano(start + i)
           .setEndTimeUnixNano(start + i + 1_000)
           .getStatusBuilder()
@@ -158,16 +199,17 @@ class EstimatedChangesTest {
   }
 
   private static void send(QueryFixture server, long unixNanos, String body, int count) {
+    server.send(Signal.LOGS, QueryFixture.TENANT, logs(unixNanos, body, count));
+    server.tick();
+  }
+
+  private static LogsData logs(long unixNanos, String body, int count) {
     LogRecord record =
         LogRecord.newBuilder()
             .setTimeUnixNano(unixNanos)
             .setBody(AnyValue.newBuilder().setStringValue(body))
             .build();
-    server.send(
-        Signal.LOGS,
-        QueryFixture.TENANT,
-        Telemetry.logs("shop", Collections.nCopies(count, record)));
-    server.tick();
+    return Telemetry.logs("shop", Collections.nCopies(count, record));
   }
 
   private static GetChangesResponse changes(QueryFixture server) {
