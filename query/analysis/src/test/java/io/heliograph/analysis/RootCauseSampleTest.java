@@ -18,6 +18,7 @@ import io.heliograph.api.v1.FindRootCauseRequest;
 import io.heliograph.api.v1.FindRootCauseResponse;
 import io.heliograph.api.v1.RootCause;
 import io.heliograph.api.v1.RootCause.MissingData;
+import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.ingestlog.Signal;
@@ -180,6 +181,34 @@ class RootCauseSampleTest {
                 .all()
                 .records())
         .hasSizeBetween(11 * SLICE_RECORDS / 5, 11 * SLICE_RECORDS / 4);
+  }
+
+  /** The scope has one span, so only the ranking of all services can be reduced. */
+  @Test
+  @Tag("slow")
+  void rankingOfAScopedAnalysis_hasItsOwnTime() {
+    story.before(300, _ -> {}).after(300, _ -> {});
+    TracesData.Builder data = TracesData.newBuilder();
+    data.addResourceSpansBuilder()
+        .setResource(Telemetry.resource("audit"))
+        .addScopeSpansBuilder()
+        .addSpansBuilder()
+        .setTraceId(Telemetry.traceId(1_000_000))
+        .setSpanId(ByteString.copyFromUtf8("any span"))
+        .setStartTimeUnixNano(FAULT_UNIX_NANOS)
+        .setEndTimeUnixNano(FAULT_UNIX_NANOS + 1);
+    single.send(0, Signal.TRACES, TENANT, data.build());
+    RootCauses causes = new RootCauses(spans(single), logs(single), new Notes(documents));
+    TenantScope scope = new TenantScope(TENANT, ServiceScope.of(List.of(), List.of("audit")));
+    Function<Call, List<String>> warnings =
+        call -> {
+          Call scoped = new Call(scope, call.budget());
+          var _ = causes.find(scoped, CauseStory.request().build());
+          return List.copyOf(scoped.shards().warnings());
+        };
+
+    assertThat(read(single, 0.16, warnings)).isEmpty();
+    assertThat(read(single, 0.32, warnings)).contains(Overload.REDUCED);
   }
 
   /** The slices take 2 s, which alone reduces nothing, but predicts over 4 s for the traces. */

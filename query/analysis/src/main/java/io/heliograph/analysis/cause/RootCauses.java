@@ -25,6 +25,7 @@ import io.heliograph.query.records.Logs;
 import io.heliograph.query.series.Metrics;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.query.spans.Traces;
+import io.heliograph.storage.budget.Overload;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -106,6 +107,7 @@ public final class RootCauses {
     if (visible.isEmpty()) {
       return own;
     }
+    Overload.restart(call.budget());
     Call unscoped =
         new Call(TenantScope.all(call.tenant()), call.budget(), call.mayUseCache(), call.shards());
     GetChangesResponse all = investigate(unscoped, query.among(visible), limit);

@@ -36,9 +36,14 @@ public final class Overload {
     return expected <= left ? 1 : expected / 2 <= left ? 4 : 16;
   }
 
-  /** The elapsed time of the query. */
+  /** Gives a second analysis its own 5 ticks. If the first took 8, the second starts at 3. */
+  public static void restart(SearchBudget budget) {
+    budget.ignoredTicks = Math.min(TARGET_TICKS, ticks(budget));
+  }
+
+  /** The elapsed time of the query, less what a {@link #restart} has deducted. */
   public static double ticks(SearchBudget budget) {
-    return TICKS_PER_LIMIT
-        * (1 - (double) budget.timeLeft().toNanos() / budget.limits().time().toNanos());
+    double left = (double) budget.timeLeft().toNanos() / budget.limits().time().toNanos();
+    return TICKS_PER_LIMIT * (1 - left) - budget.ignoredTicks;
   }
 }

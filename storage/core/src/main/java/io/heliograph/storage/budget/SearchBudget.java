@@ -94,6 +94,9 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
   /** The fraction of the time, byte and row limits that may currently be used. */
   private volatile double allowed = 1;
 
+  /** The ticks that {@link Overload} does not count. */
+  volatile double ignoredTicks;
+
   /** Creates a budget that uses {@link #THREAD_EACH}. */
   public SearchBudget(Limits limits, MemoryBudget memory, LongSupplier nanoTime) {
     this(limits, memory, nanoTime, () -> false, THREAD_EACH);
