@@ -62,7 +62,11 @@ class SameAnswersIT {
 
   private static final int FLUSH_TICK = 25;
 
-  private static final Map<String, String> SETTINGS = Map.of("ingest-log.kafka.replicas", "1");
+  /** With the default timeout, a root cause that takes 4 s reads fewer log records. */
+  private static final String TIMEOUT = "10m";
+
+  private static final Map<String, String> SETTINGS =
+      Map.of("ingest-log.kafka.replicas", "1", "query.timeout", TIMEOUT);
 
   private static LocalBrokers brokers;
 
@@ -105,7 +109,8 @@ class SameAnswersIT {
     HeliographServer single =
         open.add(
             HeliographServer.start(
-                RunningServer.settings(directory.resolve("single"), Map.of()),
+                RunningServer.settings(
+                    directory.resolve("single"), Map.of("query.timeout", TIMEOUT)),
                 UnaryOperator.identity(),
                 clock));
     List<ShardedServers> clusters = new ArrayList<>();
