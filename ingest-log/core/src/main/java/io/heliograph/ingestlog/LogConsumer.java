@@ -88,8 +88,8 @@ public interface LogConsumer {
 
   /**
    * Completes when readers no longer see the rows of a tenant's deletions that this store has
-   * applied so far, and that another server or an earlier run may have acknowledged. A deletion
-   * that fails or waits for the object store does not delay it. May be called from any thread.
+   * applied so far, and that another server or an earlier run may have acknowledged. A deletion no
+   * longer delays it once an attempt has failed. May be called from any thread.
    */
   default CompletableFuture<Void> replayedDeletions(String tenant) {
     return CompletableFuture.allOf();

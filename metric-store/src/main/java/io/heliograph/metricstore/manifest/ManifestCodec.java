@@ -23,7 +23,7 @@ import java.util.TreeMap;
 /** Encodes the manifest's payload; {@code docs/format/metric-manifest.md} describes the fields. */
 final class ManifestCodec {
 
-  /** The only version that is written. Release 080d914 reads it, so a rollback remains possible. */
+  /** The only version that is written. Release 080d914 reads it too. */
   static final int VERSION = 12;
 
   /** The first version with late spans and dropped points. */

@@ -125,7 +125,9 @@ public record ServerDetails(
     if (in.remaining() == 0) {
       return new ServerDetails(isReceiver, demand, archive, problems, false, OF_080D914);
     }
-    return new ServerDetails(isReceiver, demand, archive, problems, in.u8() != 0, stated(in));
+    boolean canLead = in.u8() != 0;
+    Set<Capability> capabilities = in.remaining() == 0 ? OF_080D914 : stated(in);
+    return new ServerDetails(isReceiver, demand, archive, problems, canLead, capabilities);
   }
 
   /** Ignores the unknown codes of a newer server. */

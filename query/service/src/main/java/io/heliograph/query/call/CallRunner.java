@@ -250,14 +250,15 @@ public final class CallRunner implements AutoCloseable {
   }
 
   private void awaitStores(CallContext context) throws InterruptedException {
-    if (context.strong()
-        && !(watermark.awaitApplied(timeout.stores())
-            && watermark.awaitDeletions(context.tenant(), timeout.stores()))) {
+    if (context.strong() && !watermark.awaitApplied(timeout.stores())) {
       throw Status.UNAVAILABLE
           .withDescription(
               "strong read: the stores did not catch up within "
                   + GoDuration.text(timeout.stores().toNanos()))
           .asRuntimeException();
+    }
+    if (context.strong() && !watermark.awaitDeletions(context.tenant(), timeout.stores())) {
+      throw Status.UNAVAILABLE.withDescription(ReadWatermark.DELETION_RUNS).asRuntimeException();
     }
   }
 

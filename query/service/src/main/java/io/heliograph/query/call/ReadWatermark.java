@@ -8,6 +8,9 @@ import java.util.Map;
 /** Tracks how far the stores lag behind acknowledged data. Thread-safe. */
 public interface ReadWatermark {
 
+  /** The error of a strong read for which {@link #awaitDeletions} timed out. */
+  String DELETION_RUNS = "strong read: a deletion is still running on this server; retry later";
+
   /**
    * One store's progress.
    *

@@ -202,10 +202,12 @@ final class ServedCall {
         isKnown
             ? watermark.awaitApplied(ShardEnds.ofShard(first.required(), shard.number()), timeout)
             : watermark.awaitApplied(timeout);
-    if (!isApplied
-        || (first.policy().isStrong() && !watermark.awaitDeletions(call.tenant(), timeout))) {
+    if (!isApplied) {
       throw unavailable(
           "strong read: the stores did not catch up within " + GoDuration.text(timeout.toNanos()));
+    }
+    if (first.policy().isStrong() && !watermark.awaitDeletions(call.tenant(), timeout)) {
+      throw unavailable(ReadWatermark.DELETION_RUNS);
     }
     if (!isKnown) {
       long applied =
