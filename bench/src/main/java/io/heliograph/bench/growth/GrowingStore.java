@@ -18,8 +18,12 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * One signal's store, filled in stages and measured after each stage. Each stage starts a new
- * server process. Confined to one thread.
+ * One signal's store, filled in stages and measured after each stage. Confined to one thread.
+ *
+ * <p>A process's peak RSS would include all earlier stages, and files that a process has mapped
+ * cannot be evicted from the page cache. Each stage therefore starts a new server process, and
+ * stops it before the cold start is measured. Each stage pays for JIT compilation again, so that
+ * CPU time is also reported separately.
  */
 final class GrowingStore {
 

@@ -14,9 +14,13 @@ import java.util.List;
 import org.HdrHistogram.Histogram;
 
 /**
- * One of several servers that receive load in turn, with its totals since counting began. Its CPU
- * time also counts during other servers' turns, because merges continue then. Confined to one
- * thread.
+ * One of several servers that a benchmark compares, with its totals since counting began. Confined
+ * to one thread.
+ *
+ * <p>Servers that are loaded at the same time compete for the cores, and the machine's speed can
+ * change between separate runs. The servers therefore receive load in turns, so that such a change
+ * affects all of them. The order rotates, so that none is always first. A server's CPU time also
+ * counts during the other servers' turns, because its merges continue then.
  */
 public final class ComparedServer implements AutoCloseable {
 

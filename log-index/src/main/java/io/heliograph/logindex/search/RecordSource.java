@@ -43,8 +43,17 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The context of one read: a snapshot, its visible frames, the budget, and whether the budget was
- * exhausted. Confined to the searching thread. The caller closes the snapshot and the budget.
+ * The log records that one read may see, and the budget that all its phases share. Confined to the
+ * searching thread. The caller closes the snapshot and the budget.
+ *
+ * <p>A read can reach a query limit after it has found useful results. {@link #run} and the
+ * aggregations therefore keep what was found, and {@link #statistics} marks it as incomplete. A
+ * caller that cannot use a partial result checks {@link #exhausted}.
+ *
+ * <p>Records keep arriving between the requests of a paginated search or a live tail, so a read can
+ * be limited to a range of frames. Each later page of a search stops at the {@code visible} offsets
+ * of the first page. A tail starts at the offsets that it has {@code seen}: with {@code seen} 100
+ * and {@code visible} 120, it reads the frames 100 to 119.
  */
 public final class RecordSource {
 

@@ -20,8 +20,16 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Merges sources into sealed blocks, one per window. Works series by series, so that memory holds
- * only the indexes and the points of one series. Confined to one thread.
+ * Merges an ended generation, or several sealed blocks, into one sealed block per {@linkplain
+ * Windows time window}. Confined to one thread.
+ *
+ * <p>A generation holds points by their time of arrival, and its blocks depend on its series IDs.
+ * Queries and retention select by the points' own timestamps, so the merge divides the points by
+ * those, into self-contained blocks. For example, with two-hour windows, a generation with points
+ * from 09:50 to 11:50 becomes two blocks, divided at 10:00.
+ *
+ * <p>All points together may not fit into the heap. The merge therefore works series by series, so
+ * that memory holds only the indexes and the points of one series.
  */
 public final class SealedMerge {
 

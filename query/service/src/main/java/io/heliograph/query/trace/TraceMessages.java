@@ -58,9 +58,11 @@ public final class TraceMessages {
   }
 
   /**
-   * The entry of a trace that a TraceQL query matched.
+   * The entry of a trace that a TraceQL query matched. The store's summary counts the spans that
+   * match the search's filter, which only selects candidates for the query. The matched count and
+   * IDs therefore come from the spansets instead.
    *
-   * @param spansets the matching spansets
+   * @param spansets the matching spansets. A span is in at most one, so their counts can be added
    */
   static TraceSummary summary(
       io.heliograph.tracestore.search.TraceSummary summary, List<Spanset> spansets) {

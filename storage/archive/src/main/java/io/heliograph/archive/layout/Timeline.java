@@ -12,15 +12,19 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * The period of an archive's history during which its servers use one log. A restore or a change to
- * another log starts a new timeline. Immutable.
+ * The period of an archive's history during which its servers use one log. Immutable.
+ *
+ * <p>After a restore, the previous server may still be running, and its uploads would mix with
+ * those of the restored one. A restore or a change to another log therefore starts a new timeline,
+ * whose objects have their own key prefix. A server checks before each round of uploads that no
+ * later timeline exists. See docs/format/archive.md.
  *
  * @param number the timeline's number, starting at 1
  * @param incarnation the identity of that log
- * @param writer the server that started the timeline; in a cluster, identifies the data that the
- *     timeline started with
- * @param restoredBelowOffset frames missing below this offset were lost in a restore, so no server
- *     has them; 0 if there was no restore
+ * @param writer the server that started the timeline. In a cluster, it identifies the data that the
+ *     timeline started with, so that a replica that was restored to another state cannot join
+ * @param restoredBelowOffset frames missing below this offset were lost in a restore. No server has
+ *     them, so their gaps do not block uploads; 0 if there was no restore
  */
 public record Timeline(int number, UUID incarnation, UUID writer, long restoredBelowOffset) {
 

@@ -5,7 +5,18 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The ordered list of attribute keys and types, shared by rows. Immutable. */
+/**
+ * The ordered list of a row's attribute keys and types. Immutable.
+ *
+ * <p>A page stores the values of each key and type in their own column, and only for the rows that
+ * have them. The columns alone do not tell which attributes a row has, or in which order. The shape
+ * does, so a row is returned as it was sent, including duplicate keys. Many rows have the same
+ * shape, so a page stores each distinct one once.
+ *
+ * <p>Example: a row with the integers {@code a=1, b=2, a=3} has the shape {@code [a, b, a]} and the
+ * repetitions {@code [0, 0, 1]}. If earlier rows have 5 values in the column of {@code a}, this
+ * row's values are at the indexes 5 + 0 and 5 + 1.
+ */
 final class Shape {
 
   private final int[] attributes;

@@ -6,8 +6,14 @@ import io.heliograph.storage.index.Candidates;
 import java.time.Duration;
 
 /**
- * Defines a mergeable summary of rows. The result must not depend on how the rows are divided into
- * pages and slices, or on the order of merges. Thread-safe.
+ * Defines a mergeable summary of rows, which queries read instead of scanning the rows.
+ * Thread-safe.
+ *
+ * <p>The same rows are summarized in different ways: page by page as they are written, in narrow or
+ * wide time slices, or by a query that scans what no rollup covers yet. The result must therefore
+ * not depend on how the rows are divided into pages and slices, or on the order of merges. For
+ * example, a mean must be kept as a sum and a count, because the mean of two means is wrong if
+ * their counts differ.
  *
  * @param <S> a summary: a mutable accumulator that one thread uses at a time
  */
@@ -16,7 +22,10 @@ public interface RollupKind<S> extends DeletableSummaries<S> {
   /** Names the kind's directory: lower-case letters, digits and hyphens. Unique within a store. */
   String id();
 
-  /** Raise it when the encoding changes. The rollups are rebuilt, and frozen ones are lost. */
+  /**
+   * Raise it when the encoding changes. The rollups are rebuilt, and frozen ones are lost, because
+   * a thinned partition no longer has all the rows that they summarize.
+   */
   int version();
 
   /** Raise it when only the definition changes. The rollups are rebuilt, and frozen ones stay. */
