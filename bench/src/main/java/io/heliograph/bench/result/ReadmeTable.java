@@ -138,10 +138,10 @@ public final class ReadmeTable {
                 figure(load, "data points", "%,.0f"),
                 figure(load, "ingestion alone", "%.1f"),
                 figure(load, "freshness p95", "%.1f"))
-        + "| Queries under that load | medians of up to %s s for the overview pages and %s s for others; the slowest takes %s s, and %s fail%s |\n"
+        + "| Queries under that load | medians of up to %s s for the overview pages and %s for others; the slowest takes %s s; failed: %s%s |\n"
             .formatted(
                 figure(load, "slowest median of the overviews", "%.1f"),
-                figure(load, "slowest median", "%.1f"),
+                figure(load, "slowest median", "%.1f s").replace("n/a", "an unknown time"),
                 figure(load, "slowest request", "%.1f"),
                 figure(load, "failed requests", "%.0f"),
                 partial(load));
@@ -150,7 +150,7 @@ public final class ReadmeTable {
   /** Explains a median that is missing, or that some loads did not count for. */
   private static String partial(List<Figure> figures) {
     String count = figure(figures, "incomplete results", "%.0f");
-    return count.equals("0") ? "" : "; " + count + " results are partial";
+    return count.equals("0") ? "" : "; partial: " + count;
   }
 
   private String spikeRow() throws IOException {

@@ -56,7 +56,7 @@ class ReadmeTableTest {
         Figure.of("Heliograph", "incomplete results", 7, "loads"));
 
     assertThat(new ReadmeTable(copy).readme())
-        .contains("n/a s for others", "and 0 fail; 7 results are partial |");
+        .contains("an unknown time for others", "failed: 0; partial: 7 |");
   }
 
   @Test
