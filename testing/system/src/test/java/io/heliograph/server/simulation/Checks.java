@@ -80,7 +80,12 @@ final class Checks {
     sizeLimits.check(front, dropped, returned);
   }
 
-  /** Without thinning, of which a scan warns, rollups count the spans that the scan has found. */
+  /**
+   * Without thinning, of which a scan warns, rollups count the spans that the scan has found.
+   *
+   * <p>A store drops expired partitions on its own thread, also between the scan and this query. A
+   * lower count is therefore right if a later scan no longer finds those spans either.
+   */
   private void checkRollups(Client client, int scanned) {
     JsonNode response =
         client.call(
@@ -92,11 +97,16 @@ final class Checks {
         Streams.stream(response.path("services"))
             .mapToLong(each -> each.path("spanCount").asLong())
             .sum();
+    if (counted == scanned || !response.at("/statistics/complete").asBoolean()) {
+      return;
+    }
+    int scannedAfter = world.read(client, Signal.TRACES).values().size();
     Invariant.STORED_ONCE.require(
-        counted == scanned || !response.at("/statistics/complete").asBoolean(),
-        "rollups count %d spans (expected: %d)",
+        scannedAfter <= counted && counted < scanned,
+        "rollups count %d spans (expected: between the scans before and after, %d and %d)",
         counted,
-        scanned);
+        scanned,
+        scannedAfter);
   }
 
   /** Checks an item, and returns whether only a size limit explains its absence. */
