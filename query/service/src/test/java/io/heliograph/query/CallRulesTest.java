@@ -7,17 +7,24 @@ import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import io.heliograph.api.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.heliograph.api.v1.AdminServiceGrpc.AdminServiceStub;
+import io.heliograph.api.v1.ExportSelection;
+import io.heliograph.api.v1.ExportServiceGrpc.ExportServiceBlockingStub;
+import io.heliograph.api.v1.ExportSignal;
 import io.heliograph.api.v1.FlushRequest;
 import io.heliograph.api.v1.GetStatusRequest;
 import io.heliograph.api.v1.GetWatermarkRequest;
 import io.heliograph.api.v1.GetWatermarkResponse;
 import io.heliograph.api.v1.IngestEvent;
+import io.heliograph.api.v1.PlanExportRequest;
 import io.heliograph.api.v1.SearchTracesRequest;
 import io.heliograph.api.v1.SearchTracesResponse;
+import io.heliograph.api.v1.ShardOffset;
 import io.heliograph.api.v1.TraceServiceGrpc.TraceServiceBlockingStub;
 import io.heliograph.api.v1.WatchIngestRequest;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -25,6 +32,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -85,6 +93,45 @@ class CallRulesTest {
                 () -> strong.searchTraces(SearchTracesRequest.getDefaultInstance()),
                 Status.Code.UNAVAILABLE))
         .hasMessageContaining("strong read");
+  }
+
+  @Test
+  void running_deletion_fails_strong_reads_and_exports_and_is_named() {
+    SearchTracesRequest all = SearchTracesRequest.getDefaultInstance();
+    TraceServiceBlockingStub strong =
+        fixture.stub(TraceServiceBlockingStub.class, "x-heliograph-consistency", "strong");
+    ExportSelection.Builder logs =
+        ExportSelection.newBuilder().setSignal(ExportSignal.EXPORT_SIGNAL_LOGS);
+    fixture.server.isDeleting = true;
+
+    for (ThrowingCallable call :
+        List.<ThrowingCallable>of(
+            () -> strong.searchTraces(all),
+            () -> planExport(logs),
+            () -> planExport(logs.clone().addPosition(ShardOffset.newBuilder().setOffset(6))))) {
+      assertThat(Failures.failure(call, Status.Code.UNAVAILABLE))
+          .hasMessageContaining("a deletion is still running");
+    }
+    assertThat(fixture.stub(TraceServiceBlockingStub.class).searchTraces(all).getTracesList())
+        .isNotEmpty();
+  }
+
+  private void planExport(ExportSelection.Builder selection) {
+    var _ =
+        fixture
+            .stub(ExportServiceBlockingStub.class)
+            .planExport(PlanExportRequest.newBuilder().setSelection(selection).build());
+  }
+
+  @Test
+  void deletions_get_the_time_that_the_stores_have_left() throws InterruptedException {
+    Duration timeout = Duration.ofHours(1);
+
+    fixture.server.requireStrong("shop", Optional.empty(), timeout);
+    assertThat(fixture.server.deletionTimeout).isPositive().isLessThan(timeout);
+
+    fixture.server.requireStrong("shop", Optional.empty(), Duration.ZERO);
+    assertThat(fixture.server.deletionTimeout).isZero();
   }
 
   @Test

@@ -34,6 +34,8 @@ public final class TestServerView implements ReadWatermark, IngestFeed {
 
   public final TestDetection detection = new TestDetection();
   public volatile boolean isCaughtUp = true;
+  public volatile boolean isDeleting;
+  public volatile Duration deletionTimeout = Duration.ZERO;
   public volatile List<String> caughtUpStores = List.of();
   public volatile CountDownLatch logResponseLatch = new CountDownLatch(0);
   public final Semaphore strongReads = new Semaphore(0);
@@ -133,7 +135,8 @@ public final class TestServerView implements ReadWatermark, IngestFeed {
 
   @Override
   public boolean awaitDeletions(String tenant, Duration timeout) {
-    return true;
+    deletionTimeout = timeout;
+    return !isDeleting;
   }
 
   @Override

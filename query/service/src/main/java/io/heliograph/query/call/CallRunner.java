@@ -9,7 +9,6 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
-import io.heliograph.syntax.GoDuration;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ThreadFactory;
@@ -250,15 +249,8 @@ public final class CallRunner implements AutoCloseable {
   }
 
   private void awaitStores(CallContext context) throws InterruptedException {
-    if (context.strong() && !watermark.awaitApplied(timeout.stores())) {
-      throw Status.UNAVAILABLE
-          .withDescription(
-              "strong read: the stores did not catch up within "
-                  + GoDuration.text(timeout.stores().toNanos()))
-          .asRuntimeException();
-    }
-    if (context.strong() && !watermark.awaitDeletions(context.tenant(), timeout.stores())) {
-      throw Status.UNAVAILABLE.withDescription(ReadWatermark.DELETION_RUNS).asRuntimeException();
+    if (context.strong()) {
+      watermark.requireStrong(context.tenant(), Optional.empty(), timeout.stores());
     }
   }
 

@@ -1,15 +1,17 @@
 package io.heliograph.query.call;
 
+import com.google.common.base.Stopwatch;
+import com.google.common.collect.Comparators;
+import io.grpc.Status;
 import io.heliograph.base.log.LogEnds;
+import io.heliograph.syntax.GoDuration;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Tracks how far the stores lag behind acknowledged data. Thread-safe. */
 public interface ReadWatermark {
-
-  /** The error of a strong read for which {@link #awaitDeletions} timed out. */
-  String DELETION_RUNS = "strong read: a deletion is still running on this server; retry later";
 
   /**
    * One store's progress.
@@ -24,6 +26,11 @@ public interface ReadWatermark {
   LogEnds acknowledged();
 
   List<StoreProgress> stores();
+
+  /** The offset of this shard's log below which every store has applied all frames. */
+  default long appliedEnd() {
+    return stores().stream().mapToLong(store -> store.applied().end(0)).min().orElse(0);
+  }
 
   /** A view of one store; of all if none has that name. */
   ReadWatermark of(String store);
@@ -56,6 +63,41 @@ public interface ReadWatermark {
    * @return false if {@code timeout} elapsed first
    */
   boolean awaitDeletions(String tenant, Duration timeout) throws InterruptedException;
+
+  /**
+   * Waits until the frames below {@code ends} are searchable in every store.
+   *
+   * @param ends empty for all data acknowledged before this call
+   * @throws io.grpc.StatusRuntimeException UNAVAILABLE if {@code timeout} elapsed first
+   */
+  default void requireApplied(Optional<LogEnds> ends, Duration timeout)
+      throws InterruptedException {
+    if (!(ends.isPresent() ? awaitApplied(ends.get(), timeout) : awaitApplied(timeout))) {
+      String limit = GoDuration.text(timeout.toNanos());
+      throw Status.UNAVAILABLE
+          .withDescription("strong read: the stores did not catch up within " + limit)
+          .asRuntimeException();
+    }
+  }
+
+  /**
+   * The wait of a strong read or an export. A store has applied a deletion as soon as it starts it,
+   * so {@link #requireApplied} alone could return deleted rows. This method then also waits for the
+   * tenant's deletions, within the same timeout: if the stores take 3 of 5 s, 2 s are left.
+   *
+   * @param ends empty for all data acknowledged before this call
+   * @throws io.grpc.StatusRuntimeException UNAVAILABLE if {@code timeout} elapsed first
+   */
+  default void requireStrong(String tenant, Optional<LogEnds> ends, Duration timeout)
+      throws InterruptedException {
+    Stopwatch waited = Stopwatch.createStarted();
+    requireApplied(ends, timeout);
+    if (!awaitDeletions(tenant, Comparators.max(Duration.ZERO, timeout.minus(waited.elapsed())))) {
+      throw Status.UNAVAILABLE
+          .withDescription("strong read: a deletion is still running on this server; retry later")
+          .asRuntimeException();
+    }
+  }
 
   /**
    * Makes all data acknowledged before this call durable in every store.

@@ -4,7 +4,6 @@ import com.linecorp.armeria.common.util.TimeoutMode;
 import com.linecorp.armeria.server.ServiceRequestContext;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
-import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.heliograph.api.v1.ExportSelection;
 import io.heliograph.api.v1.ExportServiceGrpc;
@@ -78,7 +77,7 @@ public final class ExportApi implements BindableService {
 
   /**
    * @param queries the budgets of queries, whose memory exports share
-   * @param storeTimeout how long to wait for the stores to reach a log position
+   * @param storeTimeout how long to wait for the stores to reach a log position and end deletions
    */
   public static QueryFeature feature(
       Budgets queries, ReadWatermark watermark, Duration storeTimeout) {
@@ -204,7 +203,7 @@ public final class ExportApi implements BindableService {
     LogEnds position =
         selection.getPositionCount() == 0
             ? currentPosition(call)
-            : await(selection.getPositionList());
+            : await(call, selection.getPositionList());
     call.shards().require(position);
     return new ShardScans.Scan(items(call, selection), range, position);
   }
@@ -243,19 +242,15 @@ public final class ExportApi implements BindableService {
    * A position that includes all acknowledged data. A strong call records those of other shards.
    */
   private LogEnds currentPosition(Call call) throws InterruptedException {
-    requireApplied(
-        watermark.awaitApplied(storeTimeout)
-            && watermark.awaitDeletions(call.tenant(), storeTimeout),
-        "the end of the ingest log");
-    long applied =
-        watermark.stores().stream().mapToLong(store -> store.applied().end(0)).min().orElse(0);
+    watermark.requireStrong(call.tenant(), Optional.empty(), storeTimeout);
+    long applied = watermark.appliedEnd();
     CallShards strong = new CallShards(CallShards.Policy.STRONG);
     var _ =
         shards.all(new Call(call.scope(), call.budget(), false, strong), scans.pointTimes, true);
     return strong.required().reaching(new LogPosition(shards.local().number(), applied));
   }
 
-  private LogEnds await(List<ShardOffset> offsets) throws InterruptedException {
+  private LogEnds await(Call call, List<ShardOffset> offsets) throws InterruptedException {
     LogEnds position = LogEnds.NONE;
     for (ShardOffset end : offsets) {
       if (!shards.numbers().contains(end.getShard()) || end.getOffset() < 0) {
@@ -264,16 +259,8 @@ public final class ExportApi implements BindableService {
       position = position.reaching(new LogPosition(end.getShard(), end.getOffset()));
     }
     LogEnds own = ShardEnds.ofShard(position, shards.local().number());
-    requireApplied(watermark.awaitApplied(own, storeTimeout), "log offset " + own.end(0));
+    watermark.requireStrong(call.tenant(), Optional.of(own), storeTimeout);
     return position;
-  }
-
-  private static void requireApplied(boolean isApplied, String position) {
-    if (!isApplied) {
-      throw Status.UNAVAILABLE
-          .withDescription("the stores have not reached " + position + " yet; retry later")
-          .asRuntimeException();
-    }
   }
 
   private TimeRange timesOfPoints(Call call) {

@@ -19,7 +19,6 @@ import io.heliograph.query.shard.transport.ShardResponse;
 import io.heliograph.query.shard.transport.ShardUnavailableException;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.SearchStatistics;
-import io.heliograph.syntax.GoDuration;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -197,22 +196,18 @@ final class ServedCall {
 
   /** A strong call's first request writes a marker. Later ones wait only for its position. */
   private void catchUp(ReadWatermark watermark, Duration timeout) throws InterruptedException {
-    boolean isKnown = ShardEnds.has(first.required(), shard.number());
-    boolean isApplied =
-        isKnown
-            ? watermark.awaitApplied(ShardEnds.ofShard(first.required(), shard.number()), timeout)
-            : watermark.awaitApplied(timeout);
-    if (!isApplied) {
-      throw unavailable(
-          "strong read: the stores did not catch up within " + GoDuration.text(timeout.toNanos()));
+    int number = shard.number();
+    Optional<LogEnds> known =
+        ShardEnds.has(first.required(), number)
+            ? Optional.of(ShardEnds.ofShard(first.required(), number))
+            : Optional.empty();
+    if (first.policy().isStrong()) {
+      watermark.requireStrong(call.tenant(), known, timeout);
+    } else {
+      watermark.requireApplied(known, timeout);
     }
-    if (first.policy().isStrong() && !watermark.awaitDeletions(call.tenant(), timeout)) {
-      throw unavailable(ReadWatermark.DELETION_RUNS);
-    }
-    if (!isKnown) {
-      long applied =
-          watermark.stores().stream().mapToLong(store -> store.applied().end(0)).min().orElse(0);
-      call.shards().require(new LogEnds(List.of(new LogPosition(shard.number(), applied))));
+    if (known.isEmpty()) {
+      call.shards().require(new LogEnds(List.of(new LogPosition(number, watermark.appliedEnd()))));
     }
   }
 

@@ -346,6 +346,20 @@ class ShardsTest {
   }
 
   @Test
+  void deletion_on_a_shard_fails_a_strong_call_but_not_one_that_needs_a_position() {
+    Call earlier = call(Policy.STRONG);
+    var _ = shards.all(earlier, run, "");
+    Call positioned = call(Policy.COMPLETE);
+    positioned.shards().require(earlier.shards().required());
+    cluster.replica(2, 0).server.isDeleting = true;
+    cluster.replica(2, 1).server.isDeleting = true;
+
+    assertThat(shards.all(positioned, run, "").values()).hasSize(3);
+    assertThatThrownBy(() -> shards.all(call(Policy.STRONG), run, ""))
+        .hasMessageContainingAll("shard 2 is unavailable", "a deletion is still running");
+  }
+
+  @Test
   void watermark_is_shared_by_earlier_marks_and_fails_calls_while_a_shard_is_missing()
       throws Exception {
     ShardWatermark watermark = shards.watermark("traces");
