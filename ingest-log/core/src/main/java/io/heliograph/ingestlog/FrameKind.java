@@ -12,7 +12,7 @@ public enum FrameKind {
   METRICS(3),
   /** Carries only its receive time, so that time advances. Every consumer receives these. */
   TIME(4),
-  /** Deletes rows of a tenant that came from earlier frames. Its first byte names their signal. */
+  /** Deletes rows of a tenant that came from earlier frames. See {@link DeletionPayload}. */
   DELETION(5),
   /** Writes or deletes a document. */
   DOCUMENT(6),

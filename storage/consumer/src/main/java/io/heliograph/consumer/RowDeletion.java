@@ -2,6 +2,7 @@ package io.heliograph.consumer;
 
 import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.ingestlog.DeletionPayload;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.Signal;
@@ -19,15 +20,12 @@ import io.heliograph.storage.filter.FilterCodec;
  */
 public record RowDeletion(Signal signal, Filter filter, long startUnixNanos, long endUnixNanos) {
 
-  /**
-   * The payload's format version: 1 byte for the signal, 8 bytes for each time, then the filter.
-   */
+  /** The format version of the selection: 8 bytes for each time, then the filter. */
   public static final int FORMAT = 1;
 
   /** The frame's payload. */
   public byte[] toPayload() {
-    ByteOutput out = new ByteOutput(256);
-    out.u8(signal.code());
+    ByteOutput out = DeletionPayload.begin(signal);
     out.u64(startUnixNanos);
     out.u64(endUnixNanos);
     FilterCodec.encode(filter, out);
@@ -40,10 +38,10 @@ public record RowDeletion(Signal signal, Filter filter, long startUnixNanos, lon
    * @throws io.heliograph.base.encoding.CorruptBytesException if the payload is corrupt
    */
   public static RowDeletion of(IngestFrame frame) {
-    ByteInput in = new ByteInput(frame.payload(), frame.payloadOffset(), frame.payloadLength());
-    Signal signal = Signal.ofCode(in.u8());
+    DeletionPayload payload = DeletionPayload.of(frame);
+    ByteInput in = payload.selection();
     long start = in.u64();
     long end = in.u64();
-    return new RowDeletion(signal, FilterCodec.decode(in), start, end);
+    return new RowDeletion(payload.signal(), FilterCodec.decode(in), start, end);
   }
 }

@@ -5,10 +5,10 @@ import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.base.encoding.CorruptBytesException;
 import io.heliograph.base.log.LogPosition;
+import io.heliograph.ingestlog.DeletionPayload;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.LogEntry;
-import io.heliograph.ingestlog.Signal;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashSet;
@@ -111,15 +111,19 @@ public final class RetryFilter {
     }
   }
 
+  /**
+   * Only the signal matters, and not whether the selection is valid or matches a row. A newer
+   * replica may understand a filter that this one cannot decode, and both must keep the same
+   * requests. A needless invalidation can only count a retry twice, while a missing one would drop
+   * data that a user sends again.
+   */
   private void invalidate(IngestFrame deletion) {
     try {
-      ByteInput in =
-          new ByteInput(deletion.payload(), deletion.payloadOffset(), deletion.payloadLength());
-      DigestWindow window = windows.get(FrameKind.of(Signal.ofCode(in.u8())));
+      DigestWindow window = windows.get(FrameKind.of(DeletionPayload.of(deletion).signal()));
       if (window != null) {
         window.invalidate(deletion.tenant());
       }
-    } catch (CorruptBytesException | IllegalArgumentException e) {
+    } catch (CorruptBytesException e) {
       // The store reports the malformed deletion, and deletes nothing.
     }
   }

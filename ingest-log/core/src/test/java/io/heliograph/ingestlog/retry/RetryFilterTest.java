@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.base.log.LogPosition;
+import io.heliograph.ingestlog.DeletionPayload;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.LogEntry.Gap;
@@ -128,6 +129,16 @@ class RetryFilterTest {
     assertThat(unaffected).allMatch(frame -> apply(frame).isEmpty());
   }
 
+  @Test
+  void deletion_withoutAKnownSignal_keepsTheDigests() {
+    apply(request("a"));
+
+    apply(deletion(new byte[0]));
+    apply(deletion(new byte[] {9}));
+
+    assertThat(apply(request("a"))).isEmpty();
+  }
+
   /** Servers of different versions must compute the same digests, and read this state. */
   @Test
   void formats_haveTheirGoldenBytes() {
@@ -178,8 +189,12 @@ class RetryFilterTest {
     apply(TimeFrames.frame(Instant.EPOCH.plusNanos(unixNanos)));
   }
 
+  /** Its selection is empty, which no store can decode. */
   private IngestFrame deletion() {
-    byte[] payload = {(byte) Signal.TRACES.code()};
+    return deletion(DeletionPayload.begin(Signal.TRACES).toByteArray());
+  }
+
+  private IngestFrame deletion(byte[] payload) {
     return new IngestFrame(FrameKind.DELETION, "t", unixNanos, 1, payload, 0, payload.length, null);
   }
 
