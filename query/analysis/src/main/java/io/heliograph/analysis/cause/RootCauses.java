@@ -26,6 +26,7 @@ import io.heliograph.query.series.Metrics;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.query.spans.Traces;
 import io.heliograph.storage.budget.Overload;
+import io.heliograph.storage.budget.SearchBudget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -107,9 +108,9 @@ public final class RootCauses {
     if (visible.isEmpty()) {
       return own;
     }
-    Overload.restart(call.budget());
+    SearchBudget budget = Overload.forSecondAnalysis(call.budget());
     Call unscoped =
-        new Call(TenantScope.all(call.tenant()), call.budget(), call.mayUseCache(), call.shards());
+        new Call(TenantScope.all(call.tenant()), budget, call.mayUseCache(), call.shards());
     GetChangesResponse all = investigate(unscoped, query.among(visible), limit);
     RootCause cause =
         ScopedCauses.withEvidence(

@@ -36,14 +36,17 @@ public final class Overload {
     return expected <= left ? 1 : expected / 2 <= left ? 4 : 16;
   }
 
-  /** Gives a second analysis its own 5 ticks. If the first took 8, the second starts at 3. */
-  public static void restart(SearchBudget budget) {
-    budget.ignoredTicks = Math.min(TARGET_TICKS, ticks(budget));
+  /** A budget for a second analysis, with 5 more ticks. If the first took 8, it starts at 3. */
+  public static SearchBudget forSecondAnalysis(SearchBudget budget) {
+    return budget.branch(Math.min(budget.ageNanos(), (long) (TARGET_TICKS * tickNanos(budget))));
   }
 
-  /** The elapsed time of the query, less what a {@link #restart} has deducted. */
+  /** The time that a budget has used. */
   public static double ticks(SearchBudget budget) {
-    double left = (double) budget.timeLeft().toNanos() / budget.limits().time().toNanos();
-    return TICKS_PER_LIMIT * (1 - left) - budget.ignoredTicks;
+    return budget.ageNanos() / tickNanos(budget);
+  }
+
+  private static double tickNanos(SearchBudget budget) {
+    return (double) budget.limits().time().toNanos() / TICKS_PER_LIMIT;
   }
 }

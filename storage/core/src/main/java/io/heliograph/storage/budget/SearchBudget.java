@@ -94,9 +94,6 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
   /** The fraction of the time, byte and row limits that may currently be used. */
   private volatile double allowed = 1;
 
-  /** The ticks that {@link Overload} does not count. */
-  volatile double ignoredTicks;
-
   /** Creates a budget that uses {@link #THREAD_EACH}. */
   public SearchBudget(Limits limits, MemoryBudget memory, LongSupplier nanoTime) {
     this(limits, memory, nanoTime, () -> false, THREAD_EACH);
@@ -123,14 +120,14 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
     this.limitNanos = limits.time().toNanos();
   }
 
-  private SearchBudget(SearchBudget parent) {
+  private SearchBudget(SearchBudget parent, long startNanos) {
     this.root = parent.root;
     this.limits = parent.limits;
     this.memory = parent.memory;
     this.nanoTime = parent.nanoTime;
     this.isAbandoned = parent.isAbandoned;
     this.threads = parent.threads;
-    this.startNanos = parent.startNanos;
+    this.startNanos = startNanos;
     this.limitNanos = parent.limitNanos;
     this.allowed = parent.allowed;
   }
@@ -141,7 +138,24 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
    * not be closed.
    */
   public SearchBudget branch() {
-    return new SearchBudget(this);
+    return branch(0);
+  }
+
+  /**
+   * A branch whose {@link #ageNanos} is lower. Its time limit still ends with that of the search.
+   */
+  SearchBudget branch(long youngerNanos) {
+    return new SearchBudget(this, startNanos + youngerNanos);
+  }
+
+  /** The time since this budget's own start. */
+  long ageNanos() {
+    return nanoTime.getAsLong() - startNanos;
+  }
+
+  /** The time since the start of the search, which the limit and the attempts refer to. */
+  private long elapsedNanos() {
+    return nanoTime.getAsLong() - root.startNanos;
   }
 
   private boolean isBranch() {
@@ -174,7 +188,7 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
   /** Starts an attempt. Attempts do not nest. */
   public void begin(Attempt next) {
     attempt = Optional.of(next);
-    attemptEndNanos = nanoTime.getAsLong() - startNanos + next.time().toNanos();
+    attemptEndNanos = elapsedNanos() + next.time().toNanos();
   }
 
   /** Ends the attempt, and forgets the limit that stopped it. */
@@ -188,8 +202,7 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
   public Optional<Attempt> attemptLeft() {
     return attempt.map(current ->
         new Attempt(
-            Duration.ofNanos(Math.max(0, attemptEndNanos - (nanoTime.getAsLong() - startNanos))),
-            current.isLocal()));
+            Duration.ofNanos(Math.max(0, attemptEndNanos - elapsedNanos())), current.isLocal()));
   }
 
   /**
@@ -218,12 +231,12 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
 
   /** The time until the whole time limit is used up; zero afterwards. */
   public Duration timeLeft() {
-    return Duration.ofNanos(Math.max(0, limitNanos - (nanoTime.getAsLong() - startNanos)));
+    return Duration.ofNanos(Math.max(0, limitNanos - elapsedNanos()));
   }
 
   /** The largest fraction that the search has used of its allowed time, bytes or rows. */
   public double usedShare() {
-    double time = (double) (nanoTime.getAsLong() - startNanos) / limitNanos;
+    double time = (double) elapsedNanos() / limitNanos;
     double bytes = (double) root.bytesDecoded.get() / limits.bytes();
     double rows = (double) root.rowsRead.get() / limits.rows();
     return Math.max(time, Math.max(bytes, rows)) / allowed;
@@ -321,7 +334,7 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
     if (isAbandoned.getAsBoolean()) {
       throw new SearchBudgetExceededException("search was cancelled");
     }
-    long nanos = nanoTime.getAsLong() - startNanos;
+    long nanos = elapsedNanos();
     if (nanos > limit) {
       throw exceeded("time", HumanUnits.duration(Duration.ofNanos(allowed(limitNanos))));
     }
@@ -445,7 +458,7 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
         root.pagesDecoded.get(),
         root.bytesDecoded.get() + root.remoteBytesDecoded.get(),
         root.rowsMatched.get(),
-        nanoTime.getAsLong() - startNanos);
+        elapsedNanos());
   }
 
   /** Releases the memory. */
