@@ -111,15 +111,12 @@ public final class Changes {
       boolean isCovered = coverage.isCompleteFor(now.value());
       OperationChanges operations = operationChanges(call, now, before);
       if (!request.getWithoutLogs()) {
-        LogSampling sampling = new LogSampling(operations.metrics(), operations.baselineMetrics());
-        if (reads.isEstimate()) {
-          SpanMetrics none = SpanMetrics.getDefaultInstance();
-          TimeRange range = compared.ranges().range();
-          TimeRange earlier = compared.ranges().baseline();
-          var sent = parts.begin("sampling", none, () -> reads.exported(range, now.value()));
-          var past = parts.begin("sampling", none, () -> reads.exported(earlier, before.value()));
-          sampling = new LogSampling(sent.value(), past.value());
-        }
+        LogSampling sampling =
+            reads.isEstimate()
+                ? new LogSampling(
+                    exported(parts, reads, compared.ranges().range(), now.value()),
+                    exported(parts, reads, compared.ranges().baseline(), before.value()))
+                : new LogSampling(operations.metrics(), operations.baselineMetrics());
         others.add(beginPatterns(parts, query, isCovered, sampling));
       }
       GetChangesResponse.Builder response =
@@ -131,6 +128,12 @@ public final class Changes {
           .setStatistics(ApiConversions.sampledIf(isEstimate, parts.statistics(call.budget())))
           .build();
     }
+  }
+
+  private static SpanMetrics exported(
+      ParallelParts parts, OperationReads reads, TimeRange range, List<OperationSeries> estimate) {
+    SpanMetrics none = SpanMetrics.getDefaultInstance();
+    return parts.begin("sampling", none, () -> reads.exported(range, estimate)).value();
   }
 
   private GetChangesResponse onlyTraces(ParallelParts parts, ChangeQuery query) {
