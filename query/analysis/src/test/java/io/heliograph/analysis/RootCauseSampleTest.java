@@ -318,6 +318,38 @@ class RootCauseSampleTest {
         .startsWith("The likely root cause is risk: self time of \"recalculate\"");
   }
 
+  /**
+   * Samples stay reserved. That of the log records or of the rare operation would add over 20 %.
+   */
+  @Test
+  @Tag("slow")
+  void emptyBaseline_costsOnlyTheMainSampleOfTraces() {
+    story.after(600, _ -> {});
+    story.after(
+        60,
+        in(
+            "risk",
+            risk -> {
+              risk.name = "recalculate";
+              risk.selfFactor = 10_000;
+            }));
+    single.checkpoint();
+    RootCauses causes = new RootCauses(spans(single), logs(single), new Notes(documents));
+    Function<Call, ?> analysis = call -> causes.find(call, CauseStory.request().build());
+    Function<Call, ?> sample = call -> spans(single).sample(call, RANGE, Filter.ALL);
+
+    assertThat(reservedBytes(analysis)).isLessThan(reservedBytes(sample) * 6 / 5);
+  }
+
+  private long reservedBytes(Function<Call, ?> reader) {
+    return read(
+        single,
+        call -> {
+          var _ = reader.apply(call);
+          return call.budget().reservedBytes();
+        });
+  }
+
   @Test
   void missingShard_makesTheResultIncomplete() {
     story.before(30, _ -> {}).after(30, _ -> {});

@@ -291,6 +291,15 @@ class RootCauseTest {
   }
 
   @Test
+  void errorPattern_isNew_ifServicesLogOnlyTheirErrors() {
+    Consumer<CauseStory.Request> silent = request -> request.logs.clear();
+    story.before(300, silent);
+    story.after(300, silent.andThen(in("ledger", ledger -> ledger.logs.add("failed to lock"))));
+
+    assertThat(evidence(find().getSuspects(0), Kind.KIND_ERROR_LOG).getText()).endsWith("is new");
+  }
+
+  @Test
   void resourceDeployAndNote_areWeakWithoutASymptom() {
     story.inject(in("risk", risk -> risk.version = "1.1"));
     int points = ChangeStory.POINTS;

@@ -67,6 +67,10 @@ final class Investigation {
     Clues with(LogSample logs, LogSample earlierLogs) {
       return new Clues(new RangeSample(now, logs), new RangeSample(before, earlierLogs));
     }
+
+    Clues withoutLogs() {
+      return with(LogSample.empty(now.slices().range()), LogSample.empty(baseline()));
+    }
   }
 
   /** The suspects, and the samples that most of their clues come from. */
@@ -86,9 +90,7 @@ final class Investigation {
 
   Findings run() {
     Samples samples = withCallers(withBaseline(sample(query, query.baseline())));
-    Part<LogSample> earlierLogs = logs(samples.baseline());
-    LogSample logs = logs(query.range()).value();
-    Clues main = samples.with(logs, earlierLogs.value());
+    Clues main = withLogs(samples);
     Set<String> services =
         main.instances().stream().map(Instance::service).collect(Collectors.toSet());
     List<Clue> clues = new ArrayList<>(main.ofSamples());
@@ -115,10 +117,7 @@ final class Investigation {
   private List<Clue> focusedClues(OperationChange operation, Samples main) {
     Filter filter = query.focusedOn(operation.getService(), operation.getName()).spans();
     Part<SpanSample> before = focused(filter, main.before);
-    Samples samples = new Samples(focused(filter, main.now).value(), before.value());
-    return samples
-        .with(LogSample.empty(query.range()), LogSample.empty(main.baseline()))
-        .ofSamples();
+    return new Samples(focused(filter, main.now).value(), before.value()).withoutLogs().ofSamples();
   }
 
   private Part<SpanSample> focused(Filter filter, SpanSample main) {
@@ -193,12 +192,12 @@ final class Investigation {
         .orElse(samples);
   }
 
-  /** The most changed operation, if the sample has too few of its spans. */
+  /** The most changed operation, if there is a baseline and the sample has few of its spans. */
   private Optional<OperationChange> rareChange(Samples samples) {
     return query
         .mostChanged()
-        .filter(change ->
-            !samples.now.isComplete() && spanCount(samples.now, change) < OPERATION_SPANS_MIN);
+        .filter(_ -> !samples.now.isComplete() && !samples.before.traces().isEmpty())
+        .filter(change -> spanCount(samples.now, change) < OPERATION_SPANS_MIN);
   }
 
   private static long spanCount(SpanSample sample, OperationChange operation) {
@@ -215,14 +214,21 @@ final class Investigation {
     return begin(SpanSample.empty(range), () -> sources.spans().sample(call, range, filter));
   }
 
-  private Part<LogSample> logs(TimeRange range) {
-    LogSample none = LogSample.empty(range);
-    return begin(
-        none,
+  /** Reads the samples of log records, unless they cannot give evidence. */
+  private Clues withLogs(Samples samples) {
+    Supplier<Boolean> canCompare =
         () ->
-            query.request().getWithoutLogs()
-                ? none
-                : sources.logs().sample(call, range, query.environment()));
+            sources.logs().canCompare(call, query.range(), samples.baseline(), query.environment());
+    if (query.request().getWithoutLogs() || !begin(false, canCompare).value()) {
+      return samples.withoutLogs();
+    }
+    Part<LogSample> earlier = logs(samples.baseline());
+    return samples.with(logs(query.range()).value(), earlier.value());
+  }
+
+  private Part<LogSample> logs(TimeRange range) {
+    return begin(
+        LogSample.empty(range), () -> sources.logs().sample(call, range, query.environment()));
   }
 
   private Part<List<SeriesChange>> series(TimeRange baseline, Set<Instance> instances) {

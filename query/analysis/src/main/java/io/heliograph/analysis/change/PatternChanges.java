@@ -3,18 +3,16 @@ package io.heliograph.analysis.change;
 import com.google.common.util.concurrent.AtomicDouble;
 import io.heliograph.api.v1.LogBatch;
 import io.heliograph.api.v1.PatternChange;
-import io.heliograph.logindex.LogSearch;
 import io.heliograph.logindex.pattern.LogPatterns;
 import io.heliograph.logindex.pattern.MessagePattern;
 import io.heliograph.logindex.pattern.PartialPatterns;
-import io.heliograph.logindex.result.LogSearchResult;
 import io.heliograph.logindex.result.SeverityRange;
 import io.heliograph.query.call.ParallelParts.Found;
 import io.heliograph.query.log.LogMessages;
 import io.heliograph.query.log.PatternMessages;
 import io.heliograph.query.records.Logs;
 import io.heliograph.query.records.PatternComparison;
-import io.heliograph.storage.budget.Truncation;
+import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
 import java.util.Comparator;
 import java.util.List;
@@ -104,23 +102,12 @@ record PatternChanges(
    */
   private static boolean hasBaseline(Logs logs, ChangeQuery query, boolean isCoveredBySpans) {
     TimeRange head = BaselineCoverage.head(query.ranges().baseline());
+    TimeRange tail = BaselineCoverage.tail(query.ranges().baseline());
+    Filter filter = query.selection().ofResources();
     return isCoveredBySpans
         ? logs.storageTotals(query.call()).oldestUnixNanos() < head.endUnixNanos()
-        : hasRecords(logs, query, head)
-            && hasRecords(logs, query, BaselineCoverage.tail(query.ranges().baseline()));
-  }
-
-  private static boolean hasRecords(Logs logs, ChangeQuery query, TimeRange range) {
-    LogSearch search = LogSearch.newest(range, query.selection().ofResources(), 1);
-    LogSearchResult found = logs.search(query.call(), search);
-    if (found.batch().entries().isEmpty()) {
-      // A limit must not pass for a baseline without records.
-      found.statistics().warnings().stream()
-          .filter(Truncation::isReason)
-          .forEach(query.call().shards()::warn);
-      return false;
-    }
-    return true;
+        : logs.hasRecords(query.call(), head, filter)
+            && logs.hasRecords(query.call(), tail, filter);
   }
 
   private static boolean isMostlyErrors(MessagePattern pattern) {

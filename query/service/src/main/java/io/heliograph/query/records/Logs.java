@@ -82,6 +82,16 @@ public final class Logs {
     return new RecordSearches(shards, catalogue).search(call, search);
   }
 
+  /** Whether a record matches. If unread data could have one, the call gets a warning. */
+  public boolean hasRecords(Call call, TimeRange range, Filter filter) {
+    LogSearchResult found = search(call, LogSearch.newest(range, filter, 1));
+    if (found.batch().entries().isEmpty()) {
+      found.statistics().warnings().forEach(call.shards()::warn);
+      return false;
+    }
+    return true;
+  }
+
   /** Waits until this server's shard has reached the cursor of a search. */
   public Precondition awaitSearch(String cursor) {
     return waits().ofCursor(cursor);

@@ -7,8 +7,7 @@ import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.page.BytesColumn;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 /** Reads string attributes from the tables of a page. */
@@ -28,19 +27,24 @@ final class AttributeStrings {
 
   /** For long values, of which few are needed. */
   static Column column(AttributeColumns table, String key) {
-    Map<Integer, Supplier<String>> byRow = new HashMap<>();
+    AtomicReference<Column> found = new AtomicReference<>(_ -> "");
     table.forEach(
         Bytes.utf8(key)::equals,
         (_, type, rows, values) -> {
           if (type == ValueType.STRING) {
-            BytesColumn column = ((Values.Text) values.get()).column();
-            for (int i = 0; i < rows.length; i++) {
-              int index = i;
-              byRow.putIfAbsent(rows[i], () -> column.at(index).utf8());
-            }
+            found.set(row -> first(rows, values, row));
           }
         });
-    return row -> byRow.getOrDefault(row, () -> "").get();
+    return found.get();
+  }
+
+  /** A row that repeats the key occurs several times in the sorted rows. */
+  private static String first(int[] rows, Supplier<Values> values, int row) {
+    int index = Arrays.binarySearch(rows, row);
+    while (index > 0 && rows[index - 1] == row) {
+      index--;
+    }
+    return index < 0 ? "" : ((Values.Text) values.get()).column().at(index).utf8();
   }
 
   static String firstLine(String text) {

@@ -8,6 +8,7 @@ import io.heliograph.analysis.cause.sample.RecordReads.RecordsRequest;
 import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.logindex.LogFields;
 import io.heliograph.query.call.Call;
+import io.heliograph.query.records.Logs;
 import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.query.spans.Traces;
@@ -50,6 +51,17 @@ public record LogSampler(Shards shards, int sliceRecords) {
 
   public LogSampler(Shards shards) {
     this(shards, 3_000);
+  }
+
+  /**
+   * Whether samples of two ranges can give evidence. If services log only errors, a healthy
+   * baseline has no records. Otherwise, its records were not collected or have expired.
+   */
+  public boolean canCompare(Call call, TimeRange range, TimeRange baseline, Filter filter) {
+    Logs logs = new Logs(shards);
+    Filter isNoError = Filter.compare(LogFields.SEVERITY, Filter.Comparison.LESS, Value.of(ERROR));
+    return logs.hasRecords(call, baseline, filter)
+        || !logs.hasRecords(call, range, Filter.and(filter, isNoError));
   }
 
   /** Samples the matching records in the range. */
