@@ -11,9 +11,11 @@ import io.heliograph.alerting.evaluation.RulePorts;
 import io.heliograph.alerting.evaluation.RuleStatus;
 import io.heliograph.alerting.query.Language;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Supplier;
@@ -25,9 +27,10 @@ import org.slf4j.LoggerFactory;
  * sees all data received earlier. Missed evaluations are skipped and counted. Thread-safe.
  *
  * <p>Under overload, a store can lag by more than the group's interval for a long time. An
- * evaluation that gave up at the next scheduled time would then never run, so it waits longer. With
- * an interval of 10 s and a lag of 25 s, the evaluation for 12:00:00 runs at 12:00:25. The one for
- * 12:00:10 is missed, and the one for 12:00:20 runs at 12:00:50.
+ * evaluation that gave up at the next scheduled time would then never run, so it waits longer. If
+ * the next one took its mark only afterwards, an alert could be late by twice the lag, so
+ * evaluations wait in a queue. With an interval of 10 s and a lag of 25 s, the evaluation for
+ * 12:00:00 runs at 12:00:25, and the one for 12:00:10 at 12:00:35.
  */
 final class GroupAgent implements AutoCloseable {
 
@@ -44,12 +47,18 @@ final class GroupAgent implements AutoCloseable {
 
   private static final long PAUSE_MILLIS = 100;
 
+  /** Further evaluations are missed, which bounds the burst when a store has caught up. */
+  private static final int QUEUED_MAX = 5;
+
+  private record Due(long unixMillis, Map<Language, DataWatermark.Mark> marks) {}
+
   private final GroupEvaluation evaluation;
   private final Schedule schedule;
   private final RulePorts ports;
   private final RuleCounts counts;
   private final Supplier<List<GroupStatus>> groups;
   private final CountDownLatch closing = new CountDownLatch(1);
+  private final Queue<Due> queue = new ArrayDeque<>();
   private final Thread thread;
 
   /** Whether the first evaluation runs immediately instead of at the next scheduled time. */
@@ -58,7 +67,7 @@ final class GroupAgent implements AutoCloseable {
   /** Whether the last evaluation skipped rules because a store lags. Confined to the thread. */
   private boolean isLagging;
 
-  /** The latest scheduled time that was evaluated or counted as missed. Confined to the thread. */
+  /** The latest scheduled time that was queued or counted as missed. Confined to the thread. */
   private long accountedUnixMillis;
 
   private GroupAgent(
@@ -102,22 +111,20 @@ final class GroupAgent implements AutoCloseable {
 
   private void run() {
     try {
+      long start = ports.clock().millis();
+      accountedUnixMillis = schedule.atOrBefore(start);
       if (isEager) {
-        long now = ports.clock().millis();
-        accountedUnixMillis = schedule.atOrBefore(now);
-        evaluate(now);
+        evaluate(due(start));
       }
-      long last = schedule.atOrBefore(ports.clock().millis());
-      accountedUnixMillis = last;
       while (true) {
-        long due = schedule.following(last, ports.clock().millis());
-        if (closing.await(due - ports.clock().millis(), MILLISECONDS)) {
+        while (!queue.isEmpty()) {
+          evaluate(queue.remove());
+        }
+        long next = schedule.following(accountedUnixMillis, ports.clock().millis());
+        if (closing.await(next - ports.clock().millis(), MILLISECONDS)) {
           return;
         }
-        countMissedBefore(due);
-        accountedUnixMillis = due;
-        evaluate(due);
-        last = due;
+        enqueue(next);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -127,21 +134,23 @@ final class GroupAgent implements AutoCloseable {
     }
   }
 
-  private void countMissedBefore(long scheduledUnixMillis) {
-    long missed = schedule.between(accountedUnixMillis, scheduledUnixMillis);
-    if (missed > 0) {
-      counts.addMissed(missed);
-      accountedUnixMillis = scheduledUnixMillis - schedule.interval();
-    }
+  private Due due(long unixMillis) {
+    return new Due(unixMillis, Maps.toMap(evaluation.group().languages(), ports.watermark()::mark));
   }
 
-  private void evaluate(long unixMillis) throws InterruptedException {
-    Set<Language> lagging = awaitStores(unixMillis);
+  private void enqueue(long unixMillis) {
+    boolean isQueued = queue.size() < QUEUED_MAX && queue.add(due(unixMillis));
+    counts.addMissed(schedule.between(accountedUnixMillis, unixMillis) + (isQueued ? 0 : 1));
+    accountedUnixMillis = unixMillis;
+  }
+
+  private void evaluate(Due due) throws InterruptedException {
+    Set<Language> lagging = awaitStores(due.unixMillis, due.marks);
     if (isClosing()) {
       return;
     }
     if (lagging.isEmpty() || !lagging.containsAll(evaluation.group().languages())) {
-      evaluation.evaluate(unixMillis, lagging, groups.get());
+      evaluation.evaluate(due.unixMillis, lagging, groups.get());
       List<RuleStatus> evaluated =
           evaluation.status().rules().stream()
               .filter(status -> !lagging.contains(status.rule().expression().language()))
@@ -168,9 +177,8 @@ final class GroupAgent implements AutoCloseable {
    * Returns the languages whose stores did not catch up in time. If the group has PromQL rules,
    * other stores delay them by at most one interval.
    */
-  private Set<Language> awaitStores(long unixMillis) throws InterruptedException {
-    Map<Language, DataWatermark.Mark> marks =
-        Maps.toMap(evaluation.group().languages(), ports.watermark()::mark);
+  private Set<Language> awaitStores(long unixMillis, Map<Language, DataWatermark.Mark> marks)
+      throws InterruptedException {
     Set<Language> lagging = EnumSet.noneOf(Language.class);
     for (Map.Entry<Language, DataWatermark.Mark> mark : marks.entrySet()) {
       boolean delaysPromql = mark.getKey() != Language.PROMQL && marks.containsKey(Language.PROMQL);
@@ -187,8 +195,10 @@ final class GroupAgent implements AutoCloseable {
       if (mark.awaitApplied(TIMEOUT)) {
         return true;
       }
-      // The count must rise during a long wait, not only after it.
-      countMissedBefore(schedule.atOrBefore(ports.clock().millis()));
+      long latest = schedule.atOrBefore(ports.clock().millis());
+      if (latest > accountedUnixMillis) {
+        enqueue(latest);
+      }
       // A failed store returns false immediately, and may be restarted.
       if (ports.clock().millis() >= deadline || closing.await(PAUSE_MILLIS, MILLISECONDS)) {
         return false;

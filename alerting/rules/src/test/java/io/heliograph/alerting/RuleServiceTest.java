@@ -12,13 +12,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests which rules are active as files are added, changed and removed. */
 class RuleServiceTest {
@@ -152,6 +156,35 @@ class RuleServiceTest {
             InstantSource.system());
     try (RuleService _ = open(ports, Duration.ofMillis(20))) {
       assertThat(read.await(30, TimeUnit.SECONDS)).isTrue();
+    }
+  }
+
+  /** The interval is 10 ms, and time passes only while the group waits for its store. */
+  @ParameterizedTest
+  @CsvSource({"30, false", "80, true"})
+  void group_whoseStoreLags_missesOnlyTheEvaluationsThatItCannotQueue(int lag, boolean isMissing)
+      throws Exception {
+    write("a.yml", ALERT.formatted("a"));
+    AtomicLong now = new AtomicLong(1_000_000);
+    CountDownLatch reads = new CountDownLatch(3);
+    DataWatermark watermark =
+        () -> {
+          long applied = now.get() + lag;
+          return _ -> now.get() >= applied || now.addAndGet(10) > applied;
+        };
+    RulePorts ports =
+        new RulePorts(
+            () -> {
+              reads.countDown();
+              return memory.ports().series().begin();
+            },
+            memory,
+            watermark,
+            alerts -> {},
+            () -> Instant.ofEpochMilli(now.get()));
+    try (RuleService service = open(ports, Duration.ofMillis(10))) {
+      assertThat(reads.await(30, TimeUnit.SECONDS)).isTrue();
+      assertThat(service.counts().missed() > 0).isEqualTo(isMissing);
     }
   }
 
