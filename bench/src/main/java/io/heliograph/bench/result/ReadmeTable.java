@@ -119,17 +119,17 @@ public final class ReadmeTable {
 
   private String dayRow() throws IOException {
     List<Figure> day = read(DAY);
-    return "| %s with 86 million spans and 36 million log records | on their first load, Traces has its data after %s s, Logs after %s s, and the slowest page after %s s |\n"
+    return "| %s with 86 million spans and 36 million log records | on their first load, Traces has its data after %s, Logs after %s, and the slowest page after %s |\n"
         .formatted(
             link("A day", DAY),
-            figure(day, "Traces page", "**%.1f**"),
-            figure(day, "Logs page", "%.1f"),
-            figure(day, "slowest page", "%.1f"));
+            seconds(day, "Traces page", "**%.1f**"),
+            seconds(day, "Logs page", "%.1f"),
+            seconds(day, "slowest page", "%.1f"));
   }
 
   private String loadRow() throws IOException {
     List<Figure> load = read(LOAD);
-    return "| %s for %s minutes | %s spans, %s log records and %s data points per second take %s cores; 95 %% of spans are found within %s s |\n"
+    return "| %s for %s minutes | %s spans, %s log records and %s data points per second take %s cores; 95 %% of spans are found within %s |\n"
             .formatted(
                 link("Constant load", LOAD),
                 figure(load, "duration", "%.0f"),
@@ -137,12 +137,12 @@ public final class ReadmeTable {
                 figure(load, "log records", "%,.0f"),
                 figure(load, "data points", "%,.0f"),
                 figure(load, "ingestion alone", "%.1f"),
-                figure(load, "freshness p95", "%.1f"))
-        + "| Queries under that load | medians of up to %s s for the overview pages and %s for others; the slowest takes %s s; failed: %s%s |\n"
+                seconds(load, "freshness p95", "%.1f"))
+        + "| Queries under that load | medians of up to %s for the overview pages and %s for others; the slowest takes %s; failed: %s%s |\n"
             .formatted(
-                figure(load, "slowest median of the overviews", "%.1f"),
-                figure(load, "slowest median", "%.1f s").replace("n/a", "an unknown time"),
-                figure(load, "slowest request", "%.1f"),
+                seconds(load, "slowest median of the overviews", "%.1f"),
+                seconds(load, "slowest median", "%.1f"),
+                seconds(load, "slowest request", "%.1f"),
                 figure(load, "failed requests", "%.0f"),
                 partial(load));
   }
@@ -155,24 +155,33 @@ public final class ReadmeTable {
 
   private String spikeRow() throws IOException {
     List<Figure> spike = read(SPIKE);
-    return "| %s from a fifth of that load | %s items are lost; an alert arrives after %s s; the slowest query takes %s s |\n"
+    return "| %s from a fifth of that load | %s items are lost; an alert arrives after %s; the slowest query takes %s |\n"
         .formatted(
             link("Tenfold spike", SPIKE),
             figure(spike, "lost", "**%,.0f**"),
-            figure(spike, "from errors to their alert", "%.0f"),
-            figure(spike, "slowest request", "%.1f"));
+            seconds(spike, "from errors to their alert", "%.0f"),
+            seconds(spike, "slowest request", "%.1f"));
   }
 
   private static String link(String text, String result) {
     return "[%s](%s/%s.md)".formatted(text, RESULTS, result);
   }
 
+  private static String seconds(List<Figure> figures, String measure, String format) {
+    return figure(figures, measure, format + " s", "an unknown time");
+  }
+
   private static String figure(List<Figure> figures, String measure, String format) {
+    return figure(figures, measure, format, "n/a");
+  }
+
+  private static String figure(
+      List<Figure> figures, String measure, String format, String missing) {
     return figures.stream()
         .filter(figure -> figure.measure().equals(measure) && !Double.isNaN(figure.value()))
         .map(figure -> String.format(Locale.ROOT, format, figure.value()))
         .findFirst()
-        .orElse("n/a");
+        .orElse(missing);
   }
 
   /** Returns the main figures of a result, and notes its conditions. */

@@ -42,7 +42,7 @@ class ReadmeTableTest {
     publish("spike", "1.95", Figure.of("Heliograph", "lost", 5120, "items"));
 
     assertThat(new ReadmeTable(copy).readme())
-        .contains("**5,120** items are lost; an alert arrives after n/a s")
+        .contains("**5,120** items are lost; an alert arrives after an unknown time;")
         .contains("; and on 2 busy cores of Abacus, at commit 01234567-dirty.");
   }
 
