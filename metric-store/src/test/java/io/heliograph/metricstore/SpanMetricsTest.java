@@ -465,6 +465,23 @@ class SpanMetricsTest {
   }
 
   @Test
+  void calls_ofASenderWhoseClockIsAhead_countInTheStepOfTheirArrival() {
+    long tomorrow = start + Duration.ofDays(1).toNanos();
+    send("cart", part(Span.SpanKind.SPAN_KIND_SERVER, 11, 10, start));
+    send(
+        "shop",
+        part(Span.SpanKind.SPAN_KIND_CLIENT, 10, 1, tomorrow),
+        part(Span.SpanKind.SPAN_KIND_CLIENT, 20, 1, tomorrow + seconds(60))
+            .addAttributes(RandomMetrics.text("db.system", "h2")));
+    harness.pass(Duration.ofSeconds(30));
+    assertThat(calls())
+        .filteredOn(call -> call.startsWith("{"))
+        .containsExactlyInAnyOrder(
+            "{client=shop server=cart } @10 1",
+            "{client=shop connection_type=database server=h2 } @10 1");
+  }
+
+  @Test
   void callsOfWhichOneEndIsKnown_countIfItNamesTheOther() {
     send(
         "shop",

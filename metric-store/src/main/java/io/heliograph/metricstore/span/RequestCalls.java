@@ -64,7 +64,11 @@ final class RequestCalls {
     routeKey.origin(service, environment);
   }
 
-  void add(SpanView span, SqlDriverStep driverStep, double weight, long nanos) {
+  /**
+   * @param endUnixNanos selects the call's step. It must be capped at the receive time, because a
+   *     step in the future stays in memory until its time has come
+   */
+  void add(SpanView span, SqlDriverStep driverStep, double weight, long nanos, long endUnixNanos) {
     long trace = ByteHash.hash(span.traceIdLow(), ByteHash.hash(span.traceIdHigh(), SEED));
     long key = ByteHash.hash(span.spanId(), trace);
     int flags = span.statusCode() == OperationSums.ERROR ? CallEnd.ERROR : 0;
@@ -84,7 +88,7 @@ final class RequestCalls {
     }
     long parent = hasParent ? ByteHash.hash(span.parentSpanId(), trace) : CallEnd.NO_PARENT;
     var _ = indexes.putIfAbsent(key, ends.size());
-    ends.add(new CallEnd(key, parent, flags, route, weight, nanos, span.endUnixNanos()));
+    ends.add(new CallEnd(key, parent, flags, route, weight, nanos, endUnixNanos));
   }
 
   private int roleFlags(int spanKind) {

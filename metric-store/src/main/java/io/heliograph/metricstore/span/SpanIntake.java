@@ -131,7 +131,7 @@ final class SpanIntake implements TraceVisitor {
     if (!isSkipped) {
       errors.exceptions(span, weight, step);
     }
-    calls.add(span, driverStep, weight, nanos);
+    calls.add(span, driverStep, weight, nanos, end);
   }
 
   private void countLate(long endUnixNanos) {
