@@ -80,6 +80,8 @@ class RollingUpgradeIT {
     Map<String, String> settings = new HashMap<>(Buckets.open(directory, open));
     settings.put("ingest-log.kafka.replicas", "1");
     settings.put("object-store.snapshot-interval", "20s");
+    // With the default, a root cause that takes 4 s reduces its sample, and adds a warning.
+    settings.put("query.timeout", "10m");
     for (String name : List.of("0-a", "1-a", "0-b", "1-b")) {
       int shard = name.startsWith("0") ? 0 : 1;
       Path home = Files.createDirectory(directory.resolve(name));
