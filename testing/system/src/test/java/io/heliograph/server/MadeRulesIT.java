@@ -154,6 +154,10 @@ class MadeRulesIT {
 
   @Test
   void notification_of_a_rule_names_the_root_cause() throws Exception {
+    // By default, the notification is sent without its cause if the analysis takes 5 s.
+    server.close();
+    server =
+        RunningServer.start(directory.resolve("cause"), Map.of("alerts.root-cause-timeout", "10m"));
     ExportTraceServiceRequest.Builder request = ExportTraceServiceRequest.newBuilder();
     ResourceSpans.Builder ledger = request.addResourceSpansBuilder();
     ledger
