@@ -11,9 +11,11 @@ import io.heliograph.logindex.result.LogRecordId;
 import io.heliograph.logindex.result.ResultStatistics;
 import io.heliograph.logindex.search.PageMatcher;
 import io.heliograph.logindex.search.RecordsInOrder;
+import io.heliograph.storage.RetentionGuard;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.deletion.DeletedRows;
+import io.heliograph.storage.engine.lane.LaneThreads;
 import io.heliograph.storage.engine.stripe.PageStoreEnvironment;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.page.ColumnCache;
@@ -76,9 +78,15 @@ final class LogIndexFixture implements AutoCloseable {
     return LogIndex.open(
         config,
         directory,
-        PageStoreEnvironment.onConsumerThread(clock, clock::nanoTime, memory, maintenance, 4)
-            .caching(new ColumnCache(columnCacheBytes))
-            .reading((object, stub) -> remote.open(object, stub)));
+        new PageStoreEnvironment(
+            clock,
+            clock::nanoTime,
+            memory,
+            LaneThreads.ofConsumer(maintenance),
+            4,
+            (object, stub) -> remote.open(object, stub),
+            RetentionGuard.none(),
+            new ColumnCache(columnCacheBytes)));
   }
 
   /** Reopens the index so that every query reads the files. */

@@ -231,7 +231,10 @@ final class ReferenceFilter {
 
   static long severity(io.opentelemetry.proto.logs.v1.LogRecord record) {
     byte[] message = record.toByteArray();
-    return RecordLevel.severity(new LogRecordView().wrap(message, 0, message.length));
+    int sent = record.getSeverityNumberValue();
+    return sent != 0
+        ? sent
+        : RecordLevel.found(new LogRecordView().wrap(message, 0, message.length));
   }
 
   private static List<Object> text(String text) {

@@ -240,17 +240,6 @@ public final class WireWriter {
     return this;
   }
 
-  /** Writes numbers as a packed field of double; nothing if there are none. */
-  public WireWriter packedFloat64(int tag, Doubles values) {
-    if (values.size() > 0) {
-      packedHeader(tag, values.size());
-      for (int i = 0; i < values.size(); i++) {
-        fixed64Value(Double.doubleToRawLongBits(values.at(i)));
-      }
-    }
-    return this;
-  }
-
   /** Writes numbers as a packed field of uint64; nothing if there are none. */
   public WireWriter packedVarints(int tag, Longs values) {
     if (values.size() > 0) {

@@ -91,8 +91,8 @@ public final class OtlpSamples {
     Longs counts = new Longs();
     counts.add(number);
     counts.add(300);
-    Doubles bounds = new Doubles();
-    bounds.add(0.5);
+    Longs bounds = new Longs();
+    bounds.add(Double.doubleToRawLongBits(0.5));
     switch (type) {
       case OtlpTag.Metric.GAUGE -> {
         writer
@@ -109,7 +109,7 @@ public final class OtlpSamples {
           writer
               .fixed64(OtlpTag.HistogramPoint.TIME_UNIX_NANO, 1_700_000_000_000_000_000L)
               .packedFixed64(OtlpTag.HistogramPoint.BUCKET_COUNTS_PACKED, counts)
-              .packedFloat64(OtlpTag.HistogramPoint.EXPLICIT_BOUNDS_PACKED, bounds);
+              .packedFixed64(OtlpTag.HistogramPoint.EXPLICIT_BOUNDS_PACKED, bounds);
       case OtlpTag.Metric.EXPONENTIAL_HISTOGRAM ->
           writer
               .fixed64(OtlpTag.ExponentialHistogramPoint.TIME_UNIX_NANO, 1_700_000_000_000_000_000L)

@@ -106,7 +106,6 @@ final class WireWriterTest {
         .bytesIfPresent(OtlpTag.Span.STATUS, new Slice())
         .stringUnlessDefault(OtlpTag.Span.NAME, "")
         .packedFixed64(OtlpTag.HistogramPoint.BUCKET_COUNTS_PACKED, new Longs())
-        .packedFloat64(OtlpTag.HistogramPoint.EXPLICIT_BOUNDS_PACKED, new Doubles())
         .packedVarints(OtlpTag.Buckets.BUCKET_COUNTS_PACKED, new Longs());
     assertThat(writer.size()).isZero();
   }
@@ -116,11 +115,11 @@ final class WireWriterTest {
     Longs counts = new Longs();
     counts.add(1);
     counts.add(-1);
-    Doubles bounds = new Doubles();
-    bounds.add(0.5);
+    Longs bounds = new Longs();
+    bounds.add(Double.doubleToRawLongBits(0.5));
     writer
         .packedFixed64(OtlpTag.HistogramPoint.BUCKET_COUNTS_PACKED, counts)
-        .packedFloat64(OtlpTag.HistogramPoint.EXPLICIT_BOUNDS_PACKED, bounds);
+        .packedFixed64(OtlpTag.HistogramPoint.EXPLICIT_BOUNDS_PACKED, bounds);
     HistogramDataPoint histogram = HistogramDataPoint.parseFrom(writer.toByteArray());
     assertThat(histogram.getBucketCountsList()).containsExactly(1L, -1L);
     assertThat(histogram.getExplicitBoundsList()).containsExactly(0.5);

@@ -15,12 +15,6 @@ public final class RecordLevel {
 
   private RecordLevel() {}
 
-  /** Returns the severity number as sent, else the detected one, else 0. */
-  public static long severity(LogRecordView logRecord) {
-    long sent = logRecord.severityNumber();
-    return sent != 0 ? sent : found(logRecord);
-  }
-
   /** Detects the severity number of a record sent without one. Returns 0 if there is no level. */
   public static int found(LogRecordView logRecord) {
     Slice text = logRecord.severityText();

@@ -7,22 +7,15 @@ public final class SearchBoxException extends Exception {
 
   private final int start;
   private final int end;
-  private final String expected;
 
   SearchBoxException(TextRange where, String found, String expected) {
     super("position " + where.start() + ": " + found + " (expected: " + expected + ")");
     this.start = where.start();
     this.end = where.end();
-    this.expected = expected;
   }
 
   /** The invalid part of the query; an empty span at the end if input is missing. */
   public TextRange where() {
     return new TextRange(start, end);
-  }
-
-  /** The input that was expected. */
-  public String expected() {
-    return expected;
   }
 }

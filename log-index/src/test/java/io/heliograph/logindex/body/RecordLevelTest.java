@@ -17,13 +17,12 @@ class RecordLevelTest {
 
   private static final int TRACE = 1;
   private static final int DEBUG = 5;
-  private static final int INFO = 9;
   private static final int WARN = 13;
   private static final int ERROR = 17;
 
   private static long severity(LogRecord.Builder logRecord) {
     byte[] message = logRecord.build().toByteArray();
-    return RecordLevel.severity(new LogRecordView().wrap(message, 0, message.length));
+    return RecordLevel.found(new LogRecordView().wrap(message, 0, message.length));
   }
 
   private static AnyValue text(String text) {
@@ -129,7 +128,6 @@ class RecordLevelTest {
     assertThat(severity(logRecord)).isEqualTo(DEBUG);
     assertThat(severity(logRecord.clone().setSeverityText("odd"))).isZero();
     assertThat(severity(logRecord.setSeverityText("Warn"))).isEqualTo(WARN);
-    assertThat(severity(logRecord.setSeverityNumberValue(INFO))).isEqualTo(INFO);
   }
 
   @Test

@@ -51,7 +51,7 @@ class SearchBoxErrorTest {
 
     assertThat(error).as(query).isNotNull();
     assertThat(error.where()).isEqualTo(new TextRange(start, end));
-    assertThat(error.expected()).isEqualTo(expected);
+    assertThat(error).hasMessageEndingWith(" (expected: " + expected + ")");
     assertThat(error).hasMessageStartingWith("position " + start + ": ");
   }
 

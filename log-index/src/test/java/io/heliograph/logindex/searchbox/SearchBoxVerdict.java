@@ -17,7 +17,7 @@ final class SearchBoxVerdict {
       assertInside(text, SearchBox.parse(text).span());
     } catch (SearchBoxException e) {
       assertInside(text, e.where());
-      assertThat(e.expected()).as(text).isNotEmpty();
+      assertThat(e.getMessage()).as(text).matches("(?s).* \\(expected: .+\\)");
     } catch (RuntimeException | StackOverflowError e) {
       throw new AssertionError("query: " + text, e);
     }

@@ -58,12 +58,6 @@ public record ObjectStoreConfig(
     }
   }
 
-  /** Creates a configuration with only a URL. */
-  public static ObjectStoreConfig of(String url) {
-    return new ObjectStoreConfig(
-        url, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
-  }
-
   public StoreLocation location() {
     return StoreLocation.parse(url);
   }

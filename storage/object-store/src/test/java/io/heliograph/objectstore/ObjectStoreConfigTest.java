@@ -48,7 +48,9 @@ final class ObjectStoreConfigTest {
             "file://host/path")) {
       assertThatIllegalArgumentException()
           .as(url)
-          .isThrownBy(() -> ObjectStoreConfig.of(url))
+          .isThrownBy(() ->
+              new ObjectStoreConfig(
+                  url, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty()))
           .withMessageMatching("url of the object store: .* \\(expected: .*\\)")
           .withMessageNotContaining("hidden");
     }

@@ -78,7 +78,7 @@ final class AlertingServer implements AutoCloseable {
     telemetry = open.add(SelfTelemetry.start(log, CLOCK, "test", false));
     lease = new SwitchedLease(log);
     documents = new LoggedDocuments(log, storage.documents(), CLOCK, TIMEOUT);
-    incidents = new Incidents(storage.documents(), documents);
+    incidents = new Incidents(storage.documents(), documents, RetentionGuard.none());
     BooleanSupplier isReady = () -> !agents.behind().containsKey(DocumentStore.NAME);
     Secrets secrets = new Secrets(directory.resolve("key"), storage.documents(), true);
     var _ =

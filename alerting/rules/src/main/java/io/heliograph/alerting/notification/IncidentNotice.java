@@ -32,19 +32,6 @@ public record IncidentNotice(
     String namespace,
     String environment) {
 
-  /** A notice of a service without a namesake, in all environments. */
-  public IncidentNotice(
-      String id,
-      String service,
-      String severity,
-      String title,
-      String description,
-      String symptoms,
-      long openedAt,
-      long closedAt) {
-    this(id, service, severity, title, description, symptoms, openedAt, closedAt, "", "");
-  }
-
   /** The notice with the labels {@code service} and {@code service_namespace} of a map. */
   public IncidentNotice labelled(Map<String, String> labels) {
     return new IncidentNotice(

@@ -32,11 +32,6 @@ public record ReceiverDraft(Destination destination, List<Route> routes, boolean
     }
   }
 
-  /** Creates a receiver for all alerts. */
-  public ReceiverDraft(Destination destination) {
-    this(destination, List.of(), false);
-  }
-
   private static boolean isGroupedOrRepeated(Route route) {
     return !route.groupBy().isEmpty() || !route.groupWait().isZero() || !route.repeat().isZero();
   }

@@ -197,8 +197,8 @@ class RouteTest {
     QuietHours weekend = QuietHours.of("UTC", List.of("friday", "saturday", "sunday"), "", "");
     notifier.use(Map.of("r", webhook("/", of(".*", weekend))));
     long day = Duration.ofDays(1).toMillis();
-    notifier.follow(new IncidentNotice("i", "s", "warning", "", "", "", MINUTE, 0), MINUTE);
-    notifier.follow(new IncidentNotice("i", "s", "warning", "", "", "", MINUTE, day), day);
+    notifier.follow(new IncidentNotice("i", "s", "warning", "", "", "", MINUTE, 0, "", ""), MINUTE);
+    notifier.follow(new IncidentNotice("i", "s", "warning", "", "", "", MINUTE, day, "", ""), day);
     List.of(2, 3, 4).forEach(days -> notifier.repeat(days * day));
     assertThat(awaitNotifications(2)).containsExactly("/ [+Incident:]", "/ [-Incident:]");
   }
@@ -290,12 +290,15 @@ class RouteTest {
     notifier = new TenantNotifier(Notifier.open(config), pages, receipts, (_, alert) -> alert);
     notifier.use(Map.of("r", webhook("/")));
 
-    notifier.follow(new IncidentNotice("old", "old", "warning", "", "", "", MINUTE, 0), MINUTE);
+    notifier.follow(
+        new IncidentNotice("old", "old", "warning", "", "", "", MINUTE, 0, "", ""), MINUTE);
     requests.next();
     notifier.follow(
-        new IncidentNotice("old", "old", "warning", "", "", "", MINUTE, 2 * MINUTE), 2 * MINUTE);
+        new IncidentNotice("old", "old", "warning", "", "", "", MINUTE, 2 * MINUTE, "", ""),
+        2 * MINUTE);
     requests.next();
-    notifier.follow(new IncidentNotice("new", "new", "warning", "", "", "", MINUTE, 0), 3 * MINUTE);
+    notifier.follow(
+        new IncidentNotice("new", "new", "warning", "", "", "", MINUTE, 0, "", ""), 3 * MINUTE);
     assertThat(requests.next().body()).contains("\"service\":\"new\"");
     assertThat(alerts(JsonTree.read(requests.next().body()))).containsExactly("-Incident:");
     assertThat(awaitNotifications(0)).isEmpty();

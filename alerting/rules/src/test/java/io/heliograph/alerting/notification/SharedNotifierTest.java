@@ -82,7 +82,9 @@ class SharedNotifierTest {
               new ReceiverDraft(
                   type.apply(
                       ReceiverAddress.of(
-                          requests.address("/").toString(), UnaryOperator.identity())))));
+                          requests.address("/").toString(), UnaryOperator.identity())),
+                  List.of(),
+                  false)));
     }
 
     @Override

@@ -82,7 +82,9 @@ class TenantNotifierTest {
         "r",
         new ReceiverDraft(
             type.apply(
-                ReceiverAddress.of(requests.address("/").toString(), UnaryOperator.identity()))));
+                ReceiverAddress.of(requests.address("/").toString(), UnaryOperator.identity())),
+            List.of(),
+            false));
   }
 
   private static Silence silence(String name, String value, long from, long to) {
@@ -150,7 +152,7 @@ class TenantNotifierTest {
   @Test
   void incident_isSentWithFeedbackLinks_andAgainWhenItCloses() throws Exception {
     IncidentNotice open =
-        new IncidentNotice("i-1", "ledger", "high", "errors 4 %", "", "", MINUTE, 0);
+        new IncidentNotice("i-1", "ledger", "high", "errors 4 %", "", "", MINUTE, 0, "", "");
     notifier.silence(List.of(silence("service", "ledger", 0, 2)));
     notifier.follow(open, MINUTE);
     notifier.repeat(2 * MINUTE - 1);
@@ -163,7 +165,8 @@ class TenantNotifierTest {
         .contains("\"noise\":\"http://here/incidents/i-1?label=noise\"");
     notifier.repeat(4 * MINUTE);
     notifier.follow(
-        new IncidentNotice("i-1", "ledger", "high", "errors 4 %", "", "", MINUTE, 5 * MINUTE),
+        new IncidentNotice(
+            "i-1", "ledger", "high", "errors 4 %", "", "", MINUTE, 5 * MINUTE, "", ""),
         5 * MINUTE);
     assertThat(message()).contains("\"status\":\"resolved\",\"receiver\"");
   }
@@ -200,7 +203,8 @@ class TenantNotifierTest {
 
   private void followIncident(String severity, String summary, String symptoms, long now) {
     notifier.follow(
-        new IncidentNotice("i-1", "ledger", severity, summary, "", symptoms, MINUTE, 0), now);
+        new IncidentNotice("i-1", "ledger", severity, summary, "", symptoms, MINUTE, 0, "", ""),
+        now);
   }
 
   @Test
@@ -222,7 +226,7 @@ class TenantNotifierTest {
 
   @Test
   void incidentSentBeforeARestart_isNotSentAgain() throws Exception {
-    IncidentNotice old = new IncidentNotice("i-1", "a", "high", "old", "", "", MINUTE, 0);
+    IncidentNotice old = new IncidentNotice("i-1", "a", "high", "old", "", "", MINUTE, 0, "", "");
     notifier.follow(old, MINUTE);
     assertThat(message()).contains("old");
     notifier.close();
@@ -232,7 +236,7 @@ class TenantNotifierTest {
       restarted.use(receiver(Destination.Webhook::new));
       restarted.follow(old, 2 * MINUTE);
       restarted.follow(
-          new IncidentNotice("i-2", "a", "high", "new", "", "", MINUTE, 0), 2 * MINUTE);
+          new IncidentNotice("i-2", "a", "high", "new", "", "", MINUTE, 0, "", ""), 2 * MINUTE);
       assertThat(message()).contains("new");
     }
   }

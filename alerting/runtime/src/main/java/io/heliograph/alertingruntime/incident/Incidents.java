@@ -45,10 +45,6 @@ public final class Incidents {
   private final int maxIncidents;
   private final RetentionGuard guard;
 
-  public Incidents(DocumentStore store, DocumentChanges changes) {
-    this(store, changes, RetentionGuard.none());
-  }
-
   /**
    * @param guard keeps a clock that is ahead from deleting incidents
    */

@@ -21,6 +21,7 @@ import io.heliograph.metricstore.MetricStoreConfig;
 import io.heliograph.query.document.MessageDocuments;
 import io.heliograph.query.series.Metrics;
 import io.heliograph.query.shard.Shards;
+import io.heliograph.storage.RetentionGuard;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.engine.stripe.PageStoreEnvironment;
 import io.heliograph.tracestore.TraceStore;
@@ -88,7 +89,7 @@ final class DetectionFixture implements IncidentNotifier, SpanMetricSteps, AutoC
             PageStoreEnvironment.onConsumerThread(
                 () -> Instant.EPOCH, () -> 0, new MemoryBudget(1 << 20), Runnable::run, 1));
     this.documents = DocumentStore.open(directory.resolve("d"), () -> 0);
-    this.incidents = new Incidents(documents, this::change);
+    this.incidents = new Incidents(documents, this::change, RetentionGuard.none());
     this.detection = open();
     this.queries = new DetectionQueries(incidents, this, this::now, () -> Optional.of(detection));
     servers.add(this);
@@ -104,7 +105,7 @@ final class DetectionFixture implements IncidentNotifier, SpanMetricSteps, AutoC
             documents,
             this::change,
             () -> true,
-            new Incidents(documents, role.changes()),
+            new Incidents(documents, role.changes(), RetentionGuard.none()),
             this,
             role,
             this::now));

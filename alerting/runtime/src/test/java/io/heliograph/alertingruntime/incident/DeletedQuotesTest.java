@@ -15,6 +15,7 @@ import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.Signal;
+import io.heliograph.storage.RetentionGuard;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Value;
@@ -50,7 +51,8 @@ class DeletedQuotesTest {
               CompletableFuture<ChangeResult> result = store.outcomes().await(id);
               apply(change.toFrame(tenant, 1, id));
               return result.join();
-            });
+            },
+            RetentionGuard.none());
   }
 
   @AfterEach

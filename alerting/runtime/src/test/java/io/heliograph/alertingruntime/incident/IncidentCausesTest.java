@@ -22,6 +22,7 @@ import io.heliograph.base.time.UnixNanos;
 import io.heliograph.documentstore.ChangeResult;
 import io.heliograph.documentstore.DocumentChange;
 import io.heliograph.documentstore.DocumentStore;
+import io.heliograph.storage.RetentionGuard;
 import io.heliograph.testkit.VirtualClock;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -60,7 +61,7 @@ class IncidentCausesTest {
   @BeforeEach
   void open(@TempDir Path directory) {
     documents = DocumentStore.open(directory, () -> 0);
-    incidents = new Incidents(documents, this::change);
+    incidents = new Incidents(documents, this::change, RetentionGuard.none());
     restart();
   }
 

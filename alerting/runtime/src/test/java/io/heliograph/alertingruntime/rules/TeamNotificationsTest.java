@@ -70,7 +70,7 @@ class TeamNotificationsTest {
       new TeamNotifications(tenant, _ -> CauseLookup.NONE, () -> NAMES);
 
   private static IncidentNotice incident(String service) {
-    return new IncidentNotice("1", service, "warning", service + " fails", "", "", 1, 0);
+    return new IncidentNotice("1", service, "warning", service + " fails", "", "", 1, 0, "", "");
   }
 
   /** A group whose only rule has been at a query limit since the time 1. */
@@ -112,7 +112,10 @@ class TeamNotificationsTest {
               "http://127.0.0.1:" + webhook.getAddress().getPort(), UnaryOperator.identity());
       teams.use(
           Map.of("shop", SHOP),
-          ImmutableTable.of("shop", "hook", new ReceiverDraft(new Destination.Webhook(address))),
+          ImmutableTable.of(
+              "shop",
+              "hook",
+              new ReceiverDraft(new Destination.Webhook(address), List.of(), false)),
           ImmutableListMultimap.of());
 
       tenant.follow(incident("zebra"), 1);

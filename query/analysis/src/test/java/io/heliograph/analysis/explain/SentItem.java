@@ -41,7 +41,9 @@ record SentItem(long unixNanos, Map<String, List<AnyValue>> fields) {
   static SentItem of(Resource resource, InstrumentationScope scope, LogRecord logRecord) {
     SentItem item = common(logRecord.getTimeUnixNano(), resource, scope);
     byte[] message = logRecord.toByteArray();
-    long severity = RecordLevel.severity(new LogRecordView().wrap(message, 0, message.length));
+    int sent = logRecord.getSeverityNumberValue();
+    long severity =
+        sent != 0 ? sent : RecordLevel.found(new LogRecordView().wrap(message, 0, message.length));
     if (severity != 0) {
       item.number("severity", severity);
     }

@@ -29,11 +29,6 @@ public record ShardSession<Q, S, R>(
   }
 
   public static <Q, S, R> ShardSession<Q, S, R> of(
-      String name, Class<Q> request, Class<R> result, ShardPart<LocalShard, Q, Opened<S, R>> part) {
-    return of(name, request, result, ShardCodecs.DEFAULT, part);
-  }
-
-  public static <Q, S, R> ShardSession<Q, S, R> of(
       String name,
       Class<Q> request,
       Class<R> result,

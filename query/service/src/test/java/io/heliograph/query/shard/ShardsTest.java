@@ -12,6 +12,7 @@ import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.CallShards;
 import io.heliograph.query.call.CallShards.Policy;
+import io.heliograph.query.shard.codec.ShardCodecs;
 import io.heliograph.query.shard.transport.Replica;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
@@ -72,6 +73,7 @@ class ShardsTest {
           "open",
           Integer.class,
           Integer.class,
+          ShardCodecs.DEFAULT,
           (shard, _, _) -> new ShardSession.Opened<>(new Snapshot(), shard.number()));
 
   private final ShardRound<Snapshot, Integer, Integer> add =

@@ -9,26 +9,6 @@ import java.util.List;
  */
 public interface ConsumerState {
 
-  /** The state of a store without a log. */
-  ConsumerState NONE =
-      new ConsumerState() {
-        @Override
-        public void restore(byte[] committed) {}
-
-        @Override
-        public byte[] encode() {
-          return new byte[0];
-        }
-
-        @Override
-        public List<String> missing(TimeRange range) {
-          return List.of();
-        }
-
-        @Override
-        public void forget(long beforeUnixNanos) {}
-      };
-
   /**
    * Restores the last committed state.
    *

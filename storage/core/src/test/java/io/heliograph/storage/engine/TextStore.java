@@ -43,6 +43,26 @@ import org.jspecify.annotations.Nullable;
  */
 final class TextStore implements AutoCloseable {
 
+  /** The state of a store without a log. */
+  private static final ConsumerState NO_LOG =
+      new ConsumerState() {
+        @Override
+        public void restore(byte[] committed) {}
+
+        @Override
+        public byte[] encode() {
+          return new byte[0];
+        }
+
+        @Override
+        public List<String> missing(TimeRange range) {
+          return List.of();
+        }
+
+        @Override
+        public void forget(long beforeUnixNanos) {}
+      };
+
   /** A row that was found. */
   record Row(long offset, long time, String text) {}
 
@@ -111,8 +131,7 @@ final class TextStore implements AutoCloseable {
             guard,
             new ColumnCache(1 << 20));
     this.store =
-        PageStore.open(
-            "texts", directory, config, environment, lane -> new TextRows(), ConsumerState.NONE);
+        PageStore.open("texts", directory, config, environment, lane -> new TextRows(), NO_LOG);
     this.end = store.checkpointed().end(0);
   }
 

@@ -8,6 +8,7 @@ import io.heliograph.objectstore.cache.BlockCache;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
@@ -32,7 +33,13 @@ public final class ObjectStoresTest {
     private Use() {}
 
     public static void run(Path directory) throws IOException {
-      var config = ObjectStoreConfig.of(directory.resolve("objects").toUri().toString());
+      var config =
+          new ObjectStoreConfig(
+              directory.resolve("objects").toUri().toString(),
+              Optional.empty(),
+              Optional.empty(),
+              Optional.empty(),
+              Optional.empty());
       try (ObjectStore store = ObjectStores.open(config);
           BlockCache _ = BlockCache.open(store, directory.resolve("cache"), 0)) {
         store.create("k", new byte[1]);

@@ -40,7 +40,9 @@ class AlertIncidentNotifierTest {
                 "ledger: errors",
                 "ledger: errors",
                 5_000,
-                0));
+                0,
+                "",
+                ""));
     assertThat(notice(DetectedSignal.DETECTED_SIGNAL_TRAFFIC, 0).severity()).isEqualTo("critical");
     assertThat(notice(DetectedSignal.DETECTED_SIGNAL_ERRORS, 0.05).severity()).isEqualTo("warning");
     assertThat(notice(DetectedSignal.DETECTED_SIGNAL_DURATION, 9).severity()).isEqualTo("warning");

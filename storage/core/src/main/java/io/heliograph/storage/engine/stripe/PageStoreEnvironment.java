@@ -72,10 +72,4 @@ public record PageStoreEnvironment(
     return new PageStoreEnvironment(
         clock, nanoTime, memory, threads, pagesAtOnce, objects, guard, columnCache);
   }
-
-  /** Returns a copy with the given column cache. */
-  public PageStoreEnvironment caching(ColumnCache cache) {
-    return new PageStoreEnvironment(
-        clock, nanoTime, memory, threads, pagesAtOnce, remote, guard, cache);
-  }
 }
