@@ -14,17 +14,13 @@ import io.heliograph.base.blocker.Remedy;
 import io.heliograph.base.time.UnixNanos;
 import io.heliograph.ingestlog.LogEntry;
 import io.heliograph.objectstore.Content;
-import io.heliograph.objectstore.FaultyObjectStore;
 import io.heliograph.objectstore.FaultyObjectStore.Fate;
 import io.heliograph.objectstore.FaultyObjectStore.Operation;
 import io.heliograph.objectstore.FaultyObjectStore.Plan;
 import io.heliograph.storage.partition.format.Thinned;
 import io.heliograph.storage.remote.RemoteObject;
 import io.heliograph.testkit.Seeds;
-import io.heliograph.testkit.VirtualClock;
-import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -33,51 +29,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-final class ArchiverTest {
-
-  private static final List<String> ROWS = List.of("one", "two");
-
-  private final VirtualClock clock = new VirtualClock(Instant.parse("2026-06-01T00:10:00Z"));
-  private final MemoryObjectStore bucket = new MemoryObjectStore();
-  private final FaultyObjectStore network = FaultyObjectStore.of(bucket);
-
-  @TempDir Path directory;
-  private TextServer holder;
-  private TextServer other;
-
-  @BeforeEach
-  void start() throws IOException {
-    holder = new TextServer(directory.resolve("holder"), network, bucket, clock);
-    other = new TextServer(directory.resolve("other"), bucket, bucket, clock);
-    holder.holdsLease = true;
-    holder.units.write(1, ROWS);
-    other.units.write(1, ROWS);
-  }
-
-  @AfterEach
-  void stop() {
-    holder.close();
-    other.close();
-  }
-
-  private void passHours(int hours, TextServer... servers) throws InterruptedException {
-    for (int hour = 0; hour < hours; hour++) {
-      for (TextServer server : servers) {
-        server.round();
-      }
-      clock.advance(Duration.ofHours(1));
-    }
-  }
-
-  private UnitCommit onlyCommit() throws IOException {
-    return UnitCommit.read(bucket, Iterables.getOnlyElement(bucket.keys("/units/", ".commit")))
-        .orElseThrow();
-  }
+final class ArchiverTest extends TwoServers {
 
   @Test
   void unit_isLeftToTheLeaderForAWhile_andReportedAsPending() throws Exception {
@@ -162,7 +116,7 @@ final class ArchiverTest {
       clock.advance(Duration.ofMinutes(1));
     }
 
-    assertThat(TextServer.restored(bucket, directory, Long.MAX_VALUE)).contains(Map.of(1, ROWS));
+    assertThat(restored()).contains(Map.of(1, ROWS));
   }
 
   @Test
@@ -195,9 +149,7 @@ final class ArchiverTest {
     String key = onlyCommit().object().key();
     byte[] bytes = bucket.get(key).orElseThrow();
     bytes[Seeds.random("ArchiverTest.flip").nextInt(bytes.length)] ^= 4;
-    List<String> corruption = new ArrayList<>();
-    var _ = ArchiveVerifier.verify(bucket, Map.of(), corruption::add);
-    assertThat(corruption).singleElement().asString().contains(key);
+    assertThat(findings()).singleElement().asString().contains(key);
 
     passHours(4, holder);
 
@@ -301,24 +253,24 @@ final class ArchiverTest {
     Instant cleaned = clock.instant().minus(Duration.ofHours(1));
     long start = UnixNanos.of(cleaned.minus(TextServer.CONFIG.restoreWindow()));
     assertThat(TextServer.restored(bucket, directory, start).orElseThrow().get(2)).hasSize(5);
-    assertThat(bucket.keys("/snapshots/", ".commit")).hasSizeLessThan(7);
+    assertThat(snapshots()).hasSizeLessThan(7);
   }
 
   @Test
   void clockAhead_cleansNothingOfTheWindow_andStallsNoSnapshotAfterwards() throws Exception {
     passHours(2, holder);
-    List<String> before = bucket.keys("/snapshots/", ".commit");
+    List<String> before = snapshots();
     holder.clockError = Duration.ofDays(60);
     clock.jump(holder.clockError);
     passHours(2, holder);
-    assertThat(bucket.keys("/snapshots/", ".commit")).containsAll(before);
+    assertThat(snapshots()).containsAll(before);
 
     clock.jump(holder.clockError.negated());
     holder.clockError = Duration.ZERO;
     holder.units.write(2, ROWS);
     passHours(4, holder);
 
-    assertThat(TextServer.restored(bucket, directory, Long.MAX_VALUE).orElseThrow()).hasSize(2);
+    assertThat(restored().orElseThrow()).hasSize(2);
   }
 
   @Test
@@ -326,14 +278,14 @@ final class ArchiverTest {
     passHours(1, holder);
     holder.units.write(2, ROWS);
     holder.round();
-    bucket.get(bucket.keys("/snapshots/", ".commit").getLast()).orElseThrow()[20] ^= 1;
-    assertThat(TextServer.restored(bucket, directory, Long.MAX_VALUE)).contains(Map.of(1, ROWS));
+    bucket.get(snapshots().getLast()).orElseThrow()[20] ^= 1;
+    assertThat(restored()).contains(Map.of(1, ROWS));
 
     clock.advance(Duration.ofHours(1));
     holder.round();
 
     assertThat(holder.progress().errors()).containsOnlyKeys("cleaning");
-    assertThat(TextServer.restored(bucket, directory, Long.MAX_VALUE).orElseThrow()).hasSize(2);
+    assertThat(restored().orElseThrow()).hasSize(2);
   }
 
   @Test
@@ -343,15 +295,13 @@ final class ArchiverTest {
     Files.writeString(holder.unsealed.resolve("head"), "rows");
     holder.round();
 
-    assertThat(TextServer.restored(bucket, directory, Long.MAX_VALUE).orElseThrow()).hasSize(2);
+    assertThat(restored().orElseThrow()).hasSize(2);
 
     String key = bucket.keys("/snapshots/", ".data").getLast();
     bucket.get(key).orElseThrow()[0] ^= 1;
 
-    assertThat(TextServer.restored(bucket, directory, Long.MAX_VALUE)).contains(Map.of(1, ROWS));
-    List<String> corruption = new ArrayList<>();
-    var _ = ArchiveVerifier.verify(bucket, Map.of(), corruption::add);
-    assertThat(corruption).singleElement().asString().contains(key, "checksum mismatch");
+    assertThat(restored()).contains(Map.of(1, ROWS));
+    assertThat(findings()).singleElement().asString().contains(key, "checksum mismatch");
   }
 
   @Test
@@ -359,12 +309,12 @@ final class ArchiverTest {
     holder.round();
     clock.advance(Duration.ofMinutes(5));
     holder.round();
-    assertThat(bucket.keys("/snapshots/", ".commit")).hasSize(1);
+    assertThat(snapshots()).hasSize(1);
 
     holder.logWholeFromOffset = 77;
     holder.round();
 
-    assertThat(bucket.keys("/snapshots/", ".commit")).hasSize(2);
+    assertThat(snapshots()).hasSize(2);
     assertThat(holder.progress().newestSnapshot()).contains(clock.instant());
   }
 

@@ -17,9 +17,12 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Stream;
 
 /** An in-memory store for tests that run thousands of histories. */
-final class MemoryObjectStore implements ObjectStore {
+public final class MemoryObjectStore implements ObjectStore {
 
   final NavigableMap<String, byte[]> objects = new ConcurrentSkipListMap<>();
+
+  /** Whether it never rejects a create-only write, like a store that ignores the condition. */
+  volatile boolean acceptsEveryCreate;
 
   @Override
   public String url() {
@@ -35,7 +38,7 @@ final class MemoryObjectStore implements ObjectStore {
 
   @Override
   public boolean create(String key, byte[] bytes) {
-    return objects.putIfAbsent(key, bytes.clone()) == null;
+    return objects.putIfAbsent(key, bytes.clone()) == null || acceptsEveryCreate;
   }
 
   @Override

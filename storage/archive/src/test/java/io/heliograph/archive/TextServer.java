@@ -41,16 +41,22 @@ final class TextServer implements ArchivedServer, AutoCloseable {
   final List<LogEntry.Gap> gaps = new ArrayList<>();
   boolean holdsLease;
   boolean isCurrent = true;
+  boolean isShared = true;
+  long endOffset = 1_000;
   long logWholeFromOffset;
   Duration localRetention = Duration.ZERO;
 
   /** How far the trusted time is behind the clock. */
   Duration clockError = Duration.ZERO;
 
+  /** Runs while a snapshot is taken, when it has its files. */
+  TaskErrors.Work afterLinking = () -> {};
+
   private final Path root;
   private final ObjectStore store;
   private final VirtualClock clock;
   private final Snapshots snapshots;
+  private Timeline timeline = new Timeline(1, LOG, LOG, 5);
   private @Nullable Archiver archiver;
 
   /**
@@ -70,14 +76,18 @@ final class TextServer implements ArchivedServer, AutoCloseable {
             links -> {
               links.linkPublished(root.resolve(TextUnits.STORE));
               links.linkPublished(unsealed);
+              afterLinking.run();
               return Map.of(TextUnits.STORE, logWholeFromOffset);
             },
             clock::nanoTime);
-    var _ = Commits.create(sound, ArchiveKeys.timeline(1), timeline().encode());
+    var _ = Commits.create(sound, ArchiveKeys.timeline(1), timeline.encode());
   }
 
-  private static Timeline timeline() {
-    return new Timeline(1, LOG, LOG, 5);
+  /** Restarts in a new timeline, as after a restore. */
+  void enter(int number) throws IOException {
+    timeline = new Timeline(number, new UUID(number, number), LOG, 5);
+    var _ = Commits.create(store, ArchiveKeys.timeline(number), timeline.encode());
+    archiver = null;
   }
 
   /** Runs one archive round; restarts a killed process first. */
@@ -85,7 +95,7 @@ final class TextServer implements ArchivedServer, AutoCloseable {
     if (archiver == null) {
       ArchiveContext setup =
           new ArchiveContext(
-              store, timeline(), UUID.randomUUID(), CONFIG, this, clock, clock::nanoTime);
+              store, timeline, UUID.randomUUID(), CONFIG, this, clock, clock::nanoTime);
       archiver = new Archiver(setup, new TaskErrors(), () -> logWholeFromOffset);
     }
     try {
@@ -121,12 +131,12 @@ final class TextServer implements ArchivedServer, AutoCloseable {
 
   @Override
   public long endOffset() {
-    return 1_000;
+    return endOffset;
   }
 
   @Override
   public boolean isShared() {
-    return true;
+    return isShared;
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.heliograph.archive;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.base.file.FileLinks;
 import io.heliograph.base.file.ReadableFile;
 import io.heliograph.objectstore.ObjectStore;
@@ -17,9 +18,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -53,6 +56,16 @@ final class TextUnits implements SealedStore {
           throw new UnsupportedOperationException();
         }
       };
+
+  /** The names of the units that fail their checksums. */
+  final Set<String> corrupt = new HashSet<>();
+
+  boolean areFinal = true;
+
+  /** Whether evictions are declined. */
+  boolean isBusy;
+
+  int openPacks;
 
   private final Path directory;
   private final String server;
@@ -129,7 +142,7 @@ final class TextUnits implements SealedStore {
     }
   }
 
-  private static SealedUnit unit(Path file) throws IOException {
+  private SealedUnit unit(Path file) throws IOException {
     String text = Files.readString(file);
     String name = file.getFileName().toString();
     String[] stub = text.split(" ");
@@ -139,11 +152,16 @@ final class TextUnits implements SealedStore {
             : Optional.empty();
     long items = remote.isPresent() ? Long.parseLong(stub[3]) : text.lines().count() - 1;
     long start = 10 * Long.parseLong(name);
-    return new SealedUnit(TENANT, name, items, start, start + 10, start, 100, file, true, remote);
+    return new SealedUnit(
+        TENANT, name, items, start, start + 10, start, 100, file, areFinal, remote);
   }
 
   @Override
   public Optional<PackedUnit> pack(SealedUnit unit, Path scratch) throws IOException {
+    if (corrupt.contains(unit.name())) {
+      throw new CorruptFileException(unit.path(), 0, "checksum mismatch");
+    }
+    openPacks++;
     Path summary = Files.writeString(scratch.resolve("summary"), Long.toString(unit.items()));
     ReadableFile data = ReadableFile.openGrowing(unit.path());
     return Optional.of(
@@ -160,6 +178,7 @@ final class TextUnits implements SealedStore {
 
           @Override
           public void close() {
+            openPacks--;
             data.close();
           }
         });
@@ -167,6 +186,9 @@ final class TextUnits implements SealedStore {
 
   @Override
   public boolean evict(SealedUnit unit, RemoteObject object, Path summary) throws IOException {
+    if (isBusy) {
+      return false;
+    }
     try (InputStream in = Files.newInputStream(summary)) {
       FORMAT.writeStub(unit.path(), object, in);
     }

@@ -92,4 +92,40 @@ final class TimelinesTest {
     Timelines.enterNewLog(bucket, one, SECOND, true, false);
     assertThat(Timelines.isSuperseded(bucket, first)).isTrue();
   }
+
+  @Test
+  void directoryThatMovesToAnotherStore_startsAnArchiveThere() throws IOException {
+    new ArchiveLink("old:", new Timeline(3, FIRST, WRITER, 70)).write(one);
+    assertThat(Timelines.noted(bucket, one, FIRST)).isEmpty();
+    Timelines.requireNone(bucket);
+
+    assertThat(Timelines.enter(bucket, one, FIRST, WRITER, false))
+        .isEqualTo(new Timeline(1, FIRST, WRITER, 70));
+  }
+
+  @Test
+  void emptiedArchive_getsItsTimelineBack_unlessAnotherLogWasFirst() throws IOException {
+    Timeline first = Timelines.enter(bucket, one, FIRST, WRITER, false);
+    bucket.objects.clear();
+    assertThat(Timelines.isSuperseded(bucket, first)).isFalse();
+    Timelines.confirm(bucket, first);
+    assertThat(Timeline.all(bucket)).containsExactly(first);
+
+    bucket.objects.clear();
+    var _ = Timelines.enter(bucket, other, SECOND, WRITER, false);
+    assertThat(Timelines.isSuperseded(bucket, first)).isTrue();
+    assertThatThrownBy(() -> Timelines.confirm(bucket, first))
+        .isInstanceOf(Timelines.ForeignArchiveException.class);
+  }
+
+  @Test
+  void replica_followsItsClusterToANewTopic_whateverItsOrigin() throws IOException {
+    var _ = Timelines.enter(bucket, one, FIRST, WRITER, false);
+    new ArchiveLink(bucket.url(), new Timeline(1, FIRST, new UUID(6, 6), 0)).write(other);
+    Timelines.enterNewLog(bucket, one, SECOND, false, false);
+
+    Timelines.enterNewLog(bucket, other, SECOND, false, false);
+
+    assertThat(Timelines.noted(bucket, other, SECOND)).contains(new Timeline(2, SECOND, WRITER, 0));
+  }
 }

@@ -92,10 +92,6 @@ public final class ShippedObjects {
     return objects.size();
   }
 
-  public long sizeBytes() {
-    return objects.stream().mapToLong(ShippedObject::sizeBytes).sum();
-  }
-
   /** The offset after the last shipped frame; 0 if none was shipped. */
   public long endOffset() {
     return objects.stream().mapToLong(ShippedObject::toOffset).max().orElse(0);

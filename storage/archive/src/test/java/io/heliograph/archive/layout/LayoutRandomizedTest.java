@@ -12,6 +12,7 @@ import io.heliograph.storage.remote.RemoteObject;
 import io.heliograph.testkit.Seeds;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -89,5 +90,15 @@ final class LayoutRandomizedTest {
       assertThat(content.open(from, to - from).readAllBytes())
           .isEqualTo(Arrays.copyOfRange(whole.toByteArray(), from, to));
     }
+  }
+
+  @Test
+  void joinedContent_readByteByByte_hasUnsignedValuesAndAnEnd() throws IOException {
+    InputStream in =
+        new JoinedContent(List.of(JoinedContent.Part.of(new byte[] {1, -1, 3}))).open(1, 1);
+
+    assertThat(in.read()).isEqualTo(255);
+    assertThat(in.read(new byte[1], 0, 0)).isZero();
+    assertThat(in.read()).isEqualTo(-1);
   }
 }

@@ -49,7 +49,8 @@ class LocalLogShipperTest {
     shipping.shipper.ship();
 
     ShippedObjects objects = shipping.objects();
-    assertThat(objects.sizeBytes()).isEqualTo(waitingBytes + 128L * objects.count());
+    assertThat(objects.all().stream().mapToLong(ShippedObject::sizeBytes).sum())
+        .isEqualTo(waitingBytes + 128L * objects.count());
     assertThat(objects.all())
         .allMatch(each ->
             each.sizeBytes() <= Shipping.OBJECT_BYTES || each.toOffset() == each.fromOffset() + 1);
@@ -243,6 +244,32 @@ class LocalLogShipperTest {
       assertThatThrownBy(shipper::ship)
           .hasMessageStartingWith(
               "the object store is ahead of the local ingest log, at offset 5 (expected: at most 2");
+    }
+  }
+
+  @Test
+  void shipAll_doesNotDeferTimeFrames() throws IOException {
+    shipping.append(1);
+    shipping.shipper.ship();
+    shipping.append(TimeFrames.frame(Instant.EPOCH));
+
+    assertThat(shipping.shipper.shipAll()).isTrue();
+    assertThat(shipping.objects().endOffset()).isEqualTo(2);
+  }
+
+  @Test
+  void ship_storeWasAheadOfTheLog_requestsASnapshotAfterThoseOffsets() throws IOException {
+    try (Shipping ahead = new Shipping(directory.resolve("ahead"))) {
+      ahead.append(5);
+      ahead.shipper.ship();
+      LocalLogShipper shipper = new LocalLogShipper(ahead.bucket, PREFIX, shipping.log, () -> 0);
+      assertThatThrownBy(shipper::ship).isInstanceOf(IOException.class);
+      shipping.append(7);
+
+      shipper.ship();
+
+      assertThat(shipper.wholeFromOffset()).isEqualTo(5);
+      assertThat(shipper.shippedOffset()).isEqualTo(7);
     }
   }
 }

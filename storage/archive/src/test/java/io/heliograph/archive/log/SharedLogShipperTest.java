@@ -207,4 +207,56 @@ class SharedLogShipperTest {
     assertThat(second.shippedOffset()).isEqualTo(first.shippedOffset());
     assertThat(second.wholeFromOffset()).isBetween(1_100L, snapshotOffset);
   }
+
+  @Test
+  void shipAll_ofAReplica_uploadsWhatTheLeaderHasNot() throws IOException {
+    round(second, first);
+    round();
+
+    assertThat(second.shipAll()).isTrue();
+
+    assertShippedUntil(shipping.log.endOffset(0));
+    assertThat(shipping.objects().all()).map(ShippedObject::fromOffset).containsExactly(0L, 7L);
+  }
+
+  @Test
+  void shipAll_logEndsWithAMark_succeedsWithoutIt() throws IOException {
+    round(first);
+    do {
+      shipping.append(1);
+    } while (TestFrames.frame(shipping.acknowledged.lastEntry().getValue()).kind() != HIDDEN);
+
+    assertThat(first.shipAll()).isTrue();
+    assertThat(first.shippedOffset()).isEqualTo(shipping.log.endOffset(0) - 1);
+  }
+
+  @Test
+  void replica_listsTheStoreInEverySecondRound_andTheLeaderNever() throws IOException {
+    shipping.clock.advance(Duration.ofHours(1));
+    round(first, second);
+    long listings = shipping.store.calls();
+    long uploads = firstStore.calls();
+
+    for (int round = 0; round < 6; round++) {
+      round(second, first);
+    }
+
+    assertThat(shipping.store.calls() - listings).isEqualTo(2);
+    assertThat(firstStore.calls() - uploads).isEqualTo(6);
+  }
+
+  @Test
+  void backlog_isEstimatedFromTheLastObject() throws IOException {
+    round(first);
+    round(first, second);
+    long frameBytes = shipping.objects().all().getLast().sizeBytes() / 7;
+
+    shipping.append(3);
+
+    for (SharedLogShipper shipper : List.of(first, second)) {
+      assertThat(shipper.waitingBytes()).isEqualTo(3 * frameBytes);
+      assertThat(shipper.oldestWaitingUnixNanos()).hasValue(shipping.received(13));
+      assertThat(shipper.interval(ROUND)).isEqualTo(ROUND);
+    }
+  }
 }

@@ -2,7 +2,9 @@ package io.heliograph.archive.log;
 
 import static io.heliograph.archive.log.Shipping.PREFIX;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.heliograph.ingestlog.AppendResult;
 import io.heliograph.ingestlog.FrameKind;
@@ -21,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -211,5 +214,60 @@ class ShippedLogTest {
     assertThatThrownBy(shipping::objects)
         .hasMessageStartingWith("invalid key of an uploaded log object: " + PREFIX + "1-2.frames");
     assertThat(shipping.verify().corruption()).hasSize(2);
+  }
+
+  @Test
+  void log_hasOnePartition_andTheSizeOfTheObjectsThatAReplayReads() throws IOException {
+    for (int object = 0; object < 4; object++) {
+      ship(1);
+    }
+    List<ShippedObject> objects = shipping.objects().all();
+
+    try (ShippedLog log = shipping.open(1, shipping.received(2))) {
+      assertThat(log.startOffset(0)).isEqualTo(1);
+      assertThat(log.statistics().bytes())
+          .isEqualTo(objects.get(1).sizeBytes() + objects.get(2).sizeBytes());
+      assertThat(log.partitions()).isEqualTo(1);
+      assertThatIllegalArgumentException().isThrownBy(() -> log.openReader(1, 0));
+      assertThatIllegalArgumentException().isThrownBy(() -> log.openReader(0, -1));
+    }
+  }
+
+  @Test
+  void open_toATime_downloadsOnlyTheObjectsAtThatTime() throws IOException {
+    for (int object = 0; object < 8; object++) {
+      ship(1);
+    }
+    long reads = shipping.bucket.requests().reads();
+
+    shipping.open(0, shipping.received(2)).close();
+
+    assertThat(shipping.bucket.requests().reads() - reads).isBetween(1L, 2L);
+  }
+
+  @Test
+  void reader_atTheEnd_waitsUntilItIsWokenUp() throws Exception {
+    ship(1);
+    try (ShippedLog log = shipping.open(0, Long.MAX_VALUE);
+        LogReader reader = log.openReader(0, 1)) {
+      FutureTask<LogEntry> poll = new FutureTask<>(() -> reader.poll(Duration.ofMinutes(1)));
+      Thread thread = Thread.ofPlatform().daemon().start(poll);
+      await()
+          .pollInterval(Duration.ofMillis(1))
+          .until(() -> poll.isDone() || thread.getState() == Thread.State.TIMED_WAITING);
+      assertThat(poll).isNotDone();
+
+      reader.wakeUp();
+
+      assertThat(poll.get()).isEqualTo(LogEntry.Nothing.NOTHING);
+    }
+  }
+
+  @Test
+  void verify_leavesNoFiles() throws IOException {
+    ship(1);
+
+    assertThat(shipping.verify().frames()).isEqualTo(1);
+    assertThat(shipping.scratch).isEmptyDirectory();
   }
 }

@@ -26,7 +26,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /** A log on a disk in memory, its shipper, and a store whose faults the test decides. */
-final class Shipping implements AutoCloseable {
+public final class Shipping implements AutoCloseable {
 
   static final String PREFIX = "0001/log/";
 
@@ -65,17 +65,21 @@ final class Shipping implements AutoCloseable {
     this.scratch = directory.resolve("scratch");
     this.bucket = DirectoryObjectStore.open(directory.resolve("bucket"));
     this.store = FaultyObjectStore.of(bucket);
-    this.config =
-        new FileIngestLogConfig(
-            SEGMENT_BYTES,
-            budgetBytes,
-            0,
-            16 << 10,
-            PayloadCompression.ZSTD,
-            Duration.ofSeconds(1),
-            Duration.ofMillis(1));
+    this.config = config(budgetBytes);
     this.log = openLog("/log", 0);
     this.shipper = newShipper();
+  }
+
+  /** Small segments, and short waits. */
+  public static FileIngestLogConfig config(long budgetBytes) {
+    return new FileIngestLogConfig(
+        SEGMENT_BYTES,
+        budgetBytes,
+        0,
+        16 << 10,
+        PayloadCompression.ZSTD,
+        Duration.ofSeconds(1),
+        Duration.ofMillis(1));
   }
 
   FileIngestLog openLog(String directory, long nextOffsetMin) {
