@@ -167,6 +167,10 @@ final class GarbageCollector {
     return oldestFirst.subList(first, oldestFirst.size());
   }
 
+  /**
+   * The log before the oldest snapshot. All later timelines keep their whole log, even one without
+   * a snapshot, because a restore from the oldest snapshot replays them.
+   */
   private List<String> unneededLog(Map<Integer, Long> neededOffsets) throws IOException {
     List<String> unneeded = new ArrayList<>();
     int current = context.timeline().number();
@@ -174,6 +178,7 @@ final class GarbageCollector {
       Long needed = neededOffsets.get(timeline);
       if (needed != null) {
         unneeded.addAll(ShippedObjects.list(store, ArchiveKeys.log(timeline)).keysBelow(needed));
+        break;
       } else if (timeline < current) {
         store.list(ArchiveKeys.log(timeline)).forEach(object -> unneeded.add(object.key()));
       }
