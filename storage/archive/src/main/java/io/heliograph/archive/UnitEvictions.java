@@ -142,7 +142,7 @@ final class UnitEvictions {
     try {
       RemoteObject object = commit.get().object();
       return local.store().units().evict(local.unit(), object, summary(object));
-    } catch (NoSuchFileException | CorruptFileException e) {
+    } catch (NoSuchFileException | EOFException | CorruptFileException e) {
       return false;
     }
   }
