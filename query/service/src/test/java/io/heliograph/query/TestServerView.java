@@ -23,6 +23,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -50,7 +51,7 @@ public final class TestServerView implements ReadWatermark, IngestFeed {
     return new QueryService.ServerView(
         this,
         this,
-        tenant -> status.of(tenant),
+        new CurrentStatus(),
         documents,
         new LengthCipher(),
         deletions,
@@ -59,6 +60,24 @@ public final class TestServerView implements ReadWatermark, IngestFeed {
         new NoAccounts(),
         QueryService.Access.NONE,
         InstantSource.system());
+  }
+
+  /** Follows the changes of {@link #status}. */
+  private final class CurrentStatus implements ServerStatus {
+    @Override
+    public GetStatusResponse of(String tenant) {
+      return status.of(tenant);
+    }
+
+    @Override
+    public boolean hasObjectStore() {
+      return status.hasObjectStore();
+    }
+
+    @Override
+    public Optional<String> backUp() {
+      return status.backUp();
+    }
   }
 
   /** Stores only the length of a secret. */

@@ -1,11 +1,14 @@
 package io.heliograph.documentstore;
 
+import io.heliograph.base.file.DiskSpace;
 import io.heliograph.base.log.LogPosition;
+import io.heliograph.consumer.RowDeletion;
 import io.heliograph.ingestlog.IngestFrame;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A store to which the test applies frames directly. Confined to one thread. */
@@ -18,7 +21,12 @@ final class FedStore implements AutoCloseable {
   private long unixNanos = 1_000_000_000_000_000_000L;
 
   FedStore(Path directory) {
-    store = DocumentStore.open(directory, () -> 0);
+    this(directory, _ -> DocumentFilter.NONE);
+  }
+
+  FedStore(Path directory, Function<RowDeletion, DocumentFilter> deletions) {
+    store =
+        DocumentStore.open(directory, () -> 0, DiskSpace.UNLIMITED, DocumentFilter.NONE, deletions);
     nextOffset = store.consumer().passedOffset(0);
   }
 

@@ -54,14 +54,6 @@ public final class FrozenDeletion {
     this.range = TimeRange.closed(rows.edit().minTimeUnixNanos(), rows.edit().maxTimeUnixNanos());
   }
 
-  EntryFilter filter() {
-    return filter;
-  }
-
-  TimeRange range() {
-    return range;
-  }
-
   /** Reads a frozen rollup; empty if the partition has none, or an unusable one. */
   public <H> Optional<Rollup<H>> load(RollupFormat<H> format) {
     return frozen.load(rows.partition(), format);
@@ -104,7 +96,8 @@ public final class FrozenDeletion {
               kind.delete(
                   summary,
                   ofRows,
-                  new SliceDeletion(this, leaf.firstUnixNanos(), leaf.lastUnixNanos()));
+                  new SliceDeletion(
+                      filter, range, this::hour, leaf.firstUnixNanos(), leaf.lastUnixNanos()));
           hasChanges |= isChanged;
           return isChanged ? Optional.of(summaries.encode(summary)) : Optional.empty();
         };
@@ -144,7 +137,7 @@ public final class FrozenDeletion {
   }
 
   @SuppressWarnings("unchecked") // each value was computed for its key
-  <S> SliceDeletion.Hour<S> hour(RollupKind<S> kind, long unixNanos) {
+  private <S> SliceDeletion.Hour<S> hour(RollupKind<S> kind, long unixNanos) {
     long number = Math.floorDiv(unixNanos, HOUR_NANOS);
     CachedHour cached = latestHours.get(kind);
     if (cached == null || cached.number != number) {

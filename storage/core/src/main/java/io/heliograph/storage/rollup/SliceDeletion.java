@@ -1,10 +1,12 @@
 package io.heliograph.storage.rollup;
 
 import io.heliograph.exceptions.ExceptionAttributes;
+import io.heliograph.storage.search.TimeRange;
 import java.util.Set;
 
 /** A deletion, as it applies to one slice of a frozen rollup. Confined to one thread. */
-public final class SliceDeletion {
+public record SliceDeletion(
+    EntryFilter filter, TimeRange range, Hours hours, long firstUnixNanos, long lastUnixNanos) {
 
   /** Replaces a text whose counts stay. */
   public static final String MASK = "(deleted)";
@@ -19,10 +21,6 @@ public final class SliceDeletion {
           ExceptionAttributes.MESSAGE,
           ExceptionAttributes.STACK_TRACE);
 
-  private final FrozenDeletion deletion;
-  private final long firstUnixNanos;
-  private final long lastUnixNanos;
-
   /**
    * Another kind's summaries of one hour. Read-only.
    *
@@ -31,22 +29,21 @@ public final class SliceDeletion {
    */
   public record Hour<S>(S stored, S deleted) {}
 
-  SliceDeletion(FrozenDeletion deletion, long firstUnixNanos, long lastUnixNanos) {
-    this.deletion = deletion;
-    this.firstUnixNanos = firstUnixNanos;
-    this.lastUnixNanos = lastUnixNanos;
+  /** Reads the hours of the partition's frozen rollups. */
+  public interface Hours {
+    <S> Hour<S> at(RollupKind<S> kind, long unixNanos);
   }
 
   /** The same deletion, for an entry that has its own bounds of row times, both inclusive. */
   public SliceDeletion between(long first, long last) {
-    return new SliceDeletion(deletion, first, last);
+    return new SliceDeletion(filter, range, hours, first, last);
   }
 
   /** Whether the deletion selects every row of an entry. */
   public boolean removes(SummaryEntry entry) {
-    return deletion.range().contains(firstUnixNanos)
-        && deletion.range().contains(lastUnixNanos)
-        && deletion.filter().matchesAll(entry);
+    return range.contains(firstUnixNanos)
+        && range.contains(lastUnixNanos)
+        && filter.matchesAll(entry);
   }
 
   /**
@@ -57,8 +54,8 @@ public final class SliceDeletion {
   public boolean finds(SummaryEntry entry, Set<String> sources, String text) {
     return !text.isEmpty()
         && !text.equals(MASK)
-        && deletion.range().meets(firstUnixNanos, lastUnixNanos)
-        && deletion.filter().finds(entry, sources, text);
+        && range.meets(firstUnixNanos, lastUnixNanos)
+        && filter.finds(entry, sources, text);
   }
 
   /** Returns {@link #MASK} if the deletion {@link #finds} a text, and otherwise the text. */
@@ -68,6 +65,6 @@ public final class SliceDeletion {
 
   /** Reads the slice's hour in a kind that refers to this one. Empty summaries if it is missing. */
   public <S> Hour<S> hourOf(RollupKind<S> kind) {
-    return deletion.hour(kind, firstUnixNanos);
+    return hours.at(kind, firstUnixNanos);
   }
 }
