@@ -197,7 +197,7 @@ missing_mutant_subjects() (
   grep '^[a-z]' "$root/testing/mutants.txt" | while read -r _ subject testers; do
     [ -n "$(sources_named "$subject")" ] || echo "$subject"
     for tester in $testers; do
-      [ -n "$(tests_named "$tester" || true)" ] || echo "$tester"
+      [ "$tester" = only ] || [ -n "$(tests_named "$tester" || true)" ] || echo "$tester"
     done
   done
 )
@@ -210,7 +210,7 @@ for file in "base/$main/a/A" "base/$main/a/b/B" "base/$main/a/package-info" "bas
   mkdir -p "$root/${file%/*}"
   touch "$root/$file.java"
 done
-printf '%s\n' '# comment' 'one a.b otlp' 'one ab.C BIT' 'two d' >"$root/testing/mutants.txt"
+printf '%s\n' '# comment' 'one a.b otlp' 'one ab.C BIT' 'two d.D only ATest' >"$root/testing/mutants.txt"
 cat >"$root/mvnw" <<'END'
 #!/bin/sh
 cd "$(dirname -- "$0")"
@@ -244,6 +244,8 @@ prints "an area is mutated with all its rows" 'a.b.B a.b.B$* ab.C ab.C$*' pit_op
 prints "only the unit tests of the module run against mutants" ATest pit_option --targetTests --mutants a.A
 prints "a class gets the tests of its package's row" "ATest DTest" pit_option --targetTests --mutants a.b.B
 prints "a row can add a test class" "ATest BIT DTest" pit_option --targetTests --mutants one
+prints "a row can replace the tests of its module" ATest pit_option --targetTests --mutants two
+prints "a package around that row keeps the tests of its module" "ATest DTest" pit_option --targetTests --mutants d
 prints "mutants that were not killed are listed by line, and counted" \
   "base/$main/a/b/B.java:9: no_coverage: removed call to List::clear base/$main/a/b/B.java:10: survived: removed call to List::clear 3 of 5 mutants killed (60.0 %), 1 of them by a timeout" \
   summary . 'SURVIVED NO_COVERAGE KILLED KILLED TIMED_OUT NON_VIABLE' --mutants a

@@ -21,13 +21,15 @@ test_mutants() {
 }
 
 # The rows of testing/mutants.txt for an area, without their first column. For a package or class,
-# one row with the tests of the rows that it overlaps.
+# one row with the tests of the rows that it overlaps. The "only" of a row does not apply to a larger
+# package, whose other code needs the tests of its module.
 mutant_rows() {
   awk -v name="${1#io.heliograph.}" '
     /^#/ || NF == 0 { next }
     { area = $1; $1 = "" }
     area == name { print; is_area = 1 }
-    index(name ".", $2 ".") == 1 || index($2 ".", name ".") == 1 { $2 = ""; tests = tests $0 }
+    index(name ".", $2 ".") == 1 { $2 = ""; tests = tests $0; next }
+    index($2 ".", name ".") == 1 { $2 = ""; sub(/ only /, " "); tests = tests $0 }
     END { if (!is_area) print name, tests }' "$root/testing/mutants.txt"
 }
 
@@ -67,7 +69,10 @@ select_mutants() {
     files=$(echo "$files" | sort | sampled)
     [ -n "$files" ] || continue
     echo "$files" >>"$results/sources"
-    testers="$testers $(echo "$files" | modules_of_files) $others"
+    case " $others " in
+      *' only '*) testers="$testers $(printf '%s\n' $others | grep -vx only)" ;;
+      *) testers="$testers $(echo "$files" | modules_of_files) $others" ;;
+    esac
   done <<END
 $(mutant_rows "$mutated")
 END
