@@ -486,7 +486,7 @@ public final class TraceStore implements AutoCloseable {
         budget,
         reads ->
             reads.snapshot().isThinned(range)
-                ? Services.listThinned(new RedReads(view, reads, false, sampled), range)
+                ? Services.listThinned(new RedReads(view, 0, reads, false, sampled), range)
                 : Services.list(reads, range));
   }
 
@@ -527,8 +527,11 @@ public final class TraceStore implements AutoCloseable {
   public RedSums sums(
       TenantScope scope, RedRequest request, boolean withNamespaces, SearchBudget budget) {
     ServiceView view = serviceRollups.view(scope.tenant());
+    long removals = changes().removalVersion(scope.tenant());
     return read(
-        scope, budget, reads -> request.read(new RedReads(view, reads, withNamespaces, sampled)));
+        scope,
+        budget,
+        reads -> request.read(new RedReads(view, removals, reads, withNamespaces, sampled)));
   }
 
   /** Runs this store's part of the analysis of a database, queue or external host. */

@@ -10,6 +10,7 @@ import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.base.encoding.CheckedFile;
 import io.heliograph.base.file.StorageException;
 import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Value;
@@ -21,6 +22,7 @@ import io.heliograph.testkit.fs.FaultFileSystem;
 import io.heliograph.tracestore.RandomCalls.Emitted;
 import io.heliograph.tracestore.catalogue.Dependency;
 import io.heliograph.tracestore.catalogue.Listing;
+import io.heliograph.tracestore.catalogue.RedCatalogue;
 import io.heliograph.tracestore.catalogue.ServiceCall;
 import io.heliograph.tracestore.dependency.CallSample;
 import io.heliograph.tracestore.dependency.StatementScan;
@@ -134,6 +136,44 @@ class ServiceGraphRandomizedTest {
     store.tick();
 
     assertThat(check(TimeRange.ALL)).isZero();
+  }
+
+  @Test
+  void callsThatRollupsLack_areJoinedOnce_andFollowNewSpansAndDeletions() {
+    generate(12);
+    send(unsent.size() / 4);
+    commitAndRollUp();
+    for (int part = 10; part > 0; part--) {
+      send(unsent.size() / part);
+      switch (random.nextInt(6)) {
+        case 0 -> store.pass(Duration.ofSeconds(2));
+        case 1 -> store.pass(Duration.ofMinutes(2));
+        case 2 -> store.changeLanes(random);
+        default -> {}
+      }
+      checkAgainstOnePage();
+      assertThat(graph(store, TimeRange.ALL).outcome().statistics().pagesDecoded()).isZero();
+    }
+    for (int service = 0; service < 2; service++) {
+      delete(RandomCalls.service(service), TimeRange.ALL);
+      checkAgainstOnePage();
+    }
+  }
+
+  @Test
+  void secondReadOfARequest_joinsNothing_butTheNextRequestSeesNewSpans() {
+    generate(6);
+    send(unsent.size() / 3);
+    commitAndRollUp();
+    send(unsent.size() / 2);
+
+    try (SearchBudget budget = store.budget()) {
+      RedCatalogue catalogue = store.store().red(TenantScope.all(TENANT), budget);
+      var first = edges(catalogue.serviceGraph(Optional.empty(), TimeRange.ALL));
+      send(unsent.size());
+      assertThat(edges(catalogue.serviceGraph(Optional.empty(), TimeRange.ALL))).isEqualTo(first);
+    }
+    check(TimeRange.ALL);
   }
 
   /** The innermost client inherits its peer from a span that is far from the late callee. */

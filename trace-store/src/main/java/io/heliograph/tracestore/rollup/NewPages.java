@@ -1,5 +1,9 @@
 package io.heliograph.tracestore.rollup;
 
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+import com.google.common.collect.MapMaker;
+import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.stripe.NewPage;
 import io.heliograph.storage.rollup.PendingSummaries;
 import io.heliograph.storage.search.ScannedPage;
@@ -8,6 +12,9 @@ import io.heliograph.tracestore.page.PageSums;
 import io.heliograph.tracestore.page.ServicePage;
 import io.heliograph.tracestore.page.SpanPage;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -17,6 +24,19 @@ import java.util.Set;
 final class NewPages {
 
   private final PendingSummaries<ServicePage> pending = new PendingSummaries<>();
+
+  /** The {@link NewCalls} of each manifest object and removal version. */
+  final Cache<List<?>, NewCalls> calls =
+      CacheBuilder.newBuilder()
+          .concurrencyLevel(1)
+          .maximumWeight(NewCalls.BYTES_MAX)
+          .weigher((List<?> _, NewCalls known) -> known.sizeBytes())
+          .softValues()
+          .expireAfterAccess(Duration.ofMinutes(1))
+          .build();
+
+  /** The applied log offset at each request's first read. Its later reads need no newer spans. */
+  final Map<SearchBudget, Long> firstOffsets = new MapMaker().weakKeys().makeMap();
 
   void add(NewPage page) {
     pending.add(page, () -> new PageSums(new SpanPage(page.columns())).summary());

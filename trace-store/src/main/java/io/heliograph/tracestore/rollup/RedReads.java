@@ -1,11 +1,13 @@
 package io.heliograph.tracestore.rollup;
 
+import com.google.common.base.Equivalence;
 import io.heliograph.storage.budget.Truncation;
 import io.heliograph.storage.filter.CandidateDerivation;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.PageFilter;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.page.RowSet;
+import io.heliograph.storage.partition.PartitionReader;
 import io.heliograph.storage.rollup.RestOfPages;
 import io.heliograph.storage.rollup.RollupSelection;
 import io.heliograph.storage.rollup.StepSlice;
@@ -16,6 +18,7 @@ import io.heliograph.storage.search.ScanOrder;
 import io.heliograph.storage.search.ScannedPage;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.join.CallJoin;
+import io.heliograph.tracestore.join.CountedCalls;
 import io.heliograph.tracestore.join.PageSource;
 import io.heliograph.tracestore.page.PageSums;
 import io.heliograph.tracestore.page.ServicePage;
@@ -39,6 +42,7 @@ import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Evaluates queries for rate, errors and duration: from rollups where they apply, and by a parallel
@@ -48,6 +52,7 @@ import java.util.function.Consumer;
 public final class RedReads {
 
   private final ServiceView rollups;
+  private final long removalVersion;
   private final TraceReads reads;
   private final boolean withNamespaces;
   private final Optional<Sample> sample;
@@ -60,15 +65,21 @@ public final class RedReads {
 
   /**
    * @param rollups taken before the snapshot of {@code reads}
+   * @param removalVersion that of the tenant, taken before the snapshot too
    * @param withNamespaces whether keys keep their namespaces. They always do in a scope that
    *     selects by namespace
    * @param sample present if {@code reads} sees it. Queries then need a filter, or they use rollups
    */
   public RedReads(
-      ServiceView rollups, TraceReads reads, boolean withNamespaces, Optional<Sample> sample) {
+      ServiceView rollups,
+      long removalVersion,
+      TraceReads reads,
+      boolean withNamespaces,
+      Optional<Sample> sample) {
     this.sample = sample;
     this.withNamespaces = withNamespaces || reads.snapshot().mask().scope().selectsNamespaces();
     this.rollups = rollups;
+    this.removalVersion = removalVersion;
     this.reads = reads.unmasked();
     this.mask = reads.snapshot().mask();
   }
@@ -94,6 +105,12 @@ public final class RedReads {
           filter.equals(Filter.ALL)
               ? addRollups(query, candidates, totals)
               : new RestOfPages(candidates, range);
+      List<ScannedPage> shared = query.table() == RedTable.CALLS ? sharedPages(range) : List.of();
+      boolean isShared = !shared.isEmpty();
+      if (isShared) {
+        newCalls(shared, range).addTo(totals, range);
+      }
+      long endOffset = isShared ? rollups.manifest().joinedOffset() : Long.MAX_VALUE;
       PageScan scan =
           sample.isPresent()
               ? reads.scan(candidates, range, ScanOrder.NEWEST_FIRST)
@@ -102,9 +119,17 @@ public final class RedReads {
       if (query.table() != RedTable.CALLS && !reads.isOver()) {
         remainder = Optional.of(scan);
       }
-      reads.snapshot().sweepByWorker(scan, () -> scanner(query, filter, rest, scanned, pages));
+      reads
+          .snapshot()
+          .sweepByWorker(scan, () -> scanner(query, filter, rest, endOffset, scanned, pages));
       if (query.table() == RedTable.CALLS) {
-        joinCalls(new QueryCalls(range, rest, pages, totals));
+        CallJoin join =
+            join(
+                new QueryCalls(range, rest, pages, totals),
+                range,
+                rollups.manifest().joinedOffset(),
+                endOffset);
+        join.run(pages, rest.hasRollups() && !isShared ? join.newPages(range) : List.of());
       }
     });
     scanned.forEach(totals::add);
@@ -136,16 +161,58 @@ public final class RedReads {
         .run(reads.snapshot(), candidates);
   }
 
-  /** Corrects the calls of the scanned pages, and those in rollups that newer spans change. */
-  private void joinCalls(QueryCalls calls) {
-    CallJoin join =
-        new CallJoin(
-            PageSource.of(reads, calls.range(), rollups.newPages()::open),
-            rollups.hashes(),
-            reads.budget(),
-            calls,
-            new CallJoin.Offsets(rollups.manifest().joinedOffset(), Long.MAX_VALUE));
-    join.run(calls.scanned(), calls.rest().hasRollups() ? join.newPages(calls.range()) : List.of());
+  /** All new pages, or none if the query must scan and join those that it needs itself. */
+  private List<ScannedPage> sharedPages(TimeRange range) {
+    long from = rollups.manifest().joinedOffset();
+    // Frozen rollups take no corrections, and a list of evicted pages needs a download.
+    Predicate<PartitionReader> isExcluded =
+        one ->
+            one.isThinned()
+                ? range.meets(one.state().minTimeUnixNanos(), one.state().maxTimeUnixNanos())
+                : one.isEvicted() && one.state().endOffset() > from;
+    if (from == 0
+        || reads.snapshot().applied().end(0) <= from
+        || reads.snapshot().partitions().stream().anyMatch(isExcluded)) {
+      return List.of();
+    }
+    CallJoin join = join(new NewCalls(from), range, from, Long.MAX_VALUE);
+    List<ScannedPage> pages = join.newPages(range);
+    // A query of yesterday must not pay for the spans of today.
+    boolean hasAll = !pages.isEmpty() && pages.size() == join.newPages(TimeRange.ALL).size();
+    return hasAll && NewCalls.expectedBytes(pages) <= NewCalls.BYTES_MAX ? pages : List.of();
+  }
+
+  /** Concurrent requests of a tenant wait for one join instead of repeating it. */
+  private NewCalls newCalls(List<ScannedPage> pages, TimeRange range) {
+    long applied = reads.snapshot().applied().end(0);
+    long needed = rollups.newPages().firstOffsets.computeIfAbsent(reads.budget(), _ -> applied);
+    List<?> key = List.of(Equivalence.identity().wrap(rollups.manifest()), removalVersion);
+    synchronized (rollups.manifest()) {
+      NewCalls known = rollups.newPages().calls.getIfPresent(key);
+      if (known != null && known.endOffset >= needed) {
+        return known;
+      }
+      NewCalls earlier = known == null ? new NewCalls(rollups.manifest().joinedOffset()) : known;
+      NewCalls calls = new NewCalls(applied);
+      reads.budget().reserve(NewCalls.expectedBytes(pages));
+      join(calls, range, earlier.endOffset, applied)
+          .run(Set.of(), calls.add(pages, earlier, source(range)));
+      reads.budget().release(NewCalls.expectedBytes(pages));
+      // Each query must report an unreadable page itself.
+      if (reads.snapshot().missing().isEmpty()) {
+        rollups.newPages().calls.put(key, calls);
+      }
+      return calls;
+    }
+  }
+
+  private CallJoin join(CountedCalls calls, TimeRange range, long from, long to) {
+    return new CallJoin(
+        source(range), rollups.hashes(), reads.budget(), calls, new CallJoin.Offsets(from, to));
+  }
+
+  private PageSource source(TimeRange range) {
+    return PageSource.of(reads, range, rollups.newPages()::open);
   }
 
   private boolean lacksDetails(ServiceHeader header, RedQuery<?> query) {
@@ -157,6 +224,7 @@ public final class RedReads {
   /**
    * Creates the page visitor of one thread.
    *
+   * @param endOffset pages with a span from this log offset on are skipped
    * @param partials receives its partial result
    * @param pages receives the pages that it has counted
    */
@@ -164,12 +232,16 @@ public final class RedReads {
       RedQuery<G> query,
       Filter filter,
       RestOfPages rest,
+      long endOffset,
       Queue<RedTotals<G>> partials,
       Set<ScannedPage> pages) {
     RedTotals<G> partial = new RedTotals<>(query, reads.budget());
     partials.add(partial);
     PageFilter compiled = PageFilter.compile(filter);
     return scanned -> {
+      if (scanned.summary().maxLogOffset() >= endOffset) {
+        return;
+      }
       ServicePage page;
       RowSet rows;
       Optional<long[]> weights = Optional.empty();

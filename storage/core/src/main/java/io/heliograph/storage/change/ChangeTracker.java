@@ -68,6 +68,12 @@ public final class ChangeTracker {
     resetVersion = ++version;
   }
 
+  /** A number that changes whenever items of a tenant may have been removed. */
+  public synchronized long removalVersion(String tenant) {
+    TenantChanges changes = tenants.get(tenant);
+    return Math.max(resetVersion, changes == null ? 0 : changes.removalVersion);
+  }
+
   /** The version that includes all reported changes of a tenant. */
   public synchronized long version(String tenant) {
     TenantChanges changes = tenants.get(tenant);
