@@ -18,6 +18,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Only the slices that get rows are encoded again. A wide slice is first summed from its parts
  * when a batch has no more rows for it, so that steady ingestion encodes only the narrowest slices.
+ *
+ * <p>Late rows are added to the sums at every level, which is cheap for a few. A backfill, however,
+ * would pay for all levels in every batch. A slice therefore loses its sum again when a batch has
+ * rows for over half of its narrowest slices: a full hour keeps it for 3 slots, but not for 200.
  */
 public final class SliceBuilder<S> {
 
@@ -86,11 +90,15 @@ public final class SliceBuilder<S> {
    * @param coverage that of the resulting rollup
    */
   public List<TimeSlice> addTo(List<TimeSlice> hours, Coverage coverage) {
-    return slots.isEmpty() ? hours : merge(hours, slots.values(), 0, coverage.endOffset());
+    return slots.isEmpty() ? hours : merge(hours, slots.values(), 0, coverage.endOffset(), false);
   }
 
   private List<TimeSlice> merge(
-      List<TimeSlice> known, Collection<Slot<S>> added, int level, long updatedAt) {
+      List<TimeSlice> known,
+      Collection<Slot<S>> added,
+      int level,
+      long updatedAt,
+      boolean isInSum) {
     long width = TimeSlice.WIDTHS.get(level).toNanos();
     Map<Long, List<Slot<S>>> groups =
         added.stream()
@@ -100,13 +108,16 @@ public final class SliceBuilder<S> {
       long index = Math.floorDiv(slice.firstUnixNanos(), width);
       slices.put(index, groups.containsKey(index) ? slice : slice.summed(summaries));
     }
-    groups.forEach(
-        (index, group) -> slices.put(index, merge(slices.get(index), group, level, updatedAt)));
+    groups.forEach((index, group) ->
+        slices.put(index, merge(slices.get(index), group, level, updatedAt, isInSum)));
     return List.copyOf(slices.values());
   }
 
+  /**
+   * @param isInSum whether the wider slice keeps its sum, for which this one must keep its own
+   */
   private TimeSlice merge(
-      @Nullable TimeSlice known, List<Slot<S>> added, int level, long updatedAt) {
+      @Nullable TimeSlice known, List<Slot<S>> added, int level, long updatedAt, boolean isInSum) {
     long first = known == null ? Long.MAX_VALUE : known.firstUnixNanos();
     long last = known == null ? Long.MIN_VALUE : known.lastUnixNanos();
     long rowCount = known == null ? 0 : known.rowCount();
@@ -116,16 +127,21 @@ public final class SliceBuilder<S> {
       rowCount += slot.rowCount;
     }
     boolean hasParts = known == null ? level < narrowestLevel : !known.parts().isEmpty();
+    boolean keepsSum =
+        known != null
+            && known.isSummed()
+            && (!hasParts || isInSum || 2L * added.size() <= known.leaves().count());
     List<TimeSlice> parts =
         hasParts
-            ? merge(known == null ? List.of() : known.parts(), added, level + 1, updatedAt)
+            ? merge(
+                known == null ? List.of() : known.parts(), added, level + 1, updatedAt, keepsSum)
             : List.of();
     List<SliceTable> tables;
     if (known == null) {
       tables = hasParts ? List.of() : summaries.encode(added.getFirst().summary);
     } else {
       // A summed slice has only summed parts, so a new part leaves it to be summed later.
-      boolean staysSummed = known.isSummed() && parts.stream().allMatch(TimeSlice::isSummed);
+      boolean staysSummed = keepsSum && parts.stream().allMatch(TimeSlice::isSummed);
       tables = staysSummed ? sum(known.tables(), added, level) : List.of();
     }
     return new TimeSlice(first, last, rowCount, tables, parts, updatedAt);
