@@ -33,7 +33,7 @@ final class KindBuilder<S> {
   private final KindFormat<S> format;
   private final PartitionPages partition;
 
-  /** The offsets of the pages that can have something to summarize. */
+  /** The offsets of the pages that can have something to summarize, if one is not pending. */
   private final Set<Long> candidates = new HashSet<>();
 
   /** The rollup without the batch. */
@@ -48,9 +48,13 @@ final class KindBuilder<S> {
   private boolean isFull;
 
   /**
-   * @param known the rollup of the partition's first pages, if any
+   * @param known the rollup of the first of the partition's {@code pages}, if any
    */
-  KindBuilder(KindRollups.View<S> view, PartitionPages partition, Optional<Rollup<Integer>> known) {
+  KindBuilder(
+      KindRollups.View<S> view,
+      PartitionPages partition,
+      List<PageAddress> pages,
+      Optional<Rollup<Integer>> known) {
     this.rollups = view.rollups();
     this.pending = view.pending();
     this.format = rollups.format();
@@ -59,7 +63,13 @@ final class KindBuilder<S> {
     this.coverage = rollup.coverage();
     this.batch = new SliceBuilder<>(format, format.kind().resolution());
     this.isFull = isTooLarge(rollup);
-    partition.pages(format.kind().pages()).forEach(page -> candidates.add(page.offset()));
+    if (pages.stream().anyMatch(this::lacksSummary)) {
+      partition.pages(format.kind().pages()).forEach(page -> candidates.add(page.offset()));
+    }
+  }
+
+  private boolean lacksSummary(PageAddress page) {
+    return !coverage.covers(page.offset()) && pending.get(partition.directory(), page).isEmpty();
   }
 
   private static boolean isTooLarge(Rollup<?> rollup) {
@@ -68,10 +78,7 @@ final class KindBuilder<S> {
 
   /** Whether a page can be added only by reading it from its file. */
   boolean needsFile(PageAddress page) {
-    return !isFull
-        && !coverage.covers(page.offset())
-        && candidates.contains(page.offset())
-        && pending.get(partition.directory(), page).isEmpty();
+    return !isFull && candidates.contains(page.offset()) && lacksSummary(page);
   }
 
   /** Returns the rollup with the next pages, up to the first that {@link #needsFile}. */

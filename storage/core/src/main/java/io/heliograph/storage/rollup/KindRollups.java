@@ -70,7 +70,7 @@ final class KindRollups<S> {
           found ->
               found.coverage().isPrefixOf(pages) ? Optional.of(found.load()) : Optional.empty();
       return new KindBuilder<>(
-          this, partition, files().read(growing, partition.directory(), ifPrefix));
+          this, partition, pages, files().read(growing, partition.directory(), ifPrefix));
     }
   }
 

@@ -228,13 +228,14 @@ public final class Rollups {
       List<RollupKind<?>> wanted, PartitionReader partition, Path target, Runnable progress)
       throws IOException {
     PartitionPages pages = PartitionPages.committed(partition);
+    List<PageAddress> all = pages.pages(Candidates.ALL);
     List<KindBuilder<?>> builders = new ArrayList<>();
     for (RollupKind<?> kind : wanted) {
       if (!of(kind).freezeIfWhole(partition, target)) {
-        builders.add(new KindBuilder<>(of(kind).view(), pages, Optional.empty()));
+        builders.add(new KindBuilder<>(of(kind).view(), pages, all, Optional.empty()));
       }
     }
-    for (PageAddress page : pages.pages(Candidates.ALL)) {
+    for (PageAddress page : all) {
       progress.run();
       var _ = KindUpdater.add(partition, page, builders, times);
     }
