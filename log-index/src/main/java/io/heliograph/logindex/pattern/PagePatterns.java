@@ -7,6 +7,7 @@ import io.heliograph.storage.attribute.AttributeSubset;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.page.BytesDictionary;
 import io.heliograph.storage.page.RowSet;
+import io.heliograph.storage.table.LongMap;
 import io.heliograph.storage.table.LongNumbers;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -77,12 +78,15 @@ final class PagePatterns {
 
   /** Counts some rows by cell first, so that the summary is searched once for each cell. */
   void addTo(RowSet rows, PatternSummary summary) {
-    int[] counts = new int[cells.length];
-    int[] firstRows = new int[cells.length];
-    int[] lastRows = new int[cells.length];
+    // A page can span 200 slices, so each numbers its few cells again to keep these arrays short.
     int[] members = rows.toArray();
+    int[] counts = new int[Math.min(members.length, cells.length)];
+    int[] firstRows = new int[counts.length];
+    int[] lastRows = new int[counts.length];
+    LongMap numbers = new LongMap(counts.length);
     for (int row : members) {
-      int cell = cellOfRow[row];
+      var _ = numbers.putIfAbsent(cellOfRow[row], numbers.size());
+      int cell = numbers.get(cellOfRow[row]);
       boolean isNew = counts[cell]++ == 0;
       firstRows[cell] = isNew || times[row] < times[firstRows[cell]] ? row : firstRows[cell];
       // Rows are in log order, which breaks ties.
@@ -90,15 +94,15 @@ final class PagePatterns {
     }
     @Nullable SummaryCounts[] ofGroups = new SummaryCounts[groups.size()];
     for (int row : members) {
-      int cell = cellOfRow[row];
+      int cell = numbers.get(cellOfRow[row]);
       if (row == lastRows[cell]) {
-        int group = (int) (cells[cell] >>> Integer.SIZE);
+        int group = (int) (cells[cellOfRow[row]] >>> Integer.SIZE);
         SummaryCounts ofGroup = ofGroups[group];
         if (ofGroup == null) {
           ofGroup = summary.counts(groups.get(group));
           ofGroups[group] = ofGroup;
         }
-        int template = (int) cells[cell];
+        int template = (int) cells[cellOfRow[row]];
         ofGroup.add(
             summary
                 .templates()
