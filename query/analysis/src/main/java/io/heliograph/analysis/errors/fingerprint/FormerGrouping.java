@@ -1,12 +1,13 @@
 package io.heliograph.analysis.errors.fingerprint;
 
 import com.google.common.base.CharMatcher;
+import com.google.common.base.Splitter;
 import io.heliograph.exceptions.StackTrace;
 import io.heliograph.exceptions.StackTrace.Frame;
 import io.heliograph.exceptions.StackTrace.Syntax;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -32,7 +33,9 @@ record FormerGrouping(List<String> frames, boolean isThrowSite, boolean isPanic,
       Pattern.compile(
           "\"[^\"]*+\"|(?<!\\p{L})'[^']*+'|`[^`]*+`|\\[[^\\[\\]]*+]|\\{[^{}]*+}|=\\S*+");
 
-  private static final Pattern TOKEN = Pattern.compile("[^\\s,;()]++");
+  private static final CharMatcher OPENS_VALUE = CharMatcher.anyOf("\"'`[{=").precomputed();
+  private static final Splitter TOKENS =
+      Splitter.on(CharMatcher.anyOf(" \t\n\013\f\r,;()").precomputed()).omitEmptyStrings();
 
   private static final CharMatcher IN_VARIABLE = CharMatcher.anyOf("0123456789@/\\").precomputed();
   private static final Pattern VARIABLE =
@@ -104,11 +107,20 @@ record FormerGrouping(List<String> frames, boolean isThrowSite, boolean isPanic,
         Fingerprint.id(root.type(), frames, discriminator), root.type(), frames, isThrowSite);
   }
 
-  private static String constantWords(String message) {
-    return TOKEN
-        .matcher(VALUE.matcher(message).replaceAll(" "))
-        .results()
-        .map(MatchResult::group)
+  static String constantWords(String message) {
+    StringBuilder rest = new StringBuilder(message.length());
+    Matcher value = VALUE.matcher(message).useTransparentBounds(true);
+    int from = 0;
+    // A search would try all alternatives at every character.
+    for (int at = OPENS_VALUE.indexIn(message); at >= 0; ) {
+      if (value.region(at, message.length()).lookingAt()) {
+        rest.append(message, from, at).append(' ');
+        from = value.end();
+      }
+      at = OPENS_VALUE.indexIn(message, Math.max(from, at + 1));
+    }
+    return TOKENS
+        .splitToStream(rest.append(message, from, message.length()))
         .filter(token -> IN_VARIABLE.matchesNoneOf(token) && !VARIABLE.matcher(token).lookingAt())
         .limit(WORDS_MAX)
         .collect(Collectors.joining(" "));
