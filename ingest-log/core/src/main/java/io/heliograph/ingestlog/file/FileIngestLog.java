@@ -3,6 +3,7 @@ package io.heliograph.ingestlog.file;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.heliograph.base.file.DurableFiles;
 import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.ingestlog.AppendListener;
 import io.heliograph.ingestlog.AppendResult;
@@ -18,6 +19,7 @@ import io.heliograph.ingestlog.file.excerpt.Excerpts;
 import io.heliograph.ingestlog.file.segment.Quarantine;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
@@ -52,21 +54,17 @@ public final class FileIngestLog implements IngestLog {
   private volatile boolean isShipped;
 
   private FileIngestLog(
-      LogSetup setup, Recovery.Recovered recovered, Quarantine quarantine, ByteBuffer staging)
-      throws IOException {
+      LogSetup setup,
+      Recovery.Recovered recovered,
+      Quarantine quarantine,
+      ByteBuffer staging,
+      FileStore store) {
     this.config = setup.config();
     this.quarantine = quarantine;
     this.chain =
         new SegmentChain(setup.directory(), recovered.segments(), new SpareFiles(setup.nanoTime()));
     this.encoder = new PayloadEncoder(config.compression());
-    this.writer =
-        new LogWriter(
-            setup,
-            chain,
-            queue,
-            recovered.writer(),
-            staging,
-            Files.getFileStore(setup.directory()));
+    this.writer = new LogWriter(setup, chain, queue, recovered.writer(), staging, store);
     this.shippingRetention = new ShippingRetention(config, chain, writer::usableBytes);
     this.incarnation = chain.last().header().incarnation();
     this.tornBytes = recovered.tornBytes();
@@ -94,25 +92,14 @@ public final class FileIngestLog implements IngestLog {
     Quarantine quarantine = new Quarantine(directory, config.segmentBytes());
     ByteBuffer staging = ByteBuffer.allocateDirect(Math.min(STAGING_BYTES, config.groupBytesMax()));
     try {
+      DurableFiles.createDirectories(directory);
+      FileStore store = Files.getFileStore(directory);
       Recovery.Recovered recovered = new Recovery(setup, staging, quarantine, nextOffsetMin).run();
-      FileIngestLog log = start(setup, recovered, quarantine, staging);
+      FileIngestLog log = new FileIngestLog(setup, recovered, quarantine, staging, store);
       log.thread.start();
       return log;
     } catch (IOException e) {
       throw new StorageUnavailableException("cannot open ingest log: " + directory, e);
-    }
-  }
-
-  private static FileIngestLog start(
-      LogSetup setup, Recovery.Recovered recovered, Quarantine quarantine, ByteBuffer staging)
-      throws IOException {
-    try {
-      return new FileIngestLog(setup, recovered, quarantine, staging);
-    } catch (IOException e) {
-      if (recovered.writer() != null) {
-        recovered.writer().close();
-      }
-      throw e;
     }
   }
 

@@ -1,5 +1,7 @@
 package io.heliograph.ingestlog.file;
 
+import static java.util.Objects.requireNonNull;
+
 import com.github.luben.zstd.ZstdDecompressCtx;
 import io.heliograph.base.log.LogPosition;
 import io.heliograph.ingestlog.FrameKind;
@@ -132,10 +134,10 @@ final class FileLogReader implements LogReader {
       moveTo(chain.find(start));
       return truncated(start);
     }
-    if (nextOffset < segment.baseOffset()) {
-      return missing(segment.baseOffset());
-    }
     while (true) {
+      if (nextOffset < segment.baseOffset()) {
+        return missing(segment.baseOffset());
+      }
       // The order matters: each value read must be at least as recent as the one before.
       boolean sealed = segment.isSealed();
       long segmentEnd = segment.endOffset();
@@ -170,9 +172,6 @@ final class FileLogReader implements LogReader {
           nextOffset = Math.max(nextOffset, segmentEnd);
           if (!sealed || !moveToNextSegment()) {
             return null;
-          }
-          if (nextOffset < segment.baseOffset()) {
-            return missing(segment.baseOffset());
           }
         }
       }
@@ -235,7 +234,7 @@ final class FileLogReader implements LogReader {
     return delivered(
         frame,
         new IngestFrame(
-            kindOf(frame),
+            requireNonNull(frame.kind(), "kind"),
             frame.tenant(),
             frame.receivedUnixNanos(),
             frame.formatVersion(),
@@ -248,15 +247,6 @@ final class FileLogReader implements LogReader {
   private LogEntry delivered(FrameHeader header, IngestFrame frame) {
     shouldLinger = frame.kind().isExport();
     return new LogEntry.Delivered(new LogPosition(FileIngestLog.PARTITION, header.offset()), frame);
-  }
-
-  private static FrameKind kindOf(FrameHeader frame) {
-    FrameKind kind = frame.kind();
-    if (kind == null) {
-      throw new IllegalStateException(
-          "frame at " + frame.offset() + " is a marker and has no payload");
-    }
-    return kind;
   }
 
   private boolean decompress(FrameHeader frame) {

@@ -86,7 +86,6 @@ final class Recovery {
    *     log
    */
   Recovered run() throws IOException {
-    DurableFiles.createDirectories(directory);
     deleteTemporaries();
     Deque<SegmentFile> files = readHeaders();
     return files.isEmpty() ? create() : open(files);

@@ -1,6 +1,5 @@
 package io.heliograph.ingestlog.file;
 
-import io.heliograph.ingestlog.AppendListener;
 import io.heliograph.ingestlog.file.segment.FrameHeader;
 import io.heliograph.ingestlog.file.segment.SegmentCursor;
 import io.heliograph.ingestlog.file.segment.SegmentHeader;
@@ -190,7 +189,6 @@ final class TailScan {
       return null;
     }
     int start = cursor.storedStart();
-    AppendListener noOpListener = result -> {};
     return new PendingAppend(
         frame.kind(),
         frame.tenant(),
@@ -204,7 +202,7 @@ final class TailScan {
         frame.payloadCrc(),
         frame.isCompressed(),
         null,
-        noOpListener);
+        _ -> {});
   }
 
   /** Receives a frame that must be written again. */

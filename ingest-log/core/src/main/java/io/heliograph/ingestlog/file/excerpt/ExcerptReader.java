@@ -110,7 +110,6 @@ public final class ExcerptReader implements AutoCloseable {
 
   private boolean isPlausible(FrameHeader found) {
     return !found.isMark()
-        && found.offset() >= header.firstOffset()
         && found.offset() < header.toOffset()
         && TenantName.isValid(found.tenant())
         && (found.isCompressed() || found.payloadLength() == found.storedLength());
