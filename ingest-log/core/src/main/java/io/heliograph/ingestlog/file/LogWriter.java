@@ -145,26 +145,36 @@ final class LogWriter implements Runnable {
 
   private void write(List<PendingAppend> group) {
     List<PendingAppend> admitted = admit(group);
-    if (admitted.isEmpty()) {
-      return;
+    boolean isDurable = false;
+    try {
+      isDurable = !admitted.isEmpty() && commit(admitted);
+    } finally {
+      // These frames have left the queue, so they need a result after an unchecked exception too.
+      if (isDurable) {
+        complete(admitted, segment.endOffset() - admitted.size());
+      } else {
+        reject(admitted, Reason.FAILING);
+      }
     }
-    SegmentWriter activeWriter = failing ? null : writable(bytesOf(admitted));
+  }
+
+  /** Makes a group durable and visible to readers. Returns false after a disk error. */
+  private boolean commit(List<PendingAppend> group) {
+    SegmentWriter activeWriter = failing ? null : writable(bytesOf(group));
     if (activeWriter == null) {
-      reject(admitted, Reason.FAILING);
-      return;
+      return false;
     }
     long firstOffset = segment.endOffset();
     try {
-      add(activeWriter, admitted, firstOffset);
+      add(activeWriter, group, firstOffset);
     } catch (IOException e) {
       onFailure(e);
-      reject(admitted, Reason.FAILING);
-      return;
+      return false;
     }
     consecutiveFailures = 0;
-    cache(admitted, firstOffset);
-    publish(activeWriter, admitted, firstOffset + admitted.size());
-    complete(admitted, firstOffset);
+    cache(group, firstOffset);
+    publish(activeWriter, group, firstOffset + group.size());
+    return true;
   }
 
   private static long bytesOf(List<PendingAppend> group) {
