@@ -43,6 +43,7 @@ final class MissingFrames {
     int last = lastOf(gap.partition());
     if (last >= 0
         && gaps.get(last).beforeUnixNanos() >= after
+        && !gaps.get(last).isDeclared()
         && !gap.isDeclared()
         && !isOfRestore(gap)) {
       Gap first = gaps.get(last);
@@ -115,7 +116,7 @@ final class MissingFrames {
 
   /** Ends the last gap at this frame's receive time, if that gap is still open. */
   void end(int partition, long receivedUnixNanos) {
-    int last = gaps.isEmpty() ? -1 : lastOf(partition);
+    int last = lastOf(partition);
     if (last >= 0 && gaps.get(last).beforeUnixNanos() == OPEN) {
       Gap open = gaps.get(last);
       replace(last, between(open, open.toOffset(), open.afterUnixNanos(), receivedUnixNanos));
