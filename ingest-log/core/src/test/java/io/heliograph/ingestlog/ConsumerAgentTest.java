@@ -1,21 +1,32 @@
 package io.heliograph.ingestlog;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.reflect.Reflection;
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.heliograph.base.file.CapacityExceededException;
+import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.file.FileLinks;
+import io.heliograph.base.file.StoreSnapshot;
 import io.heliograph.base.log.LogPosition;
 import io.heliograph.ingestlog.file.FileIngestLog;
 import io.heliograph.ingestlog.file.FileIngestLogConfig;
 import io.heliograph.ingestlog.file.PayloadCompression;
+import io.heliograph.testkit.fs.DiskFault;
 import io.heliograph.testkit.fs.FaultFileSystem;
+import io.heliograph.testkit.fs.FileOperation.Kind;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -29,11 +40,16 @@ class ConsumerAgentTest {
   private static final ConsumerAgent.Options FAST =
       new ConsumerAgent.Options(Duration.ofMillis(1), Duration.ofMillis(1));
 
+  /** No tick ends a wait for frames. */
+  private static final ConsumerAgent.Options IDLE =
+      new ConsumerAgent.Options(Duration.ofDays(1), Duration.ofMillis(1));
+
+  private final FaultFileSystem disk = FaultFileSystem.create();
   private final FileIngestLog log =
       FileIngestLog.open(
           new FileIngestLogConfig(
               16_384, 1 << 30, 0, 4_096, PayloadCompression.NONE, LONG, Duration.ofMillis(1)),
-          FaultFileSystem.create().path("/log"),
+          disk.path("/log"),
           0,
           new SplittableRandom(1),
           System::nanoTime);
@@ -140,8 +156,7 @@ class ConsumerAgentTest {
   @Test
   void awaitApplied_whileTheLogIsIdle_publishesFrames() throws InterruptedException {
     Recorder recorder = new Recorder(TestFrames.frame(0).kind());
-    ConsumerAgent agent =
-        start(recorder, new ConsumerAgent.Options(Duration.ofDays(1), Duration.ofMillis(1)));
+    ConsumerAgent agent = start(recorder, IDLE);
     for (int end = 3; end <= 30; end += 3) {
       append(end - 3, end);
       assertThat(agent.awaitApplied(end, LONG)).isTrue();
@@ -320,5 +335,169 @@ class ConsumerAgentTest {
     assertThat(gaps).hasSize(1);
     assertThat(gaps.getFirst().toOffset()).isEqualTo(start);
     assertThat(gaps.getFirst().reason()).isEqualTo(LogEntry.GapReason.TRUNCATED);
+  }
+
+  private ConsumerAgent startWith(StoreSnapshot snapshot) {
+    return start(
+        new Recorder(FrameKind.LOGS) {
+          @Override
+          public StoreSnapshot snapshot(FileLinks links) {
+            return snapshot;
+          }
+        },
+        IDLE);
+  }
+
+  private void snapshot(ConsumerAgent agent, Duration maxWait)
+      throws IOException, InterruptedException {
+    agent.snapshot(new FileLinks(disk.path("/store"), disk.path("/snapshot")), maxWait);
+  }
+
+  @Test
+  void snapshot_isCapturedOnTheConsumersThread_andRepeatedIfAFileWasReplaced() throws Exception {
+    List<String> steps = new ArrayList<>();
+    ConsumerAgent agent =
+        startWith(
+            new StoreSnapshot() {
+              @Override
+              public void prepare() {
+                steps.add("prepare");
+              }
+
+              @Override
+              public void capture() throws IOException {
+                steps.add(Thread.currentThread().getName());
+                if (steps.size() == 2) {
+                  throw new NoSuchFileException("replaced");
+                }
+              }
+
+              @Override
+              public void finish() {
+                steps.add("finish");
+              }
+            });
+
+    snapshot(agent, LONG);
+
+    assertThat(steps)
+        .containsExactly(
+            "prepare", "consumer-recorder-0", "prepare", "consumer-recorder-0", "finish");
+  }
+
+  @Test
+  void snapshot_ofACorruptStore_fails_andTheAgentContinues() throws InterruptedException {
+    CorruptFileException corrupt =
+        new CorruptFileException(disk.path("/page"), 0, "checksum mismatch");
+    ConsumerAgent agent =
+        startWith(
+            new StoreSnapshot() {
+              @Override
+              public void capture() {
+                throw corrupt;
+              }
+            });
+
+    assertThatThrownBy(() -> snapshot(agent, LONG)).isSameAs(corrupt);
+
+    append(0, 2);
+    assertThat(agent.awaitApplied(2, LONG)).isTrue();
+  }
+
+  @Test
+  void snapshot_thatTheAgentDoesNotStart_timesOut() {
+    ConsumerAgent agent = startWith(new StoreSnapshot() {});
+    agent.close();
+
+    assertThatIOException()
+        .isThrownBy(() -> snapshot(agent, Duration.ofMillis(1)))
+        .withMessageStartingWith("recorder: snapshot timed out");
+  }
+
+  @Test
+  void agent_reportsItsReplay_andTheStateOfItsConsumer() throws InterruptedException {
+    append(0, 3);
+    CountDownLatch replay = new CountDownLatch(1);
+    Recorder recorder =
+        new Recorder(FrameKind.values()) {
+          @Override
+          public void apply(IngestFrame frame, LogPosition position) {
+            Uninterruptibles.awaitUninterruptibly(replay);
+          }
+        };
+    recorder.checkpointed = 2;
+    ConsumerAgent agent = start(recorder);
+
+    boolean hadCaughtUp = agent.hasCaughtUp();
+    replay.countDown();
+
+    assertThat(hadCaughtUp).isFalse();
+    assertThat(agent.awaitApplied(3, LONG)).isTrue();
+    assertThat(agent.hasCaughtUp()).isTrue();
+    assertThat(agent.checkpointedOffset()).isEqualTo(2);
+    assertThat(agent.replayedDeletions("tenant")).isCompleted();
+    assertThat(ConsumerAgent.behindWarning(agent.name())).startsWith("recorder may be missing");
+  }
+
+  @Test
+  void checkpoint_thatIsWanted_startsWhileTheLogIsIdle() throws InterruptedException {
+    Semaphore checkpoint = new Semaphore(0);
+    ConsumerAgent agent =
+        start(
+            new Recorder(FrameKind.LOGS) {
+              @Override
+              public void checkpoint(int partition, long appliedOffset) {
+                checkpoint.release();
+              }
+            },
+            IDLE);
+
+    agent.wantCheckpoint();
+
+    assertThat(checkpoint.tryAcquire(30, TimeUnit.SECONDS)).isTrue();
+  }
+
+  @Test
+  void agent_isStalledWhileTheLogIsUnreadable_alsoBetweenTwoReads_andThenRuns()
+      throws InterruptedException {
+    append(0, 1);
+    disk.failWhen(operation -> operation.kind() == Kind.READ, DiskFault.IO_ERROR);
+    Semaphore ticks = new Semaphore(0);
+    List<AgentState> atReads = new CopyOnWriteArrayList<>();
+    ConsumerAgent agent =
+        start(
+            new Recorder(FrameKind.values()) {
+              @Override
+              public void tick(int partition, long appliedOffset) {
+                ticks.release();
+              }
+            });
+    disk.observe(_ -> atReads.add(agent.state()));
+    while (atReads.size() < 4) {
+      assertThat(ticks.tryAcquire(30, TimeUnit.SECONDS)).isTrue();
+    }
+    assertThat(List.copyOf(atReads).subList(1, 4)).allMatch(AgentState.Stalled.class::isInstance);
+
+    disk.clearFaults();
+
+    assertThat(agent.awaitApplied(1, LONG)).isTrue();
+    ticks.drainPermits();
+    assertThat(ticks.tryAcquire(30, TimeUnit.SECONDS)).isTrue();
+    assertThat(agent.state()).isInstanceOf(AgentState.Running.class);
+  }
+
+  @Test
+  void tick_deletesTheFramesThatAreCheckpointed() {
+    append(0, 60);
+    Recorder recorder = new Recorder(FrameKind.LOGS);
+    recorder.checkpointed = 40;
+    checkpoints.register(recorder);
+
+    try (FrameDelivery delivery =
+        FrameDelivery.open(log, 0, recorder, checkpoints, Duration.ZERO, () -> 0)) {
+      delivery.step(Duration.ZERO);
+    }
+
+    assertThat(log.startOffset(0)).isBetween(1L, 40L);
   }
 }

@@ -1,6 +1,7 @@
 package io.heliograph.ingestlog;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.ByteOutput;
@@ -95,5 +96,95 @@ class ConsumerLogStateTest {
 
     log.given(0, 11 * HOUR);
     assertThat(log.missing(0, Long.MAX_VALUE, retention)).hasSize(1);
+  }
+
+  private static Gap truncated(long from, long to, String detail, long after, long before) {
+    return new Gap(0, from, to, GapReason.TRUNCATED, detail, after, before);
+  }
+
+  @Test
+  void gap_affectsQueriesUntilItsEnd_andFromFiveMinutesBeforeItsStart() {
+    long earliest = HOUR - Duration.ofMinutes(5).toNanos();
+    log.missing(gap(0, 10, 12, HOUR, 2 * HOUR));
+    log.forget(2 * HOUR);
+
+    assertThat(log.missing(0, earliest)).isEmpty();
+    assertThat(log.missing(0, earliest + 1)).hasSize(1);
+    assertThat(log.missing(2 * HOUR, 3 * HOUR)).hasSize(1);
+    assertThat(log.missing(2 * HOUR + 1, 3 * HOUR)).isEmpty();
+  }
+
+  @Test
+  void gap_thatExtendsBeyondAKnownOne_isRecorded() {
+    log.missing(gap(0, 10, 12, HOUR, 2 * HOUR));
+    log.missing(gap(0, 11, 13, 5 * HOUR, 6 * HOUR));
+    log.missing(gap(0, 9, 11, 8 * HOUR, 9 * HOUR));
+
+    assertThat(log.gaps()).extracting(Gap::fromOffset).containsExactly(10L, 11L, 9L);
+  }
+
+  @Test
+  void warning_ofEveryReason_survivesARestart_andIsRecognizedAsAGap() {
+    for (GapReason reason : GapReason.values()) {
+      ConsumerLogState state = new ConsumerLogState();
+      state.missing(new Gap(0, 0, 1, reason, "file", HOUR, HOUR));
+      ByteOutput out = new ByteOutput(16);
+      state.encode(out);
+
+      ConsumerLogState read = ConsumerLogState.decode(new ByteInput(out.toByteArray()));
+
+      assertThat(read.gaps()).isEqualTo(state.gaps());
+      assertThat(read.missing(0, 2 * HOUR)).hasSize(1).allMatch(GapReason::isReportedBy);
+    }
+    assertThat(GapReason.isReportedBy(ConsumerAgent.behindWarning("logs"))).isFalse();
+  }
+
+  @Test
+  void gap_ofARestore_keepsItsOwnWarning_andOnlyGrows() {
+    Gap earlier = gap(0, 1, 2, HOUR, 2 * HOUR);
+    log.missing(earlier);
+    log.missing(truncated(10, 20, "until 3", 2 * HOUR, 3 * HOUR));
+    log.missing(truncated(10, 15, "until 5", 2 * HOUR, 5 * HOUR));
+    log.missing(truncated(10, 15, "until 5 again", 2 * HOUR, 5 * HOUR));
+    log.missing(truncated(10, 15, "until 4", 2 * HOUR, 4 * HOUR));
+
+    assertThat(log.gaps())
+        .containsExactly(earlier, truncated(10, 20, "until 5", 2 * HOUR, 5 * HOUR));
+  }
+
+  @Test
+  void gap_ofARestore_growsAlsoIfItIsTheFirst_butNotByTheReportOfAnotherTime() {
+    log.missing(truncated(10, 20, "until 3", 2 * HOUR, 3 * HOUR));
+    log.missing(truncated(10, 20, "until 5", 2 * HOUR, 5 * HOUR));
+    log.missing(truncated(10, 20, "another", 6 * HOUR, 7 * HOUR));
+    log.missing(truncated(30, 40, "later", 2 * HOUR, 8 * HOUR));
+
+    assertThat(log.gaps()).extracting(Gap::detail).containsExactly("until 5", "later");
+  }
+
+  @Test
+  void declaredLoss_keepsItsOwnWarning() {
+    Gap declared = truncated(5, 6, "declared", Gap.ALL_HISTORY, 3 * HOUR);
+    log.missing(gap(0, 1, 2, HOUR, 2 * HOUR));
+    log.missing(declared);
+
+    assertThat(log.gaps()).hasSize(2).filteredOn(Gap::isDeclared).containsExactly(declared);
+    assertThat(truncated(5, 7, "two frames", Gap.ALL_HISTORY, HOUR).isDeclared()).isFalse();
+  }
+
+  /** The loss of a discarded shard ends some seconds after the frame that declares it. */
+  @Test
+  void declaredLoss_isNotShortenedByAGapBeforeItsEnd() {
+    log.missing(truncated(5, 6, "declared", Gap.ALL_HISTORY, HOUR + 10));
+    log.missing(new Gap(0, 7, 8, GapReason.DEAD_LETTERED, "file", HOUR + 1, HOUR + 1));
+
+    assertThat(log.missing(HOUR + 5, 2 * HOUR))
+        .containsExactly("no longer in the ingest log: declared");
+  }
+
+  @Test
+  void gap_withoutFrames_isABug() {
+    assertThatIllegalArgumentException().isThrownBy(() -> gap(0, 5, 5, 0, 0));
+    assertThatIllegalArgumentException().isThrownBy(() -> gap(0, -1, 5, 0, 0));
   }
 }

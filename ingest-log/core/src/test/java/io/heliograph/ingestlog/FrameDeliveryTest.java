@@ -216,4 +216,51 @@ class FrameDeliveryTest {
     step();
     assertThat(calls.made).containsExactly("tick 0", "tick 0", "apply 0");
   }
+
+  @Test
+  void task_runsBetweenTwoFrames_unlessItIsWithdrawn() {
+    Runnable kept = () -> calls.made.add("kept");
+    Runnable withdrawn = () -> calls.made.add("withdrawn");
+    append(2);
+    step();
+    delivery.submit(withdrawn);
+    delivery.submit(kept);
+
+    assertThat(delivery.withdraw(withdrawn)).isTrue();
+    step();
+
+    assertThat(delivery.withdraw(kept)).isFalse();
+    assertThat(calls.made).containsExactly("apply 0", "kept", "apply 1");
+  }
+
+  @Test
+  void lag_beforeTheFirstRead_isTheTimeSinceTheStart() {
+    clock.advance(Duration.ofSeconds(100));
+    append(1);
+
+    try (FrameDelivery later =
+        FrameDelivery.open(log, 0, calls, new Checkpoints(log), TICK, clock::nanoTime)) {
+      clock.advance(Duration.ofSeconds(3));
+
+      assertThat(later.lag(0)).hasSeconds(3);
+    }
+  }
+
+  @Test
+  void frames_thatAreNotApplied_areNeverReportedAsVisible() throws InterruptedException {
+    append(1);
+
+    assertThat(delivery.awaitVisible(1, Duration.ZERO)).isFalse();
+    step();
+    step();
+
+    assertThat(calls.made).containsExactly("apply 0");
+  }
+
+  @Test
+  void consumer_withoutDeadLettersOrRollback_usesDefaultsThatLoseNothing() {
+    assertThat(DeadLetterStore.NONE.hasRoom("calls")).isFalse();
+    assertThatThrownBy(calls::rollBack).isInstanceOf(UnsupportedOperationException.class);
+    assertThat(calls.duplicates()).isZero();
+  }
 }

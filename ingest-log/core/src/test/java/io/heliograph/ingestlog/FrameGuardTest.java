@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.base.log.LogPosition;
+import io.heliograph.ingestlog.LogEntry.Gap;
+import io.heliograph.ingestlog.LogEntry.GapReason;
 import io.heliograph.ingestlog.aside.DeadLetterDirectory;
 import io.heliograph.ingestlog.file.FileIngestLog;
 import io.heliograph.ingestlog.file.FileIngestLogConfig;
@@ -145,5 +147,51 @@ class FrameGuardTest {
     }
     assertThat(consumer.taken).containsExactly(0L, 1L, 2L, 3L);
     assertThat(deadLetters.summaries()).isEmpty();
+  }
+
+  @Test
+  void deadLetteredFrame_isAGapOfOneOffset_atItsReceiveTime() {
+    consumer.breaking.add(1L);
+
+    try (FrameDelivery delivery = deliver(3)) {
+      takeAll(delivery);
+    }
+
+    assertThat(consumer.gaps)
+        .containsExactly(
+            new Gap(0, 1, 2, GapReason.DEAD_LETTERED, "/aside/fragile-0-1.frame", 1_001, 1_001));
+  }
+
+  /** Its state is inconsistent, so a checkpoint would make the effects of the failure durable. */
+  @Test
+  void consumer_thatBroke_isNotCheckpointedUntilItsFrameIsDeadLettered() {
+    consumer.breaking.add(1L);
+    disk.failWhen(operation -> true, DiskFault.NO_SPACE);
+
+    try (FrameDelivery delivery = deliver(3)) {
+      assertThatThrownBy(() -> takeAll(delivery)).isInstanceOf(StorageUnavailableException.class);
+      delivery.wantCheckpoint();
+      assertThatThrownBy(() -> takeAll(delivery)).isInstanceOf(StorageUnavailableException.class);
+    }
+
+    assertThat(consumer.checkpointed).isZero();
+  }
+
+  @Test
+  void rollback_makesQueriesWaitForTheReplay() throws InterruptedException {
+    try (FrameDelivery delivery = deliver(2)) {
+      takeAll(delivery);
+      assertThat(delivery.hasCaughtUp()).isTrue();
+      assertThat(delivery.awaitVisible(2, Duration.ZERO)).isTrue();
+      log.append(TestFrames.frame(2)).join();
+      consumer.needsRollBack = true;
+
+      delivery.step(Duration.ZERO);
+
+      assertThat(delivery.appliedOffset()).isZero();
+      assertThat(delivery.hasCaughtUp()).isFalse();
+      delivery.step(Duration.ZERO);
+      assertThat(delivery.awaitVisible(1, Duration.ZERO)).isFalse();
+    }
   }
 }

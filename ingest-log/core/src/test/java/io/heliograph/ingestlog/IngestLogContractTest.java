@@ -336,4 +336,25 @@ public abstract class IngestLogContractTest {
     assertThat(statistics.bytes()).isLessThan(statistics.budgetBytes());
     assertThat(statistics.isFailing()).isFalse();
   }
+
+  @Test
+  void frames_ofOneRequest_areAcknowledgedOnce_afterTheLast() {
+    CompletableFuture<AppendResult> result = new CompletableFuture<>();
+
+    log.appendAll(List.of(TestFrames.frame(0), TestFrames.frame(1)), result::complete);
+
+    long offset = position(result.join()).offset();
+    assertThat(LogContents.read(log, 0).ids()).hasSize(2).containsEntry(offset, 1L);
+    assertThat(log.rejection()).isEmpty();
+  }
+
+  @Test
+  void partition_thatDoesNotExist_isABug() {
+    assertThat(log.partitions()).isOne();
+    assertThat(log.incarnation()).isNotNull();
+    assertThatThrownBy(() -> log.startOffset(1)).isInstanceOf(RuntimeException.class);
+    assertThatThrownBy(() -> log.endOffset(1)).isInstanceOf(RuntimeException.class);
+    assertThatThrownBy(() -> log.openReader(1, 0)).isInstanceOf(RuntimeException.class);
+    assertThatThrownBy(() -> log.openReader(0, -1)).isInstanceOf(IllegalArgumentException.class);
+  }
 }

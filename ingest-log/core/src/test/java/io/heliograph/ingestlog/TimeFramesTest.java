@@ -2,6 +2,11 @@ package io.heliograph.ingestlog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.log.LogPosition;
+import io.heliograph.base.time.ServerClock;
+import io.heliograph.ingestlog.AppendResult.Appended;
+import io.heliograph.ingestlog.AppendResult.Reason;
+import io.heliograph.ingestlog.AppendResult.Rejected;
 import io.heliograph.ingestlog.file.FileIngestLog;
 import io.heliograph.ingestlog.file.FileIngestLogConfig;
 import io.heliograph.testkit.VirtualClock;
@@ -14,6 +19,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -97,5 +105,53 @@ class TimeFramesTest {
     TimeFrames started = TimeFrames.start(log, clock, clock::nanoTime, _ -> {});
     started.close();
     assertThat(log.endOffset(0)).isZero();
+  }
+
+  @Test
+  void slowLog_getsNoSecondFrame_andItsResultsAreReported() {
+    List<AppendListener> inFlight = new ArrayList<>();
+    List<Boolean> rejections = new ArrayList<>();
+    IngestLog slow =
+        new ForwardingLog(log) {
+          @Override
+          public void append(IngestFrame frame, AppendListener listener) {
+            inFlight.add(listener);
+          }
+        };
+    TimeFrames paced = new TimeFrames(slow, clock, clock::nanoTime, rejections::add);
+    for (int step = 0; step < 3; step++) {
+      clock.advance(paced.step());
+    }
+    assertThat(inFlight).hasSize(1);
+
+    inFlight.get(0).completed(new Rejected(Reason.FAILING, Duration.ZERO));
+    var _ = paced.step();
+    inFlight.get(1).completed(new Appended(new LogPosition(0, 0)));
+
+    assertThat(rejections).containsExactly(true, false);
+  }
+
+  @Test
+  void thread_appendsAFrameAfterEachPause() throws InterruptedException {
+    Semaphore results = new Semaphore(0);
+    ServerClock skipping =
+        new ServerClock() {
+          @Override
+          public Instant instant() {
+            return clock.instant();
+          }
+
+          @Override
+          public boolean awaitNextRound(CountDownLatch closing, Duration interval) {
+            clock.advance(interval);
+            return clock.nanoTime() <= TimeFrames.INTERVAL.toNanos();
+          }
+        };
+
+    try (TimeFrames _ = TimeFrames.start(log, skipping, clock::nanoTime, _ -> results.release())) {
+      assertThat(results.tryAcquire(30, TimeUnit.SECONDS)).isTrue();
+    }
+
+    assertThat(seconds()).containsExactly(10L);
   }
 }

@@ -80,4 +80,22 @@ class AdaptiveCompressionTest {
 
     assertThat(isCompressed(SMALL)).isTrue();
   }
+
+  @Test
+  void headroom_isNotEndedByFastOrSmallFsyncs_norByOneSlowOne() {
+    long milli = 1_000_000;
+    DiskHeadroom headroom = new DiskHeadroom();
+    headroom.measuredSpace(0, BUDGET_BYTES);
+
+    for (long start = 1_000; start < 3_000; start += 25) {
+      headroom.measuredFsync(1 << 20, start * milli, (start + 25) * milli);
+    }
+    headroom.measuredFsync(512 << 10, 3_000 * milli, 5_000 * milli);
+    headroom.measuredFsync(1 << 20, 5_000 * milli, 5_500 * milli);
+    assertThat(headroom.isLeft()).isTrue();
+
+    headroom.measuredFsync(1 << 20, 5_500 * milli, 5_530 * milli);
+    headroom.measuredFsync(SMALL, 10_529 * milli, 10_530 * milli);
+    assertThat(headroom.isLeft()).isFalse();
+  }
 }

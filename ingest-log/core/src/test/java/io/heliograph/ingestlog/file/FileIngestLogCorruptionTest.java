@@ -2,18 +2,24 @@ package io.heliograph.ingestlog.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.base.file.UnknownVersionException;
+import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.LogContents;
+import io.heliograph.ingestlog.LogEntry.Delivered;
 import io.heliograph.ingestlog.LogEntry.Gap;
 import io.heliograph.ingestlog.LogEntry.GapReason;
+import io.heliograph.ingestlog.LogReader;
 import io.heliograph.ingestlog.TestFrames;
+import io.heliograph.ingestlog.file.segment.CraftedFrames;
 import io.heliograph.ingestlog.file.segment.FrameLayout;
 import io.heliograph.ingestlog.file.segment.Quarantine;
 import io.heliograph.ingestlog.file.segment.SegmentLayout;
 import io.heliograph.testkit.Seeds;
 import io.heliograph.testkit.fs.FaultFileSystem;
+import io.heliograph.testkit.fs.FileOperation.Kind;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -21,6 +27,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -291,6 +298,74 @@ class FileIngestLogCorruptionTest {
       LogContents contents = LogContents.read(log, 500);
       assertThat(contents.ids()).containsExactly(Map.entry(500L, 1L), Map.entry(600L, 2L));
       assertThat(contents.gaps()).isEmpty();
+    }
+  }
+
+  @Test
+  void payload_withACorrectChecksum_thatCannotBeDecompressed_isAGap_andIsKept() throws IOException {
+    CraftedFrames.writeLog(
+        directory, CraftedFrames.frame(0, FrameKind.LOGS, "t", 8, true), CraftedFrames.intact(1));
+
+    try (FileIngestLog log = TestLogs.open(directory);
+        LogReader reader = log.openReader(0, 0)) {
+      assertThat((Gap) reader.poll(Duration.ZERO))
+          .extracting(Gap::fromOffset, Gap::toOffset, Gap::reason)
+          .containsExactly(0L, 1L, GapReason.CORRUPT);
+      assertThat(reader.poll(Duration.ZERO)).isInstanceOf(Delivered.class);
+      assertThat(directory.resolve("quarantine/1-8192.bytes")).hasSize(72);
+    }
+  }
+
+  @Test
+  void corruption_atTheEndOfAnOlderSegment_isAGapUntilTheNextFrame_andIsKept() {
+    try (FileIngestLog log = TestLogs.open(directory)) {
+      TestLogs.fill(log, 9);
+      TestLogs.corruptPayload(fs, onlySegment(fs), 7);
+
+      assertThat(LogContents.read(log, 0).gaps())
+          .containsExactly(
+              new Gap(
+                  0,
+                  7,
+                  8,
+                  GapReason.CORRUPT,
+                  onlySegment(fs) + " before byte 16384",
+                  1_006,
+                  1_008));
+      assertThat(LogContents.read(log, 8).gaps()).isEmpty();
+      assertThat(directory.resolve("quarantine/1-15360.bytes")).hasSize(TestLogs.FRAME_BYTES);
+    }
+  }
+
+  @Test
+  void reader_thatStartsInAMissingSegment_getsAGap() throws IOException {
+    Files.delete(threeSegments().get(1));
+
+    try (FileIngestLog log = TestLogs.open(directory, 20)) {
+      assertThat(LogContents.read(log, FRAMES + 1).gaps())
+          .extracting(Gap::fromOffset, Gap::toOffset)
+          .containsExactly(tuple(FRAMES + 1L, 2L * FRAMES));
+    }
+  }
+
+  @Test
+  void segment_reusedDuringARead_isNotMistakenForCorruption() {
+    try (FileIngestLog log = TestLogs.open(directory)) {
+      TestLogs.fill(log, 16);
+      fs.observe(operation -> {
+        if (operation.kind() == Kind.READ && log.startOffset(0) == 0) {
+          log.truncateBefore(0, 8);
+          TestLogs.fill(log, 8);
+        }
+      });
+
+      LogContents contents = LogContents.read(log, 0);
+
+      assertThat(contents.gaps())
+          .extracting(Gap::reason, Gap::toOffset)
+          .containsExactly(tuple(GapReason.TRUNCATED, 8L));
+      assertThat(contents.ids()).hasSize(16);
+      assertThat(log.statistics().corruptFrames()).isZero();
     }
   }
 }

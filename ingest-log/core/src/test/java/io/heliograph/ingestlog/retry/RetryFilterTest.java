@@ -209,4 +209,53 @@ class RetryFilterTest {
             signal, tenant, unixNanos, IngestFrame.OTLP_PROTOBUF, bytes, 0, bytes.length),
         0);
   }
+
+  @Test
+  void removedRequests_areRemembered_untilTheStoreHasCheckpointedTheirFrame() {
+    LogPosition position = new LogPosition(0, 0);
+    apply(JoinedRequests.join(List.of(request("a"), request("a"))));
+    assertThat(filter.hasRemoved(position, 0)).isFalse();
+
+    filter.checkpointed(0, 0);
+    filter.checkpointed(1, 1);
+    assertThat(filter.hasRemoved(position, 1)).isTrue();
+
+    filter.checkpointed(0, 1);
+    assertThat(filter.hasRemoved(position, 1)).isFalse();
+  }
+
+  @Test
+  void rollback_forgetsTheDecisionsAfterTheCommit() {
+    byte[] committed = filter.encode();
+    apply(request("a"));
+    apply(request("a"));
+
+    filter.restore(committed);
+    offset = 1;
+
+    assertThat(apply(request("a"))).containsExactly("a");
+    assertThat(apply(request("a"))).isEmpty();
+  }
+
+  @Test
+  void parts_ofARequest_areRemovedOnlyIfTheSameRequestIsCutAlike() {
+    IngestFrame whole = request("ab");
+    IngestFrame first = RequestDigests.stampPart(whole.withPayload(whole.payload(), 0, 1));
+    IngestFrame other = request("ac");
+
+    assertThat(apply(first)).containsExactly("a");
+    assertThat(apply(first)).isEmpty();
+    assertThat(apply(RequestDigests.stampPart(whole.withPayload(whole.payload(), 1, 1))))
+        .containsExactly("b");
+    assertThat(apply(RequestDigests.stampPart(other.withPayload(other.payload(), 0, 1))))
+        .containsExactly("a");
+    assertThat(RequestDigests.stampPart(whole.withRequestId(null)).requestId()).isNull();
+  }
+
+  @Test
+  void requests_withoutDigests_areJoinedWithoutHeaders() {
+    IngestFrame plain = request("a").withRequestId(null);
+
+    assertThat(apply(JoinedRequests.join(List.of(plain, plain)))).containsExactly("aa");
+  }
 }
