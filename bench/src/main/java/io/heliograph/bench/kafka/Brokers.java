@@ -6,6 +6,7 @@ import io.heliograph.bench.process.MeasuredProcess;
 import io.heliograph.bench.process.Ports;
 import io.heliograph.bench.process.ThreadTimes;
 import io.heliograph.kafkabrokers.LocalBrokers;
+import io.heliograph.kafkalog.ClientFactory;
 import io.heliograph.kafkalog.KafkaLogConfig;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -81,7 +82,8 @@ public final class Brokers implements AutoCloseable {
         Duration.ofDays(1),
         isCompressed,
         Map.of(),
-        Duration.ofMinutes(1));
+        Duration.ofMinutes(1),
+        ClientFactory.KAFKA);
   }
 
   /** The size of the records in all replicas of the topics whose names have this prefix. */

@@ -5,10 +5,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
-import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.producer.Producer;
 
 /**
  * Creates Kafka clients from our defaults, overridden by the operator's properties and then by the
@@ -90,34 +88,23 @@ final class KafkaClients {
   }
 
   /** The producer of the server's own topic. */
-  static KafkaProducer<byte[], byte[]> producer(KafkaLogConfig config) {
-    return producer(config, PRODUCER);
+  static Producer<byte[], byte[]> producer(KafkaLogConfig config) {
+    return config.clients().producer(properties(config, PRODUCER, PRODUCER_FIXED));
   }
 
   /** The producer of all other shards' topics. */
-  static KafkaProducer<byte[], byte[]> sharedProducer(KafkaLogConfig config) {
+  static Producer<byte[], byte[]> sharedProducer(KafkaLogConfig config) {
     Map<String, String> defaults = new HashMap<>(PRODUCER);
     defaults.putAll(SHARED_PRODUCER);
-    return producer(config, defaults);
+    return config.clients().producer(properties(config, defaults, PRODUCER_FIXED));
   }
 
-  private static KafkaProducer<byte[], byte[]> producer(
-      KafkaLogConfig config, Map<String, String> defaults) {
-    return new KafkaProducer<>(
-        properties(config, defaults, PRODUCER_FIXED),
-        new ByteArraySerializer(),
-        new ByteArraySerializer());
-  }
-
-  static KafkaConsumer<byte[], byte[]> consumer(KafkaLogConfig config) {
-    return new KafkaConsumer<>(
-        properties(config, CONSUMER, CONSUMER_FIXED),
-        new ByteArrayDeserializer(),
-        new ByteArrayDeserializer());
+  static Consumer<byte[], byte[]> consumer(KafkaLogConfig config) {
+    return config.clients().consumer(properties(config, CONSUMER, CONSUMER_FIXED));
   }
 
   static Admin admin(KafkaLogConfig config) {
-    return Admin.create(adminProperties(config));
+    return config.clients().admin(adminProperties(config));
   }
 
   static Map<String, Object> adminProperties(KafkaLogConfig config) {

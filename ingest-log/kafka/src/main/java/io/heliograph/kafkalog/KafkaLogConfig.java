@@ -22,7 +22,8 @@ public record KafkaLogConfig(
     Duration retention,
     boolean isCompressed,
     Map<String, String> clientProperties,
-    Duration startTimeout) {
+    Duration startTimeout,
+    ClientFactory clients) {
 
   public KafkaLogConfig {
     brokers = List.copyOf(brokers);
@@ -45,7 +46,7 @@ public record KafkaLogConfig(
   /** The same connection settings for another topic. */
   public KafkaLogConfig withTopic(String other) {
     return new KafkaLogConfig(
-        brokers, other, replicas, retention, isCompressed, clientProperties, startTimeout);
+        brokers, other, replicas, retention, isCompressed, clientProperties, startTimeout, clients);
   }
 
   /** How many replicas must have a frame before it is acknowledged. */

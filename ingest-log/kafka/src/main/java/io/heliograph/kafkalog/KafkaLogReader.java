@@ -11,7 +11,6 @@ import io.heliograph.ingestlog.LogReader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.EnumSet;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
@@ -62,8 +61,7 @@ final class KafkaLogReader implements LogReader {
   KafkaLogReader(Source source, long fromOffset, Set<FrameKind> kinds) {
     this.source = source;
     this.base = source.numbering().baseOffset();
-    this.kinds = EnumSet.noneOf(FrameKind.class);
-    this.kinds.addAll(kinds);
+    this.kinds = Set.copyOf(kinds);
     this.inbox = source.tail().subscribe(this.kinds);
     this.nextOffset = fromOffset;
   }

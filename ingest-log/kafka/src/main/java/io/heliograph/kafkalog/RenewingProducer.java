@@ -178,6 +178,10 @@ final class RenewingProducer implements AutoCloseable {
     }
   }
 
+  long nanoTime() {
+    return nanoTime.getAsLong();
+  }
+
   boolean isClosed() {
     return isClosed;
   }

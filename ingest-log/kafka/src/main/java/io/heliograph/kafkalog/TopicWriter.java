@@ -124,11 +124,11 @@ final class TopicWriter {
   /** Whether nothing is in flight, and the last write failed or is older than {@code idleMax}. */
   boolean needsProbe(Duration idleMax) {
     return inFlight.get() == 0
-        && (lastError.get() != null || System.nanoTime() - progressNanos > idleMax.toNanos());
+        && (lastError.get() != null || producer.nanoTime() - progressNanos > idleMax.toNanos());
   }
 
   private boolean isSilentFor(Duration duration) {
-    return inFlight.get() > 0 && System.nanoTime() - progressNanos > duration.toNanos();
+    return inFlight.get() > 0 && producer.nanoTime() - progressNanos > duration.toNanos();
   }
 
   /**
@@ -137,7 +137,7 @@ final class TopicWriter {
    * @param knownEnd an offset that the topic is known to have reached before this call
    */
   void write(byte[] value, long knownEnd, Listener listener) {
-    long sentNanos = System.nanoTime();
+    long sentNanos = producer.nanoTime();
     // Set before the count, or another thread could see a record in flight with an old time.
     if (inFlight.get() == 0) {
       progressNanos = sentNanos;
@@ -164,7 +164,7 @@ final class TopicWriter {
       return -1;
     }
     boolean isFirst = endOffset.getAndSet(offset + 1) == 0;
-    progressNanos = System.nanoTime();
+    progressNanos = producer.nanoTime();
     latency.record(progressNanos - sentNanos);
     if (lastError.get() != null && lastError.getAndSet(null) != null && !isFirst) {
       LOG.atInfo().addKeyValue("topic", topic).log("writes to Kafka have recovered");

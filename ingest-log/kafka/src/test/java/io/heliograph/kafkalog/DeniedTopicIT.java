@@ -73,7 +73,8 @@ class DeniedTopicIT {
             "security.protocol", "SASL_PLAINTEXT",
             "sasl.mechanism", "PLAIN",
             "sasl.jaas.config", login(user)),
-        Topics.TIMEOUT);
+        Topics.TIMEOUT,
+        ClientFactory.KAFKA);
   }
 
   private static UUID create(String name) throws InterruptedException {

@@ -2,7 +2,6 @@ package io.heliograph.kafkalog;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
@@ -80,8 +79,22 @@ class RecordLayoutTest {
   }
 
   @Test
-  void property_thatTheGuaranteesDependOn_isRejected() {
-    assertThatThrownBy(() -> KafkaClients.requireAllowed(Set.of("linger.ms", "acks")))
-        .hasMessageContaining("acks is managed by the server");
+  void frame_isReadWithAllItsFields() {
+    IngestFrame read =
+        ((TopicRecord.Frame)
+                RecordLayout.read(RecordLayout.frame(NUMBERING, FRAME, null), NUMBERING.topicTag()))
+            .stored();
+
+    assertThat(RecordLayout.frame(NUMBERING, read, null))
+        .isEqualTo(RecordLayout.frame(NUMBERING, FRAME, null));
+  }
+
+  @Test
+  void shardedMark_hasAKindThatVersionsWithoutShardsDoNotKnow() {
+    byte[] mark = RecordLayout.shardedMark(NUMBERING);
+
+    assertThat(mark[5]).isEqualTo((byte) 254);
+    assertThat(RecordLayout.read(mark, NUMBERING.topicTag()))
+        .isEqualTo(new TopicRecord.Mark(NUMBERING));
   }
 }

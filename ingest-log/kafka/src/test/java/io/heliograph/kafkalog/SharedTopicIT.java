@@ -219,7 +219,8 @@ class SharedTopicIT {
             config.retention(),
             config.isCompressed(),
             config.clientProperties(),
-            config.startTimeout());
+            config.startTimeout(),
+            ClientFactory.KAFKA);
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.heliograph.kafkalog;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
@@ -8,12 +9,21 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class TopicSettingsTest {
 
   private static final KafkaLogConfig CONFIG =
       new KafkaLogConfig(
-          List.of("kafka:9092"), "log", 3, Duration.ofDays(1), true, Map.of(), Duration.ZERO);
+          List.of("kafka:9092"),
+          "log",
+          3,
+          Duration.ofDays(1),
+          true,
+          Map.of(),
+          Duration.ZERO,
+          ClientFactory.KAFKA);
 
   private static TopicSettings with(String name, String value) {
     Map<String, String> reported = new HashMap<>(TopicSettings.candidates(CONFIG).getFirst());
@@ -46,5 +56,23 @@ final class TopicSettingsTest {
   void default_ofAnOmittedSetting_isStillChecked() {
     assertThatThrownBy(with("min.insync.replicas", "1")::check)
         .hasMessageContaining("min.insync.replicas: 1 (expected: at least 2)");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "cleanup.policy, compact",
+    "unclean.leader.election.enable, true",
+    "max.message.bytes, 1000000",
+    "retention.bytes, 1073741823",
+    "retention.bytes, 0"
+  })
+  void setting_thatWouldLoseOrRejectFrames_isRejected(String name, String value) {
+    assertThatThrownBy(with(name, value)::check)
+        .hasMessageContaining(name + ": " + value + " (expected: ");
+  }
+
+  @Test
+  void sizeLimit_ofOneGibibyte_isAccepted() {
+    assertThatCode(with("retention.bytes", "1073741824")::check).doesNotThrowAnyException();
   }
 }

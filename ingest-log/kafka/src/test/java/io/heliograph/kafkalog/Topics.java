@@ -35,7 +35,8 @@ final class Topics {
         Duration.ofDays(1),
         true,
         properties,
-        timeout);
+        timeout,
+        ClientFactory.KAFKA);
   }
 
   /** Appends the test frame of this number, and returns its offset. */

@@ -22,6 +22,7 @@ import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.LogEntry;
 import io.heliograph.ingestlog.LogReader;
 import io.heliograph.kafkabrokers.LocalBrokers;
+import io.heliograph.kafkalog.ClientFactory;
 import io.heliograph.kafkalog.KafkaIngestLog;
 import io.heliograph.kafkalog.KafkaLogConfig;
 import io.heliograph.kafkalog.Progress;
@@ -280,7 +281,8 @@ class ShardRolesIT {
             Duration.ofDays(1),
             true,
             Map.of(),
-            TIMEOUT);
+            TIMEOUT,
+            ClientFactory.KAFKA);
     Path bookmark = Files.createTempDirectory(cluster.directory(), "reader").resolve("bookmark");
     return open.add(KafkaIngestLog.open(config, bookmark, Progress.NONE));
   }

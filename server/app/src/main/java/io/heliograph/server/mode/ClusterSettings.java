@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.heliograph.base.shard.Shard;
 import io.heliograph.cluster.snapshot.PeerCredentials;
+import io.heliograph.kafkalog.ClientFactory;
 import io.heliograph.kafkalog.KafkaLogConfig;
 import io.heliograph.server.access.Access;
 import io.heliograph.server.access.Port;
@@ -83,7 +84,8 @@ record ClusterSettings(
           settings.duration(ConfigKey.KAFKA_RETENTION),
           settings.enabled(ConfigKey.INGEST_LOG_COMPRESSION),
           kafkaProperties(settings),
-          START_TIMEOUT);
+          START_TIMEOUT,
+          ClientFactory.KAFKA);
     } catch (IllegalArgumentException e) {
       throw new ConfigException("ingest-log.kafka: " + e.getMessage());
     }
