@@ -126,15 +126,7 @@ final class TailScan {
   /** Holes in acknowledged data. */
   List<Corruption> corruption() {
     long cut = cutPosition();
-    return corruptions.stream()
-        .filter(corruption -> corruption.start() < cut)
-        .map(corruption ->
-            corruption.end() == sizeBytes ? withEnd(corruption, watermark) : corruption)
-        .toList();
-  }
-
-  private static Corruption withEnd(Corruption corruption, long toOffset) {
-    return new Corruption(corruption.start(), corruption.end(), corruption.fromOffset(), toOffset);
+    return corruptions.stream().filter(corruption -> corruption.start() < cut).toList();
   }
 
   /**
