@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -262,5 +263,26 @@ class FrameDeliveryTest {
     assertThat(DeadLetterStore.NONE.hasRoom("calls")).isFalse();
     assertThatThrownBy(calls::rollBack).isInstanceOf(UnsupportedOperationException.class);
     assertThat(calls.duplicates()).isZero();
+  }
+
+  @Test
+  void consumer_learnsTheLogsIdentity_beforeItsCheckpointIsRead() {
+    append(2);
+    SnapshotStore store = new SnapshotStore(FaultFileSystem.create().path("/store"));
+    List<UUID> followed = new ArrayList<>();
+    LogConsumer startingLate =
+        new ForwardingConsumer(store) {
+          @Override
+          public void follow(UUID incarnation, int partition, long startOffset) {
+            followed.add(incarnation);
+            super.follow(incarnation, partition, 1);
+          }
+        };
+
+    try (FrameDelivery late =
+        FrameDelivery.open(log, 0, startingLate, new Checkpoints(log), TICK, clock::nanoTime)) {
+      assertThat(followed).containsExactly(log.incarnation());
+      assertThat(late.appliedOffset()).isOne();
+    }
   }
 }

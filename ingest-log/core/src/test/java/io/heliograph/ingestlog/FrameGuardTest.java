@@ -10,11 +10,15 @@ import io.heliograph.ingestlog.LogEntry.GapReason;
 import io.heliograph.ingestlog.aside.DeadLetterDirectory;
 import io.heliograph.ingestlog.file.FileIngestLog;
 import io.heliograph.ingestlog.file.FileIngestLogConfig;
+import io.heliograph.ingestlog.file.TestLogs;
 import io.heliograph.testkit.fs.DiskFault;
 import io.heliograph.testkit.fs.FaultFileSystem;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -193,5 +197,33 @@ class FrameGuardTest {
       delivery.step(Duration.ZERO);
       assertThat(delivery.awaitVisible(1, Duration.ZERO)).isFalse();
     }
+  }
+
+  @Test
+  void log_thatCannotBeOpenedAfterARollback_isReadFromTheCheckpointLater() {
+    AtomicBoolean isUnavailable = new AtomicBoolean();
+    IngestLog flaky =
+        new ForwardingLog(log) {
+          @Override
+          public LogReader openReader(int partition, long fromOffset, Set<FrameKind> kinds) {
+            if (isUnavailable.getAndSet(false)) {
+              throw new StorageUnavailableException("cannot open", new IOException());
+            }
+            return super.openReader(partition, fromOffset, kinds);
+          }
+        };
+    TestLogs.fill(log, 3);
+
+    try (FrameDelivery delivery =
+        FrameDelivery.open(
+            flaky, 0, consumer, new Checkpoints(log), Duration.ofDays(1), System::nanoTime)) {
+      delivery.step(Duration.ZERO);
+      consumer.needsRollBack = true;
+      isUnavailable.set(true);
+      assertThatThrownBy(() -> takeAll(delivery)).isInstanceOf(StorageUnavailableException.class);
+      takeAll(delivery);
+    }
+
+    assertThat(consumer.taken).containsExactly(0L, 1L, 2L);
   }
 }

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.FutureTask;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -356,5 +357,22 @@ public abstract class IngestLogContractTest {
     assertThatThrownBy(() -> log.endOffset(1)).isInstanceOf(RuntimeException.class);
     assertThatThrownBy(() -> log.openReader(1, 0)).isInstanceOf(RuntimeException.class);
     assertThatThrownBy(() -> log.openReader(0, -1)).isInstanceOf(IllegalArgumentException.class);
+  }
+
+  @Test
+  void reader_interruptedWhileItWaits_staysInterrupted() throws Exception {
+    try (LogReader reader = log.openReader(0, log.endOffset(0))) {
+      FutureTask<Boolean> staysInterrupted =
+          new FutureTask<>(
+              () -> reader.poll(LONG) instanceof LogEntry.Nothing && Thread.interrupted());
+      Thread polling = Thread.ofPlatform().start(staysInterrupted);
+      while (polling.isAlive() && polling.getState() != Thread.State.TIMED_WAITING) {
+        Thread.onSpinWait();
+      }
+
+      polling.interrupt();
+
+      assertThat(staysInterrupted.get()).isTrue();
+    }
   }
 }

@@ -368,4 +368,16 @@ class FileIngestLogCorruptionTest {
       assertThat(log.statistics().corruptFrames()).isZero();
     }
   }
+
+  @Test
+  void gap_doesNotIncludeTheIntactFramesThatTheReaderSkipped() {
+    try (FileIngestLog log = TestLogs.open(directory)) {
+      TestLogs.fill(log, 7);
+      TestLogs.corruptPayload(fs, onlySegment(fs), 3);
+
+      assertThat(LogContents.read(log, 0, Set.of(FrameKind.TRACES)).gaps())
+          .extracting(Gap::fromOffset, Gap::toOffset)
+          .containsExactly(tuple(3L, 4L));
+    }
+  }
 }

@@ -8,6 +8,7 @@ import io.heliograph.ingestlog.AppendResult.Rejected;
 import io.heliograph.ingestlog.LogContents;
 import io.heliograph.ingestlog.TestFrames;
 import io.heliograph.ingestlog.file.segment.LogVerifier;
+import io.heliograph.ingestlog.file.segment.Quarantine;
 import io.heliograph.ingestlog.file.segment.SegmentLayout;
 import io.heliograph.testkit.fs.DiskFault;
 import io.heliograph.testkit.fs.FaultFileSystem;
@@ -162,5 +163,28 @@ class RecoveryTest {
     }
 
     assertThat(LogVerifier.verify(directory, Assertions::fail)).isEqualTo(9);
+  }
+
+  @Test
+  void tornFrame_rightAfterTheAcknowledgedOnes_isNotQuarantined() throws IOException {
+    writeAndClose(2);
+    Path segment = TestLogs.segments(directory).getFirst();
+    TestLogs.truncate(segment, TestLogs.positionOf(0) + 100);
+
+    TestLogs.open(directory, 2).close();
+
+    assertThat(Files.exists(directory.resolve(Quarantine.DIRECTORY))).isFalse();
+  }
+
+  @Test
+  void deletedSegments_doNotReturnAfterAPowerLoss() {
+    try (FileIngestLog log = TestLogs.open(directory)) {
+      TestLogs.fill(log, 25);
+      log.truncateBefore(0, 24);
+
+      for (long seed = 0; seed < 4; seed++) {
+        assertThat(TestLogs.segments(fs.powerLoss(seed).path("/log"))).hasSize(1);
+      }
+    }
   }
 }
