@@ -43,10 +43,13 @@ final class SubexpressionCache {
 
   private void collect(Expr expression, ListMultimap<String, Expr> byKey) {
     Expr bare = expression.bare();
-    if (bare.type() == ExprType.VECTOR) {
-      byKey.put(context.key(bare), bare);
+    List<Expr> equal =
+        bare.type() == ExprType.VECTOR ? byKey.get(context.key(bare)) : new ArrayList<>();
+    equal.add(bare);
+    // A repetition comes from the cache, so its parts are not evaluated again.
+    if (equal.size() == 1) {
+      bare.parts().forEach(part -> collect(part, byKey));
     }
-    bare.parts().forEach(part -> collect(part, byKey));
   }
 
   /** Emits an expression's cached series, or evaluates the expression. */

@@ -82,8 +82,11 @@ public final class BucketCounts {
 
   /** Applies an operation to every populated bucket. Empty ones stay empty, even times infinity. */
   BucketCounts map(DoubleUnaryOperator operation) {
-    return new BucketCounts(
-        first, Arrays.stream(counts).map(c -> c == 0 ? 0 : operation.applyAsDouble(c)).toArray());
+    double[] mapped = new double[counts.length];
+    for (int i = 0; i < counts.length; i++) {
+      mapped[i] = counts[i] == 0 ? 0 : operation.applyAsDouble(counts[i]);
+    }
+    return isEmpty() ? this : new BucketCounts(first, mapped);
   }
 
   /** Moves each count to the bucket given by {@code mapping}, which must preserve order. */

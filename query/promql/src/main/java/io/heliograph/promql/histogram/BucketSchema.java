@@ -1,5 +1,7 @@
 package io.heliograph.promql.histogram;
 
+import com.google.common.collect.Interner;
+import com.google.common.collect.Interners;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 
@@ -9,6 +11,9 @@ import java.util.stream.IntStream;
  * Immutable.
  */
 public abstract sealed class BucketSchema permits ExponentialSchema, CustomSchema {
+
+  /** Every addition compares two schemas, which is quick if they are one object. */
+  private static final Interner<BucketSchema> CUSTOM = Interners.newWeakInterner();
 
   /**
    * The schema whose bounds are powers of 2^(2^-number), with 2^number buckets per power of two.
@@ -25,7 +30,7 @@ public abstract sealed class BucketSchema permits ExponentialSchema, CustomSchem
    * @param upperBounds ascending, without infinity
    */
   public static BucketSchema custom(double... upperBounds) {
-    return new CustomSchema(upperBounds);
+    return CUSTOM.intern(new CustomSchema(upperBounds));
   }
 
   /** The number that Prometheus gives this schema: -4 to 8, or -53 when it is custom. */

@@ -78,7 +78,7 @@ record ChangeCount(boolean countsResets) implements RangeFunction {
 
   private boolean isHistogramChange(Window window, int index) {
     return countsResets
-        ? window.isHistogramReset(index - 1, index)
+        ? window.isHistogramReset(index)
         : !window.histogramAt(index).equalsIgnoringHints(window.histogramAt(index - 1));
   }
 }

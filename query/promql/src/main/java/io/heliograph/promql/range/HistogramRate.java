@@ -9,6 +9,10 @@ import java.util.Optional;
 /**
  * Computes rate, increase and delta for histogram samples.
  *
+ * <p>Arithmetic on buckets is slow, and ranges overlap. With a step of 5 s, a sample every 15 s and
+ * a range of 4 minutes, each sample is in 48 ranges, and three steps in a row have the same
+ * samples. The {@link Window} therefore keeps each test for a reset, and the last change.
+ *
  * @param isCounter whether a decrease is a counter reset
  * @param isPerSecond whether the change is divided by the length of the range
  */
@@ -37,7 +41,11 @@ record HistogramRate(boolean isCounter, boolean isPerSecond) implements RangeFun
     if (!extrapolation.isPossible()) {
       return Optional.empty();
     }
-    Optional<FloatHistogram> change = last == 0 ? Optional.of(first) : change(window);
+    Optional<FloatHistogram> change =
+        last == 0 ? Optional.of(first) : window.oncePerHistograms(this::change);
+    if (last > 0 && isCounter && change.isPresent()) {
+      noteOverlap(window);
+    }
     if (last > 0 && extrapolation.beganInside()) {
       HistogramArithmetic arithmetic = new HistogramArithmetic(window.notes());
       change = change.map(sum -> arithmetic.add(sum, first));
@@ -54,7 +62,7 @@ record HistogramRate(boolean isCounter, boolean isPerSecond) implements RangeFun
   /** The change from the first to the last sample; empty if they are incompatible. */
   private Optional<FloatHistogram> change(Window window) {
     int last = window.histogramCount() - 1;
-    boolean startsWithReset = isCounter && window.isHistogramReset(0, 1);
+    boolean startsWithReset = isCounter && window.isHistogramReset(1);
     if (!isUniform(window, startsWithReset ? 1 : 0, last)) {
       return Optional.empty();
     }
@@ -76,17 +84,21 @@ record HistogramRate(boolean isCounter, boolean isPerSecond) implements RangeFun
   }
 
   private static void addResets(Window window, int from, HistogramSum change) {
-    boolean isOverlapping = false;
     for (int i = from; i < window.histogramCount(); i++) {
-      isOverlapping |=
-          StartTimes.isOverlap(
-              window.histogramStart(i - 1), window.histogramTime(i - 1), window.histogramStart(i));
-      if (window.isHistogramReset(i - 1, i)) {
+      if (window.isHistogramReset(i)) {
         change.add(window.histogramAt(i - 1));
       }
     }
-    if (isOverlapping) {
-      window.notes().overlappingStart(window.labels());
+  }
+
+  /** This warning counts its steps, so it is not part of the change that they share. */
+  private static void noteOverlap(Window window) {
+    for (int i = window.isHistogramReset(1) ? 2 : 1; i < window.histogramCount(); i++) {
+      if (StartTimes.isOverlap(
+          window.histogramStart(i - 1), window.histogramTime(i - 1), window.histogramStart(i))) {
+        window.notes().overlappingStart(window.labels());
+        return;
+      }
     }
   }
 
@@ -135,7 +147,7 @@ record HistogramRate(boolean isCounter, boolean isPerSecond) implements RangeFun
         change = right;
       }
       for (int i = first + 1; i <= last; i++) {
-        if (window.isHistogramReset(i - 1, i)) {
+        if (window.isHistogramReset(i)) {
           change = arithmetic.add(change, window.histogramAt(i - 1));
         }
       }

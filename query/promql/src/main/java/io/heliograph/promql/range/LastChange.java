@@ -66,7 +66,7 @@ record LastChange(boolean isCounter) implements RangeFunction {
     } else if (!isCounter && !areGauges) {
       window.notes().notGauge(window.labels());
     }
-    boolean isReset = isCounter && (window.areDeltas() || window.isHistogramReset(previous, last));
+    boolean isReset = isCounter && (window.areDeltas() || window.isHistogramReset(last));
     if (!isReset && !before.isCompatibleWith(after)) {
       window.notes().mixedSchemas(window.labels());
       return;

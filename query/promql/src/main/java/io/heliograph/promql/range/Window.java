@@ -8,6 +8,8 @@ import io.heliograph.promql.histogram.FloatHistogram;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.promql.series.SampleCursor;
 import io.heliograph.promql.syntax.Expr.RangeEnds;
+import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +27,13 @@ final class Window {
   private final SampleCursor firstHistograms;
   private final SampleCursor endHistograms;
   private @Nullable ResetPositions resets;
+
+  /** For each histogram, whether a reset precedes it; null until a step has tested that. */
+  private final @Nullable Boolean[] histogramResets;
+
+  /** The result of {@link #oncePerHistograms}, until the range has other histograms. */
+  private Optional<FloatHistogram> change = Optional.empty();
+
   private final double rangeSeconds;
   private final EvaluationSteps steps;
   private final StepValues results;
@@ -39,6 +48,7 @@ final class Window {
     this.steps = steps;
     this.results = new StepValues(steps.count());
     this.series = series;
+    this.histogramResets = new Boolean[series.histograms().size()];
     this.bounds = bounds;
     this.notes = notes;
     this.rangeSeconds = bounds.range() / 1e3;
@@ -56,8 +66,11 @@ final class Window {
     long to = end + bounds.after();
     firstFloat = firstFloats.firstAfter(from);
     endFloat = endFloats.firstAfter(to);
+    int before = firstHistogram + endHistogram;
     firstHistogram = firstHistograms.firstAfter(from);
     endHistogram = endHistograms.firstAfter(to);
+    // Steps ascend, so neither index decreases.
+    change = firstHistogram + endHistogram == before ? change : Optional.empty();
     return floatCount() + histogramCount() > 0;
   }
 
@@ -182,6 +195,12 @@ final class Window {
     return series.histograms().value(firstHistogram + index);
   }
 
+  /** Computes a value of the range's histograms, unless the previous step had the same ones. */
+  Optional<FloatHistogram> oncePerHistograms(Function<Window, Optional<FloatHistogram>> function) {
+    change = change.isPresent() ? change : function.apply(this);
+    return change;
+  }
+
   long histogramTime(int index) {
     return series.histograms().time(firstHistogram + index);
   }
@@ -190,14 +209,17 @@ final class Window {
     return series.histograms().startTime(firstHistogram + index);
   }
 
-  /** Whether a counter was reset between two histograms, by their counts or their start times. */
-  boolean isHistogramReset(int before, int after) {
-    return StartTimes.isReset(
-            histogramStart(before),
-            histogramTime(before),
-            histogramStart(after),
-            histogramTime(after))
-        || histogramAt(after).isResetSince(histogramAt(before));
+  /** Whether a counter was reset since the previous histogram, by counts or by start times. */
+  boolean isHistogramReset(int i) {
+    Boolean isReset = histogramResets[firstHistogram + i];
+    if (isReset == null) {
+      isReset =
+          histogramAt(i).isResetSince(histogramAt(i - 1))
+              || StartTimes.isReset(
+                  histogramStart(i - 1), histogramTime(i - 1), histogramStart(i), histogramTime(i));
+      histogramResets[firstHistogram + i] = isReset;
+    }
+    return isReset;
   }
 
   /** The histogram interpolated at a time between a sample and the compatible previous one. */

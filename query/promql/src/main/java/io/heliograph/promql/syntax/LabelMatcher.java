@@ -4,8 +4,10 @@ import io.heliograph.regex.Regex;
 import io.heliograph.syntax.Literals;
 import io.heliograph.syntax.Token;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -76,7 +78,16 @@ public record LabelMatcher(String name, Kind kind, String value) {
   private Predicate<String> regex() {
     return LiteralAlternation.of(value)
         .<Predicate<String>>map(texts -> texts::contains)
-        .orElseGet(() -> Regex.compile(value)::matches);
+        .orElseGet(() -> rememberingLast(Regex.compile(value)));
+  }
+
+  /** Each match builds an automaton, and adjacent series often have the same job or instance. */
+  private static Predicate<String> rememberingLast(Regex regex) {
+    var last = new AtomicReference<>(Map.entry("", regex.matches("")));
+    return text ->
+        last.updateAndGet(
+                one -> one.getKey().equals(text) ? one : Map.entry(text, regex.matches(text)))
+            .getValue();
   }
 
   /** Whether a name needs no quotes. */

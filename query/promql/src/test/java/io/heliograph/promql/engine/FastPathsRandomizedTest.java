@@ -8,7 +8,12 @@ import io.heliograph.promql.evaluation.PromqlQuery;
 import io.heliograph.promql.evaluation.PromqlResult;
 import io.heliograph.promql.evaluation.SeriesValues;
 import io.heliograph.promql.evaluation.StepValues;
+import io.heliograph.promql.histogram.BucketCounts;
+import io.heliograph.promql.histogram.BucketSchema;
 import io.heliograph.promql.histogram.CompensatedSum;
+import io.heliograph.promql.histogram.CounterResetHint;
+import io.heliograph.promql.histogram.FloatHistogram;
+import io.heliograph.promql.histogram.ZeroBucket;
 import io.heliograph.promql.series.FloatSamples;
 import io.heliograph.promql.series.HistogramSamples;
 import io.heliograph.promql.series.Labels;
@@ -137,6 +142,54 @@ class FastPathsRandomizedTest {
     }
   }
 
+  /** A range query keeps resets and changes between its steps, which an instant query cannot. */
+  @ParameterizedTest
+  @ValueSource(strings = {"rate(%s)", "delta(%s)", "irate(%s)", "increase(%s anchored)"})
+  void histogramFunction_equalsTheInstantQueryAtEachStep(String function) {
+    SplittableRandom random = Seeds.random(function);
+    for (int round = 0; round < 3; round++) {
+      StoredSeries series = histograms(random);
+      SeriesSource source = (_, _, _, sink) -> sink.accept(series);
+      String query = function.replace("%s", "m[%ds]".formatted(random.nextInt(40, 300)));
+      EvaluationSteps steps =
+          EvaluationSteps.between(FIRST, FIRST + 40 * INTERVAL, random.nextLong(3_000, 9_000));
+
+      StepValues found = vector(evaluate(query, steps, source)).getFirst().values();
+
+      for (int step = 0; step < steps.count(); step++) {
+        assertThat(found.isHistogram(step) ? List.of(found.histogramAt(step)) : List.of())
+            .as("%s at step %d", query, step)
+            .isEqualTo(
+                vector(evaluate(query, EvaluationSteps.at(steps.time(step)), source)).stream()
+                    .map(one -> one.values().histogramAt(0))
+                    .toList());
+      }
+    }
+  }
+
+  /** In some resets, only a bucket decreases and the count does not. */
+  private static StoredSeries histograms(SplittableRandom random) {
+    List<FloatHistogram> values = new ArrayList<>();
+    double[] counts = new double[3];
+    for (int i = 0; i < SAMPLES; i++) {
+      Arrays.setAll(counts, at -> random.nextInt(20) == 0 ? 0 : counts[at] + random.nextInt(50));
+      double count = DoubleStream.of(counts).sum();
+      values.add(
+          new FloatHistogram(
+              BucketSchema.custom(1, 2),
+              ZeroBucket.NONE,
+              BucketCounts.NONE,
+              new BucketCounts(0, counts),
+              count,
+              count / 3,
+              CounterResetHint.UNKNOWN));
+    }
+    return new StoredSeries(
+        Labels.of("__name__", "m"),
+        FloatSamples.NONE,
+        new HistogramSamples(times(random), values, new long[SAMPLES]));
+  }
+
   @Test
   void topk_ordersByValueThenByLabels() {
     SplittableRandom random = Seeds.random("topk");
@@ -239,6 +292,10 @@ class FastPathsRandomizedTest {
       String query, EvaluationSteps steps, List<Generated> series, boolean hasOneStart) {
     SeriesSource source =
         (_, _, _, sink) -> series.forEach(one -> sink.accept(one.stored(hasOneStart)));
+    return evaluate(query, steps, source);
+  }
+
+  private static PromqlResult evaluate(String query, EvaluationSteps steps, SeriesSource source) {
     return QueryEvaluation.evaluate(
         new PromqlQuery(
             query,

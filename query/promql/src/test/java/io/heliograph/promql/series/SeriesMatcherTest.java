@@ -9,6 +9,7 @@ import io.heliograph.promql.syntax.Parser;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,6 +38,14 @@ class SeriesMatcherTest {
   })
   void label_isComparedAsAWhole(Kind kind, String value, String actual, boolean expected) {
     assertThat(matches(kind, value, actual)).isEqualTo(expected);
+  }
+
+  @Test
+  void regex_testsEachNewValue() {
+    var condition = new LabelMatcher("job", Kind.REGEX, "(.*/)?api").condition();
+
+    assertThat(Stream.of("", "api", "api", "db", "db", "shop/api", "").map(condition::test))
+        .containsExactly(false, true, true, false, false, true, false);
   }
 
   /** Dashboards choose many hosts. */

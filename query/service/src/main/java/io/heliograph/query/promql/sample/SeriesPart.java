@@ -17,7 +17,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.DoubleStream;
 
 /**
  * One of the Prometheus series derived from an OTLP series.
@@ -167,14 +166,14 @@ public record SeriesPart(String suffix, String label, String labelValue, Values 
   }
 
   private static FloatHistogram explicit(SeriesPoints points, int point) {
-    long[] bounds = points.boundaryBits(point);
-    double[] upperBounds = new double[bounds.length];
-    for (int i = 0; i < bounds.length; i++) {
-      upperBounds[i] = Double.longBitsToDouble(bounds[i]);
+    double[] finite = new double[points.boundaryBits(point).length];
+    int size = 0;
+    for (long bits : points.boundaryBits(point)) {
+      finite[size] = Double.longBitsToDouble(bits);
+      size += Double.isFinite(finite[size]) ? 1 : 0;
     }
-    double[] finite = DoubleStream.of(upperBounds).filter(Double::isFinite).toArray();
     return new FloatHistogram(
-        custom(finite),
+        custom(Arrays.copyOf(finite, size)),
         ZeroBucket.NONE,
         BucketCounts.NONE,
         new BucketCounts(0, counts(points.bucketCounts(point), points.flags(point))),
