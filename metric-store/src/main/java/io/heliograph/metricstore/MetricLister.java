@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.heliograph.metricstore.index.PartKind;
 import io.heliograph.metricstore.index.TermExtractor;
+import io.heliograph.metricstore.read.DistinctSeries;
 import io.heliograph.metricstore.read.ReadSession;
 import io.heliograph.metricstore.read.SelectedSeries;
 import io.heliograph.metricstore.series.Metric;
@@ -11,6 +12,7 @@ import io.heliograph.metricstore.series.OtlpBytes;
 import io.heliograph.metricstore.series.SeriesParts;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.attribute.ValueType;
+import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.count.AttributeKey;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.wire.AttributesView;
@@ -44,17 +46,19 @@ final class MetricLister {
     private long lastTime = Long.MIN_VALUE;
   }
 
-  MetricList metrics(Filter filter) {
+  MetricList metrics(Filter filter, SearchBudget budget) {
     Map<byte[], Tally> tallies = new TreeMap<>(Arrays::compareUnsigned);
-    session.untilBudgetEnds(() -> {
-      for (SelectedSeries candidate : session.select(filter)) {
-        Tally tally = tallies.computeIfAbsent(candidate.parts().metric(), absent -> new Tally());
-        tally.series++;
-        for (SelectedSeries.Place location : candidate.places()) {
-          tally.lastTime = Math.max(tally.lastTime, session.lastTime(location));
-        }
-      }
-    });
+    DistinctSeries distinct = new DistinctSeries(budget);
+    session.untilBudgetEnds(() ->
+        session.forEachSource(source ->
+            source.forEachSeries(
+                filter,
+                (index, series) -> {
+                  byte[] part = index.part(PartKind.METRIC, index.ordinal(PartKind.METRIC, series));
+                  Tally tally = tallies.computeIfAbsent(part, _ -> new Tally());
+                  tally.series += distinct.add(index, series) ? 1 : 0;
+                  tally.lastTime = Math.max(tally.lastTime, source.lastTime(series));
+                })));
     List<MetricList.Entry> entries = new ArrayList<>();
     tallies.forEach((part, tally) -> {
       Metric metric = SeriesParts.metric(part);

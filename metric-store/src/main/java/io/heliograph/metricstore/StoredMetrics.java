@@ -118,7 +118,7 @@ public sealed class StoredMetrics permits MetricStore {
     Filter filter = MetricList.nameContains(contains);
     try (ReadSession session = session(scope, startUnixNanos, endUnixNanos, budget)) {
       scan(scope, session).warnOfLimits(filter);
-      return new MetricLister(session).metrics(filter);
+      return new MetricLister(session).metrics(filter, budget);
     }
   }
 

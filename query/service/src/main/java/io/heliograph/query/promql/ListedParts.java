@@ -1,5 +1,6 @@
 package io.heliograph.query.promql;
 
+import com.google.common.collect.Sets;
 import io.heliograph.metricstore.read.SelectedSeries;
 import io.heliograph.metricstore.series.SeriesParts;
 import io.heliograph.promql.series.Labels;
@@ -51,6 +52,7 @@ final class ListedParts {
   private final IdentityHashMap<byte[], Kind> kinds = new IdentityHashMap<>();
   private final Map<Shape, List<Labels>> labels = new HashMap<>();
   private final Set<Origin> known = new HashSet<>();
+  private final Set<byte[]> excludedResources = Sets.newIdentityHashSet();
   private SeriesNames names = new SeriesNames();
   private int seriesCount;
 
@@ -103,6 +105,9 @@ final class ListedParts {
       budget.checkTime();
       names = new SeriesNames();
     }
+    if (excludedResources.contains(series.resource())) {
+      return;
+    }
     SeriesNaming naming = names.of(series);
     if (selector.onSeries().matches(naming::value)) {
       Labels shown = distinguishing.shown(metric, naming);
@@ -112,6 +117,8 @@ final class ListedParts {
           sink.accept(listed);
         }
       }
+    } else if (selector.excludes(naming.resource())) {
+      excludedResources.add(series.resource());
     }
   }
 

@@ -25,6 +25,7 @@ final class StoreSelector {
   private final SeriesMatcher names;
   private final SeriesMatcher onSeries;
   private final SeriesMatcher onParts;
+  private final SeriesMatcher onJob;
   private final List<Filter> ofTarget;
 
   StoreSelector(List<LabelMatcher> matchers) {
@@ -34,6 +35,7 @@ final class StoreSelector {
     names = matcher(matchers, isOnName);
     onParts = matcher(matchers, isOnPart);
     onSeries = matcher(matchers, isOnName.or(isOnPart).negate());
+    onJob = matcher(matchers, matcher -> matcher.name().equals("job"));
     ofTarget =
         matchers.stream()
             .filter(matcher -> matcher.kind() == LabelMatcher.Kind.EQUAL)
@@ -50,6 +52,11 @@ final class StoreSelector {
   /** Matchers on labels that have one value per OTLP series. */
   SeriesMatcher onSeries() {
     return onSeries;
+  }
+
+  /** Whether a resource's job rules out its series. If it has none, their attributes decide. */
+  boolean excludes(ResourceNaming resource) {
+    return !resource.target().get("job").isEmpty() && !onJob.matches(resource.target());
   }
 
   /** Matchers on le and quantile, which distinguish the parts of a histogram or summary. */

@@ -7,6 +7,7 @@ import static io.heliograph.query.promql.MetricQueries.point;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.api.v1.ListLabelNamesRequest;
+import io.heliograph.api.v1.ListLabelValuesRequest;
 import io.heliograph.api.v1.ListSeriesRequest;
 import io.heliograph.api.v1.QueryExemplarsRequest;
 import io.heliograph.api.v1.TimeRange;
@@ -50,6 +51,31 @@ class ListedIdentityTest {
           InstrumentationScope.newBuilder().setName(library).build(),
           counter("requests", point(9000, 60, 1), point(9000, 30, 2)));
     }
+  }
+
+  @Test
+  void regexOnTheJob_skipsOtherServices_butNotSeriesWhoseAttributeIsTheJob() {
+    queries.send(
+        attributes("service.name", "bank"),
+        counter("lent", point(9000, 60, 1), point(9000, 60, 1, "job", "shop")));
+    queries.send(
+        attributes("service.name", "shop"),
+        counter("first", point(9000, 60, 1, "state", "skipped")),
+        counter("second", point(9000, 60, 1)));
+    queries.send(
+        attributes("host.name", "h"),
+        counter("foreign", point(9000, 60, 1, "job", "bank")),
+        counter("scraped", point(9000, 60, 1, "job", "shop")));
+
+    var request =
+        ListLabelValuesRequest.newBuilder()
+            .setRange(RANGE)
+            .setLabel("__name__")
+            .addSelectors("{job=~'(.*/)?shop', state=''}");
+
+    assertThat(lists.labelValues(call, request.build()).getValuesList())
+        .containsExactly(
+            "paid_total", "requests_total", "scraped_total", "second_total", "target_info");
   }
 
   private static NumberDataPoint withExemplar(NumberDataPoint point) {
