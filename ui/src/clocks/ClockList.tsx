@@ -4,6 +4,7 @@ import { useState } from "react";
 import { CreateAlert } from "../alerts/CreateAlert";
 import type { RuleQuery } from "../alerts/ruleDraft";
 import { listClockOffsets, type ClockOffset } from "../api/clocks";
+import { ESTIMATED } from "../app/queries";
 import type { SharedSearch } from "../app/search";
 import { useSession } from "../app/session";
 import { Button } from "../controls/Button";
@@ -37,6 +38,7 @@ export function ClockList({ shared }: { readonly shared: SharedSearch }) {
     queryKey: [...key, "clock offsets", isCut],
     queryFn: ({ signal }) =>
       listClockOffsets(http, isCut ? { ...range, start: recent } : range, {}, signal),
+    meta: ESTIMATED,
     placeholderData: keepPreviousData,
   });
   if (error) {
@@ -55,6 +57,7 @@ export function ClockList({ shared }: { readonly shared: SharedSearch }) {
           {disagreeing === data.offsets.length && disagreeing < data.totalCount && "At least "}
           {formatCount(disagreeing)} of {formatCount(data.totalCount)} pairs disagree
           {isCut && ` in the last ${RECENT_MINUTES} minutes of the range`}
+          {data.statistics.estimate && ", in a sample of the traces"}
           {data.callsWithoutHost > 0 &&
             `; ${formatCount(data.callsWithoutHost)} calls name no host`}
         </span>

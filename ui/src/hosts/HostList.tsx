@@ -15,6 +15,7 @@ import { StatusBar } from "../controls/StatusBar";
 import { Tabs } from "../controls/Tabs";
 import { useSettled } from "../controls/useSettled";
 import { formatCount, formatWall } from "../time/format";
+import { HOUR } from "../time/units";
 import { HostTable, keyOf } from "./HostTable";
 import { COLUMNS, sortKeyOf } from "./measures";
 import css from "./hosts.module.css";
@@ -27,31 +28,32 @@ const TABS = [
   ["pods", "Pods"],
 ] as const;
 
+function useHosts(selection: Parameters<typeof listHosts>[2]) {
+  const { http, range, key } = useSession();
+  return useQuery({
+    queryKey: [...key, "hosts", selection],
+    queryFn: async ({ signal }) => ({
+      ...(await listHosts(http, range, selection, signal)),
+      ...selection,
+    }),
+    placeholderData: keepPreviousData,
+  });
+}
+
 /** All hosts or pods, with their usage at the end of the time range. */
 export function HostList({ search }: { readonly search: HostsSearch }) {
-  const { http, range, key } = useSession();
+  const { range } = useSession();
   const navigate = useNavigate({ from: "/hosts" });
   const [limit, setLimit] = useState(PAGE_ROWS);
   const [filter, setFilter] = useState(search.q ?? "");
   const pods = search.view === "pods";
   const contains = useSettled(filter.trim());
   const selection = { pods, contains, orderBy: search.sort ?? "", limit };
-  const result = useQuery({
-    queryKey: [...key, "hosts", selection],
-    queryFn: async ({ signal }) => ({ ...(await listHosts(http, range, selection, signal)), pods }),
-    placeholderData: keepPreviousData,
-  });
+  // In a long range, the list does not wait for the trends. In a short one, both share a request.
+  const result = useHosts({ ...selection, withTrends: range.end - range.start <= HOUR });
+  const trends = useHosts({ ...selection, withTrends: true });
   const { data } = result;
-  // Trends read more data points, so the list does not wait for them.
-  const trends = useQuery({
-    queryKey: [...key, "host trends", selection],
-    queryFn: async ({ signal }) => {
-      const { hosts } = await listHosts(http, range, { ...selection, withTrends: true }, signal);
-      return new Map(hosts.map((host) => [keyOf(host), host.trends]));
-    },
-    structuralSharing: false,
-    placeholderData: keepPreviousData,
-  });
+  const trendsOf = new Map(trends.data?.hosts.map((host) => [keyOf(host), host.trends]));
   const shared = keepShared(search);
   const change = (next: Partial<HostsSearch>, replace = false) =>
     void navigate({ search: (before) => ({ ...before, ...next }), replace });
@@ -99,7 +101,7 @@ export function HostList({ search }: { readonly search: HostsSearch }) {
               <HostTable
                 hosts={data.hosts.map((host) => ({
                   ...host,
-                  trends: trends.data?.get(keyOf(host)) ?? [],
+                  trends: trendsOf.get(keyOf(host)) ?? [],
                 }))}
                 arePods={data.pods}
                 shared={shared}

@@ -75,11 +75,13 @@ final class CallScan implements Accumulator<JoinedSpans, CallScan> {
   /**
    * @param environment empty for all
    * @param traceIds the traces whose calls count; empty for all
+   * @param spansMax a range with more spans is read from a sample of that size; 0 for no limit
    */
-  record Request(TimeRange range, long stepNanos, String environment, List<TraceId> traceIds) {
+  record Request(
+      TimeRange range, long stepNanos, String environment, List<TraceId> traceIds, long spansMax) {
 
     Request(TimeRange range, long stepNanos, String environment) {
-      this(range, stepNanos, environment, List.of());
+      this(range, stepNanos, environment, List.of(), 0);
     }
   }
 

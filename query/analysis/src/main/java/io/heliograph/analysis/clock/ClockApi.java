@@ -2,6 +2,7 @@ package io.heliograph.analysis.clock;
 
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
+import io.heliograph.api.v1.Accuracy;
 import io.heliograph.api.v1.ClockOffset;
 import io.heliograph.api.v1.ClockServiceGrpc;
 import io.heliograph.api.v1.ListClockOffsetsRequest;
@@ -23,6 +24,7 @@ public final class ClockApi implements BindableService {
   private static final int PAIRS_DEFAULT = 200;
   private static final int PAIRS_MAX = 10_000;
   private static final int STEPS_MAX = 11_000;
+  private static final long SAMPLE_SPANS = 300_000;
   private static final long RANGE_DEFAULT_NANOS = TimeUnit.MINUTES.toNanos(15);
 
   private static final Comparator<ClockOffset> WORST_FIRST =
@@ -56,12 +58,14 @@ public final class ClockApi implements BindableService {
     }
     TimeRange range = range(request.getRange());
     long step = stepNanos(request.getStepNanos(), range);
-    HostClocks clocks =
-        offsets.read(call, new CallScan.Request(range, step, request.getEnvironment()));
+    long spansMax = request.getAccuracy() == Accuracy.ACCURACY_UNSPECIFIED ? 0 : SAMPLE_SPANS;
+    var scan = new CallScan.Request(range, step, request.getEnvironment(), List.of(), spansMax);
+    HostClocks clocks = offsets.read(call, scan);
     List<ClockOffset> found =
         request.getPeer().isEmpty()
             ? clocks.pairs(request.getHost(), "").stream().map(clocks::direct).toList()
             : List.of(clocks.withWindows(request.getHost(), request.getPeer()));
+    var statistics = ApiConversions.statistics(clocks.warnings(), call.budget().statistics());
     return ListClockOffsetsResponse.newBuilder()
         .addAllOffsets(
             found.stream()
@@ -71,7 +75,7 @@ public final class ClockApi implements BindableService {
                 .toList())
         .setTotalCount(found.size())
         .setCallsWithoutHost(clocks.callsWithoutHost())
-        .setStatistics(ApiConversions.statistics(clocks.warnings(), call.budget().statistics()))
+        .setStatistics(ApiConversions.sampledIf(clocks.isSampled(), statistics))
         .build();
   }
 

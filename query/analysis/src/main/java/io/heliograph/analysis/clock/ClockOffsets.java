@@ -5,18 +5,21 @@ import io.heliograph.analysis.host.Placement;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.feature.QueryContext;
 import io.heliograph.query.shard.LocalShard;
+import io.heliograph.query.shard.Partials;
 import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.query.spancopy.ShardCopySources;
 import io.heliograph.storage.aggregate.Aggregation;
 import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.sample.Sample;
 import io.heliograph.storage.search.TimeRange;
+import io.heliograph.tracestore.SampledSpans;
+import io.heliograph.tracestore.TraceStore;
 import io.heliograph.tracestore.extract.JoinedSpans;
 import io.heliograph.tracestore.extract.NeededSpans;
 import io.heliograph.tracestore.search.JoinScan;
 import io.heliograph.tracestore.span.TraceId;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -29,7 +32,7 @@ public final class ClockOffsets {
   /**
    * @param warnings the reasons why the result is incomplete
    */
-  record Found(List<CallScan.Calls> calls, List<String> warnings) {}
+  record Found(List<CallScan.Calls> calls, List<String> warnings, boolean isSampled) {}
 
   static final ShardCall<CallScan.Request, Found> SCAN =
       ShardCall.of("clocks.calls", CallScan.Request.class, Found.class, ClockOffsets::scan);
@@ -56,7 +59,8 @@ public final class ClockOffsets {
    * @param traceIds empty for all
    */
   public HostClocks read(Call call, TimeRange range, String environment, List<TraceId> traceIds) {
-    return read(call, new CallScan.Request(range, defaultStepNanos(range), environment, traceIds));
+    long step = defaultStepNanos(range);
+    return read(call, new CallScan.Request(range, step, environment, traceIds, 0));
   }
 
   static long defaultStepNanos(TimeRange range) {
@@ -65,39 +69,47 @@ public final class ClockOffsets {
   }
 
   HostClocks read(Call call, CallScan.Request request) {
-    List<CallScan.Calls> calls = new ArrayList<>();
     Set<String> warnings = new LinkedHashSet<>();
-    shards
-        .allIfKnown(call, SCAN, request)
-        .ifPresentOrElse(
-            parts ->
-                parts
-                    .values()
-                    .forEach(found -> {
-                      calls.addAll(found.calls);
-                      warnings.addAll(found.warnings);
-                    }),
-            () -> warnings.add("clock offsets are unavailable until all shards are upgraded"));
+    var known = shards.allIfKnown(call, SCAN, request);
+    if (known.isEmpty()) {
+      warnings.add("clock offsets are unavailable until all shards are upgraded");
+    }
+    List<Found> parts = known.map(Partials::values).orElse(List.of());
+    List<CallScan.Calls> calls = parts.stream().flatMap(part -> part.calls.stream()).toList();
+    parts.forEach(part -> warnings.addAll(part.warnings));
     Set<Placement> machines = new HashSet<>();
     for (CallScan.Calls one : calls) {
       machines.add(one.key().caller());
       machines.add(one.key().callee());
     }
     HostNames names = hosts.read(call, request.range(), machines, request.environment(), warnings);
-    return new HostClocks(request, calls, names, List.copyOf(warnings));
+    boolean isSampled = parts.stream().anyMatch(Found::isSampled);
+    return new HostClocks(request, new Found(calls, List.copyOf(warnings), isSampled), names);
   }
 
   private static Found scan(LocalShard shard, Call call, CallScan.Request request) {
+    TraceStore all = ShardCopySources.forScans(shard, call);
+    long max = request.spansMax();
+    if (max > 0) {
+      try (SampledSpans spans =
+          all.sample(call.scope(), request.range(), max, Sample.Unit.TRACES, call.budget())) {
+        if (!spans.sample().isExact() && spans.sample().size().representedRows() > max) {
+          return scan(spans.store(), call, request, true);
+        }
+      }
+    }
+    return scan(all, call, request, false);
+  }
+
+  private static Found scan(
+      TraceStore store, Call call, CallScan.Request request, boolean isSampled) {
     Aggregation<JoinedSpans, CallScan> calls =
         new Aggregation<>(() -> new CallScan(request, call.budget()));
     JoinScan scan =
         request.traceIds().isEmpty()
             ? new JoinScan(request.range(), Filter.ALL, NeededSpans.ALL, CallScan.PROJECTION)
             : JoinScan.ofTraces(request.range(), request.traceIds(), CallScan.PROJECTION);
-    List<String> warnings =
-        ShardCopySources.forScans(shard, call)
-            .join(call.scope(), scan, call.budget(), calls)
-            .warnings();
-    return new Found(calls.merged().calls(), warnings);
+    List<String> warnings = store.join(call.scope(), scan, call.budget(), calls).warnings();
+    return new Found(calls.merged().calls(), warnings, isSampled);
   }
 }

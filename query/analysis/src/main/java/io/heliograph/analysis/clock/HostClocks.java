@@ -33,7 +33,7 @@ public final class HostClocks {
 
   private final CallScan.Request scan;
   private final HostNames names;
-  private final List<String> warnings;
+  private final ClockOffsets.Found found;
 
   /** The steps of each pair, whose hosts are sorted. */
   private final Map<Pair, NavigableMap<Integer, Evidence>> steps = new TreeMap<>(Pair.ORDER);
@@ -41,12 +41,11 @@ public final class HostClocks {
   private final Supplier<OffsetPaths> paths = Suppliers.memoize(this::newPaths);
   private long callsWithoutHost;
 
-  HostClocks(
-      CallScan.Request scan, List<CallScan.Calls> calls, HostNames names, List<String> warnings) {
+  HostClocks(CallScan.Request scan, ClockOffsets.Found found, HostNames names) {
     this.scan = scan;
     this.names = names;
-    this.warnings = warnings;
-    calls.forEach(this::add);
+    this.found = found;
+    found.calls().forEach(this::add);
   }
 
   private void add(CallScan.Calls calls) {
@@ -67,7 +66,11 @@ public final class HostClocks {
 
   /** The reasons why calls may be missing. */
   public List<String> warnings() {
-    return warnings;
+    return found.warnings();
+  }
+
+  boolean isSampled() {
+    return found.isSampled();
   }
 
   long callsWithoutHost() {
@@ -85,7 +88,7 @@ public final class HostClocks {
   ClockOffset withWindows(String host, String peer) {
     OffsetMessages unresolved = new OffsetMessages(new Name(host, ""), new Name(peer, ""), scan);
     String missing =
-        warnings.isEmpty()
+        warnings().isEmpty()
             ? "No host is known for '%s'."
             : "The incomplete result has no calls of '%s'.";
     for (String name : List.of(host, peer)) {

@@ -10,18 +10,27 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.heliograph.analysis.AnalysisFixture;
 import io.heliograph.analysis.clock.SimulatedCalls.Shape;
 import io.heliograph.analysis.clock.SimulatedHost.Sdk;
+import io.heliograph.api.v1.Accuracy;
 import io.heliograph.api.v1.ClockOffset;
 import io.heliograph.api.v1.ClockOffset.State;
 import io.heliograph.api.v1.ClockWindow;
 import io.heliograph.api.v1.ListClockOffsetsRequest;
 import io.heliograph.api.v1.ListClockOffsetsResponse;
+import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.query.QueryFixture;
 import io.heliograph.query.ShardedFixture;
+import io.heliograph.query.call.Call;
+import io.heliograph.storage.budget.MemoryBudget;
+import io.heliograph.storage.budget.SearchBudget;
+import io.heliograph.storage.search.TimeRange;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.LongUnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,6 +63,42 @@ class ClockApiTest {
 
   private void call(String name, LongUnaryOperator offset, int count) {
     calls.add(A, SimulatedHost.of(name, Sdk.NANOSECONDS, offset), count, SECONDS, Shape.REQUEST);
+  }
+
+  @Test
+  @Tag("slow")
+  void rangeWithManySpans_isReadFromTheSample_whoseBoundStillHolds(@TempDir Path directory) {
+    server.close();
+    server = new ShardedFixture(directory, 2, AnalysisFixture.SAMPLING);
+    server.advance(Duration.ofSeconds(SECONDS));
+    call("b", _ -> -2 * MILLISECOND, 6_000);
+    calls.sendTo(server);
+    server.checkpoint();
+    server.tick();
+    server.forEachServer(AnalysisFixture::rollUp);
+
+    HostClocks sampled = read(3_000);
+    ClockOffset offset = sampled.withWindows("a", "b");
+    assertThat(sampled.isSampled()).isTrue();
+    assertThat(sampled.warnings()).isEmpty();
+    assertThat(offset.getCallCount()).isBetween(100L, 4_500L);
+    assertThat(offset.getState()).isEqualTo(ClockOffset.State.STATE_DISAGREE);
+    assertThat(-2 * MILLISECOND).isBetween(offset.getMinNanos(), offset.getMaxNanos());
+
+    var small = list(server, request().setAccuracy(Accuracy.ACCURACY_ESTIMATE));
+    assertThat(small.getStatistics().hasEstimate()).isFalse();
+    assertThat(small.getOffsets(0).getCallCount()).isEqualTo(6_000);
+  }
+
+  private HostClocks read(long spansMax) {
+    var times = request().getRange();
+    var range = new TimeRange(times.getStartUnixNano(), times.getEndUnixNano());
+    try (SearchBudget budget = SearchBudget.unlimited(new MemoryBudget(1 << 28), () -> 0)) {
+      return new ClockOffsets(server.front().shards(), server.front().clock)
+          .read(
+              new Call(TenantScope.all(QueryFixture.TENANT), budget),
+              new CallScan.Request(range, 10 * SECOND, "", List.of(), spansMax));
+    }
   }
 
   @Test
