@@ -103,6 +103,27 @@ test.each([
   );
 });
 
+test("a request that gets no query slot is sent again five times, and no other rejection is", async () => {
+  const busy = '{"error":{"message":"server busy with queries: no free slot within 10s"}}';
+  const http = new HttpClient("");
+  const recovering = respondWith('{"a":1}').mockResolvedValueOnce(
+    new Response(busy, { status: 429 }),
+  );
+  expect(await http.call("MetricService/Query", { query: "up" })).toEqual({ a: 1 });
+  expect(recovering.mock.calls.map(([, init]) => init.body)).toEqual(
+    Array(2).fill('{"query":"up"}'),
+  );
+
+  for (const [body, count] of [
+    [busy, 6],
+    ['{"error":{"message":"queries: 9"}}', 1],
+  ] as const) {
+    const fetched = respondWith(body, { status: 429 });
+    await expect(http.getJson("/status")).rejects.toThrow("Limit exceeded");
+    expect(fetched).toHaveBeenCalledTimes(count);
+  }
+});
+
 test("a call or stream rejected for a missing session signals a session change; a wrong token does not", async () => {
   const postMessage = vi.fn();
   vi.stubGlobal(

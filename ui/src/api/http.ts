@@ -17,6 +17,8 @@ const CONSISTENCY_HEADER = "x-heliograph-consistency";
 const ROOT = "/api/heliograph/v1";
 /** Paths that read or change the session, so their rejections do not signal a session change. */
 const OF_SESSION = /^\/(auth\/|api\/heliograph\/v1\/identity$)/;
+/** A page's queries can hold all query slots while its others wait, for 10 s in each attempt. */
+const SLOT_RETRIES = 5;
 
 type Rpcs = UnaryRpcs & StreamingRpcs;
 export type UnaryRpc = keyof UnaryRpcs;
@@ -170,7 +172,7 @@ export class HttpClient {
     });
   }
 
-  private async send(path: string, init: RequestInit): Promise<Response> {
+  private async send(path: string, init: RequestInit, retries = SLOT_RETRIES): Promise<Response> {
     const headers = new Headers(init.headers);
     if (this.tenant !== "") {
       headers.set(TENANT_HEADER, this.tenant);
@@ -191,7 +193,11 @@ export class HttpClient {
       notifySessionChange();
     }
     if (!response.ok) {
-      throw await errorOf(response);
+      const error = await errorOf(response);
+      if (retries > 0 && response.status === 429 && error.message.includes("no free slot")) {
+        return this.send(path, init, retries - 1);
+      }
+      throw error;
     }
     return response;
   }

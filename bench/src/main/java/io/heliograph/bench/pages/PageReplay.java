@@ -26,6 +26,9 @@ public final class PageReplay implements AutoCloseable {
   /** The number of connections that a browser opens to one host. */
   private static final int CONNECTIONS = 6;
 
+  /** As in the UI's {@code HttpClient}. The time of a request includes its retries. */
+  private static final int SLOT_RETRIES = 5;
+
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   private final String url;
@@ -79,8 +82,7 @@ public final class PageReplay implements AutoCloseable {
     int status = RecordedRequest.NO_RESPONSE;
     String text;
     try {
-      HttpResponse<byte[]> response =
-          http.send(request.build(), HttpResponse.BodyHandlers.ofByteArray());
+      HttpResponse<byte[]> response = send(request.build(), SLOT_RETRIES);
       status = response.statusCode();
       boolean isJson = response.headers().firstValue("content-type").orElse("").contains("json");
       text = isJson ? new String(response.body(), UTF_8) : "";
@@ -89,6 +91,14 @@ public final class PageReplay implements AutoCloseable {
     }
     return new RecordedRequest(
         path, recorded.headers(), body, status, text, startMillis, millisSince(openedNanos));
+  }
+
+  private HttpResponse<byte[]> send(HttpRequest request, int retries)
+      throws IOException, InterruptedException {
+    var response = http.send(request, HttpResponse.BodyHandlers.ofByteArray());
+    boolean hasNoSlot =
+        response.statusCode() == 429 && new String(response.body(), UTF_8).contains("no free slot");
+    return hasNoSlot && retries > 0 ? send(request, retries - 1) : response;
   }
 
   private static long millisSince(long nanos) {

@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 final class PageReplayTest {
@@ -23,6 +24,7 @@ final class PageReplayTest {
 
   private static final Duration SHIFT = Duration.ofSeconds(70);
 
+  private final AtomicInteger busyResponses = new AtomicInteger();
   private final List<String> received = new CopyOnWriteArrayList<>();
 
   @Test
@@ -63,6 +65,14 @@ final class PageReplayTest {
     assertThat(received).contains("POST /histogram shop " + range(0, 900, 0));
   }
 
+  @Test
+  void requestWithoutAQuerySlot_isSentAgain() throws Exception {
+    busyResponses.set(5);
+
+    assertThat(replay("/logs").problems()).extracting(Problem::kind).containsExactly(Kind.PARTIAL);
+    assertThat(received).hasSize(7);
+  }
+
   private PageLoad replay(String route) throws IOException, InterruptedException {
     Instant opened = Instant.ofEpochSecond(NOON + 900);
     List<RecordedRequest> requests =
@@ -91,8 +101,11 @@ final class PageReplayTest {
       String type = body.isEmpty() ? "application/octet-stream" : "application/json";
       String response = body.isEmpty() ? "HSK" : "{\"statistics\":{\"warnings\":[\"limit\"]}}";
       exchange.getResponseHeaders().add("content-type", type);
-      exchange.sendResponseHeaders(200, 0);
-      exchange.getResponseBody().write(response.getBytes(UTF_8));
+      boolean isBusy = busyResponses.getAndDecrement() > 0;
+      exchange.sendResponseHeaders(isBusy ? 429 : 200, 0);
+      exchange
+          .getResponseBody()
+          .write((isBusy ? "no free slot within 10s" : response).getBytes(UTF_8));
     }
   }
 
