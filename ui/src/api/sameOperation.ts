@@ -7,7 +7,7 @@ import { timeRangeJson } from "./traces";
 const LOOK_BACK_NANOS = BigInt(10 * MINUTE);
 const TRACES = 6;
 
-/** A span of the same operation in another trace. */
+/** A span of the same operation, possibly in the trace that is being viewed. */
 export interface SameOperation {
   readonly traceId: string;
   readonly spanId: string;

@@ -19,7 +19,9 @@ export interface SourceLogs extends NewestLogs {
 }
 
 /**
- * Loads a source: first its newest records, then the histogram, then other records as they become visible.
+ * Loads a source. Counting the whole range can be slow, so the newest records have their own
+ * request. The histogram's counts then give all other records a row in the list, and those are
+ * loaded as they become visible.
  *
  * @param plotted the range of the histogram, which advances during a live tail
  */

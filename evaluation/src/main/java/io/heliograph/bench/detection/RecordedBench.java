@@ -70,6 +70,7 @@ final class RecordedBench {
             "The benchmark counts the recorded spans and log records itself; no server is involved. The origin is the detector's own, without root-cause analysis."));
   }
 
+  /** Keeps what the released CSV format of backtests has: calls, errors and sums of durations. */
   private static Step released(Step step) {
     return step.with(
         step.counts().stream()

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A consumer's state about the log that it follows: the log's identity, the log's time and the
- * missing frames. The consumer commits the output of {@link #encode} together with its position.
+ * missing frames. The log does not report a gap again once the position has passed it, so the
+ * consumer commits the output of {@link #encode} together with its position.
  *
  * <p>Confined to the consumer's thread, except for {@link #gaps} and {@link #missing(long, long)}.
  */

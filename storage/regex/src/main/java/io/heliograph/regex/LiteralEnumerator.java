@@ -6,7 +6,11 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Enumerates the strings that an expression matches, if they are few. Immutable. */
+/**
+ * Enumerates the strings that an expression matches, if they are few. For {@code get|post}, an
+ * index can then look up two values instead of testing all. The lookups replace the expression, so
+ * the set is never partial. Immutable.
+ */
 final class LiteralEnumerator {
 
   /**

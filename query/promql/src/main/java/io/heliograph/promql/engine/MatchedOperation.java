@@ -20,7 +20,11 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/** A binary operator between two vectors, with vector matching. Confined to one thread. */
+/**
+ * A binary operator between two vectors, with vector matching. The engine evaluates series by
+ * series, so labels are matched once for all steps. As in Prometheus, duplicates are an error only
+ * if they have values at the same step. Confined to one thread.
+ */
 final class MatchedOperation {
 
   private final Evaluator evaluator;

@@ -10,7 +10,8 @@ public sealed interface ShardMethod permits ShardCall, ShardSession, ShardRound,
   /**
    * The wire form of a method.
    *
-   * @param name unique, and the same in neighbouring versions
+   * @param name unique. Servers of neighbouring versions call each other during a rolling upgrade,
+   *     so it must be the same in both
    */
   record Signature<Q, R>(String name, Class<Q> request, Class<R> result, ShardCodecs codecs) {
 

@@ -16,6 +16,8 @@ import java.util.regex.Pattern;
 
 /**
  * The keys of an archive's objects. All except the first kind start with a timeline's number.
+ * Several servers may upload the same unit, so each upload has its own data key, and the first
+ * server to create the commit wins.
  *
  * <pre>
  * timelines/T

@@ -1,8 +1,9 @@
 package io.heliograph.storage.table;
 
 /**
- * Sorts indexes by the values that they refer to. It is a stable bottom-up merge sort that just
- * copies adjacent runs that are already in order, which is common for rows read from pages.
+ * Sorts indexes by the values that they refer to. The JDK would have to box each index to use a
+ * comparator. This is a stable bottom-up merge sort that just copies adjacent runs that are already
+ * in order, which is common for rows read from pages.
  */
 public final class IndexSort {
 

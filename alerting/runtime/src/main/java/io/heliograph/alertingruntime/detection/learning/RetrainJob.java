@@ -19,8 +19,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Retrains one service, a slice at a time, then backtests the active and the new models. The
- * backtest replays the last week's steps, shifted forward by a week and with injected faults.
- * Confined to one thread.
+ * backtest replays the last week's steps with injected faults. A detector rejects steps from its
+ * past, so they are shifted forward by a week, which keeps their weekday. Confined to one thread.
  */
 final class RetrainJob {
 

@@ -14,8 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Retrains services whose models no longer fit, one at a time, on their last two weeks. Confined to
- * one thread, except for {@link #reason}.
+ * Retrains services whose models no longer fit, one at a time, on their last two weeks. It shares
+ * the thread of live scoring, so it works in slices to avoid delaying alerts. Confined to that
+ * thread, except for {@link #reason}.
  */
 public final class Retraining {
 
