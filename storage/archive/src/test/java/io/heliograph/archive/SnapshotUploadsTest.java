@@ -68,6 +68,17 @@ final class SnapshotUploadsTest extends TwoServers {
   }
 
   @Test
+  void snapshotFromTheFuture_isNotReported_andDelaysNoOther() throws Exception {
+    clock.jump(Duration.ofDays(60));
+    holder.round();
+    clock.jump(Duration.ofDays(-60));
+
+    holder.round();
+
+    assertThat(holder.progress().newestSnapshot()).contains(clock.instant());
+  }
+
+  @Test
   void laggingServer_reportsTheSnapshotsOfOthers() throws Exception {
     holder.round();
     other.isCurrent = false;
