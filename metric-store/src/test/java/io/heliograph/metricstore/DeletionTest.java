@@ -1,5 +1,6 @@
 package io.heliograph.metricstore;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.base.tenant.TenantScope;
@@ -156,7 +157,10 @@ class DeletionTest {
               store
                   .listExemplars(TenantScope.all(TENANT), query, StoreHarness.budget())
                   .exemplars())
-          .hasSize(count);
+          .hasSize(count)
+          .filteredOn(entry -> new String(entry.exemplar().array(), UTF_8).contains("kim"))
+          .as("those of the service b")
+          .hasSize(2);
     }
   }
 
