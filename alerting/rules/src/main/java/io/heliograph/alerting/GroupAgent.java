@@ -150,7 +150,13 @@ final class GroupAgent implements AutoCloseable {
       return;
     }
     if (lagging.isEmpty() || !lagging.containsAll(evaluation.group().languages())) {
+      long start = ports.clock().millis();
       evaluation.evaluate(due.unixMillis, lagging, groups.get());
+      if (ports.clock().millis() - start > schedule.interval()) {
+        // A group that is slower than its schedule would fall further behind with each of these.
+        counts.addMissed(queue.size());
+        queue.clear();
+      }
       List<RuleStatus> evaluated =
           evaluation.status().rules().stream()
               .filter(status -> !lagging.contains(status.rule().expression().language()))

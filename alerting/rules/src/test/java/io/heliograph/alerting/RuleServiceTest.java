@@ -15,7 +15,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -185,6 +187,33 @@ class RuleServiceTest {
     try (RuleService service = open(ports, Duration.ofMillis(10))) {
       assertThat(reads.await(30, TimeUnit.SECONDS)).isTrue();
       assertThat(service.counts().missed() > 0).isEqualTo(isMissing);
+    }
+  }
+
+  /** The interval is 10 ms. The store catches up after 30 ms, and an evaluation takes 50 ms. */
+  @Test
+  void group_thatIsSlowerThanItsInterval_skipsItsQueuedEvaluations() throws Exception {
+    write("a.yml", ALERT.formatted("a"));
+    AtomicLong now = new AtomicLong(1_000_000);
+    BlockingQueue<Long> reachedMarks = new LinkedBlockingQueue<>();
+    DataWatermark watermark =
+        () -> {
+          long taken = now.get();
+          return _ -> now.addAndGet(10) > 1_000_030 && reachedMarks.add(taken);
+        };
+    RulePorts ports =
+        new RulePorts(
+            () -> {
+              now.addAndGet(50);
+              return memory.ports().series().begin();
+            },
+            memory,
+            watermark,
+            alerts -> {},
+            () -> Instant.ofEpochMilli(now.get()));
+    try (RuleService _ = open(ports, Duration.ofMillis(10))) {
+      assertThat(reachedMarks.poll(30, TimeUnit.SECONDS)).isEqualTo(1_000_000L);
+      assertThat(reachedMarks.poll(30, TimeUnit.SECONDS)).isGreaterThan(1_000_080L);
     }
   }
 
