@@ -2,6 +2,8 @@ package io.heliograph.tracestore.rollup;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
+import com.google.common.cache.CacheLoader;
+import com.google.common.cache.LoadingCache;
 import com.google.common.collect.MapMaker;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.stripe.NewPage;
@@ -16,6 +18,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * The summaries of the pages that no service rollup covers yet. Updates and queries use them
@@ -34,6 +38,10 @@ final class NewPages {
           .softValues()
           .expireAfterAccess(Duration.ofMinutes(1))
           .build();
+
+  /** The lock for the join of each manifest object. */
+  final LoadingCache<Object, Lock> locks =
+      CacheBuilder.newBuilder().weakKeys().build(CacheLoader.from(() -> new ReentrantLock()));
 
   /** The applied log offset at each request's first read. Its later reads need no newer spans. */
   final Map<SearchBudget, Long> firstOffsets = new MapMaker().weakKeys().makeMap();

@@ -1,6 +1,7 @@
 package io.heliograph.tracestore.rollup;
 
 import com.google.common.base.Equivalence;
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.heliograph.storage.budget.Truncation;
 import io.heliograph.storage.filter.CandidateDerivation;
 import io.heliograph.storage.filter.Filter;
@@ -32,6 +33,7 @@ import io.heliograph.tracestore.red.RedKey;
 import io.heliograph.tracestore.red.RedSink;
 import io.heliograph.tracestore.span.SpanFields;
 import io.heliograph.tracestore.span.SpanFilter;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +43,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.locks.Lock;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -171,6 +174,7 @@ public final class RedReads {
                 ? range.meets(one.state().minTimeUnixNanos(), one.state().maxTimeUnixNanos())
                 : one.isEvicted() && one.state().endOffset() > from;
     if (from == 0
+        || !reads.snapshot().missing().isEmpty()
         || reads.snapshot().applied().end(0) <= from
         || reads.snapshot().partitions().stream().anyMatch(isExcluded)) {
       return List.of();
@@ -187,9 +191,15 @@ public final class RedReads {
     long applied = reads.snapshot().applied().end(0);
     long needed = rollups.newPages().firstOffsets.computeIfAbsent(reads.budget(), _ -> applied);
     List<?> key = List.of(Equivalence.identity().wrap(rollups.manifest()), removalVersion);
-    synchronized (rollups.manifest()) {
+    Lock lock = rollups.newPages().locks.getUnchecked(rollups.manifest());
+    while (!Uninterruptibles.tryLockUninterruptibly(lock, Duration.ofMillis(50))) {
+      reads.budget().checkTime();
+    }
+    try {
       NewCalls known = rollups.newPages().calls.getIfPresent(key);
-      if (known != null && known.endOffset >= needed) {
+      // A parallel read of the request may have a newer snapshot, and a join must not run
+      // backwards.
+      if (known != null && known.endOffset >= Math.min(needed, applied)) {
         return known;
       }
       NewCalls earlier = known == null ? new NewCalls(rollups.manifest().joinedOffset()) : known;
@@ -203,6 +213,8 @@ public final class RedReads {
         rollups.newPages().calls.put(key, calls);
       }
       return calls;
+    } finally {
+      lock.unlock();
     }
   }
 
