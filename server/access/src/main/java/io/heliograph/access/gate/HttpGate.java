@@ -46,7 +46,7 @@ final class HttpGate implements DecoratingHttpServiceFunction {
       case AccessDecision.Open _ -> route.serve(context, request);
       case AccessDecision.Admitted admitted -> {
         if (requirement.equals(AccessRequirement.ADMINISTER_ALL)
-            && !HttpRejections.isGrpc(headers)) {
+            && !HttpRejections.isGrpcCall(headers, pattern)) {
           auditChange(admitted.identity(), context);
         }
         yield route.serve(context, admit(admitted, requirement, context, request));

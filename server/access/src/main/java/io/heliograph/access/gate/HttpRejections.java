@@ -25,13 +25,11 @@ final class HttpRejections {
 
   private HttpRejections() {}
 
-  static boolean isGrpc(RequestHeaders request) {
-    return request.get(HttpHeaderNames.CONTENT_TYPE, "").startsWith("application/grpc");
-  }
-
   /** gRPC routes begin with their service's package, so they contain a dot. */
   static boolean isGrpcCall(RequestHeaders request, String pattern) {
-    return request.method() == HttpMethod.POST && isGrpc(request) && pattern.contains(".");
+    return request.method() == HttpMethod.POST
+        && request.get(HttpHeaderNames.CONTENT_TYPE, "").startsWith("application/grpc")
+        && pattern.contains(".");
   }
 
   /**
