@@ -1,5 +1,6 @@
 package io.heliograph.access.credential;
 
+import io.grpc.Status;
 import io.heliograph.access.Grant;
 import io.heliograph.access.Identity;
 import java.time.Instant;
@@ -14,6 +15,10 @@ public final class MapStore implements CredentialStore {
 
   final Map<String, String> stored = new ConcurrentHashMap<>();
   public volatile boolean isReady = true;
+  volatile boolean isWritable = true;
+
+  /** Why the backup is incomplete. */
+  volatile Optional<String> warning = Optional.empty();
 
   /** The secret of a new token that never expires. */
   public static String token(CredentialRegistry credentials, Grant grant)
@@ -38,12 +43,30 @@ public final class MapStore implements CredentialStore {
 
   @Override
   public void add(Credential credential, String principal) {
+    checkWritable();
     stored.put(credential.id(), CredentialJson.write(credential));
   }
 
   @Override
   public void remove(String id, String principal) {
+    checkWritable();
     stored.remove(id);
+  }
+
+  private void checkWritable() {
+    if (!isWritable) {
+      throw Status.UNAVAILABLE.asRuntimeException();
+    }
+  }
+
+  @Override
+  public Optional<String> backUp() {
+    return warning;
+  }
+
+  @Override
+  public List<String> warnings() {
+    return warning.stream().toList();
   }
 
   /** The secret of a new session with the permissions of a user. */
