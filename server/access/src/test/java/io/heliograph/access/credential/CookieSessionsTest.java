@@ -161,6 +161,16 @@ class CookieSessionsTest {
   }
 
   @Test
+  void login_removes_no_token_even_if_it_has_expired() throws Exception {
+    String expired = tokenFor(Duration.ofHours(1));
+    clock.advance(Duration.ofHours(2));
+
+    logIn(MapStore.token(credentials, READER));
+
+    assertThat(store.stored).containsKey(TokenFormat.idOf(expired));
+  }
+
+  @Test
   void logout_ends_only_this_session_and_removes_its_cookie() throws Exception {
     String token = MapStore.token(credentials, READER);
     Cookie session = logIn(token);

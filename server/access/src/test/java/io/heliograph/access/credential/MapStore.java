@@ -3,6 +3,7 @@ package io.heliograph.access.credential;
 import io.grpc.Status;
 import io.heliograph.access.Grant;
 import io.heliograph.access.Identity;
+import io.heliograph.access.Membership;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,14 @@ public final class MapStore implements CredentialStore {
   public static String token(CredentialRegistry credentials, Grant grant)
       throws InterruptedException {
     return credentials.makeToken("test", grant, List.of(), Optional.empty(), "").secret();
+  }
+
+  /** The secret of a new token of a team. */
+  public static String token(CredentialRegistry credentials, Membership team)
+      throws InterruptedException {
+    return credentials
+        .makeToken("test", team.unrestricted(), List.of(team), Optional.empty(), "")
+        .secret();
   }
 
   @Override

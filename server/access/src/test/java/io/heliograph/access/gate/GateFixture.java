@@ -3,6 +3,7 @@ package io.heliograph.access.gate;
 import com.google.common.collect.Iterables;
 import io.heliograph.access.Grant;
 import io.heliograph.access.Identity;
+import io.heliograph.access.Membership;
 import io.heliograph.access.Permission;
 import io.heliograph.access.TeamDirectory;
 import io.heliograph.access.TestRequests;
@@ -62,6 +63,12 @@ final class GateFixture {
   String token(Permission permission, String... tenants) throws InterruptedException {
     Grant grant = new Grant(Set.of(permission), Set.of(tenants));
     return "authorization: Bearer " + MapStore.token(credentials, grant);
+  }
+
+  /** The header with a new token of the team shop. */
+  String teamToken(Permission permission) throws InterruptedException {
+    Membership shop = Membership.of(directory, "firm", "shop", "", Set.of(permission));
+    return "authorization: Bearer " + MapStore.token(credentials, shop);
   }
 
   /** The header with a new session of a user who has a permission in the tenant firm. */

@@ -105,6 +105,8 @@ class HttpGateTest {
 
     assertThat(send(login, fixture.token(READ, "a")).isAdmitted()).isTrue();
     assertThat(send(login, fixture.token(INGEST)).body()).contains("may not read in any tenant");
+    assertThat(send(login, fixture.teamToken(READ)).isAdmitted()).isTrue();
+    assertThat(send(login, fixture.teamToken(INGEST)).status()).isEqualTo(403);
     assertThat(send(login, ofTeam).status()).isEqualTo(401);
   }
 
