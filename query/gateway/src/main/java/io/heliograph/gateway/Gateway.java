@@ -3,7 +3,6 @@ package io.heliograph.gateway;
 import com.linecorp.armeria.server.HttpService;
 import com.linecorp.armeria.server.ServerBuilder;
 import com.linecorp.armeria.server.ServiceBindingBuilder;
-import com.linecorp.armeria.server.encoding.EncodingService;
 import io.grpc.BindableService;
 import io.grpc.Channel;
 import io.heliograph.gateway.api.ApiGateway;
@@ -52,8 +51,7 @@ public final class Gateway {
     ReferencePaths.install(builder, basePath);
     builder.serviceUnder(API_ROOT, new ApiGateway(channel));
     // JSON lines and skeleton columns compress well, but are not among the default types.
-    builder.decoratorUnder(
-        API_ROOT, EncodingService.builder().encodableContentTypes(type -> true).newDecorator());
+    builder.decoratorUnder(API_ROOT, ResponseCompression::ofAll);
     new JaegerApi(channel, clock).install(builder);
     new LokiPaths(channel, clock).install(builder);
     new PrometheusPaths(channel, clock).install(builder);

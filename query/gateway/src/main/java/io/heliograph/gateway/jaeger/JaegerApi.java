@@ -1,9 +1,9 @@
 package io.heliograph.gateway.jaeger;
 
 import com.linecorp.armeria.server.ServerBuilder;
-import com.linecorp.armeria.server.encoding.EncodingService;
 import io.grpc.BindableService;
 import io.grpc.Channel;
+import io.heliograph.gateway.ResponseCompression;
 import io.heliograph.gateway.bridge.HiddenWarnings;
 import io.heliograph.gateway.jaeger.rpc.ApiV3Paths;
 import io.heliograph.gateway.jaeger.rpc.JaegerServices;
@@ -41,7 +41,7 @@ public final class JaegerApi {
     new ApiV3Paths(channel).install(builder);
     new UiPaths(channel, clock).install(builder);
     new JaegerMetricPaths(channel, clock).install(builder);
-    builder.decoratorUnder("/jaeger", EncodingService.newDecorator());
+    builder.decoratorUnder("/jaeger", ResponseCompression::ofText);
   }
 
   /** The services for an Armeria server. */

@@ -12,11 +12,11 @@ import com.linecorp.armeria.common.MediaType;
 import com.linecorp.armeria.common.ResponseHeaders;
 import com.linecorp.armeria.server.ServerBuilder;
 import com.linecorp.armeria.server.ServiceRequestContext;
-import com.linecorp.armeria.server.encoding.EncodingService;
 import io.grpc.BindableService;
 import io.grpc.Channel;
 import io.heliograph.api.v1.AdminServiceGrpc;
 import io.heliograph.api.v1.GetStatusRequest;
+import io.heliograph.gateway.ResponseCompression;
 import io.heliograph.gateway.bridge.ApiCalls;
 import io.heliograph.gateway.bridge.GrpcErrors;
 import io.heliograph.gateway.bridge.HiddenWarnings;
@@ -103,8 +103,7 @@ public final class TempoPaths {
             new SpanSeries(calls).instant(TempoRequests.instantQuery(parameters, clock.instant())));
     builder.serviceUnder(ROOT, GrpcErrors::notServed);
     // Protobuf is not among the types that are compressed by default.
-    builder.decoratorUnder(
-        ROOT, EncodingService.builder().encodableContentTypes(type -> true).newDecorator());
+    builder.decoratorUnder(ROOT, ResponseCompression::ofAll);
   }
 
   /** The service for an Armeria server. */

@@ -7,9 +7,9 @@ import com.linecorp.armeria.common.metric.NoopMeterRegistry;
 import com.linecorp.armeria.server.Server;
 import com.linecorp.armeria.server.ServerBuilder;
 import com.linecorp.armeria.server.ServiceBindingBuilder;
-import com.linecorp.armeria.server.encoding.EncodingService;
 import io.heliograph.base.process.CpuPriority;
 import io.heliograph.base.process.ProcessBudget;
+import io.heliograph.gateway.ResponseCompression;
 import io.heliograph.receiver.connection.EventLoops;
 import io.heliograph.receiver.connection.PortGuard;
 import io.netty.channel.EventLoopGroup;
@@ -148,7 +148,7 @@ public final class QueryPort implements AutoCloseable {
             .http2MaxResetFramesPerWindow(CANCELLATIONS_PER_MINUTE_MAX, 60)
             .childChannelPipelineCustomizer(pipeline -> pipeline.addFirst(new DeclinedUpgrades()))
             .gracefulShutdownTimeout(Duration.ofMillis(1), drainTimeout)
-            .decorator(EncodingService.newDecorator());
+            .decorator(ResponseCompression::ofText);
     guard.listen(builder, address);
     base.install(builder);
     return builder;
