@@ -11,6 +11,7 @@ import com.linecorp.armeria.common.ServerCacheControl;
 import com.linecorp.armeria.server.HttpService;
 import com.linecorp.armeria.server.ServerBuilder;
 import com.linecorp.armeria.server.file.FileService;
+import com.linecorp.armeria.server.file.FileServiceBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,19 +49,23 @@ final class UiFiles {
             HttpResponse.of(
                 CompletableFuture.supplyAsync(
                     () -> page(root.resolve(INDEX), base), context.blockingTaskExecutor()));
-    HttpService files = FileService.builder(root).serveCompressedFiles(true).build().orElse(page);
+    HttpService files = filesIn(root).build().orElse(page);
     // File names under assets carry a hash of their content.
     builder.serviceUnder(
         "/assets",
-        secure(
-            FileService.builder(root.resolve("assets"))
-                .serveCompressedFiles(true)
-                .cacheControl(ServerCacheControl.IMMUTABLE)
-                .build()));
+        secure(filesIn(root.resolve("assets")).cacheControl(ServerCacheControl.IMMUTABLE).build()));
     builder.serviceUnder(
         "/",
         secure((context, request) ->
             (PAGE_PATHS.contains(context.path()) ? page : files).serve(context, request)));
+  }
+
+  /**
+   * Armeria's cache of files is off. Under concurrent requests, it can release a file's buffer
+   * while a response still needs it, and that response then has the status 500.
+   */
+  private static FileServiceBuilder filesIn(Path folder) {
+    return FileService.builder(folder).serveCompressedFiles(true).maxCacheEntries(0);
   }
 
   /** Read for each request, because a build may replace the file while the server runs. */
