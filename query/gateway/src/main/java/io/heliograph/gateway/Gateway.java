@@ -7,6 +7,7 @@ import io.grpc.BindableService;
 import io.grpc.Channel;
 import io.heliograph.gateway.api.ApiGateway;
 import io.heliograph.gateway.api.ApiPaths;
+import io.heliograph.gateway.bridge.ResponseCompression;
 import io.heliograph.gateway.jaeger.JaegerApi;
 import io.heliograph.gateway.loki.LokiPaths;
 import io.heliograph.gateway.prometheus.PrometheusPaths;

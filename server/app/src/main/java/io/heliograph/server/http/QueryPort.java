@@ -9,7 +9,7 @@ import com.linecorp.armeria.server.ServerBuilder;
 import com.linecorp.armeria.server.ServiceBindingBuilder;
 import io.heliograph.base.process.CpuPriority;
 import io.heliograph.base.process.ProcessBudget;
-import io.heliograph.gateway.ResponseCompression;
+import io.heliograph.gateway.bridge.ResponseCompression;
 import io.heliograph.receiver.connection.EventLoops;
 import io.heliograph.receiver.connection.PortGuard;
 import io.netty.channel.EventLoopGroup;

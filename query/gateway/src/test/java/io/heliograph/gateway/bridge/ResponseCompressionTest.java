@@ -1,4 +1,4 @@
-package io.heliograph.gateway;
+package io.heliograph.gateway.bridge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.heliograph.gateway;
+package io.heliograph.gateway.bridge;
 
 import com.linecorp.armeria.common.HttpHeaderNames;
 import com.linecorp.armeria.common.HttpResponse;
