@@ -2,6 +2,7 @@ package io.heliograph.archive;
 
 import io.heliograph.archive.layout.ArchiveKeys;
 import io.heliograph.archive.layout.UnitCommit;
+import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.objectstore.ObjectStore;
 import io.heliograph.objectstore.StoredObject;
 import io.heliograph.storage.partition.format.Thinned;
@@ -16,12 +17,16 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Tracks which of this server's units are known to be in the archive. Modified by the archive's
  * thread; any thread may read it.
  */
 final class UnitCatalog {
+
+  private static final Logger LOG = LoggerFactory.getLogger(UnitCatalog.class);
 
   private final ObjectStore store;
 
@@ -51,16 +56,27 @@ final class UnitCatalog {
 
   /** Adopts a unit's commit, whichever server wrote it. */
   void adopt(LocalUnit local) throws IOException {
-    UnitCommit.read(store, local.commitKey()).ifPresent(commit -> add(local, commit.object()));
+    readCommit(local).ifPresent(object -> add(local, object));
+  }
+
+  /** A corrupt commit would block the unit's key forever, so it is deleted for a new upload. */
+  private Optional<RemoteObject> readCommit(LocalUnit local) throws IOException {
+    try {
+      return UnitCommit.read(store, local.commitKey()).map(UnitCommit::object);
+    } catch (CorruptFileException e) {
+      LOG.atError()
+          .addKeyValue("why", e.getMessage())
+          .log("commit is corrupt; its data will be uploaded again");
+      store.delete(local.commitKey());
+      return Optional.empty();
+    }
   }
 
   /** Deletes a missing or corrupt upload's objects, so that the unit can be uploaded again. */
   void withdraw(LocalUnit local, RemoteObject object) throws IOException {
     committed.remove(local.commitKey());
     // Another server may already have done so and committed an intact upload.
-    if (UnitCommit.read(store, local.commitKey())
-        .filter(commit -> commit.object().equals(object))
-        .isPresent()) {
+    if (readCommit(local).equals(Optional.of(object))) {
       store.delete(local.commitKey());
     }
     store.delete(object.key());

@@ -99,6 +99,26 @@ final class UnitUploadsTest extends TwoServers {
     assertThat(restored()).contains(Map.of(1, ROWS));
   }
 
+  @Test
+  void corruptCommit_isReplacedByANewUpload_andDoesNotStopTheArchive() throws Exception {
+    holder.localRetention = Duration.ofDays(36_500);
+    String key = put(onlyCommitKeyOfAnotherServer());
+
+    holder.round();
+
+    assertThat(holder.progress().errors()).isEmpty();
+    assertThat(bucket.keys("/units/", ".commit")).containsExactly(key);
+    assertThat(bucket.keys("/units/", ".data")).contains(onlyCommit().object().key());
+    assertThat(restored()).contains(Map.of(1, ROWS));
+  }
+
+  private String onlyCommitKeyOfAnotherServer() throws InterruptedException {
+    other.holdsLease = true;
+    other.round();
+    other.holdsLease = false;
+    return bucket.keys("/units/", ".commit").getFirst();
+  }
+
   /** The unit has the offsets 10 to 19. The timeline was restored below offset 5. */
   @ParameterizedTest
   @CsvSource({
