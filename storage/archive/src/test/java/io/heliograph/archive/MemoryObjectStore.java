@@ -9,7 +9,6 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.NoSuchFileException;
-import java.time.Instant;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -58,7 +57,7 @@ public final class MemoryObjectStore implements ObjectStore {
   @Override
   public List<StoredObject> list(String prefix) {
     return objects.subMap(prefix, prefix + "~").entrySet().stream()
-        .map(entry -> new StoredObject(entry.getKey(), entry.getValue().length, Instant.EPOCH))
+        .map(entry -> new StoredObject(entry.getKey(), entry.getValue().length))
         .toList();
   }
 

@@ -121,7 +121,7 @@ final class KeyTree {
     if (entry.isDirectory()) {
       collect(key + "/", "", into);
     } else if (entry.isRegularFile() && Keys.isKey(key)) {
-      into.add(new StoredObject(key, entry.size(), entry.lastModifiedTime().toInstant()));
+      into.add(new StoredObject(key, entry.size()));
     }
   }
 

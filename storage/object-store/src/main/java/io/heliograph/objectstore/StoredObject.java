@@ -1,10 +1,4 @@
 package io.heliograph.objectstore;
 
-import java.time.Instant;
-
-/**
- * An entry in an object listing. Immutable.
- *
- * @param modified the write time, by the object store's clock
- */
-public record StoredObject(String key, long sizeBytes, Instant modified) {}
+/** An entry in an object listing. Immutable. */
+public record StoredObject(String key, long sizeBytes) {}

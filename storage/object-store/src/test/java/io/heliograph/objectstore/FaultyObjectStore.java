@@ -2,20 +2,15 @@ package io.heliograph.objectstore;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * A store behind a network that a test controls. Calls are numbered from 0, and a {@link Plan}
- * decides the outcome of each. For several writers with one clock, wrap one {@link #timed} store in
- * a further one for each. Thread-safe.
+ * decides the outcome of each. Thread-safe.
  */
 public final class FaultyObjectStore implements ObjectStore {
 
@@ -63,26 +58,18 @@ public final class FaultyObjectStore implements ObjectStore {
   }
 
   private final ObjectStore store;
-  private final Optional<InstantSource> clock;
-  private final Map<String, Instant> modified = new ConcurrentHashMap<>();
   private final Queue<Call<?>> late = new ConcurrentLinkedQueue<>();
   private final AtomicLong calls = new AtomicLong();
   private volatile Plan plan = Plan.NO_FAULTS;
   private volatile boolean isUnavailable;
 
-  private FaultyObjectStore(ObjectStore store, Optional<InstantSource> clock) {
+  private FaultyObjectStore(ObjectStore store) {
     this.store = store;
-    this.clock = clock;
   }
 
   /** Wraps a store, initially without faults. Closing the wrapper leaves {@code store} open. */
   public static FaultyObjectStore of(ObjectStore store) {
-    return new FaultyObjectStore(store, Optional.empty());
-  }
-
-  /** Like {@link #of}, but lists objects with the given clock's time of their write. */
-  public static FaultyObjectStore timed(ObjectStore store, InstantSource clock) {
-    return new FaultyObjectStore(store, Optional.of(clock));
+    return new FaultyObjectStore(store);
   }
 
   public void follow(Plan plan) {
@@ -123,14 +110,14 @@ public final class FaultyObjectStore implements ObjectStore {
         key,
         () -> {
           store.put(key, sent);
-          return stamp(key);
+          return true;
         });
   }
 
   @Override
   public boolean create(String key, byte[] bytes) throws IOException {
     byte[] sent = bytes.clone();
-    return call(Operation.CREATE, key, () -> store.create(key, sent) && stamp(key));
+    return call(Operation.CREATE, key, () -> store.create(key, sent));
   }
 
   @Override
@@ -145,9 +132,7 @@ public final class FaultyObjectStore implements ObjectStore {
 
   @Override
   public List<StoredObject> list(String prefix) throws IOException {
-    return call(Operation.LIST, prefix, () -> store.list(prefix)).stream()
-        .map(o -> new StoredObject(o.key(), o.sizeBytes(), modifiedOf(o)))
-        .toList();
+    return call(Operation.LIST, prefix, () -> store.list(prefix));
   }
 
   @Override
@@ -188,15 +173,6 @@ public final class FaultyObjectStore implements ObjectStore {
       late.add(call);
     }
     throw new IOException(operation + " " + key + ": injected " + fate);
-  }
-
-  private boolean stamp(String key) {
-    clock.ifPresent(time -> modified.put(key, time.instant()));
-    return true;
-  }
-
-  private Instant modifiedOf(StoredObject object) {
-    return modified.getOrDefault(object.key(), object.modified());
   }
 
   private static Content copyOf(Content content) throws IOException {

@@ -4,11 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.heliograph.objectstore.FaultyObjectStore.Fate;
-import io.heliograph.testkit.VirtualClock;
 import io.heliograph.testkit.fs.FaultFileSystem;
 import java.io.IOException;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -16,22 +13,19 @@ final class FaultyObjectStoreTest {
 
   @Test
   void writes_ofEachFate_takeEffectAsSpecified() throws IOException {
-    VirtualClock clock = new VirtualClock(Instant.ofEpochSecond(100));
     var store =
-        FaultyObjectStore.timed(
-            DirectoryObjectStore.open(FaultFileSystem.create().path("/o")), clock);
+        FaultyObjectStore.of(DirectoryObjectStore.open(FaultFileSystem.create().path("/o")));
     List<Fate> fates = List.of(Fate.FAIL, Fate.LOSE_RESPONSE, Fate.LATE);
     store.follow((call, _, _) -> call < fates.size() ? fates.get((int) call) : Fate.PASS);
     for (Fate fate : fates) {
       assertThatIOException().isThrownBy(() -> store.put(fate.name(), Content.of(new byte[1])));
     }
-    StoredObject lost = new StoredObject("LOSE_RESPONSE", 1, clock.instant());
+    StoredObject lost = new StoredObject("LOSE_RESPONSE", 1);
     assertThat(store.list("")).containsExactly(lost);
 
-    clock.advance(Duration.ofSeconds(1));
     assertThat(store.deliverLate()).isEqualTo(1);
 
-    assertThat(store.list("")).containsExactly(new StoredObject("LATE", 1, clock.instant()), lost);
+    assertThat(store.list("")).containsExactly(new StoredObject("LATE", 1), lost);
     store.setUnavailable(true);
     assertThatIOException().isThrownBy(() -> store.list(""));
   }

@@ -10,8 +10,6 @@ import io.heliograph.testkit.Seeds;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.NoSuchFileException;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -114,7 +112,6 @@ public abstract class ObjectStoreContractTest {
     for (StoredObject object : store.list("a/")) {
       assertThat(store.get(object.key())).contains(bytes(object.key()));
       assertThat(object.sizeBytes()).isEqualTo(object.key().length());
-      assertThat(object.modified()).isAfter(Instant.now().minus(Duration.ofDays(1)));
     }
   }
 

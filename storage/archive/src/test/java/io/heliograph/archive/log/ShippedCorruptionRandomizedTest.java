@@ -11,7 +11,6 @@ import io.heliograph.objectstore.StoredObject;
 import io.heliograph.testkit.Seeds;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableMap;
@@ -133,8 +132,7 @@ class ShippedCorruptionRandomizedTest {
               + part
               + key.substring(Math.min(key.length(), at + random.nextInt(20)));
       try {
-        ShippedObject object =
-            ShippedObject.parse(PREFIX, new StoredObject(changed, 1, Instant.EPOCH));
+        ShippedObject object = ShippedObject.parse(PREFIX, new StoredObject(changed, 1));
         assertThat(object.fromOffset()).isBetween(object.settledOffset(), object.toOffset() - 1);
       } catch (IOException e) {
         assertThat(e).hasMessageStartingWith("invalid key of an uploaded log object: " + changed);

@@ -84,10 +84,10 @@ final class ObjectListing {
     String key = entry.key().substring(bucket.prefix().length());
     if (!Keys.isKey(key)) {
       return;
-    } else if (entry.size() == null || entry.lastModified() == null) {
-      throw malformed("no size or time of " + key);
+    } else if (entry.size() == null) {
+      throw malformed("no size of " + key);
     }
-    objects.put(key, new StoredObject(key, entry.size(), entry.lastModified()));
+    objects.put(key, new StoredObject(key, entry.size()));
   }
 
   private IOException malformed(String found) {

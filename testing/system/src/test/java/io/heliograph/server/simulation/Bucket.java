@@ -5,9 +5,7 @@ import io.heliograph.objectstore.CreateOnlyCheck;
 import io.heliograph.objectstore.FaultyObjectStore;
 import io.heliograph.objectstore.ObjectStore;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -20,18 +18,16 @@ import java.util.function.BooleanSupplier;
 final class Bucket {
 
   private final Path directory;
-  private final InstantSource clock;
 
-  /** By URL. Each shard has its own. */
-  private final Map<String, ObjectStore> archives = new ConcurrentHashMap<>();
+  /** The URLs. Each shard has its own. */
+  private final Set<String> archives = ConcurrentHashMap.newKeySet();
 
   private final Set<String> archivesWithSnapshot = ConcurrentHashMap.newKeySet();
   private final List<String> foreignWrites = new CopyOnWriteArrayList<>();
   private volatile boolean isAvailable = true;
 
-  Bucket(Path directory, InstantSource clock) {
+  Bucket(Path directory) {
     this.directory = directory;
-    this.clock = clock;
   }
 
   String url() {
@@ -45,9 +41,8 @@ final class Bucket {
    * @param isKilled cuts the connection
    */
   ObjectStore connect(ObjectStore store, boolean isOwner, BooleanSupplier isKilled) {
-    FaultyObjectStore connection =
-        FaultyObjectStore.of(
-            archives.computeIfAbsent(store.url(), _ -> FaultyObjectStore.timed(store, clock)));
+    archives.add(store.url());
+    FaultyObjectStore connection = FaultyObjectStore.of(store);
     connection.follow((_, request, key) -> {
       if (!isAvailable || isKilled.getAsBoolean()) {
         return FaultyObjectStore.Fate.FAIL;
@@ -75,7 +70,7 @@ final class Bucket {
 
   /** Whether every shard could be restored. */
   boolean hasSnapshots() {
-    return archivesWithSnapshot.equals(archives.keySet());
+    return archivesWithSnapshot.equals(archives);
   }
 
   List<String> foreignWrites() {

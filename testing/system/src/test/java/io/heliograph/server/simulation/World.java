@@ -56,7 +56,7 @@ final class World implements AutoCloseable {
 
   World(Optional<Kafka> kafka) throws IOException {
     directory = Disks.create();
-    bucket = new Bucket(directory.resolve("bucket"), clock);
+    bucket = new Bucket(directory.resolve("bucket"));
     servers = Deployment.production(directory, clock, bucket, kafka);
     setRetention(FIRST_RETENTION);
   }
