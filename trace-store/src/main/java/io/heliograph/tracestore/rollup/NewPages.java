@@ -1,11 +1,5 @@
 package io.heliograph.tracestore.rollup;
 
-import com.google.common.cache.Cache;
-import com.google.common.cache.CacheBuilder;
-import com.google.common.cache.CacheLoader;
-import com.google.common.cache.LoadingCache;
-import com.google.common.collect.MapMaker;
-import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.stripe.NewPage;
 import io.heliograph.storage.rollup.PendingSummaries;
 import io.heliograph.storage.search.ScannedPage;
@@ -14,12 +8,7 @@ import io.heliograph.tracestore.page.PageSums;
 import io.heliograph.tracestore.page.ServicePage;
 import io.heliograph.tracestore.page.SpanPage;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * The summaries of the pages that no service rollup covers yet. Updates and queries use them
@@ -29,22 +18,7 @@ final class NewPages {
 
   private final PendingSummaries<ServicePage> pending = new PendingSummaries<>();
 
-  /** The {@link NewCalls} of each manifest object and removal version. */
-  final Cache<List<?>, NewCalls> calls =
-      CacheBuilder.newBuilder()
-          .concurrencyLevel(1)
-          .maximumWeight(NewCalls.BYTES_MAX)
-          .weigher((List<?> _, NewCalls known) -> known.sizeBytes())
-          .softValues()
-          .expireAfterAccess(Duration.ofMinutes(1))
-          .build();
-
-  /** The lock for the join of each manifest object. */
-  final LoadingCache<Object, Lock> locks =
-      CacheBuilder.newBuilder().weakKeys().build(CacheLoader.from(() -> new ReentrantLock()));
-
-  /** The applied log offset at each request's first read. Its later reads need no newer spans. */
-  final Map<SearchBudget, Long> firstOffsets = new MapMaker().weakKeys().makeMap();
+  final SharedCalls calls = new SharedCalls();
 
   void add(NewPage page) {
     pending.add(page, () -> new PageSums(new SpanPage(page.columns())).summary());

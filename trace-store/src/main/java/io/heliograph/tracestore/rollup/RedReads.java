@@ -1,7 +1,5 @@
 package io.heliograph.tracestore.rollup;
 
-import com.google.common.base.Equivalence;
-import com.google.common.util.concurrent.Uninterruptibles;
 import io.heliograph.storage.budget.Truncation;
 import io.heliograph.storage.filter.CandidateDerivation;
 import io.heliograph.storage.filter.Filter;
@@ -33,7 +31,6 @@ import io.heliograph.tracestore.red.RedKey;
 import io.heliograph.tracestore.red.RedSink;
 import io.heliograph.tracestore.span.SpanFields;
 import io.heliograph.tracestore.span.SpanFilter;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +40,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.locks.Lock;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -186,36 +182,23 @@ public final class RedReads {
     return hasAll && NewCalls.expectedBytes(pages) <= NewCalls.BYTES_MAX ? pages : List.of();
   }
 
-  /** Concurrent requests of a tenant wait for one join instead of repeating it. */
   private NewCalls newCalls(List<ScannedPage> pages, TimeRange range) {
     long applied = reads.snapshot().applied().end(0);
-    long needed = rollups.newPages().firstOffsets.computeIfAbsent(reads.budget(), _ -> applied);
-    List<?> key = List.of(Equivalence.identity().wrap(rollups.manifest()), removalVersion);
-    Lock lock = rollups.newPages().locks.getUnchecked(rollups.manifest());
-    while (!Uninterruptibles.tryLockUninterruptibly(lock, Duration.ofMillis(50))) {
-      reads.budget().checkTime();
-    }
-    try {
-      NewCalls known = rollups.newPages().calls.getIfPresent(key);
-      // A parallel read of the request may have a newer snapshot, and a join must not run
-      // backwards.
-      if (known != null && known.endOffset >= Math.min(needed, applied)) {
-        return known;
-      }
-      NewCalls earlier = known == null ? new NewCalls(rollups.manifest().joinedOffset()) : known;
-      NewCalls calls = new NewCalls(applied);
-      reads.budget().reserve(NewCalls.expectedBytes(pages));
-      join(calls, range, earlier.endOffset, applied)
-          .run(Set.of(), calls.add(pages, earlier, source(range)));
-      reads.budget().release(NewCalls.expectedBytes(pages));
-      // Each query must report an unreadable page itself.
-      if (reads.snapshot().missing().isEmpty()) {
-        rollups.newPages().calls.put(key, calls);
-      }
-      return calls;
-    } finally {
-      lock.unlock();
-    }
+    return rollups
+        .newPages()
+        .calls
+        .get(
+            rollups.manifest(),
+            removalVersion,
+            reads,
+            earlier -> {
+              NewCalls calls = new NewCalls(applied);
+              reads.budget().reserve(NewCalls.expectedBytes(pages));
+              join(calls, range, earlier.endOffset, applied)
+                  .run(Set.of(), calls.add(pages, earlier, source(range)));
+              reads.budget().release(NewCalls.expectedBytes(pages));
+              return calls;
+            });
   }
 
   private CallJoin join(CountedCalls calls, TimeRange range, long from, long to) {
