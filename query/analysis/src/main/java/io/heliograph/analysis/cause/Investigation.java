@@ -194,9 +194,11 @@ final class Investigation {
 
   /** The most changed operation, if there is a baseline and the sample has few of its spans. */
   private Optional<OperationChange> rareChange(Samples samples) {
+    if (samples.now.isComplete() || samples.before.traces().isEmpty()) {
+      return Optional.empty();
+    }
     return query
         .mostChanged()
-        .filter(_ -> !samples.now.isComplete() && !samples.before.traces().isEmpty())
         .filter(change -> spanCount(samples.now, change) < OPERATION_SPANS_MIN);
   }
 
@@ -222,13 +224,19 @@ final class Investigation {
     if (query.request().getWithoutLogs() || !begin(false, canCompare).value()) {
       return samples.withoutLogs();
     }
-    Part<LogSample> earlier = logs(samples.baseline());
-    return samples.with(logs(query.range()).value(), earlier.value());
+    Part<Optional<LogSample>> earlier = logs(samples.baseline());
+    Optional<LogSample> now = logs(query.range()).value();
+    // Against an unread baseline, every error would look new.
+    return now.isPresent() && earlier.value().isPresent()
+        ? samples.with(now.get(), earlier.value().get())
+        : samples.withoutLogs();
   }
 
-  private Part<LogSample> logs(TimeRange range) {
+  /** Empty if the read fails. */
+  private Part<Optional<LogSample>> logs(TimeRange range) {
     return begin(
-        LogSample.empty(range), () -> sources.logs().sample(call, range, query.environment()));
+        Optional.empty(),
+        () -> Optional.of(sources.logs().sample(call, range, query.environment())));
   }
 
   private Part<List<SeriesChange>> series(TimeRange baseline, Set<Instance> instances) {

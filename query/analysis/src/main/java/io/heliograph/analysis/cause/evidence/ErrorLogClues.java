@@ -5,7 +5,6 @@ import com.google.common.collect.Multiset;
 import com.google.common.collect.Multisets;
 import com.google.common.collect.TreeMultiset;
 import io.heliograph.analysis.cause.evidence.ShareShift.Share;
-import io.heliograph.analysis.cause.sample.LogSample;
 import io.heliograph.analysis.cause.sample.LogSample.Sliced;
 import io.heliograph.analysis.cause.sample.RangeSample;
 import io.heliograph.analysis.cause.sample.SampledRecord;
@@ -15,8 +14,6 @@ import io.heliograph.storage.page.Bytes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /** Finds error log patterns that are new or more frequent. */
 final class ErrorLogClues {
@@ -45,9 +42,6 @@ final class ErrorLogClues {
       RangeSample before,
       Compared<ServiceRequest> requests,
       UnreachableDependencies dependencies) {
-    if (before.logs().all().records().isEmpty() && hasOtherRecords(now.logs())) {
-      return List.of(); // The baseline's records were not collected, or have expired.
-    }
     // More traffic brings more errors. So does a higher rate of sampling, if records follow traces.
     double growth = now.spans().tracesPerSecond() / before.spans().tracesPerSecond();
     return find(
@@ -56,12 +50,6 @@ final class ErrorLogClues {
         Double.isFinite(growth) ? Math.max(1, growth) : 1,
         requests,
         dependencies);
-  }
-
-  private static boolean hasOtherRecords(LogSample logs) {
-    Set<Bytes> errors =
-        logs.errors().records().stream().map(SampledRecord::template).collect(Collectors.toSet());
-    return logs.all().records().stream().anyMatch(record -> !errors.contains(record.template()));
   }
 
   /**
