@@ -113,9 +113,7 @@ public final class Changes {
       if (!request.getWithoutLogs()) {
         LogSampling sampling =
             reads.isEstimate()
-                ? new LogSampling(
-                    exported(parts, reads, compared.ranges().range(), now.value()),
-                    exported(parts, reads, compared.ranges().baseline(), before.value()))
+                ? exported(parts, reads, compared.ranges(), now.value(), before.value())
                 : new LogSampling(operations.metrics(), operations.baselineMetrics());
         others.add(beginPatterns(parts, query, isCovered, sampling));
       }
@@ -130,10 +128,16 @@ public final class Changes {
     }
   }
 
-  private static SpanMetrics exported(
-      ParallelParts parts, OperationReads reads, TimeRange range, List<OperationSeries> estimate) {
+  private static LogSampling exported(
+      ParallelParts parts,
+      OperationReads reads,
+      ComparedRanges ranges,
+      List<OperationSeries> now,
+      List<OperationSeries> before) {
     SpanMetrics none = SpanMetrics.getDefaultInstance();
-    return parts.begin("sampling", none, () -> reads.exported(range, estimate)).value();
+    var sent = parts.begin("sampling", none, () -> reads.exported(ranges.range(), now));
+    var past = parts.begin("sampling", none, () -> reads.exported(ranges.baseline(), before));
+    return new LogSampling(sent.value(), past.value());
   }
 
   private GetChangesResponse onlyTraces(ParallelParts parts, ChangeQuery query) {

@@ -60,7 +60,9 @@ final class OperationReads {
     var reads =
         new Estimation<>(query.call().budget(), () -> scan(range), rows -> sample(range, rows));
     reads.estimate(PLAN);
-    return reads.estimate().filter(_ -> !reads.isExact()).orElseGet(reads::finishExactly);
+    return reads.isExact()
+        ? reads.finishExactly()
+        : reads.estimate().orElseGet(reads::finishExactly);
   }
 
   private Read<List<OperationSeries>> scan(TimeRange range) {
@@ -105,9 +107,10 @@ final class OperationReads {
 
   /** Reads a range with its exact bounds. */
   Found<List<OperationSeries>> whole(TimeRange range) {
+    Optional<Read<List<OperationSeries>>> known =
+        range.equals(query.ranges().range()) ? filtered : Optional.empty();
     Read<List<OperationSeries>> found =
-        filtered
-            .filter(_ -> range.equals(query.ranges().range()))
+        known
             .or(() -> isEstimate() ? sample(range, PLAN.rows()) : Optional.empty())
             .orElseGet(() -> scan(range));
     return Found.of(found.value(), found.warnings());
