@@ -214,6 +214,7 @@ final class QuerySlots {
       }
     }
     if (!waiter.isGranted) {
+      // The UI recognizes "no free slot", and sends such a request again.
       throw client.isCancelled()
           ? Status.CANCELLED.withDescription("client disconnected").asRuntimeException()
           : exhausted("no free slot within " + GoDuration.text(timeout.toNanos()));
