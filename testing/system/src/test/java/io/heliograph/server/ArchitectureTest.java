@@ -177,6 +177,18 @@ class ArchitectureTest {
         noClasses().that().resideInAPackage(RETENTION), RECEIVER, LOG, CONSUMER, ALERTING, GATEWAY);
   }
 
+  /** Armeria's encoder corrupts responses unless its chunks are copied. */
+  @Test
+  void responses_are_compressed_only_through_ResponseCompression() {
+    check(
+        noClasses()
+            .that()
+            .doNotHaveSimpleName("ResponseCompression")
+            .should()
+            .dependOnClassesThat()
+            .haveSimpleName("EncodingService"));
+  }
+
   @Test
   void only_the_server_depends_on_the_alerting_runtime() {
     forbid(noClasses().that().resideOutsideOfPackages(RUNTIME, SERVER), RUNTIME);
