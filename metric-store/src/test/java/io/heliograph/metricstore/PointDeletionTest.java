@@ -132,6 +132,9 @@ class PointDeletionTest {
     requireMinutes(OF_A, 0, 1, 4, 5);
     requireMinutes(Filter.not(OF_A), 0, 1, 2, 3, 4, 5);
     harness.requireAll();
+    assertThat(store.listMetrics(ALL, "", 0, Long.MAX_VALUE, StoreHarness.budget()).metrics())
+        .map(MetricList.Entry::lastTimeUnixNanos)
+        .containsExactly(time(5), time(5));
     assertThat(store.statistics().blockPoints()).as("not yet compacted").isEqualTo(12);
   }
 

@@ -10,7 +10,7 @@ class FreeSpaceTest {
   private static final long RESERVE = 1_000;
 
   private final AtomicLong usable = new AtomicLong();
-  private final AtomicLong nanos = new AtomicLong();
+  private final AtomicLong nanos = new AtomicLong(-5_000_000_000L);
   private final FreeSpace space = new FreeSpace(usable::get, RESERVE, nanos::get);
 
   @Test
@@ -19,7 +19,7 @@ class FreeSpaceTest {
     assertThat(space.availableBytes()).isEqualTo(FreeSpace.SAFE_MARGIN_BYTES);
 
     usable.set(0);
-    nanos.set(FreeSpace.CACHE_NANOS - 1);
+    nanos.addAndGet(FreeSpace.CACHE_NANOS - 1);
     assertThat(space.availableBytes()).isEqualTo(FreeSpace.SAFE_MARGIN_BYTES);
     nanos.incrementAndGet();
     assertThat(space.availableBytes()).isEqualTo(-RESERVE);

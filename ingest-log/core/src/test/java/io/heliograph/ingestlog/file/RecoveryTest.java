@@ -18,11 +18,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RecoveryTest {
 
@@ -134,13 +136,17 @@ class RecoveryTest {
   }
 
   /** Readers see these frames from now on, so a power loss must not take them back. */
-  @Test
-  void fullDisk_atStartup_fsyncsTheFramesThatCannotBeCopied() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void fullDisk_atStartup_fsyncsTheFramesThatCannotBeCopied(boolean afterKilledRecovery) {
     FaultFileSystem killed;
     try (FileIngestLog log = TestLogs.open(directory)) {
       fs.failWhen(operation -> operation.kind() == Kind.FORCE, DiskFault.CRASH);
       log.append(TestFrames.frame(0, 4_000)).join();
       killed = fs.processKill();
+    }
+    if (afterKilledRecovery) {
+      killed = killRecoveryAfterItsRename(killed);
     }
     killed.limitCapacity(killed.usedBytes() + SegmentLayout.FRAMES_START + 2_000);
 
@@ -152,6 +158,15 @@ class RecoveryTest {
         }
       }
     }
+  }
+
+  /** The copied frames are then durable only under a file name that is not. */
+  private static FaultFileSystem killRecoveryAfterItsRename(FaultFileSystem files) {
+    AtomicBoolean followsRename = new AtomicBoolean();
+    files.failWhen(next -> followsRename.getAndSet(next.kind() == Kind.MOVE), DiskFault.CRASH);
+    assertThatThrownBy(() -> TestLogs.open(files.path("/log"), 4))
+        .isInstanceOf(StorageUnavailableException.class);
+    return files.processKill();
   }
 
   @Test

@@ -1,15 +1,18 @@
 package io.heliograph.ingestlog.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.heliograph.ingestlog.file.segment.SegmentHeader;
 import io.heliograph.ingestlog.file.segment.SegmentHeader.Predecessor;
 import io.heliograph.ingestlog.file.segment.SegmentLayout;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,5 +39,17 @@ class SegmentWriterTest {
       writer.truncateAfterLastFrame();
       assertThat(writer.path()).hasSize(writer.position());
     }
+  }
+
+  @Test
+  void abandonedSegment_isClosedAndDeleted() throws IOException {
+    SegmentHeader header = new SegmentHeader(new UUID(1, 2), 1, 0, 3, Predecessor.NONE);
+    SegmentWriter writer =
+        SegmentWriter.create(directory, header, null, ByteBuffer.allocateDirect(1 << 16));
+
+    writer.abandon();
+
+    assertThatThrownBy(writer::force).isInstanceOf(ClosedChannelException.class);
+    assertThat(directory).isEmptyDirectory();
   }
 }
