@@ -17,4 +17,14 @@ class FirstDayBenchTest {
     assertThat(score.busyRecall()).isGreaterThanOrEqualTo(0.8);
     assertThat(score.falseIncidentsPerService()).isLessThanOrEqualTo(0.1);
   }
+
+  /** A tenant that starts in a quiet night can see its consumer before the producer. */
+  @Test
+  @Tag("slow")
+  void close_isNoStalledConsumer_whicheverServiceCameFirst() {
+    FirstDayScore score = new FirstDayScore(DetectorSettings.STANDARD);
+    FirstDayBench.addFirm(score, 9202, 0.01, 2);
+
+    assertThat(score.falseIncidentsPerService()).isLessThanOrEqualTo(0.1);
+  }
 }

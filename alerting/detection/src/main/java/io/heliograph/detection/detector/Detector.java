@@ -158,6 +158,9 @@ public final class Detector {
     }
     if (!ingest.isUnusable()) {
       TenantStep tenant = new TenantStep(time, pauseSeconds, services.medianLevel(), producers);
+      // A consumer is compared with its producers, so all models need the step before any is
+      // judged.
+      services.all().forEach(service -> observe(service, tenant, step.isIncomplete()));
       services.all().forEach(service -> score(service, tenant, step.isIncomplete()));
       if (!step.isIncomplete()) {
         services.all().forEach(this::follow);
@@ -258,11 +261,18 @@ public final class Detector {
     }
   }
 
-  private void score(ServiceDetector service, TenantStep tenant, boolean isIncomplete) {
+  private void observe(ServiceDetector service, TenantStep tenant, boolean isIncomplete) {
     DetectorSettings serviceSettings = settings.of(service.name());
     if (service.isFollowing() && !service.isTraining(unixSeconds, serviceSettings)) {
       close(service, unixSeconds);
     }
+    if (!isIncomplete) {
+      service.observe(tenant, serviceSettings);
+    }
+  }
+
+  private void score(ServiceDetector service, TenantStep tenant, boolean isIncomplete) {
+    DetectorSettings serviceSettings = settings.of(service.name());
     AlertState.Change change =
         isIncomplete
             ? service.stepIncomplete(tenant, serviceSettings)

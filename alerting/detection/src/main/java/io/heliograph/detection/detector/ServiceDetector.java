@@ -167,9 +167,14 @@ final class ServiceDetector {
         .orElse(unixSeconds);
   }
 
+  /** Passes the counts of a complete step to the models. */
+  void observe(TenantStep tenant, DetectorSettings settings) {
+    models.step(tenant, hasNewVersion(tenant.time().unixSeconds()), settings);
+  }
+
+  /** Judges the step that was {@linkplain #observe observed}. */
   AlertState.Change step(TenantStep tenant, DetectorSettings settings) {
     long unixSeconds = tenant.time().unixSeconds();
-    models.step(tenant, hasNewVersion(unixSeconds), settings);
     record(unixSeconds, settings);
     double gross = scoreGrossFailures(models.all(), tenant, settings);
     evidence = Math.max(evidence, gross);
