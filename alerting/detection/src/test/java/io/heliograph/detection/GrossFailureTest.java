@@ -256,6 +256,18 @@ class GrossFailureTest {
     assertThat(buy(new Change(0, 0, 1), 10 * HOUR)).isEmpty();
   }
 
+  @Test
+  void marketClose_isNoStall_althoughTheProducerIsNew() {
+    Traffic market = new Traffic(1).with("mail", "consume", 50).calling("shop", "mail");
+    market.feed(detector, HOUR);
+    market.with("shop", "buy", 50).feed(detector, 30 * MINUTE);
+
+    market.change("shop", "buy", new Change(0, 0, 1));
+    market.change("mail", "consume", new Change(0, 0, 1));
+
+    assertThat(market.feed(detector, HOUR)).isEmpty();
+  }
+
   @ParameterizedTest
   @CsvSource({"6", "9", "30"})
   void consumerThatWorksInBatches_isNotStalled(int periodSteps) {

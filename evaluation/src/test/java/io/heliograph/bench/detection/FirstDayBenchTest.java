@@ -4,27 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.detection.DetectorSettings;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class FirstDayBenchTest {
 
-  @Test
+  /** With seed 9202, the tenant starts in a quiet night and sees a consumer before its producer. */
+  @ParameterizedTest
+  @CsvSource({"1, 1", "9202, 0.01"})
   @Tag("slow")
-  void tradingFirm_meetsTheTargets() {
+  void tradingFirm_meetsTheTargets(long seed, double nightRate) {
     FirstDayScore score = new FirstDayScore(DetectorSettings.STANDARD);
-    FirstDayBench.addFirm(score, 1, 1, 2);
+    FirstDayBench.addFirm(score, seed, nightRate, 2);
 
     assertThat(score.busyRecall()).isGreaterThanOrEqualTo(0.8);
-    assertThat(score.falseIncidentsPerService()).isLessThanOrEqualTo(0.1);
-  }
-
-  /** A tenant that starts in a quiet night can see its consumer before the producer. */
-  @Test
-  @Tag("slow")
-  void close_isNoStalledConsumer_whicheverServiceCameFirst() {
-    FirstDayScore score = new FirstDayScore(DetectorSettings.STANDARD);
-    FirstDayBench.addFirm(score, 9202, 0.01, 2);
-
     assertThat(score.falseIncidentsPerService()).isLessThanOrEqualTo(0.1);
   }
 }

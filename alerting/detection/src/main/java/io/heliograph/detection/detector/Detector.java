@@ -158,13 +158,7 @@ public final class Detector {
     }
     if (!ingest.isUnusable()) {
       TenantStep tenant = new TenantStep(time, pauseSeconds, services.medianLevel(), producers);
-      // A consumer is compared with its producers, so all models need the step before any is
-      // judged.
-      services.all().forEach(service -> observe(service, tenant, step.isIncomplete()));
-      services.all().forEach(service -> score(service, tenant, step.isIncomplete()));
-      if (!step.isIncomplete()) {
-        services.all().forEach(this::follow);
-      }
+      scoreServices(tenant, step.isIncomplete());
     } else if (step.isIncomplete()) {
       services.all().forEach(service -> service.models().discardCounts());
     } else {
@@ -261,22 +255,30 @@ public final class Detector {
     }
   }
 
-  private void observe(ServiceDetector service, TenantStep tenant, boolean isIncomplete) {
-    DetectorSettings serviceSettings = settings.of(service.name());
-    if (service.isFollowing() && !service.isTraining(unixSeconds, serviceSettings)) {
-      close(service, unixSeconds);
+  /**
+   * A silent consumer counts as stalled only if its producers still have traffic. In a complete
+   * step, all models therefore get their counts before any service is judged. An incomplete step
+   * needs no such order, because it does not score silent operations.
+   */
+  private void scoreServices(TenantStep tenant, boolean isIncomplete) {
+    for (ServiceDetector service : services.all()) {
+      if (service.isFollowing() && !service.isTraining(unixSeconds, settings.of(service.name()))) {
+        close(service, unixSeconds);
+      }
     }
-    if (!isIncomplete) {
-      service.observe(tenant, serviceSettings);
+    if (isIncomplete) {
+      services
+          .all()
+          .forEach(one -> apply(one, one.stepIncomplete(tenant, settings.of(one.name()))));
+      return;
     }
+    services.all().forEach(one -> one.observe(tenant, settings.of(one.name())));
+    services.all().forEach(one -> apply(one, one.step(tenant, settings.of(one.name()))));
+    services.all().forEach(this::follow);
   }
 
-  private void score(ServiceDetector service, TenantStep tenant, boolean isIncomplete) {
+  private void apply(ServiceDetector service, AlertState.Change change) {
     DetectorSettings serviceSettings = settings.of(service.name());
-    AlertState.Change change =
-        isIncomplete
-            ? service.stepIncomplete(tenant, serviceSettings)
-            : service.step(tenant, serviceSettings);
     switch (change) {
       case OPENED -> {
         if (service.isFollowing()) {

@@ -209,7 +209,7 @@ final class ServiceDetector {
   private double scoreGrossFailures(
       Iterable<? extends Monitor> scored, TenantStep tenant, DetectorSettings settings) {
     long unixSeconds = tenant.time().unixSeconds();
-    DoublePredicate areProducersSteady = calls -> tenant.producers().areSteady(name, calls);
+    DoublePredicate areProducersSteady = calls -> tenant.areProducersSteady(name, calls);
     double currentCalls = operations().stream().mapToDouble(OperationModel::currentCalls).sum();
     double strongest = 0;
     for (Monitor monitor : scored) {
