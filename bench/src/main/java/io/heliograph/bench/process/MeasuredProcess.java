@@ -90,6 +90,16 @@ public final class MeasuredProcess implements AutoCloseable {
     return false;
   }
 
+  /** Waits for at most ten minutes, and warns if the process is still busy then. */
+  public void awaitIdle() throws InterruptedException {
+    if (!awaitIdle(Duration.ofMinutes(10))) {
+      System.err.println(
+          "warning: the process that writes to "
+              + output
+              + " is still busy after 10 minutes; the next measurement includes that work");
+    }
+  }
+
   public ThreadTimes threadTimes() {
     return ThreadTimes.of(pid());
   }

@@ -8,7 +8,6 @@ import io.heliograph.ingestlog.Signal;
 import io.heliograph.kafkabrokers.ReservedPorts;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 
 /**
  * A running server in the race. Immutable.
@@ -22,8 +21,6 @@ record Competitor(
     String title, MeasuredProcess process, String root, String destination, Path store) {
 
   static final String HELIOGRAPH = "Heliograph";
-
-  private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(10);
 
   static Competitor of(ServerUnderTest server, Signal signal) {
     String destination =
@@ -70,6 +67,6 @@ record Competitor(
 
   /** Waits until the server has stopped indexing, merging and compiling; ten minutes at most. */
   void awaitIdle() throws InterruptedException {
-    var _ = process.awaitIdle(IDLE_TIMEOUT);
+    process.awaitIdle();
   }
 }

@@ -48,7 +48,7 @@ public record TransferBench(Path launcher, ServerCommandLine server, String form
     try (ServerUnderTest from = ServerUnderTest.start(server, source)) {
       from.awaitCaughtUp();
       // The warm-up after a start takes more CPU than the export.
-      var _ = from.process().awaitIdle(Duration.ofMinutes(10));
+      from.process().awaitIdle();
       export = command(from, work, "export", "traces", files.toString(), "--format=" + format);
       manifest = new ObjectMapper().readTree(files.resolve("manifest.json").toFile());
       expected = results(from, manifest);
