@@ -83,8 +83,9 @@ public final class ServiceTables {
           (state.getState() == SubjectState.State.STATE_RECOVERED ? " at " : " since ")
               + CLOCK.format(Instant.EPOCH.plusNanos(state.getSinceUnixNano()));
     }
-    String reason = state.getReason().isEmpty() ? "" : ": " + Formats.printable(state.getReason());
-    return text + reason + (state.getEvidence().isEmpty() ? "" : " (" + state.getEvidence() + ")");
+    String reason = state.getReason().isEmpty() ? "" : ": " + state.getReason();
+    String evidence = state.getEvidence().isEmpty() ? "" : " (" + state.getEvidence() + ")";
+    return Formats.printable(text + reason + evidence);
   }
 
   public static Table calls(GetServiceGraphResponse response, TimeRange range) {
