@@ -275,7 +275,8 @@ describe.skipIf(!hasChromium || !hasServer)("secondary workflows on a real serve
   });
 
   test("a job counts each run once: in Services, on its page and in a comparison of versions", async () => {
-    // 12 runs with 30 steps each. Version 2 has the last 4 runs, of which 3 fail.
+    // 12 runs with 30 steps each. Version 1 has the first 8 runs, of which 3 fail. The range ends with
+    // the good runs, because the list shows only the latest figures of a failing or silent job.
     const resourceSpans = Array.from({ length: 12 }, (_, run) => ({
       resource: {
         attributes: [
@@ -293,7 +294,7 @@ describe.skipIf(!hasChromium || !hasServer)("secondary workflows on a real serve
             kind: 1,
             startTimeUnixNano: nanos(START_MILLIS + run * 30_000 + step),
             endTimeUnixNano: nanos(START_MILLIS + run * 30_000 + (step === 0 ? 500 : step + 1)),
-            status: { code: step === 0 && run > 8 ? 2 : 0 },
+            status: { code: step === 0 && [1, 4, 7].includes(run) ? 2 : 0 },
           })),
         },
       ],
@@ -301,12 +302,13 @@ describe.skipIf(!hasChromium || !hasServer)("secondary workflows on a real serve
     await send("traces", { resourceSpans }, "job");
     await sendJson(`${server.url}/api/heliograph/v1/TraceService/ListServices`, "job", {});
 
-    await page.goto(`${server.url}/services?tenant=job&from=now-1h`);
+    const range = `from=${START_MILLIS - 3_600_000}&to=${START_MILLIS + 12 * 30_000}`;
+    await page.goto(`${server.url}/services?tenant=job&${range}`);
     await expect.poll(shown).toMatch(/settlement job .* 25\.0 %/);
     await page.getByTitle("Open settlement").click();
     await expect.poll(shown).toContain("25.0 %");
     await page.getByRole("link", { name: /after 1/ }).click();
-    await expect.poll(shown).toMatch(/ 8 \S+ 0 % .* 4 \S+ 75\.0 %/);
+    await expect.poll(shown).toMatch(/ 8 \S+ 37\.5 % .* 4 \S+ 0 %/);
   });
 
   test("the proposed threshold is above short peaks, and a dragged or typed one is previewed", async () => {
