@@ -1,6 +1,7 @@
 package io.heliograph.metricstore.index;
 
 import io.heliograph.metricstore.series.SeriesParts;
+import java.util.function.IntPredicate;
 
 /** The dictionaries, their terms and the series of a block or of a generation of the head. */
 public interface SeriesIndex {
@@ -19,6 +20,26 @@ public interface SeriesIndex {
   TermLookup terms(PartKind kind);
 
   int seriesCount();
+
+  /** The number of series that have a part. It plans queries, and may include undefined series. */
+  default int seriesCount(PartKind kind, int ordinal) {
+    int[] count = {0};
+    var _ = anySeries(kind, ordinal, _ -> ++count[0] < 0);
+    return count[0];
+  }
+
+  /**
+   * Tests the defined series that have a part, in any order, until one passes. The test may use the
+   * index.
+   */
+  default boolean anySeries(PartKind kind, int ordinal, IntPredicate test) {
+    for (int series = 0; series < seriesCount(); series++) {
+      if (isDefined(series) && ordinal(kind, series) == ordinal && test.test(series)) {
+        return true;
+      }
+    }
+    return false;
+  }
 
   /** Whether series are sorted by the ordinals of their parts, metric first. */
   boolean isSorted();

@@ -1,6 +1,11 @@
 package io.heliograph.metricstore.index;
 
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.IntConsumer;
+import java.util.function.IntPredicate;
 
 /** The terms of one dictionary of parts, each with the ordinals of the parts that have it. */
 public interface TermLookup {
@@ -8,8 +13,32 @@ public interface TermLookup {
   /** Visits the parts that have exactly this term. */
   void find(byte[] term, IntConsumer parts);
 
-  /** Visits the terms that start with {@code prefix}. */
+  /** The number of parts that have exactly this term. Should not decode their ordinals. */
+  default int count(byte[] term) {
+    int[] count = {0};
+    find(term, _ -> count[0]++);
+    return count[0];
+  }
+
+  /** Visits the terms that start with {@code prefix}. The visitor may use the index. */
   void scan(byte[] prefix, TermVisitor visitor);
+
+  /** The distinct attribute keys, in no particular order. Should not visit their terms. */
+  default List<String> keys() {
+    Set<String> keys = new TreeSet<>();
+    scan(
+        new byte[] {SeriesTerm.ATTRIBUTE},
+        (array, offset, length, _) ->
+            keys.add(SeriesTerm.key(Arrays.copyOfRange(array, offset, offset + length))));
+    return List.copyOf(keys);
+  }
+
+  /** The number of terms of an attribute key; 0 if no part has it. Should not visit them. */
+  default int valueCount(String key) {
+    int[] count = {0};
+    scan(SeriesTerm.attributePrefix(key), (_, _, _, _) -> count[0]++);
+    return count[0];
+  }
 
   /** Receives terms. */
   @FunctionalInterface
@@ -22,11 +51,25 @@ public interface TermLookup {
     void term(byte[] array, int offset, int length, Parts parts);
   }
 
-  /** The parts that have a term. */
+  /** The parts that have a term. A visitor makes at most one call for each term. */
   @FunctionalInterface
   interface Parts {
 
-    /** Visits the part ordinals in ascending order. Must be called at most once. */
+    /** Visits the part ordinals in ascending order. */
     void forEach(IntConsumer visitor);
+
+    /** Tests the part ordinals, in any order, until one passes. */
+    default boolean anyMatch(IntPredicate test) {
+      boolean[] found = {false};
+      forEach(part -> found[0] = found[0] || test.test(part));
+      return found[0];
+    }
+
+    /** The number of parts. Should not decode their ordinals. */
+    default int count() {
+      int[] count = {0};
+      forEach(_ -> count[0]++);
+      return count[0];
+    }
   }
 }

@@ -1,7 +1,9 @@
 package io.heliograph.query.promql;
 
+import io.heliograph.metricstore.index.SeriesSelector;
 import io.heliograph.metricstore.read.SeriesScan;
 import io.heliograph.metricstore.series.Metric;
+import io.heliograph.metricstore.series.SeriesParts;
 import io.heliograph.metricstore.span.SpanShares;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.promql.series.SeriesMatcher;
@@ -14,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** A PromQL selector, translated for the metric store. Immutable. */
@@ -47,6 +50,36 @@ final class StoreSelector {
   private static SeriesMatcher matcher(
       List<LabelMatcher> matchers, Predicate<LabelMatcher> wanted) {
     return new SeriesMatcher(matchers.stream().filter(wanted).toList());
+  }
+
+  /**
+   * Selects exactly the OTLP series whose samples match. The matchers {@link #onParts} remain to be
+   * applied to histograms and summaries.
+   */
+  SeriesSelector series() {
+    return series(this::match);
+  }
+
+  private SeriesSelector series(Function<Metric, MetricMatch> metrics) {
+    return (index, budget, visitor) -> {
+      MemberMatcher matcher = new MemberMatcher(this);
+      SeriesSelector.of(Filter.ALL)
+          .forEach(
+              index,
+              budget,
+              series -> {
+                SeriesParts parts = index.parts(series);
+                if (metrics.apply(parts.metricMessage()).isWanted()
+                    && matcher.matchesLabels(parts)) {
+                  visitor.accept(series);
+                }
+              });
+    };
+  }
+
+  /** As {@link #series()}, and also the series that only carry exemplars. */
+  SeriesSelector seriesWithExemplars() {
+    return series(this::matchExemplars);
   }
 
   /** Matchers on labels that have one value per OTLP series. */

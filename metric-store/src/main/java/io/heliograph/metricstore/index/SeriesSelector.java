@@ -1,0 +1,23 @@
+package io.heliograph.metricstore.index;
+
+import io.heliograph.storage.budget.SearchBudget;
+import io.heliograph.storage.filter.Filter;
+import java.util.function.IntConsumer;
+
+/** Finds series in any index. Confined to one thread. */
+@FunctionalInterface
+public interface SeriesSelector {
+
+  /**
+   * Visits exactly the defined series that match, in ascending order of number. The caller checks
+   * time ranges, deletions and shard ownership. The index must not change during the call.
+   *
+   * @param budget is charged with working memory for the duration of the call
+   */
+  void forEach(SeriesIndex index, SearchBudget budget, IntConsumer visitor);
+
+  /** Selects the series that match a filter. */
+  static SeriesSelector of(Filter filter) {
+    return (index, _, visitor) -> SeriesFilter.of(filter, index).forEach(visitor);
+  }
+}
