@@ -2,10 +2,9 @@ package io.heliograph.metricstore;
 
 import io.heliograph.metricstore.read.ReadSession;
 import io.heliograph.metricstore.read.ReadStatistics;
+import io.heliograph.metricstore.read.SelectedRows;
 import io.heliograph.metricstore.read.SelectedSeries;
 import io.heliograph.metricstore.series.SeriesPoints;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 
 /** Streams series to a visitor. Confined to the query thread. */
@@ -20,11 +19,8 @@ final class SeriesReader {
   }
 
   SeriesReadResult read(SeriesQuery query, SeriesVisitor visitor) {
-    session.untilBudgetEnds(() -> {
-      List<SelectedSeries> candidates = new ArrayList<>(session.select(query.filter()));
-      candidates.sort(SelectedSeries.ORDER);
-      stream(candidates, query.limit(), query.withExemplars(), visitor);
-    });
+    session.untilBudgetEnds(() ->
+        stream(session.select(query.filter()), query.limit(), query.withExemplars(), visitor));
     return new SeriesReadResult(seriesRead, seriesOmitted, session.statistics());
   }
 
@@ -34,7 +30,7 @@ final class SeriesReader {
   static ReadStatistics read(
       ReadSession session, ResourceSeriesQuery query, ResourceSeriesVisitor visitor) {
     session.untilBudgetEnds(() -> {
-      List<Collection<SelectedSeries>> found = session.selectOfResources(query.resources());
+      List<List<SelectedSeries>> found = SelectedRows.ofResources(session, query.resources());
       for (int resource = 0; resource < found.size(); resource++) {
         List<SelectedSeries> candidates = query.inOrder(found.get(resource));
         SeriesReader reader = new SeriesReader(session);

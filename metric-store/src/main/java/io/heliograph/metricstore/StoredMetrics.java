@@ -3,6 +3,7 @@ package io.heliograph.metricstore;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.metricstore.copy.SeriesCopies;
 import io.heliograph.metricstore.head.Omissions;
+import io.heliograph.metricstore.read.IndexScans;
 import io.heliograph.metricstore.read.ReadMetricNames;
 import io.heliograph.metricstore.read.ReadSession;
 import io.heliograph.metricstore.read.ReadStatistics;
@@ -192,7 +193,7 @@ public sealed class StoredMetrics permits MetricStore {
             endUnixNanos,
             budget,
             environment)) {
-      return session.countByMetric(filter);
+      return IndexScans.countByMetric(session, filter);
     }
   }
 

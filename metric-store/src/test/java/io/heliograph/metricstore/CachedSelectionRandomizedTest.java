@@ -3,12 +3,11 @@ package io.heliograph.metricstore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.metricstore.index.SeriesSelector;
 import io.heliograph.metricstore.read.SelectedSeries;
 import io.heliograph.metricstore.read.SeriesScan;
-import io.heliograph.metricstore.read.SeriesView;
 import io.heliograph.metricstore.series.MetricType;
 import io.heliograph.metricstore.series.NumberBuffer;
-import io.heliograph.metricstore.series.SeriesParts;
 import io.heliograph.metricstore.series.TimeWindows;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.testkit.Seeds;
@@ -19,7 +18,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -76,9 +74,16 @@ class CachedSelectionRandomizedTest {
             store.scanSeries(TenantScope.all(tenant), start, end, StoreHarness.budget());
         SeriesScan.Reader reader = scan.reader()) {
       views++;
-      SeriesView.InRange<List<SelectedSeries>> view = scan.view(new AllSeries());
-      List<SelectedSeries> cached = view.inRange().stream().mapToObj(view.value()::get).toList();
+      List<SelectedSeries> cached =
+          scan.select(
+              SeriesSelector.of(Filter.ALL),
+              "all",
+              (selection, _) -> {
+                builds++;
+                return selection;
+              });
       List<SelectedSeries> fresh = scan.select(Filter.ALL);
+      assertThat(fresh).isSortedAccordingTo(SelectedSeries.ORDER);
 
       assertThat(cached.stream().map(SelectedSeries::id).toList())
           .isEqualTo(fresh.stream().map(SelectedSeries::id).toList());
@@ -117,25 +122,5 @@ class CachedSelectionRandomizedTest {
         });
     samples.sort(Comparator.comparingLong(Sample::unixMillis));
     return samples;
-  }
-
-  private final class AllSeries implements SeriesView<List<SelectedSeries>> {
-
-    @Override
-    public Object key() {
-      return "all";
-    }
-
-    @Override
-    public Built<List<SelectedSeries>> build(Function<Filter, List<SelectedSeries>> index) {
-      builds++;
-      List<SelectedSeries> series = index.apply(Filter.ALL);
-      return new Built<>(series, series, 0);
-    }
-
-    @Override
-    public boolean isOutdated(List<SelectedSeries> value, SeriesParts added) {
-      return true;
-    }
   }
 }

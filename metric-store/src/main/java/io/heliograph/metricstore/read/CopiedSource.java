@@ -45,12 +45,13 @@ final class CopiedSource implements ReadSource {
 
   @Override
   public PointShape shape(int series) {
-    return PointShape.of(SeriesParts.type(SelectedSeries.part(copies, PartKind.METRIC, series)));
+    return PointShape.of(
+        SeriesParts.type(copies.part(PartKind.METRIC, copies.ordinal(PartKind.METRIC, series))));
   }
 
   @Override
   public boolean isShare(int series) {
-    return SpanShares.isScope(SelectedSeries.part(copies, PartKind.SCOPE, series));
+    return SpanShares.isScope(copies.part(PartKind.SCOPE, copies.ordinal(PartKind.SCOPE, series)));
   }
 
   @Override
@@ -69,7 +70,7 @@ final class CopiedSource implements ReadSource {
     byte[] chunk = copy.entry().chunk();
     if (chunk.length > 0) {
       SeriesPoints points = reader(copy).points(chunk, shape(series), range, withExemplars);
-      session.showInRange(isShare(series) ? SpanShares.marked(points) : points, sink);
+      session.rows().showInRange(isShare(series) ? SpanShares.marked(points) : points, sink);
     }
   }
 
@@ -79,8 +80,8 @@ final class CopiedSource implements ReadSource {
   }
 
   @Override
-  public IndexKey key() {
-    return new IndexKey(new IndexKey.Owner(copies), Long.MIN_VALUE, Long.MAX_VALUE);
+  public Object identity() {
+    return copies;
   }
 
   @Override

@@ -22,7 +22,7 @@ final class ExemplarMetrics implements ReadSource.Places {
   }
 
   private void add(ReadSource source) {
-    ByMetricName<String> names = new ByMetricName<>(name -> name);
+    ByPart<String> names = ByPart.ofMetricName(name -> name);
     Map<Integer, String> metrics = new LinkedHashMap<>();
     source.forEachSeries(
         Filter.ALL, (index, series) -> metrics.put(series, names.of(index, series)));

@@ -70,7 +70,7 @@ final class GenerationReadSource implements ReadSource {
   public GenerationReadSource fork(ReadSession other) {
     List<Increment> forked = new ArrayList<>();
     for (Increment increment : increments) {
-      forked.add(new Increment(other.add(increment.scan.fork()), increment.deleted));
+      forked.add(new Increment(other.rows().add(increment.scan.fork()), increment.deleted));
     }
     return new GenerationReadSource(other, generation, forked, new ArrayList<>(inMemory));
   }
@@ -104,25 +104,27 @@ final class GenerationReadSource implements ReadSource {
   public void read(int series, boolean withExemplars, Consumer<SeriesPoints> sink) {
     SeriesPoints recent = inMemory(series);
     increments.forEach(increment -> read(increment, series, withExemplars, sink));
-    session.showInRange(recent, sink);
+    session.rows().showInRange(recent, sink);
   }
 
   private void read(
       Increment increment, int series, boolean withExemplars, Consumer<SeriesPoints> sink) {
-    int row = increment.scan.index().rowOf(series);
+    int row = session.rows().rowOf(increment.scan, series);
     if (row >= 0) {
       List<PointDeletion> matching = deletionsOf(increment, series);
       DeletedExemplars exemplars =
           withExemplars ? exemplarsOf(increment, series) : DeletedExemplars.NONE;
-      session.read(
-          increment.scan,
-          row,
-          shape(series),
-          withExemplars,
-          matching.isEmpty() && exemplars.isEmpty()
-              ? sink
-              : points ->
-                  DeletedPoints.forEachRemaining(matching, exemplars.removeFrom(points), sink));
+      session
+          .rows()
+          .read(
+              increment.scan,
+              row,
+              shape(series),
+              withExemplars,
+              matching.isEmpty() && exemplars.isEmpty()
+                  ? sink
+                  : points ->
+                      DeletedPoints.forEachRemaining(matching, exemplars.removeFrom(points), sink));
     }
   }
 
@@ -131,16 +133,16 @@ final class GenerationReadSource implements ReadSource {
     SeriesPoints recent = hasPointsInMemory() ? inMemory(series) : null;
     for (Increment increment : increments) {
       if (increment.deleted.isEmpty()) {
-        int row = increment.scan.index().rowOf(series);
+        int row = session.rows().rowOf(increment.scan, series);
         if (row >= 0) {
-          session.readNumbers(increment.scan, row, into);
+          session.rows().readNumbers(increment.scan, row, into);
         }
       } else {
         read(increment, series, false, into::add);
       }
     }
     if (recent != null) {
-      session.addInRange(recent, into);
+      session.rows().addInRange(recent, into);
     }
   }
 
@@ -149,8 +151,8 @@ final class GenerationReadSource implements ReadSource {
   }
 
   @Override
-  public IndexKey key() {
-    return IndexKey.ofGeneration(generation);
+  public Object identity() {
+    return generation;
   }
 
   private List<PointDeletion> deletionsOf(Increment increment, int series) {
@@ -201,7 +203,8 @@ final class GenerationReadSource implements ReadSource {
   private void switchToIncrement() {
     BlockReader increment = inMemory.removeFirst().buffer().increment().orElseThrow();
     session
-        .openScan(increment)
+        .blocks()
+        .open(increment)
         .map(scan -> new Increment(scan, new DeletedPoints(List.of(), generation)))
         .ifPresent(increments::add);
   }
@@ -218,7 +221,7 @@ final class GenerationReadSource implements ReadSource {
   public void places(int series, Places sink) {
     sink.inMemory(inMemory(series));
     for (Increment increment : increments) {
-      int row = increment.scan.index().rowOf(series);
+      int row = session.rows().rowOf(increment.scan, series);
       if (row >= 0) {
         sink.stored(increment.scan, row);
       }
@@ -229,9 +232,9 @@ final class GenerationReadSource implements ReadSource {
   public void times(int series, Consumer<long[]> sink) {
     SeriesPoints recent = inMemory(series);
     for (Increment increment : increments) {
-      int row = increment.scan.index().rowOf(series);
+      int row = session.rows().rowOf(increment.scan, series);
       if (row >= 0 && deletionsOf(increment, series).isEmpty()) {
-        session.times(increment.scan, row, sink);
+        session.rows().times(increment.scan, row, sink);
       } else if (row >= 0) {
         read(
             increment,

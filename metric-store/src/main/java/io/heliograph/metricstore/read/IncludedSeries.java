@@ -4,28 +4,27 @@ import io.heliograph.metricstore.index.PartKind;
 import io.heliograph.metricstore.index.SeriesIndex;
 import io.heliograph.metricstore.index.TermExtractor;
 import io.heliograph.metricstore.span.SpanShares;
-import java.util.IdentityHashMap;
 
 /** Applies a {@link SeriesOwnership} once per resource and scope. Confined to one thread. */
 final class IncludedSeries {
 
-  private final SeriesOwnership ownership;
-  private final TermExtractor parts = new TermExtractor();
-  private final IdentityHashMap<byte[], Boolean> isShareByScope = new IdentityHashMap<>();
-  private final IdentityHashMap<byte[], Boolean> includedShares = new IdentityHashMap<>();
-  private final IdentityHashMap<byte[], Boolean> includedOthers = new IdentityHashMap<>();
+  private final ByPart<Boolean> isShare = new ByPart<>(PartKind.SCOPE, SpanShares::isScope);
+  private final ByPart<Boolean> includedShares;
+  private final ByPart<Boolean> includedOthers;
 
   IncludedSeries(SeriesOwnership ownership) {
-    this.ownership = ownership;
+    includedShares = byResource(ownership, true);
+    includedOthers = byResource(ownership, false);
+  }
+
+  private static ByPart<Boolean> byResource(SeriesOwnership ownership, boolean isShare) {
+    TermExtractor parts = new TermExtractor();
+    return new ByPart<>(
+        PartKind.RESOURCE,
+        resource -> ownership.includes(parts.attributes(PartKind.RESOURCE, resource), isShare));
   }
 
   boolean includes(SeriesIndex index, int series) {
-    boolean isShare =
-        isShareByScope.computeIfAbsent(
-            SelectedSeries.part(index, PartKind.SCOPE, series), SpanShares::isScope);
-    return (isShare ? includedShares : includedOthers)
-        .computeIfAbsent(
-            SelectedSeries.part(index, PartKind.RESOURCE, series),
-            resource -> ownership.includes(parts.attributes(PartKind.RESOURCE, resource), isShare));
+    return (isShare.of(index, series) ? includedShares : includedOthers).of(index, series);
   }
 }

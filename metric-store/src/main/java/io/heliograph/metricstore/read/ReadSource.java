@@ -38,8 +38,8 @@ public sealed interface ReadSource
   /** Appends the points of a series of numbers in the time range to a buffer. */
   void readNumbers(int series, NumberBuffer into);
 
-  /** Identifies the index, and the times of its series that a cached selection covers. */
-  IndexKey key();
+  /** The block or generation. Sources with the same one have the same series in each row. */
+  Object identity();
 
   /** Passes summaries of a number series' points in the range to the sink. */
   void summaries(int series, SummaryRequest request, Consumer<PointSummary> sink);
@@ -68,6 +68,26 @@ public sealed interface ReadSource
 
   /** Runs {@code action} while the index cannot change. */
   void withIndex(Consumer<SeriesIndex> action);
+
+  /**
+   * Processes {@code count} items in slices, each within {@link #withIndex}. Indexing waits for a
+   * generation's lock, so it can continue between the slices.
+   */
+  default void inSlices(int count, SliceAction action) {
+    for (int next = 0; next < count; next += SliceAction.LENGTH) {
+      int from = next;
+      withIndex(index -> action.run(index, from, Math.min(count, from + SliceAction.LENGTH)));
+    }
+  }
+
+  /** Processes the items {@code [from, to)}. */
+  interface SliceAction {
+
+    /** About a millisecond of work. */
+    int LENGTH = 4096;
+
+    void run(SeriesIndex index, int from, int to);
+  }
 
   /**
    * Whether the read includes the series, and it may have points in the range. Call it within

@@ -72,8 +72,8 @@ final class ReadSourceWithoutDeleted implements ReadSource {
   }
 
   @Override
-  public IndexKey key() {
-    return source.key();
+  public Object identity() {
+    return source.identity();
   }
 
   @Override

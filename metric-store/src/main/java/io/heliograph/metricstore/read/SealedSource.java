@@ -51,24 +51,24 @@ final class SealedSource implements ReadSource {
 
   @Override
   public void read(int series, boolean withExemplars, Consumer<SeriesPoints> sink) {
-    session.read(scan, series, shape(series), withExemplars, sink);
+    session.rows().read(scan, series, shape(series), withExemplars, sink);
   }
 
   @Override
   public void readNumbers(int series, NumberBuffer into) {
-    session.readNumbers(scan, series, into);
+    session.rows().readNumbers(scan, series, into);
   }
 
   @Override
-  public IndexKey key() {
-    return IndexKey.ofBlock(scan.block(), session.startUnixNanos(), session.endUnixNanos());
+  public Object identity() {
+    return scan.block();
   }
 
   @Override
   public void summaries(int series, SummaryRequest request, Consumer<PointSummary> sink) {
-    List<PointSummary> hours = session.summaries(scan, series);
+    List<PointSummary> hours = session.rows().summaries(scan, series);
     if (hours.isEmpty() || (request.withFalls() && Double.isNaN(hours.getFirst().fallen()))) {
-      session.summarize(scan, series, 0, Long.MAX_VALUE, request.cutsUnixNanos(), sink);
+      session.rows().summarize(scan, series, 0, Long.MAX_VALUE, request.cutsUnixNanos(), sink);
       return;
     }
     for (int hour = 0; hour < hours.size(); ) {
@@ -79,10 +79,10 @@ final class SealedSource implements ReadSource {
       if (next > hour) {
         long from = hours.get(hour).firstTimeUnixNanos();
         long to = hours.get(next - 1).lastTimeUnixNanos() + 1;
-        session.summarize(scan, series, from, to, request.cutsUnixNanos(), sink);
+        session.rows().summarize(scan, series, from, to, request.cutsUnixNanos(), sink);
         hour = next;
       } else {
-        if (session.isInRange(hours.get(hour))) {
+        if (session.rows().isInRange(hours.get(hour))) {
           sink.accept(hours.get(hour));
         }
         hour++;
@@ -97,12 +97,12 @@ final class SealedSource implements ReadSource {
 
   @Override
   public void times(int series, Consumer<long[]> sink) {
-    session.times(scan, series, sink);
+    session.rows().times(scan, series, sink);
   }
 
   @Override
   public SealedSource fork(ReadSession other) {
-    return new SealedSource(other, other.add(scan.fork()));
+    return new SealedSource(other, other.rows().add(scan.fork()));
   }
 
   @Override

@@ -3,22 +3,39 @@ package io.heliograph.metricstore.read;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.primitives.Ints;
-import io.heliograph.base.tenant.ServiceScope;
+import io.heliograph.storage.budget.SearchBudget;
+import java.lang.ref.WeakReference;
+import java.nio.IntBuffer;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
- * An LRU cache of {@link SeriesView}s, bounded in bytes. It holds no points; each read applies time
- * ranges and deletions. Thread-safe.
+ * An LRU cache of values that follow from the identities of series alone, such as their labels.
+ * Thread-safe.
+ *
+ * <p>Every read selects its own rows, and they are part of the key. The series in a row never
+ * changes, so nothing is invalidated: a new series, a deletion or another scope gives other rows.
  */
 public final class SelectionCache {
 
   private static final Duration IDLE_TIME = Duration.ofMinutes(10);
+  private static final int ENTRY_BYTES = 1024;
+  private static final int SOURCE_BYTES = 160;
 
-  /** The indexes belong to one tenant, so tenants never share an entry. */
-  private record Key(Object view, ServiceScope scope, List<IndexKey> indexes) {}
+  /** Computes a thread-safe value, and charges {@code memory} with its size and that of its key. */
+  @FunctionalInterface
+  public interface Derivation<T> {
+    T of(Selection selection, SearchBudget memory);
+  }
 
-  private final Cache<Key, CachedSelection<?>> entries;
+  private record Key(Object derivation, List<SourceKey> sources) {}
+
+  private record SourceKey(int number, Identity index, IntBuffer rows) {}
+
+  private record Entry(Object value, long valueBytes) {}
+
+  private final Cache<Key, Entry> entries;
 
   public SelectionCache(long limitBytes) {
     // Use one segment, because the limit is divided among segments.
@@ -26,29 +43,80 @@ public final class SelectionCache {
         CacheBuilder.newBuilder()
             .concurrencyLevel(1)
             .maximumWeight(limitBytes)
-            .<Key, CachedSelection<?>>weigher((_, entry) -> Ints.saturatedCast(entry.sizeBytes()))
+            .weigher(SelectionCache::sizeBytes)
             .softValues()
             .expireAfterAccess(IDLE_TIME)
             .build();
   }
 
-  /** The view of a session's series, from the cache if it is still valid. */
-  <T> SeriesView.InRange<T> view(SeriesView<T> view, ReadSession session) {
+  private static int sizeBytes(Key key, Entry entry) {
+    long bytes = ENTRY_BYTES + entry.valueBytes;
+    for (SourceKey source : key.sources) {
+      bytes += SOURCE_BYTES + (long) Integer.BYTES * source.rows.capacity();
+    }
+    return Ints.saturatedCast(bytes);
+  }
+
+  /**
+   * Returns the value for some rows.
+   *
+   * @param memory is also charged with a cached value, which the read holds even if it is evicted
+   */
+  @SuppressWarnings("unchecked") // Equal keys come with equal derivations.
+  <T> T get(
+      ReadSession session,
+      SelectedRows rows,
+      Object key,
+      Derivation<T> derivation,
+      SearchBudget memory) {
     List<ReadSource> sources = session.sources();
-    Key key = new Key(view.key(), session.scope(), sources.stream().map(ReadSource::key).toList());
-    @SuppressWarnings("unchecked") // Equal keys come from views of one class.
-    CachedSelection<T> selection = (CachedSelection<T>) entries.getIfPresent(key);
-    if (selection != null && selection.isCurrent(view, sources)) {
-      session.reserveSeries(selection.size());
-    } else {
-      int failures = session.failures();
-      selection = CachedSelection.build(view, session, key.indexes);
-      // Copies exist for one query only.
-      boolean isReusable = !sources.isEmpty() && !(sources.getLast() instanceof CopiedSource);
-      if (session.failures() == failures && isReusable) {
-        entries.put(key, selection);
+    Entry cached = entries.getIfPresent(key(key, sources, rows));
+    if (cached != null) {
+      rows.release();
+      memory.reserve(cached.valueBytes);
+      return (T) cached.value;
+    }
+    long bytesBefore = memory.reservedBytes();
+    T value = derivation.of(rows.toSelection(memory), memory);
+    // Copies exist for one query only.
+    if (!sources.isEmpty() && !(sources.getLast() instanceof CopiedSource)) {
+      // The rows of a corrupt source have been removed, so this key may differ from the first one.
+      entries.put(key(key, sources, rows), new Entry(value, memory.reservedBytes() - bytesBefore));
+    }
+    return value;
+  }
+
+  private static Key key(Object derivation, List<ReadSource> sources, SelectedRows selected) {
+    List<SourceKey> keys = new ArrayList<>();
+    for (int number = 0; number < sources.size(); number++) {
+      int[] rows = selected.bySource()[number];
+      if (rows.length > 0) {
+        keys.add(
+            new SourceKey(
+                number, new Identity(sources.get(number).identity()), IntBuffer.wrap(rows)));
       }
     }
-    return selection.inRange(sources);
+    return new Key(derivation, keys);
+  }
+
+  /** Compares by identity, because a block that is rewritten or evicted may have other rows. */
+  private static final class Identity extends WeakReference<Object> {
+
+    private final int hash;
+
+    Identity(Object owner) {
+      super(owner);
+      this.hash = System.identityHashCode(owner);
+    }
+
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof Identity that && hash == that.hash && refersTo(that.get());
+    }
+
+    @Override
+    public int hashCode() {
+      return hash;
+    }
   }
 }

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -106,14 +107,14 @@ public final class SeriesCopier {
 
   private List<long[]> times(SelectedSeries series) {
     List<long[]> all = new ArrayList<>();
-    session.times(series, all::add);
+    session.points().times(series, all::add);
     all.removeIf(times -> times.length == 0);
     return all;
   }
 
   private void add(SelectedSeries series, int resource, byte[] chunk, int[] columns) {
     SeriesParts parts = series.parts();
-    List<SelectedSeries.Place> places = series.places();
+    LongSummaryStatistics extent = session.points().extent(series);
     batch.series.add(
         new SeriesCopyBatch.Entry(
             new int[] {
@@ -122,8 +123,8 @@ public final class SeriesCopier {
               batch.number(parts.scope()),
               batch.number(parts.attributes())
             },
-            places.stream().mapToLong(session::firstTime).min().orElseThrow(),
-            places.stream().mapToLong(session::lastTime).max().orElseThrow(),
+            extent.getMin(),
+            extent.getMax(),
             chunk,
             columns));
     if (batch.sizeBytes() >= BATCH_BYTES) {

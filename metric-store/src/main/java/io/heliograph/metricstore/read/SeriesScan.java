@@ -6,17 +6,18 @@ import io.heliograph.metricstore.head.Omissions;
 import io.heliograph.metricstore.index.PartKind;
 import io.heliograph.metricstore.index.SeriesFilter;
 import io.heliograph.metricstore.index.SeriesIndex;
+import io.heliograph.metricstore.index.SeriesSelector;
 import io.heliograph.metricstore.series.Metric;
 import io.heliograph.metricstore.series.NumberBuffer;
 import io.heliograph.metricstore.series.OtlpBytes;
 import io.heliograph.metricstore.series.PointSummary;
 import io.heliograph.metricstore.series.SeriesParts;
 import io.heliograph.metricstore.series.SeriesPoints;
+import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +27,6 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
 /**
@@ -37,6 +37,7 @@ import java.util.function.ToDoubleFunction;
 public final class SeriesScan implements AutoCloseable {
 
   private final ReadSession session;
+  private final SearchBudget memory;
   private final List<LimitEffect> limits;
   private final boolean lacksHeldSamples;
 
@@ -47,6 +48,7 @@ public final class SeriesScan implements AutoCloseable {
   public SeriesScan(ReadSession session, List<LimitEffect> limits, boolean lacksHeldSamples) {
     this.lacksHeldSamples = lacksHeldSamples;
     this.session = session;
+    this.memory = session.budget().branch();
     this.limits = limits;
   }
 
@@ -130,7 +132,42 @@ public final class SeriesScan implements AutoCloseable {
    * @throws IllegalArgumentException if the filter has an invalid regular expression
    */
   public List<SelectedSeries> select(Filter filter) {
-    return sorted(() -> session.select(filter));
+    return select(SeriesSelector.of(filter));
+  }
+
+  /** As {@link #select(Filter)}. The selection is empty if the budget runs out. */
+  public Selection select(SeriesSelector selector) {
+    Selection[] selected = {Selection.EMPTY};
+    session.untilBudgetEnds(() -> selected[0] = SelectedRows.of(session, selector).toSelection());
+    return selected[0];
+  }
+
+  /**
+   * Selects series, and returns a value that follows from their identities alone. The value is
+   * cached for reads that select the same rows. It counts against the budget until the scan ends.
+   *
+   * @param key equal only for derivations that compute the same value from a selection
+   * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the budget is exhausted
+   */
+  public <T> T select(
+      SeriesSelector selector, Object key, SelectionCache.Derivation<T> derivation) {
+    return session
+        .selections()
+        .get(session, SelectedRows.of(session, selector), key, derivation, memory);
+  }
+
+  /** Visits the sources, oldest first. If the budget runs out, the scan gets a warning. */
+  public void forEachSource(Consumer<ReadSource> visitor) {
+    session.untilBudgetEnds(() -> session.forEachSource(visitor));
+  }
+
+  public SearchBudget budget() {
+    return session.budget();
+  }
+
+  /** A branch of the budget whose memory is released when the scan is closed. */
+  public SearchBudget memory() {
+    return memory;
   }
 
   /**
@@ -140,26 +177,23 @@ public final class SeriesScan implements AutoCloseable {
    * @param ratioOfMetric returns the sampling ratio for the name of a metric, 0 to 1
    */
   public List<SelectedSeries> sample(Filter filter, ToDoubleFunction<String> ratioOfMetric) {
-    return sorted(() -> session.sample(filter, ratioOfMetric));
-  }
-
-  private List<SelectedSeries> sorted(Supplier<Collection<SelectedSeries>> selection) {
-    List<SelectedSeries> selected = new ArrayList<>();
-    session.untilBudgetEnds(() -> selected.addAll(selection.get()));
-    selected.sort(SelectedSeries.ORDER);
-    return selected;
+    ByPart<Double> ratios = ByPart.ofMetricName(ratioOfMetric::applyAsDouble);
+    return select((index, _, visitor) ->
+        SeriesFilter.of(filter, index)
+            .forEach(series -> {
+              if ((DistinctSeries.hash(index, series) >>> 11) * 0x1p-53
+                  < ratios.of(index, series)) {
+                visitor.accept(series);
+              }
+            }));
   }
 
   /** As {@link #select}, for each of several filters that apply only to resources. */
   public List<List<SelectedSeries>> selectOfResources(List<Filter> resources) {
     List<List<SelectedSeries>> selected =
         new ArrayList<>(Collections.nCopies(resources.size(), List.of()));
-    session.untilBudgetEnds(() -> {
-      List<Collection<SelectedSeries>> found = session.selectOfResources(resources);
-      for (int i = 0; i < found.size(); i++) {
-        selected.set(i, found.get(i).stream().sorted(SelectedSeries.ORDER).toList());
-      }
-    });
+    session.untilBudgetEnds(
+        () -> Collections.copy(selected, SelectedRows.ofResources(session, resources)));
     return selected;
   }
 
@@ -175,7 +209,10 @@ public final class SeriesScan implements AutoCloseable {
    * @throws IllegalArgumentException if the view's filter has an invalid regular expression
    */
   public <T> SeriesView.InRange<T> view(SeriesView<T> view) {
-    return session.view(view);
+    SeriesView.Built<T> built = view.build(this::select);
+    BitSet all = new BitSet();
+    all.set(0, built.series().size());
+    return new SeriesView.InRange<>(built.value(), all);
   }
 
   /**
@@ -184,8 +221,13 @@ public final class SeriesScan implements AutoCloseable {
    * @throws IllegalArgumentException if the filter has an invalid regular expression
    */
   public int count(Filter filter) {
+    return count(SeriesSelector.of(filter));
+  }
+
+  /** As {@link #count(Filter)}. */
+  public int count(SeriesSelector selector) {
     int[] count = {0};
-    session.untilBudgetEnds(() -> count[0] = session.count(filter));
+    session.untilBudgetEnds(() -> count[0] = IndexScans.count(session, selector));
     return count[0];
   }
 
@@ -196,7 +238,12 @@ public final class SeriesScan implements AutoCloseable {
    * @throws IllegalArgumentException if the filter has an invalid regular expression
    */
   public void forEachParts(Filter filter, Consumer<SeriesParts> visitor) {
-    session.untilBudgetEnds(() -> session.forEachParts(filter, visitor));
+    forEachParts(SeriesSelector.of(filter), visitor);
+  }
+
+  /** As {@link #forEachParts(Filter, Consumer)}. */
+  public void forEachParts(SeriesSelector selector, Consumer<SeriesParts> visitor) {
+    session.untilBudgetEnds(() -> IndexScans.forEachParts(session, selector, visitor));
   }
 
   /**
@@ -207,7 +254,12 @@ public final class SeriesScan implements AutoCloseable {
    * @throws IllegalArgumentException if the filter has an invalid regular expression
    */
   public void forEachOrigin(Filter filter, Consumer<SeriesParts> visitor) {
-    session.untilBudgetEnds(() -> session.forEachOrigin(filter, visitor));
+    forEachOrigin(SeriesSelector.of(filter), visitor);
+  }
+
+  /** As {@link #forEachOrigin(Filter, Consumer)}. */
+  public void forEachOrigin(SeriesSelector selector, Consumer<SeriesParts> visitor) {
+    session.untilBudgetEnds(() -> IndexScans.forEachOrigin(session, selector, visitor));
   }
 
   /**
@@ -242,6 +294,7 @@ public final class SeriesScan implements AutoCloseable {
 
   @Override
   public void close() {
+    memory.close();
     session.close();
   }
 
@@ -261,12 +314,12 @@ public final class SeriesScan implements AutoCloseable {
      * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the budget is exhausted
      */
     public void read(SelectedSeries series, Consumer<SeriesPoints> sink) {
-      forkedSession.read(series, false, sink);
+      forkedSession.points().read(series, false, sink);
     }
 
     /** Reads a series' points in the range with their exemplars, in time order. */
     public SeriesPoints readWhole(SelectedSeries series) {
-      return forkedSession.read(series, true);
+      return forkedSession.points().read(series, true);
     }
 
     /**
@@ -278,7 +331,7 @@ public final class SeriesScan implements AutoCloseable {
      */
     public boolean readNumbers(SelectedSeries series, NumberBuffer into) {
       into.clear();
-      forkedSession.readNumbers(series, into);
+      forkedSession.points().readNumbers(series, into);
       return into.finish();
     }
 
@@ -289,7 +342,7 @@ public final class SeriesScan implements AutoCloseable {
      * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the budget is exhausted
      */
     public void chargeBudget() {
-      forkedSession.chargeNumbers();
+      forkedSession.rows().chargeNumbers();
     }
 
     /**
@@ -300,7 +353,7 @@ public final class SeriesScan implements AutoCloseable {
      * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the budget is exhausted
      */
     public List<PointSummary> summaries(SelectedSeries series, SummaryRequest request) {
-      return forkedSession.summaries(series, request);
+      return forkedSession.points().summaries(series, request);
     }
 
     /**
@@ -310,14 +363,15 @@ public final class SeriesScan implements AutoCloseable {
      * @throws io.heliograph.storage.budget.SearchBudgetExceededException if the budget is exhausted
      */
     public void times(SelectedSeries series, Consumer<long[]> sink) {
-      forkedSession.times(series, sink);
+      forkedSession.points().times(series, sink);
     }
 
     @Override
     public void close() {
       synchronized (session) {
-        session.join(forkedSession);
+        session.rows().join(forkedSession.rows());
       }
+      forkedSession.close();
     }
   }
 }

@@ -53,7 +53,7 @@ public final class TraceExemplars {
   }
 
   /** The exemplars' series that match the filter, by series number. */
-  private static Map<Integer, SelectedSeries> matching(
+  private Map<Integer, SelectedSeries> matching(
       ReadSource source, Filter filter, List<StoredExemplar> exemplars) {
     Map<Integer, SelectedSeries> matching = new HashMap<>();
     source.withIndex(index -> {
@@ -61,7 +61,12 @@ public final class TraceExemplars {
       for (StoredExemplar exemplar : exemplars) {
         int series = exemplar.series();
         if (index.isDefined(series) && test.matches(series)) {
-          matching.computeIfAbsent(series, number -> SelectedSeries.of(source, index, number));
+          matching.computeIfAbsent(
+              series,
+              number ->
+                  SelectionBuilder.ofSource(
+                          source, new int[] {number}, session.budget(), session.budget())
+                      .getFirst());
         }
       }
     });

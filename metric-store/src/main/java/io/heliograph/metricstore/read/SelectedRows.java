@@ -1,0 +1,147 @@
+package io.heliograph.metricstore.read;
+
+import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.metricstore.index.ResourceFilters;
+import io.heliograph.metricstore.index.SeriesSelector;
+import io.heliograph.storage.budget.Reservation;
+import io.heliograph.storage.budget.SearchBudget;
+import io.heliograph.storage.filter.Filter;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.IntConsumer;
+
+/**
+ * The rows that match a selector in each source of a read. The time range, the scope, deletions and
+ * shard ownership are already applied. Confined to the query thread.
+ */
+public final class SelectedRows {
+
+  private final ReadSession session;
+
+  /** Ascending rows, by source. */
+  private final int[][] rows;
+
+  private final SearchBudget memory;
+
+  private SelectedRows(ReadSession session) {
+    this.session = session;
+    this.rows = new int[session.sources().size()][0];
+    this.memory = session.budget().branch();
+  }
+
+  /** Selects rows. A source with a corrupt index has none, and adds a warning. */
+  static SelectedRows of(ReadSession session, SeriesSelector selector) {
+    SelectedRows selected = new SelectedRows(session);
+    int[] next = {0};
+    session.forEachSource(source -> {
+      int number = next[0]++;
+      selected.rows[number] = find(source, selector, session.budget(), selected.memory);
+    });
+    return selected;
+  }
+
+  /**
+   * The matching rows of one source that may have points in the range.
+   *
+   * @param memory is charged with the result
+   */
+  static int[] find(
+      ReadSource source, SeriesSelector selector, SearchBudget budget, SearchBudget memory) {
+    RowList found = new RowList(memory);
+    source.withIndex(index -> selector.forEach(index, budget, found));
+    return found.inRange(source);
+  }
+
+  /** Selects the series for each resource filter in one pass, and returns them in filter order. */
+  public static List<List<SelectedSeries>> ofResources(
+      ReadSession session, List<Filter> resources) {
+    List<SelectedRows> selected = resources.stream().map(_ -> new SelectedRows(session)).toList();
+    int[] next = {0};
+    session.forEachSource(source -> {
+      int number = next[0]++;
+      List<RowList> found = selected.stream().map(one -> new RowList(one.memory)).toList();
+      source.withIndex(index -> {
+        ResourceFilters tests = new ResourceFilters(resources, index);
+        tests.forEach(row -> {
+          for (int resource : tests.matching(row)) {
+            found.get(resource).accept(row);
+          }
+        });
+      });
+      for (int i = 0; i < found.size(); i++) {
+        selected.get(i).rows[number] = found.get(i).inRange(source);
+      }
+    });
+    return selected.stream().<List<SelectedSeries>>map(SelectedRows::toSelection).toList();
+  }
+
+  /** The rows by source. The arrays must not be modified. */
+  int[][] bySource() {
+    return rows;
+  }
+
+  /** Merges the rows into series, which count against the budget until the query ends. */
+  Selection toSelection() {
+    return toSelection(session.budget());
+  }
+
+  /**
+   * Merges the rows into series, and releases the rows' reservation.
+   *
+   * @param selectionMemory is charged with the result
+   */
+  Selection toSelection(SearchBudget selectionMemory) {
+    SelectionBuilder builder = new SelectionBuilder(session.budget(), selectionMemory);
+    for (int number = 0; number < rows.length; number++) {
+      try {
+        builder.add(number, session.sources().get(number), rows[number]);
+      } catch (CorruptFileException e) {
+        session.warnings().corrupt(e);
+        rows[number] = new int[0];
+      }
+    }
+    Selection selection = builder.build();
+    release();
+    return selection;
+  }
+
+  void release() {
+    memory.close();
+  }
+
+  /** A growing array of rows. */
+  private static final class RowList implements IntConsumer {
+    private final Reservation memory;
+    private int[] rows = new int[0];
+    private int size;
+
+    RowList(SearchBudget budget) {
+      memory = new Reservation(budget);
+    }
+
+    @Override
+    public void accept(int row) {
+      if (size == rows.length) {
+        int capacity = Math.max(8, 2 * size);
+        memory.growTo((long) Integer.BYTES * capacity);
+        rows = Arrays.copyOf(rows, capacity);
+      }
+      rows[size++] = row;
+    }
+
+    int[] inRange(ReadSource source) {
+      int count = size;
+      size = 0;
+      source.inSlices(
+          count,
+          (_, from, to) -> {
+            for (int i = from; i < to; i++) {
+              if (source.isInRange(rows[i])) {
+                rows[size++] = rows[i];
+              }
+            }
+          });
+      return Arrays.copyOf(rows, size);
+    }
+  }
+}

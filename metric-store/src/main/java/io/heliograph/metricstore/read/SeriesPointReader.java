@@ -1,0 +1,131 @@
+package io.heliograph.metricstore.read;
+
+import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.metricstore.index.PartKind;
+import io.heliograph.metricstore.series.NumberBuffer;
+import io.heliograph.metricstore.series.PointSummary;
+import io.heliograph.metricstore.series.SeriesParts;
+import io.heliograph.metricstore.series.SeriesPoints;
+import io.heliograph.metricstore.span.SpanShares;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
+
+/** Combines the points that a selected series has in several sources. Confined to one thread. */
+final class SeriesPointReader {
+
+  private final ReadSession session;
+
+  /** The metric parts that are already recorded as read. */
+  private final Set<byte[]> recordedMetrics = Collections.newSetFromMap(new IdentityHashMap<>(4));
+
+  SeriesPointReader(ReadSession session) {
+    this.session = session;
+  }
+
+  /** The points of a series in the range, in time order; possibly empty. */
+  SeriesPoints read(SelectedSeries series, boolean withExemplars) {
+    List<SeriesPoints> pieces = new ArrayList<>();
+    read(series, withExemplars, pieces::add);
+    return SeriesPoints.join(series.shape(), pieces);
+  }
+
+  /**
+   * Passes a series' points in the range to the sink in stored runs, each in time order. For equal
+   * timestamps, the last point wins.
+   */
+  void read(SelectedSeries series, boolean withExemplars, Consumer<SeriesPoints> sink) {
+    List<SeriesPoints> shares = new ArrayList<>();
+    Consumer<SeriesPoints> target = series.isAdded() ? shares::add : sink;
+    readEachSource(series, (source, row) -> source.read(row, withExemplars, target));
+    if (!shares.isEmpty()) {
+      SeriesPoints sums = SeriesPoints.join(series.shape(), shares);
+      sink.accept(series.hasShares() ? SpanShares.withSlowestExemplars(sums) : sums);
+    }
+  }
+
+  /** Appends a number series' points in the range to a buffer, in storage order. */
+  void readNumbers(SelectedSeries series, NumberBuffer into) {
+    if (series.isAdded()) {
+      read(series, false, into::add);
+      return;
+    }
+    recordMetric(series);
+    for (int place = 0; place < series.placeCount(); place++) {
+      try {
+        session.sources().get(series.sourceAt(place)).readNumbers(series.rowAt(place), into);
+      } catch (CorruptFileException e) {
+        session.warnings().corrupt(e);
+      }
+    }
+  }
+
+  /** Summaries of a series' numbers in the range, oldest first. */
+  List<PointSummary> summaries(SelectedSeries series, SummaryRequest request) {
+    List<PointSummary> found = new ArrayList<>();
+    readEachSource(series, (source, row) -> source.summaries(row, request, found::add));
+    session.rows().chargeNumbers();
+    found.sort(Comparator.comparingLong(PointSummary::firstTimeUnixNanos));
+    // Points that were resent late are in two sources. Only the points can resolve duplicates.
+    return areDisjoint(found)
+        ? found
+        : PointSummary.between(read(series, false), request.cutsUnixNanos());
+  }
+
+  private static boolean areDisjoint(List<PointSummary> inOrder) {
+    for (int i = 1; i < inOrder.size(); i++) {
+      if (inOrder.get(i).firstTimeUnixNanos() <= inOrder.get(i - 1).lastTimeUnixNanos()) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Passes a series' timestamps to the sink, possibly including some outside the range. */
+  void times(SelectedSeries series, Consumer<long[]> sink) {
+    readEachSource(series, (source, row) -> source.times(row, sink));
+  }
+
+  /**
+   * The times of the oldest and the newest point in the series' sources, as minimum and maximum.
+   */
+  LongSummaryStatistics extent(SelectedSeries series) {
+    LongSummaryStatistics times = new LongSummaryStatistics();
+    forEachSource(
+        series,
+        (source, row) -> {
+          times.accept(source.firstTime(row));
+          times.accept(source.lastTime(row));
+        });
+    return times;
+  }
+
+  private void readEachSource(SelectedSeries series, ObjIntConsumer<ReadSource> reading) {
+    session.budget().checkTime();
+    recordMetric(series);
+    forEachSource(series, reading);
+  }
+
+  private void forEachSource(SelectedSeries series, ObjIntConsumer<ReadSource> visitor) {
+    for (int place = 0; place < series.placeCount(); place++) {
+      try {
+        visitor.accept(session.sources().get(series.sourceAt(place)), series.rowAt(place));
+      } catch (CorruptFileException e) {
+        session.warnings().corrupt(e);
+      }
+    }
+  }
+
+  private void recordMetric(SelectedSeries series) {
+    byte[] metric = series.part(PartKind.METRIC);
+    if (recordedMetrics.add(metric)) {
+      session.note(SeriesParts.metric(metric).name());
+    }
+  }
+}
