@@ -165,15 +165,16 @@ public record Aggregations(
       Map<Labels, T> groups, Labels labels, Function<Labels, T> newGroup) {
     T group = groups.get(labels);
     if (group == null) {
-      reserveGroup();
+      reserveGroup(labels);
       group = newGroup.apply(labels);
       groups.put(labels, group);
     }
     return group;
   }
 
-  private void reserveGroup() {
-    context.budget().reserve((long) Double.BYTES * steps.count());
+  /** An accumulator has up to two doubles and a count per step. */
+  private void reserveGroup(Labels labels) {
+    context.reserve(labels, (2L * Double.BYTES + Integer.BYTES) * steps.count());
   }
 
   private Runnable ignoreHistogram(AnnotationReporter notes) {

@@ -21,7 +21,7 @@ final class PartialAggregation implements SeriesSink {
 
   private final UnaryOperator<Labels> grouping;
   private final Supplier<Mergeable> accumulators;
-  private final Runnable reserveGroup;
+  private final Consumer<Labels> reserveGroup;
 
   /** The groups, in the order of their first series. */
   private final Map<Labels, Reduction<Mergeable>> groups = new LinkedHashMap<>();
@@ -31,7 +31,9 @@ final class PartialAggregation implements SeriesSink {
    * @param reserveGroup reserves the memory of one more group
    */
   PartialAggregation(
-      UnaryOperator<Labels> grouping, Supplier<Mergeable> accumulators, Runnable reserveGroup) {
+      UnaryOperator<Labels> grouping,
+      Supplier<Mergeable> accumulators,
+      Consumer<Labels> reserveGroup) {
     this.grouping = grouping;
     this.accumulators = accumulators;
     this.reserveGroup = reserveGroup;
@@ -42,7 +44,7 @@ final class PartialAggregation implements SeriesSink {
     int sizeBefore = groups.size();
     addTo(groups, series);
     if (groups.size() > sizeBefore) {
-      reserveGroup.run();
+      reserveGroup.accept(grouping.apply(series.labels()));
     }
   }
 
@@ -72,7 +74,7 @@ final class PartialAggregation implements SeriesSink {
         groups.computeIfAbsent(
             partial.labels(),
             labels -> {
-              reserveGroup.run();
+              reserveGroup.accept(labels);
               return new Reduction<>(labels, accumulators.get());
             }),
         partial);
@@ -104,7 +106,7 @@ final class PartialAggregation implements SeriesSink {
       partials.forEach((labels, partial) -> {
         Reduction<Mergeable> group = groups.putIfAbsent(labels, partial);
         if (group == null) {
-          reserveGroup.run();
+          reserveGroup.accept(labels);
         } else {
           Reduction.merge(group, Reduction.partial(partial));
         }

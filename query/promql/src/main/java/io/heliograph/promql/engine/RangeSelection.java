@@ -129,7 +129,14 @@ final class RangeSelection {
       Optional<Summaries> summaries,
       Supplier<SeriesBatch<StoredSeries>> batches) {
     Set<String> labels = context.usedLabels(matrix.series());
-    SampleRange range = new SampleRange(before() + 1, end(), summaries, labels, Optional.empty());
+    SampleRange range =
+        new SampleRange(
+            before() + 1,
+            end(),
+            summaries,
+            labels,
+            Optional.empty(),
+            Optional.of(context.keptLabels(matrix.series())));
     if (bounds.ends() == RangeEnds.PLAIN) {
       range = range.inSteps(steps.interval(), bounds.range());
     }

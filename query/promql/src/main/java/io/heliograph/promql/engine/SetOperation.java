@@ -50,7 +50,12 @@ final class SetOperation {
 
   private void note(SeriesValues series) {
     Labels labels = signature.apply(series.labels());
-    series.values().addPresent(present.computeIfAbsent(labels, _ -> new BitSet()));
+    series.values().addPresent(present.computeIfAbsent(labels, this::newGroup));
+  }
+
+  private BitSet newGroup(Labels labels) {
+    evaluator.context().reserve(labels, steps.count() / Byte.SIZE);
+    return new BitSet();
   }
 
   private void emitWhere(boolean isPresent, SeriesValues series, Consumer<SeriesValues> sink) {

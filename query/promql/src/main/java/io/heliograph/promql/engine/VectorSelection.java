@@ -172,7 +172,8 @@ final class VectorSelection {
     SampleRange range =
         SampleRange.of(
                 reference.of(steps.start()) - lookback, reference.of(steps.end()) + lookaheadMillis)
-            .with(context.usedLabels(selector));
+            .with(context.usedLabels(selector))
+            .keeping(context.keptLabels(selector));
     if (lookaheadMillis == 0) {
       range = range.inSteps(steps.interval(), lookback + 1);
     }

@@ -1,5 +1,7 @@
 package io.heliograph.promql.evaluation;
 
+import io.heliograph.promql.series.KeptLabels;
+import io.heliograph.promql.series.Labels;
 import io.heliograph.promql.syntax.DurationExpr;
 import io.heliograph.promql.syntax.Expr;
 import io.heliograph.promql.syntax.Printer;
@@ -12,7 +14,11 @@ import java.util.Set;
 /** The state that all parts of an evaluation share. Thread-safe. */
 public final class QueryContext {
 
+  /** The objects of a buffered series or group besides its labels and values, with a map entry. */
+  private static final int SERIES_BYTES = 128;
+
   private final PromqlQuery query;
+  private final LabelProjection projection;
   private final UsedLabels usedLabels;
   private final Annotations annotations;
   private final SampleCounts counts;
@@ -20,6 +26,7 @@ public final class QueryContext {
   public QueryContext(PromqlQuery query) {
     this.query = query;
     this.usedLabels = new UsedLabels(query.expression());
+    this.projection = new LabelProjection(query.expression(), this::key);
     this.annotations = new Annotations(query.text());
     this.counts = new SampleCounts(query.steps());
   }
@@ -35,6 +42,16 @@ public final class QueryContext {
   /** The labels that the query uses from a selector. */
   public Set<String> usedLabels(Expr.VectorSelector selector) {
     return usedLabels.of(selector);
+  }
+
+  /** The labels of a selector's series that can affect the result. */
+  public KeptLabels keptLabels(Expr.VectorSelector selector) {
+    return projection.of(selector);
+  }
+
+  /** Reserves the memory of a buffered series or group. */
+  public void reserve(Labels labels, long valueBytes) {
+    query.budget().reserve(SERIES_BYTES + labels.sizeBytes() + valueBytes);
   }
 
   /** A key that is equal for expressions that return the same series. */
@@ -72,7 +89,7 @@ public final class QueryContext {
 
   /** Accounts for a buffered series. Call this for every series that is buffered. */
   public SeriesValues kept(SeriesValues series) {
-    query.budget().reserve(series.values().sizeBytes());
+    reserve(series.labels(), series.values().sizeBytes());
     counts.keep(series.values().steps());
     return series;
   }
@@ -80,7 +97,7 @@ public final class QueryContext {
   /** Accounts for a series that is buffered with its samples. */
   public RangeSeries kept(RangeSeries series) {
     int samples = series.floats().size() + series.histograms().size();
-    query.budget().reserve(24L * samples);
+    reserve(series.labels(), 24L * samples);
     counts.keep(samples);
     return series;
   }

@@ -7,6 +7,7 @@ import com.google.common.hash.Hashing;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -44,6 +45,26 @@ public final class Labels implements Comparable<Labels> {
       }
     }
     return new Labels(count == parts.length ? parts : Arrays.copyOf(parts, count));
+  }
+
+  /**
+   * Creates labels from alternating names and values. It is fastest if the names are sorted.
+   *
+   * @param namesAndValues distinct names, with values that are not empty
+   */
+  public static Labels ofPairs(List<String> namesAndValues) {
+    String[] parts = namesAndValues.toArray(new String[0]);
+    for (int i = 2; i < parts.length; i += 2) {
+      if (parts[i - 2].compareTo(parts[i]) > 0) {
+        return of(new Labels(parts).toMap());
+      }
+    }
+    return parts.length == 0 ? EMPTY : new Labels(parts);
+  }
+
+  /** The approximate memory without the strings, which many series share. */
+  public long sizeBytes() {
+    return 40 + 4L * parts.length;
   }
 
   /** A single label. */
@@ -158,7 +179,8 @@ public final class Labels implements Comparable<Labels> {
     return labels -> isWithout ? labels.without(all) : labels.only(all);
   }
 
-  private Labels where(Predicate<String> wanted) {
+  /** Returns the labels whose names satisfy a condition. */
+  public Labels where(Predicate<String> wanted) {
     String[] kept = new String[parts.length];
     int count = 0;
     for (int i = 0; i < parts.length; i += 2) {

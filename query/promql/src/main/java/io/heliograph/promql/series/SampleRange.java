@@ -12,9 +12,15 @@ import java.util.Set;
  * @param labels label names that the query uses; a source adds any of these that it knows but
  *     normally hides
  * @param gaps present if the source may omit the samples between the ranges of the steps
+ * @param kept present if the source may omit labels
  */
 public record SampleRange(
-    long from, long to, Optional<Summaries> summaries, Set<String> labels, Optional<Gaps> gaps) {
+    long from,
+    long to,
+    Optional<Summaries> summaries,
+    Set<String> labels,
+    Optional<Gaps> gaps,
+    Optional<KeptLabels> kept) {
 
   public SampleRange {
     labels = Set.copyOf(labels);
@@ -22,12 +28,18 @@ public record SampleRange(
 
   /** A range of individual samples, without summaries. */
   public static SampleRange of(long from, long to) {
-    return new SampleRange(from, to, Optional.empty(), Set.of(), Optional.empty());
+    return new SampleRange(
+        from, to, Optional.empty(), Set.of(), Optional.empty(), Optional.empty());
   }
 
   /** Returns the same range with the given label names. */
   public SampleRange with(Set<String> names) {
-    return new SampleRange(from, to, summaries, names, gaps);
+    return new SampleRange(from, to, summaries, names, gaps, kept);
+  }
+
+  /** Returns the same range for a query that needs only some labels. */
+  public SampleRange keeping(KeptLabels needed) {
+    return new SampleRange(from, to, summaries, labels, gaps, Optional.of(needed));
   }
 
   /**
@@ -36,7 +48,8 @@ public record SampleRange(
    */
   public SampleRange inSteps(long interval, long length) {
     return length <= interval / 2
-        ? new SampleRange(from, to, summaries, labels, Optional.of(new Gaps(interval, length)))
+        ? new SampleRange(
+            from, to, summaries, labels, Optional.of(new Gaps(interval, length)), kept)
         : this;
   }
 

@@ -2,7 +2,6 @@ package io.heliograph.query.promql;
 
 import io.heliograph.metricstore.read.SeriesScan;
 import io.heliograph.promql.series.SampleRange;
-import io.heliograph.query.promql.SeriesGroup.Member;
 import io.heliograph.query.promql.sample.Succession;
 import java.util.ArrayList;
 import java.util.Collection;

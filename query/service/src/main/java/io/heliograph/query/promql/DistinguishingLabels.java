@@ -1,17 +1,15 @@
 package io.heliograph.query.promql;
 
+import io.heliograph.metricstore.index.SeriesFilter;
+import io.heliograph.metricstore.index.SeriesSelector;
 import io.heliograph.metricstore.read.SeriesScan;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.promql.series.SampleRange;
-import io.heliograph.query.promql.SeriesGroup.Member;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Value;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -40,33 +38,7 @@ record DistinguishingLabels(Map<Owner, List<String>> names) {
     }
   }
 
-  /**
-   * Finds colliding series: those of the same metric and target within one group.
-   *
-   * @param groups the groups of series with the same labels, ignoring the metric name
-   */
-  static Map<Owner, List<List<Member>>> collisions(Collection<List<Member>> groups) {
-    Map<Owner, List<List<Member>>> collisions = new LinkedHashMap<>();
-    for (List<Member> group : groups) {
-      if (group.size() > 1 && !SeriesGroups.areNumbersWithDifferentNames(group)) {
-        Map<Owner, List<Member>> byOwner = new LinkedHashMap<>();
-        for (Member member : group) {
-          byOwner
-              .computeIfAbsent(
-                  Owner.of(member.metric(), member.naming()), absent -> new ArrayList<>(2))
-              .add(member);
-        }
-        byOwner.forEach((owner, members) -> {
-          if (members.size() > 1) {
-            collisions.computeIfAbsent(owner, absent -> new ArrayList<>()).add(members);
-          }
-        });
-      }
-    }
-    return collisions;
-  }
-
-  /** The distinguishing labels of {@link #collisions} in a range. */
+  /** The distinguishing labels of groups of colliding series in a range. */
   static DistinguishingLabels of(
       SeriesScan scan, Map<Owner, List<List<Member>>> collisions, SampleRange range) {
     if (collisions.isEmpty()) {
@@ -98,20 +70,28 @@ record DistinguishingLabels(Map<Owner, List<String>> names) {
       boolean withResources,
       SampleRange range,
       SearchBudget budget) {
-    Filter filter = selector.filter(scan.metrics());
+    SeriesSelector matching = selector.series();
     SharedOwners owners = new SharedOwners(selector, withResources);
-    scan.forEachOrigin(filter, owners::add);
+    scan.forEachOrigin(matching, owners::add);
     if (owners.metrics().isEmpty()) {
       return NONE;
     }
-    Filter shared =
-        new Filter.And(
-            List.of(
-                new Filter.In(
-                    Field.intrinsic("name"), owners.metrics().stream().map(Value::of).toList()),
-                filter));
-    List<Member> members = new MemberMatcher(selector).members(scan.select(shared), budget);
-    return of(scan, collisions(SeriesGroups.byLabels(members).values()), range);
+    Filter names =
+        new Filter.In(Field.intrinsic("name"), owners.metrics().stream().map(Value::of).toList());
+    SeriesSelector shared =
+        (index, _, visitor) -> {
+          SeriesFilter isShared = SeriesFilter.of(names, index);
+          matching.forEach(
+              index,
+              budget,
+              row -> {
+                if (isShared.matches(row)) {
+                  visitor.accept(row);
+                }
+              });
+        };
+    return SeriesGroups.select(scan, selector, shared, LabelRequest.ofCollisions(range))
+        .distinguishingLabels(scan, range);
   }
 
   /** Merges the labels of several shards, each of which owns other targets. */

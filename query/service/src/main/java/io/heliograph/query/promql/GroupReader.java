@@ -1,5 +1,6 @@
 package io.heliograph.query.promql;
 
+import io.heliograph.metricstore.read.SelectedSeries;
 import io.heliograph.metricstore.read.SeriesScan;
 import io.heliograph.metricstore.read.SummaryRequest;
 import io.heliograph.metricstore.series.Metric;
@@ -15,18 +16,12 @@ import io.heliograph.promql.series.SampleSummary;
 import io.heliograph.promql.series.SeriesMatcher;
 import io.heliograph.promql.series.Staleness;
 import io.heliograph.promql.series.StoredSeries;
-import io.heliograph.query.promql.SeriesGroup.Member;
 import io.heliograph.query.promql.sample.MixedCounters;
 import io.heliograph.query.promql.sample.SampleCollector;
-import io.heliograph.query.promql.sample.SeriesPart;
-import io.heliograph.query.promql.sample.Succession;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** Reads groups of OTLP series as Prometheus series. Confined to one thread. */
@@ -34,6 +29,7 @@ final class GroupReader implements AutoCloseable {
 
   private static final long NANOS_PER_MILLI = 1_000_000;
 
+  private final SeriesGroups groups;
   private final SeriesScan.Reader reader;
   private final SeriesMatcher onParts;
   private final Optional<SummaryRequest> summaries;
@@ -43,7 +39,9 @@ final class GroupReader implements AutoCloseable {
    * @param onParts matchers on the le and quantile labels
    * @param range the samples that the query needs
    */
-  GroupReader(SeriesScan.Reader reader, SeriesMatcher onParts, SampleRange range) {
+  GroupReader(
+      SeriesGroups groups, SeriesScan.Reader reader, SeriesMatcher onParts, SampleRange range) {
+    this.groups = groups;
     this.reader = reader;
     this.onParts = onParts;
     this.summaries = range.summaries().map(GroupReader::summaryRequest);
@@ -62,17 +60,25 @@ final class GroupReader implements AutoCloseable {
   }
 
   /**
-   * Reads the series of the groups, ordered by labels within each group.
+   * Reads the series of the groups {@code [from, to)}, ordered by labels within each group.
    *
    * @param sink may use a series' samples only during the call
    */
-  void read(List<SeriesGroup> groups, Consumer<StoredSeries> sink) {
-    for (SeriesGroup group : groups) {
-      if (group.isOfNumbers()) {
-        Member member = group.members().getFirst();
-        sink.accept(corrected(numbers(member, group.numberLabels()), member.metric().metric()));
+  void read(int from, int to, Consumer<StoredSeries> sink) {
+    LabeledSeries series = groups.series();
+    for (int group = from; group < to; group++) {
+      int first = groups.order().first(group);
+      MetricMatch match = series.metric(first);
+      if (groups.order().memberCount(group) == 1 && match.isOfNumbers()) {
+        Metric metric = match.metric();
+        sink.accept(
+            corrected(
+                numbers(series.selection().get(first), metric, series.labels()[first]), metric));
       } else {
-        parts(group).forEach(sink);
+        new GroupParts(groups, group, onParts)
+            .read(reader)
+            .forEach((labels, samples) ->
+                sink.accept(corrected(samples.series(labels), samples.metric())));
       }
     }
     reader.chargeBudget();
@@ -83,10 +89,9 @@ final class GroupReader implements AutoCloseable {
     return HostCounters.countsSinceBoot(metric) ? series.withoutStartTimes() : series;
   }
 
-  private StoredSeries numbers(Member member, Labels labels) {
-    Metric metric = member.metric().metric();
+  private StoredSeries numbers(SelectedSeries series, Metric metric, Labels labels) {
     List<SampleSummary> summarized =
-        summaries.isPresent() ? summaries(member, summaries.get()) : List.of();
+        summaries.isPresent() ? summaries(series, summaries.get()) : List.of();
     if (!summarized.isEmpty() && !(metric.isCounter() && areMixed(summarized))) {
       return new StoredSeries(
           labels,
@@ -97,7 +102,7 @@ final class GroupReader implements AutoCloseable {
           List.of());
     }
     // Each delta has a start time of its own, so they never fit the buffer.
-    if (!metric.isDelta() && reader.readNumbers(member.series(), numbers)) {
+    if (!metric.isDelta() && reader.readNumbers(series, numbers)) {
       FloatSamples samples =
           numbers.hasOneStart()
               ? new FloatSamples(numbers.unixMillis(), numbers.values(), numbers.startUnixMillis())
@@ -106,7 +111,7 @@ final class GroupReader implements AutoCloseable {
       return new StoredSeries(labels, samples, HistogramSamples.NONE);
     }
     SampleCollector samples = new SampleCollector(metric);
-    reader.read(member.series(), samples::addNumbers);
+    reader.read(series, samples::addNumbers);
     return samples.series(labels);
   }
 
@@ -125,9 +130,9 @@ final class GroupReader implements AutoCloseable {
   }
 
   /** The summaries of a float series; empty if its samples must be read. */
-  private List<SampleSummary> summaries(Member member, SummaryRequest summaryRequest) {
+  private List<SampleSummary> summaries(SelectedSeries series, SummaryRequest summaryRequest) {
     List<SampleSummary> found = new ArrayList<>();
-    for (PointSummary summary : reader.summaries(member.series(), summaryRequest)) {
+    for (PointSummary summary : reader.summaries(series, summaryRequest)) {
       // The sum overflowed, but the raw samples may still have a finite mean.
       if (!Double.isFinite(summary.sum())) {
         return List.of();
@@ -146,72 +151,6 @@ final class GroupReader implements AutoCloseable {
               summary.fallen()));
     }
     return found;
-  }
-
-  private List<StoredSeries> parts(SeriesGroup group) {
-    Map<Labels, SampleCollector> found = new TreeMap<>();
-    // Series of one part that differ only in labels that the query requests.
-    Map<Labels, Map<Labels, SampleCollector>> successors = new HashMap<>();
-    boolean areSuccessors =
-        group.members().stream().anyMatch(member -> !member.labels().equals(group.labels()));
-    for (Member member : group.members()) {
-      reader.read(
-          member.series(),
-          points -> {
-            for (SeriesPart part :
-                SeriesPart.of(member.metric().metric(), points, member.metric().suffixes())) {
-              if (onParts.matches(label -> value(label, part, member))) {
-                Labels labels = labels(member.labels(), part, member);
-                SampleCollector samples =
-                    found.computeIfAbsent(
-                        labels, absent -> new SampleCollector(member.metric().metric()));
-                samples.add(part, points, member.series().id());
-                if (areSuccessors) {
-                  successors
-                      .computeIfAbsent(
-                          labels(group.labels(), part, member), absent -> new TreeMap<>())
-                      .put(labels, samples);
-                }
-              }
-            }
-          });
-    }
-    successors.values().stream()
-        .filter(ofPart -> ofPart.size() > 1)
-        .forEach(ofPart -> endReplaced(List.copyOf(ofPart.values())));
-    List<StoredSeries> series = new ArrayList<>();
-    found.forEach(
-        (labels, samples) -> series.add(corrected(samples.series(labels), samples.metric())));
-    return series;
-  }
-
-  /** Ends each series with a staleness marker where another one replaces it. */
-  private static void endReplaced(List<SampleCollector> series) {
-    List<long[]> times = series.stream().map(SampleCollector::times).toList();
-    Succession succession = Succession.of(times);
-    for (int i = 0; i < series.size(); i++) {
-      SampleCollector one = series.get(i);
-      for (long time : times.get(i)) {
-        if (!succession.has(i, time)) {
-          one.end(time + 1);
-        }
-      }
-      for (long time : succession.ends(i)) {
-        one.end(time);
-      }
-    }
-  }
-
-  private static String value(String label, SeriesPart part, Member member) {
-    return part.label().equals(label) ? part.labelValue() : member.naming().value(label);
-  }
-
-  /**
-   * @param common labels of all parts
-   */
-  private static Labels labels(Labels common, SeriesPart part, Member member) {
-    Labels named = common.with(Labels.METRIC_NAME, member.metric().name(part.suffix()));
-    return part.label().isEmpty() ? named : named.with(part.label(), part.labelValue());
   }
 
   @Override

@@ -5,7 +5,6 @@ import io.heliograph.metricstore.read.SeriesScan;
 import io.heliograph.promql.series.SampleRange;
 import io.heliograph.promql.syntax.LabelMatcher;
 import io.heliograph.query.call.Call;
-import io.heliograph.query.promql.SeriesGroup.Member;
 import io.heliograph.query.series.Metrics;
 import io.heliograph.query.series.OwnedSeries;
 import io.heliograph.query.series.SeriesOwners;
@@ -13,12 +12,10 @@ import io.heliograph.query.shard.LocalShard;
 import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.codec.ShardCodecs;
 import io.heliograph.storage.search.TimeRange;
-import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /** The reads of {@link RangeNaming}, on all shards. Each result is empty if it is incomplete. */
 record NamingReads(Metrics metrics, Call call) {
@@ -94,30 +91,20 @@ record NamingReads(Metrics metrics, Call call) {
     OwnedSeries owned = new OwnedSeries(shard, call, request.owners.in(times));
     try (SeriesScan scan =
         owned.scan(SelectorCopyRequest.open(owned, selector, times, CopyDetail.TIMES), times)) {
-      Optional<DistinguishingLabels> labels = labels(scan, selector, request.range, call);
+      Optional<DistinguishingLabels> labels = labels(scan, selector, request.range);
       return new Chosen(scan.statistics().complete() ? labels : Optional.empty());
     }
   }
 
   /** Empty if the query requests a label that differs between successive exporters. */
   private static Optional<DistinguishingLabels> labels(
-      SeriesScan scan, StoreSelector selector, SampleRange range, Call call) {
-    List<Member> members =
-        new MemberMatcher(selector)
-            .members(scan.select(selector.filter(scan.metrics())), call.budget());
-    Collection<List<Member>> groups = SeriesGroups.byLabels(members).values();
-    DistinguishingLabels labels =
-        DistinguishingLabels.of(scan, DistinguishingLabels.collisions(groups), range);
-    for (List<Member> group : groups) {
-      Map<Object, List<String>> requestedValues = new HashMap<>();
-      for (Member member : group) {
-        List<String> values = range.labels().stream().map(member.naming()::value).toList();
-        Object series = labels.shown(member.metric(), member.naming());
-        if (!requestedValues.computeIfAbsent(series, _ -> values).equals(values)) {
-          return Optional.empty();
-        }
-      }
-    }
-    return Optional.of(labels);
+      SeriesScan scan, StoreSelector selector, SampleRange range) {
+    SeriesGroups undivided =
+        SeriesGroups.select(scan, selector, selector.series(), LabelRequest.ofCollisions(range));
+    DistinguishingLabels labels = undivided.distinguishingLabels(scan, range);
+    SeriesGroups groups = undivided.splitBy(labels, scan.memory());
+    return IntStream.range(0, groups.order().size()).anyMatch(groups::differInRequestedLabels)
+        ? Optional.empty()
+        : Optional.of(labels);
   }
 }

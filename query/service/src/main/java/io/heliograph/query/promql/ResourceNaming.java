@@ -4,6 +4,7 @@ import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.metricstore.series.OtlpBytes;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.query.call.StoredOtlp;
+import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.resource.v1.Resource;
 import java.util.List;
 import java.util.Map;
@@ -20,13 +21,16 @@ record ResourceNaming(AttributeNaming attributes, Labels target) {
   private static final String SERVICE = "service.name";
   private static final String NAMESPACE = "service.namespace";
   private static final String INSTANCE = "service.instance.id";
-  private static final List<String> IDENTIFYING = List.of(SERVICE, NAMESPACE, INSTANCE);
+  static final List<String> IDENTIFYING = List.of(SERVICE, NAMESPACE, INSTANCE);
 
   private static final List<String> TARGET = List.of("job", "instance");
 
   static ResourceNaming of(OtlpBytes bytes) {
-    AttributeNaming attributes =
-        AttributeNaming.of(StoredOtlp.parse(Resource.parser(), bytes.array()).getAttributesList());
+    return of(StoredOtlp.parse(Resource.parser(), bytes.array()).getAttributesList());
+  }
+
+  static ResourceNaming of(List<KeyValue> list) {
+    AttributeNaming attributes = AttributeNaming.of(list);
     return new ResourceNaming(attributes, target(attributes.values()));
   }
 

@@ -1,118 +1,200 @@
 package io.heliograph.query.promql;
 
+import io.heliograph.metricstore.index.PartKind;
+import io.heliograph.metricstore.index.SeriesSelector;
+import io.heliograph.metricstore.read.SelectedSeries;
 import io.heliograph.metricstore.read.SeriesScan;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.promql.series.SampleRange;
+import io.heliograph.promql.syntax.LabelMatcher;
 import io.heliograph.query.promql.DistinguishingLabels.Owner;
-import io.heliograph.query.promql.SeriesGroup.Member;
+import io.heliograph.storage.budget.SearchBudget;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashSet;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
- * The series that a selector matches, grouped by their Prometheus labels. Immutable.
- *
- * @param areNumbers whether each group is a single gauge or sum series
- * @param dependOnSamples whether {@link DistinguishingLabels} depended on sample times, so that the
- *     same series may form other groups in another query
+ * The series that a selector matches, grouped by their Prometheus labels without the name. Usually
+ * a group is one series. Only the series of a group with several exporters have all their labels
+ * decoded. Immutable.
  */
-record SeriesGroups(List<SeriesGroup> all, boolean areNumbers, boolean dependOnSamples) {
+final class SeriesGroups {
 
-  /** Labels that series have whether or not a query requests them. */
-  private static final Set<String> ALWAYS_SHOWN =
-      Set.of(Labels.METRIC_NAME, "job", "instance", "le", "quantile");
+  /** The memory of a decoded series, without its labels and parts. */
+  private static final int MEMBER_BYTES = 200;
 
-  /** The labels that a query requests and that series may not have by default, sorted. */
-  static List<String> requestedLabels(SampleRange range) {
-    return range.labels().stream().filter(name -> !ALWAYS_SHOWN.contains(name)).sorted().toList();
+  private record Key(List<LabelMatcher> matchers, LabelRequest request) {}
+
+  /**
+   * A series with all its labels.
+   *
+   * @param shown its labels with the distinguishing ones, but without the requested ones
+   */
+  private record Decoded(Member member, Labels shown) {}
+
+  private final LabeledSeries series;
+  private final GroupOrder order;
+
+  /** By position. */
+  private final Map<Integer, Decoded> decoded;
+
+  private final Map<Owner, List<List<Member>>> collisions = new LinkedHashMap<>();
+  private final boolean areNumbers;
+
+  private SeriesGroups(Decoder decoder, int[] positions) {
+    series = decoder.series;
+    decoded = decoder.decoded;
+    order = new GroupOrder(series, positions, decoder.memory);
+    areNumbers =
+        order.size() == series.size()
+            && series.metrics().stream().allMatch(MetricMatch::isOfNumbers);
+    for (int group = 0; group < order.size(); group++) {
+      if (order.memberCount(group) > 1 && !canStayEncoded(order.members(group))) {
+        addCollisions(Arrays.stream(order.members(group)).mapToObj(decoder::member).toList());
+      }
+    }
+  }
+
+  /** Selects and groups series, without {@link DistinguishingLabels}. */
+  static SeriesGroups select(
+      SeriesScan scan, StoreSelector selector, SeriesSelector rows, LabelRequest request) {
+    Key key = new Key(selector.matchers(), request);
+    return scan.select(
+        rows,
+        key,
+        (selection, memory) -> {
+          memory.reserve(2L * key.toString().length());
+          LabeledSeries series = SeriesLabeler.label(selection, selector, request, memory);
+          return new SeriesGroups(
+              new Decoder(series, new HashMap<>(), memory),
+              IntStream.range(0, series.size()).toArray());
+        });
   }
 
   /**
-   * Returns the groups that a query reads.
-   *
-   * @param given the labels chosen for a longer range that contains this one
+   * Series that differ only in their metric, as after a change of its description, have equal
+   * labels.
    */
-  static SeriesGroups of(
-      SeriesScan scan,
-      List<Member> members,
-      SampleRange range,
-      Optional<DistinguishingLabels> given) {
-    Map<Labels, List<Member>> groups = byLabels(members);
-    Map<Owner, List<List<Member>>> collisions = DistinguishingLabels.collisions(groups.values());
-    DistinguishingLabels distinguishing =
-        given.orElseGet(() -> DistinguishingLabels.of(scan, collisions, range));
-    if (!distinguishing.isEmpty()) {
-      groups = splitByDistinguishingLabels(groups, distinguishing);
-    }
-    List<String> requestedLabels = requestedLabels(range);
-    List<SeriesGroup> all = new ArrayList<>(groups.size());
-    groups.forEach((labels, ofGroup) -> {
-      ofGroup.replaceAll(member -> member.with(withRequestedLabels(member, requestedLabels)));
-      add(labels, ofGroup, all);
-    });
-    return new SeriesGroups(
-        all,
-        all.stream().allMatch(SeriesGroup::isOfNumbers),
-        !collisions.isEmpty() || !distinguishing.isEmpty());
-  }
-
-  /** Groups series by their default labels. */
-  static Map<Labels, List<Member>> byLabels(List<Member> members) {
-    Map<Labels, List<Member>> groups = LinkedHashMap.newLinkedHashMap(members.size());
-    for (Member member : members) {
-      groups.computeIfAbsent(member.labels(), labels -> new ArrayList<>(1)).add(member);
-    }
-    return groups;
-  }
-
-  /** Gauges and sums with different names are never merged, so each gets its own group. */
-  private static void add(Labels labels, List<Member> members, List<SeriesGroup> groups) {
-    if (members.size() == 1 && members.getFirst().metric().isOfNumbers()) {
-      groups.add(SeriesGroup.ofNumbers(labels, members.getFirst()));
-    } else if (areNumbersWithDifferentNames(members)) {
-      int first = groups.size();
-      members.forEach(member -> groups.add(SeriesGroup.ofNumbers(labels, member)));
-      groups.subList(first, groups.size()).sort(Comparator.comparing(SeriesGroup::numberLabels));
-    } else {
-      groups.add(new SeriesGroup(labels, members, Labels.EMPTY));
-    }
-  }
-
-  /** Whether the series are gauges or sums that differ in their names, and so cannot collide. */
-  static boolean areNumbersWithDifferentNames(List<Member> members) {
-    Set<String> names = new HashSet<>();
-    for (Member member : members) {
-      if (!member.metric().isOfNumbers() || !names.add(member.metric().name(""))) {
+  private boolean canStayEncoded(int[] members) {
+    for (int member : members) {
+      if (decoded.containsKey(member)
+          || !series.haveSameSender(members[0], member)
+          || !series.haveSame(PartKind.ATTRIBUTES, members[0], member)) {
         return false;
       }
     }
     return true;
   }
 
-  private static Map<Labels, List<Member>> splitByDistinguishingLabels(
-      Map<Labels, List<Member>> undivided, DistinguishingLabels distinguishing) {
-    Map<Labels, List<Member>> groups = new LinkedHashMap<>();
-    for (List<Member> members : undivided.values()) {
-      for (Member member : members) {
-        Labels labels = distinguishing.shown(member.metric(), member.naming());
-        groups.computeIfAbsent(labels, absent -> new ArrayList<>(1)).add(member.with(labels));
+  /**
+   * Series collide if they have the same labels, and not only the same hash, and the same names.
+   */
+  private void addCollisions(List<Member> group) {
+    Map<Object, List<Member>> byLabels = new LinkedHashMap<>();
+    for (Member member : group) {
+      byLabels
+          .computeIfAbsent(
+              List.of(member.metric().names(), member.naming().shown()), _ -> new ArrayList<>(2))
+          .add(member);
+    }
+    for (List<Member> members : byLabels.values()) {
+      if (members.size() > 1) {
+        Owner owner = Owner.of(members.getFirst().metric(), members.getFirst().naming());
+        collisions.computeIfAbsent(owner, _ -> new ArrayList<>()).add(members);
       }
     }
-    return groups;
   }
 
-  private static Labels withRequestedLabels(Member member, List<String> requestedLabels) {
-    Labels labels = member.labels();
-    for (String name : requestedLabels) {
-      if (labels.get(name).isEmpty()) {
-        labels = labels.with(Labels.of(name, member.naming().value(name)));
+  /** Chooses the labels that distinguish the colliding series in a range. */
+  DistinguishingLabels distinguishingLabels(SeriesScan scan, SampleRange range) {
+    return DistinguishingLabels.of(scan, collisions, range);
+  }
+
+  /** Returns the groups after adding the labels to the series of their metrics and targets. */
+  SeriesGroups splitBy(DistinguishingLabels labels, SearchBudget memory) {
+    if (labels.isEmpty()) {
+      return this;
+    }
+    memory.reserve((long) LabeledSeries.SERIES_BYTES * series.size());
+    Decoder decoder = new Decoder(series.copy(), new HashMap<>(decoded), memory);
+    for (int position = 0; position < series.size(); position++) {
+      if (labels
+          .names()
+          .containsKey(new Owner(series.metric(position).names(), series.targets()[position]))) {
+        Member member = decoder.member(position);
+        Labels shown = labels.shown(member.metric(), member.naming());
+        decoder.show(position, member, shown);
+        decoder.series.hashes()[position] = LabelHash.of(shown);
       }
     }
-    return labels;
+    return new SeriesGroups(decoder, order.all());
+  }
+
+  LabeledSeries series() {
+    return series;
+  }
+
+  GroupOrder order() {
+    return order;
+  }
+
+  /** Whether each group is a single gauge or sum series. */
+  boolean areNumbers() {
+    return areNumbers;
+  }
+
+  /** The labels that a series has in common with those that it replaces or that replace it. */
+  Labels commonLabels(int position) {
+    Decoded known = decoded.get(position);
+    return known == null ? series.labels()[position] : known.shown;
+  }
+
+  /** Whether the series of a group differ in labels that only the query requests. */
+  boolean differInRequestedLabels(int group) {
+    return order.memberCount(group) > 1
+        && Arrays.stream(order.members(group))
+                .mapToObj(position -> series.labels()[position].with(Labels.METRIC_NAME, ""))
+                .distinct()
+                .count()
+            > 1;
+  }
+
+  /** Decodes all labels of some series, and puts them in place of the kept ones. */
+  private static final class Decoder {
+    final LabeledSeries series;
+    final Map<Integer, Decoded> decoded;
+    final SearchBudget memory;
+    final SeriesNames names = new SeriesNames();
+
+    Decoder(LabeledSeries series, Map<Integer, Decoded> decoded, SearchBudget memory) {
+      this.series = series;
+      this.decoded = decoded;
+      this.memory = memory;
+    }
+
+    Member member(int position) {
+      Decoded known = decoded.get(position);
+      if (known != null) {
+        return known.member;
+      }
+      memory.checkTime();
+      long bytesBefore = names.sizeBytes();
+      SelectedSeries selected = series.selection().get(position);
+      Member member = new Member(selected, series.metric(position), names.of(selected));
+      memory.reserve(names.sizeBytes() - bytesBefore);
+      show(position, member, member.naming().shown());
+      return member;
+    }
+
+    void show(int position, Member member, Labels shown) {
+      Labels all = series.withName(position, series.request().addTo(shown, member.naming()));
+      memory.reserve(MEMBER_BYTES + shown.sizeBytes() + all.sizeBytes());
+      series.labels()[position] = all;
+      decoded.put(position, new Decoded(member, shown));
+    }
   }
 }

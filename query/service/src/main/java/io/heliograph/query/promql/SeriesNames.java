@@ -6,7 +6,6 @@ import io.heliograph.query.promql.SeriesNaming.PointNaming;
 import java.util.Collection;
 import java.util.IdentityHashMap;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * Computes the labels of many series, decoding each shared resource and scope once. Confined to one
@@ -20,6 +19,8 @@ final class SeriesNames {
   private final IdentityHashMap<byte[], PointNaming> labels = new IdentityHashMap<>();
   private final IdentityHashMap<byte[], PrometheusOrigin> origins = new IdentityHashMap<>();
 
+  private long sizeBytes;
+
   SeriesNaming of(SelectedSeries selected) {
     return of(selected.parts());
   }
@@ -29,20 +30,26 @@ final class SeriesNames {
         origins.computeIfAbsent(parts.metric(), part -> PrometheusOrigin.of(parts.metricMessage()));
     return new SeriesNaming(
         resources.computeIfAbsent(
-            parts.resource(), part -> ResourceNaming.of(parts.resourceMessage())),
+            parts.resource(), part -> counted(part, ResourceNaming.of(parts.resourceMessage()))),
         scopes.computeIfAbsent(
             parts.scope(),
-            part -> AttributeNaming.ofScope(parts.scopeMessage(), parts.scopeSchemaUrl())),
+            part ->
+                counted(
+                    part, AttributeNaming.ofScope(parts.scopeMessage(), parts.scopeSchemaUrl()))),
         (origin.isNamed() ? labels : attributes)
             .computeIfAbsent(
-                parts.attributes(), part -> PointNaming.of(parts.attributeList(), origin)));
+                parts.attributes(),
+                part -> counted(part, PointNaming.of(parts.attributeList(), origin))));
   }
 
-  /** The estimated size in bytes of the parts that were read and of their labels. */
+  private <T> T counted(byte[] part, T labels) {
+    sizeBytes += 256 + 8L * part.length;
+    return labels;
+  }
+
+  /** The estimated size in bytes of the labels of the parts that were read. */
   long sizeBytes() {
-    return Stream.of(resources, scopes, attributes, labels, origins)
-        .mapToLong(byPart -> sizeBytes(byPart.keySet()))
-        .sum();
+    return sizeBytes;
   }
 
   /** The estimated size in bytes of encoded parts and of their labels. */

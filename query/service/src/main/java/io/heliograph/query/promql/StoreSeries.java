@@ -1,6 +1,5 @@
 package io.heliograph.query.promql;
 
-import com.google.common.collect.Lists;
 import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.metricstore.StoredMetrics;
 import io.heliograph.metricstore.copy.CopyDetail;
@@ -24,6 +23,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * Presents the series that one shard owns as Prometheus series. Successive OTLP series with the
@@ -99,27 +99,7 @@ final class StoreSeries implements SeriesSource {
     StoredMetrics store =
         SelectorCopyRequest.open(owned.in(times), selector, times, CopyDetail.POINTS);
     try (SeriesScan scan = owned.scan(store, times)) {
-      SeriesGroups groups =
-          new SelectorView(scan, selector, range, budget).groups(decisions.labels(matchers));
-      Queue<GroupReader> idle = new ConcurrentLinkedQueue<>();
-      Function<List<SeriesGroup>, SeriesBatch<StoredSeries>> reading =
-          batchGroups -> {
-            GroupReader known = idle.poll();
-            GroupReader reader =
-                known == null ? new GroupReader(scan.reader(), selector.onParts(), range) : known;
-            SeriesBatch<StoredSeries> batch = batches.get();
-            reader.read(
-                batchGroups,
-                series -> {
-                  decisions.observe(series);
-                  batch.add(series);
-                });
-            idle.add(reader);
-            return batch;
-          };
-      new OrderedParallelEvaluator<>(reading, ProcessBudget.OF_THIS_PROCESS.threads(), budget::fork)
-          .forEach(
-              Lists.partition(groups.all(), batchSize(groups, range, steps)), SeriesBatch::merge);
+      read(scan, selector, range, steps, batches);
       if (selector.wantsTargetInfo()) {
         new TargetInfo(scan, selector, range)
             .forEach(series -> {
@@ -128,9 +108,60 @@ final class StoreSeries implements SeriesSource {
               batch.merge();
             });
       }
-      idle.forEach(GroupReader::close);
+
       warn(scan.statistics().warnings());
     }
+  }
+
+  /** The selector's metrics count as read even if no series matches. */
+  private SeriesGroups groups(SeriesScan scan, StoreSelector selector, SampleRange range) {
+    selector.warnOfLimits(scan);
+    if (selector.namesMetrics()) {
+      selector.wanted(scan.metrics()).forEach(scan::noteRead);
+    }
+    SeriesGroups groups =
+        SeriesGroups.select(scan, selector, selector.series(), LabelRequest.of(range));
+    return groups.splitBy(
+        decisions
+            .labels(selector.matchers())
+            .orElseGet(() -> groups.distinguishingLabels(scan, range)),
+        scan.memory());
+  }
+
+  /** Fills batches on all cores, and merges them in order. */
+  private void read(
+      SeriesScan scan,
+      StoreSelector selector,
+      SampleRange range,
+      int steps,
+      Supplier<SeriesBatch<StoredSeries>> batches) {
+    SeriesGroups groups = groups(scan, selector, range);
+    int count = groups.order().size();
+    int batchSize = batchSize(groups, range, steps);
+    Queue<GroupReader> idle = new ConcurrentLinkedQueue<>();
+    Function<Integer, SeriesBatch<StoredSeries>> reading =
+        from -> {
+          GroupReader known = idle.poll();
+          GroupReader reader =
+              known == null
+                  ? new GroupReader(groups, scan.reader(), selector.onParts(), range)
+                  : known;
+          SeriesBatch<StoredSeries> batch = batches.get();
+          reader.read(
+              from,
+              Math.min(count, from + batchSize),
+              series -> {
+                decisions.observe(series);
+                batch.add(series);
+              });
+          idle.add(reader);
+          return batch;
+        };
+    new OrderedParallelEvaluator<>(reading, ProcessBudget.OF_THIS_PROCESS.threads(), budget::fork)
+        .forEach(
+            () -> IntStream.iterate(0, from -> from < count, from -> from + batchSize).iterator(),
+            SeriesBatch::merge);
+    idle.forEach(GroupReader::close);
   }
 
   /** Independent of the number of cores, so that sums are rounded the same way on every machine. */

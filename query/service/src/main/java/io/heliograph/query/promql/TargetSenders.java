@@ -74,7 +74,7 @@ final class TargetSenders {
   void add(SeriesScan scan, StoreSelector selector) {
     Hashes hashes = new Hashes(selector);
     scan.forEachOrigin(
-        selector.filter(scan.metrics()),
+        selector.series(),
         origin -> {
           long sender = ByteHash.hash(hashes.part(origin.resource()), hashes.part(origin.scope()));
           long owner = ByteHash.hash(hashes.metric(origin), hashes.target(origin));

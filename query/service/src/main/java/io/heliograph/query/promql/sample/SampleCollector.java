@@ -1,7 +1,6 @@
 package io.heliograph.query.promql.sample;
 
 import io.heliograph.metricstore.series.Metric;
-import io.heliograph.metricstore.series.SeriesId;
 import io.heliograph.metricstore.series.SeriesPoints;
 import io.heliograph.promql.histogram.CounterResetHint;
 import io.heliograph.promql.histogram.FloatHistogram;
@@ -13,10 +12,8 @@ import io.heliograph.promql.series.StoredSeries;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import org.jspecify.annotations.Nullable;
 
 /** Collects a series' samples, keeping the last one per millisecond. Confined to one thread. */
 public final class SampleCollector {
@@ -35,7 +32,7 @@ public final class SampleCollector {
 
   private long start;
 
-  private @Nullable SeriesId sender;
+  private int sender = -1;
 
   /**
    * @param metric the metric that the series belongs to
@@ -51,10 +48,11 @@ public final class SampleCollector {
   /**
    * Adds one part of each point.
    *
-   * @param from the OTLP series of the points; all its points must be added consecutively
+   * @param from the number of the OTLP series of the points; all its points must be added
+   *     consecutively
    */
-  public void add(SeriesPart part, SeriesPoints points, SeriesId from) {
-    if (!Objects.equals(from, sender)) {
+  public void add(SeriesPart part, SeriesPoints points, int from) {
+    if (from != sender) {
       floatTimes.begin();
       histogramTimes.begin();
       sender = from;

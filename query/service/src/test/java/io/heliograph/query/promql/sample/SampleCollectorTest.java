@@ -6,7 +6,6 @@ import io.heliograph.metricstore.series.Metric;
 import io.heliograph.metricstore.series.MetricType;
 import io.heliograph.metricstore.series.OtlpBytes;
 import io.heliograph.metricstore.series.PointShape;
-import io.heliograph.metricstore.series.SeriesId;
 import io.heliograph.metricstore.series.SeriesPoints;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.promql.series.StoredSeries;
@@ -34,8 +33,7 @@ class SampleCollectorTest {
         builder.point((10L * point + sender) * 1_000_000_000, 0, flags).scalar(1, 9 - sender);
       }
       SeriesPoints points = builder.build();
-      samples.add(
-          SeriesPart.of(metric, points, Set.of("")).getFirst(), points, new SeriesId(0, sender));
+      samples.add(SeriesPart.of(metric, points, Set.of("")).getFirst(), points, sender);
     }
     return samples.series(Labels.of(Map.of()));
   }

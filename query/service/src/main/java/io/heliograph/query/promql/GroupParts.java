@@ -1,0 +1,112 @@
+package io.heliograph.query.promql;
+
+import io.heliograph.metricstore.read.SeriesScan;
+import io.heliograph.promql.series.Labels;
+import io.heliograph.promql.series.SeriesMatcher;
+import io.heliograph.query.promql.sample.SampleCollector;
+import io.heliograph.query.promql.sample.SeriesPart;
+import io.heliograph.query.promql.sample.Succession;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Reads a group that is not a single gauge or sum: it splits histograms and summaries into their
+ * parts, and merges the series that get the same labels. Confined to one thread.
+ */
+final class GroupParts {
+
+  private record PartKey(String suffix, String labelValue) {}
+
+  private final SeriesGroups groups;
+  private final SeriesMatcher onParts;
+  private final int group;
+  private final boolean areSuccessors;
+  private final Map<Labels, SampleCollector> found = new TreeMap<>();
+
+  /** Series of one part that differ only in labels that the query requests. */
+  private final Map<Labels, Map<Labels, SampleCollector>> successors = new HashMap<>();
+
+  /**
+   * @param onParts matchers on the le and quantile labels
+   */
+  GroupParts(SeriesGroups groups, int group, SeriesMatcher onParts) {
+    this.groups = groups;
+    this.group = group;
+    this.onParts = onParts;
+    this.areSuccessors = groups.differInRequestedLabels(group);
+  }
+
+  /** Returns the samples of each Prometheus series, ordered by labels. */
+  Map<Labels, SampleCollector> read(SeriesScan.Reader reader) {
+    for (int position : groups.order().members(group)) {
+      MetricMatch metric = groups.series().metric(position);
+      Map<PartKey, Optional<SampleCollector>> collectors = new HashMap<>();
+      reader.read(
+          groups.series().selection().get(position),
+          points -> {
+            for (SeriesPart part : SeriesPart.of(metric.metric(), points, metric.suffixes())) {
+              collectors
+                  .computeIfAbsent(
+                      new PartKey(part.suffix(), part.labelValue()), _ -> collector(position, part))
+                  .ifPresent(samples -> samples.add(part, points, position));
+            }
+          });
+    }
+    successors.values().stream()
+        .filter(ofPart -> ofPart.size() > 1)
+        .forEach(ofPart -> endReplaced(List.copyOf(ofPart.values())));
+    return found;
+  }
+
+  /** Empty if the part does not match. The index has already tested gauges and sums. */
+  private Optional<SampleCollector> collector(int position, SeriesPart part) {
+    MetricMatch metric = groups.series().metric(position);
+    if (!metric.isOfNumbers() && !onParts.matches(label -> value(label, part, position))) {
+      return Optional.empty();
+    }
+    Labels labels = labels(groups.series().labels()[position], part, metric);
+    SampleCollector samples =
+        found.computeIfAbsent(labels, _ -> new SampleCollector(metric.metric()));
+    if (areSuccessors) {
+      successors
+          .computeIfAbsent(
+              labels(groups.commonLabels(position), part, metric), _ -> new TreeMap<>())
+          .put(labels, samples);
+    }
+    return Optional.of(samples);
+  }
+
+  private String value(String label, SeriesPart part, int position) {
+    return part.label().equals(label)
+        ? part.labelValue()
+        : new SeriesNames().of(groups.series().selection().get(position)).value(label);
+  }
+
+  /**
+   * @param common labels of all parts
+   */
+  private static Labels labels(Labels common, SeriesPart part, MetricMatch metric) {
+    Labels named = common.with(Labels.METRIC_NAME, metric.name(part.suffix()));
+    return part.label().isEmpty() ? named : named.with(part.label(), part.labelValue());
+  }
+
+  /** Ends each series with a staleness marker where another one replaces it. */
+  private static void endReplaced(List<SampleCollector> series) {
+    List<long[]> times = series.stream().map(SampleCollector::times).toList();
+    Succession succession = Succession.of(times);
+    for (int i = 0; i < series.size(); i++) {
+      SampleCollector one = series.get(i);
+      for (long time : times.get(i)) {
+        if (!succession.has(i, time)) {
+          one.end(time + 1);
+        }
+      }
+      for (long time : succession.ends(i)) {
+        one.end(time);
+      }
+    }
+  }
+}

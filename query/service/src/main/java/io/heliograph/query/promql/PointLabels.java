@@ -1,0 +1,134 @@
+package io.heliograph.query.promql;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.heliograph.promql.series.Labels;
+import io.heliograph.query.call.StoredOtlp;
+import io.heliograph.wire.AnyValueType;
+import io.heliograph.wire.KeyValueView;
+import io.heliograph.wire.Slice;
+import io.heliograph.wire.WireCursor;
+import io.opentelemetry.proto.common.v1.AnyValue;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Reads labels from the bytes of data point attributes. It hashes all of them, but creates strings
+ * only for those that the query keeps. Confined to one thread.
+ */
+final class PointLabels {
+
+  /**
+   * The labels of one list of attributes.
+   *
+   * @param hash the {@link LabelHash} of all labels that the list shows
+   * @param isRegular false if the rules of {@link SeriesNaming} are needed instead: if two keys
+   *     become one label, or if the resource or scope competes for a label
+   */
+  record Decoded(Labels kept, long hash, boolean isRegular) {}
+
+  private static final Decoded IRREGULAR = new Decoded(Labels.EMPTY, 0, false);
+  private static final Set<String> RESERVED = Set.of(Labels.METRIC_NAME, "job", "instance");
+
+  /** The treatment of one attribute key. */
+  private final class Key {
+    final String name;
+    final String label;
+    final long hash;
+    final boolean isKept;
+    final boolean isKeptByOriginalName;
+    final boolean isReserved;
+
+    /** The number of the last list that had the label. The keys of one label share it. */
+    final int[] lastList;
+
+    Key(String name) {
+      this.name = name;
+      label = areLabels ? name : AttributeNaming.label(name);
+      hash = LabelHash.ofName(label);
+      isKept = request.kept().contains(label);
+      isKeptByOriginalName =
+          !name.equals(label)
+              && request.requested().contains(name)
+              && request.kept().contains(name);
+      isReserved = RESERVED.contains(label);
+      lastList = lastListOfLabel.computeIfAbsent(label, _ -> new int[1]);
+    }
+
+    boolean isRequested() {
+      return request.requested().contains(label) || request.requested().contains(name);
+    }
+  }
+
+  private final LabelRequest request;
+  private final boolean areLabels;
+  private final Map<String, int[]> lastListOfLabel = new HashMap<>();
+  private final DecodedStrings<Key> keys = new DecodedStrings<>(Key::new);
+  private final DecodedStrings<String> values = new DecodedStrings<>(text -> text);
+  private final WireCursor cursor = new WireCursor();
+  private final KeyValueView attribute = new KeyValueView();
+  private final List<String> pairs = new ArrayList<>();
+  private int listCount;
+
+  /**
+   * @param areLabels whether the keys came from Prometheus, and need no translation
+   */
+  PointLabels(LabelRequest request, boolean areLabels) {
+    this.request = request;
+    this.areLabels = areLabels;
+  }
+
+  /** Decodes an OTLP KeyValueList. */
+  Decoded of(byte[] list) {
+    listCount++;
+    pairs.clear();
+    long hash = 0;
+    for (cursor.reset(list, 0, list.length); cursor.nextField(); ) {
+      attribute.wrap(list, cursor.offset(), cursor.length());
+      Key key = keys.of(attribute.key());
+      Slice value = text();
+      if (key.isReserved
+          || key.lastList[0] == listCount
+          || (value.isEmpty() && key.isRequested())) {
+        return IRREGULAR;
+      }
+      key.lastList[0] = listCount;
+      if (!value.isEmpty()) {
+        hash += LabelHash.ofLabel(key.hash, value);
+        keep(key, value);
+      }
+    }
+    return new Decoded(Labels.ofPairs(pairs), hash, true);
+  }
+
+  private void keep(Key key, Slice value) {
+    if (key.isKeptByOriginalName) {
+      pairs.add(key.name);
+      pairs.add(values.of(value));
+    }
+    if (key.isKept) {
+      pairs.add(key.label);
+      pairs.add(values.of(value));
+    }
+  }
+
+  /** The current attribute's value as a label value, in UTF-8. */
+  private Slice text() {
+    if (attribute.value().type() == AnyValueType.STRING) {
+      return attribute.value().content();
+    }
+    byte[] text =
+        AttributeNaming.text(
+                StoredOtlp.parse(AnyValue.parser(), attribute.valueMessage().toByteArray()))
+            .getBytes(UTF_8);
+    return new Slice().wrap(text, 0, text.length);
+  }
+
+  /** The approximate memory of the names and values so far. */
+  long sizeBytes() {
+    return 3 * keys.sizeBytes() + values.sizeBytes();
+  }
+}
