@@ -82,9 +82,13 @@ public final class PayloadCompressor implements AutoCloseable {
     return payloadLength - payloadLength / MIN_SAVING_DIVISOR;
   }
 
-  /** Metrics are not compressed: they shrink by only 40%, at a seventh of their total CPU cost. */
+  /**
+   * OTLP metrics are not compressed: they shrink by only 40%, at a seventh of their total CPU cost.
+   * Remote write repeats all labels with every sample, and shrinks by over 90%.
+   */
   private static boolean shouldCompress(IngestFrame frame) {
-    return frame.kind() != FrameKind.METRICS && frame.payloadLength() >= COMPRESSED_BYTES_MIN;
+    return frame.payloadLength() >= COMPRESSED_BYTES_MIN
+        && (frame.kind() != FrameKind.METRICS || RemoteWriteFrames.isRemoteWrite(frame));
   }
 
   private Compressor take() {

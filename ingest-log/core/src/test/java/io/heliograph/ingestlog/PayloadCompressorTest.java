@@ -3,6 +3,7 @@ package io.heliograph.ingestlog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.luben.zstd.Zstd;
+import io.heliograph.testkit.Seeds;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
@@ -35,6 +36,25 @@ class PayloadCompressorTest {
     assertThat(isCompressed(Signal.LOGS, 4_096, 0)).isTrue();
     assertThat(isCompressed(Signal.LOGS, 4_095, 0)).isFalse();
     assertThat(isCompressed(Signal.METRICS, 4_096, 0)).isFalse();
+  }
+
+  @Test
+  void metrics_areCompressedIfTheyCameFromRemoteWrite() {
+    assertThat(compressor.compress(TestFrames.metricWithMetadata("prometheus.series"))).isNotNull();
+    assertThat(compressor.compress(TestFrames.metricWithMetadata("other"))).isNull();
+  }
+
+  @Test
+  void remoteWrite_withCorruptBytes_isStoredUnchanged() {
+    SplittableRandom random = Seeds.random("PayloadCompressorTest");
+    for (int i = 0; i < 500; i++) {
+      IngestFrame frame = TestFrames.metricWithMetadata("prometheus.series");
+      byte[] payload = frame.payload();
+      payload[Math.floorMod(random.nextInt(-24, 16), payload.length)] = (byte) random.nextInt();
+      byte[] stored = compressor.compress(frame);
+      assertThat(stored == null ? payload : Zstd.decompress(stored, payload.length))
+          .isEqualTo(payload);
+    }
   }
 
   /** The larger payload exceeds the buffer that is kept. */

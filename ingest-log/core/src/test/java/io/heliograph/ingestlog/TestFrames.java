@@ -1,5 +1,7 @@
 package io.heliograph.ingestlog;
 
+import io.heliograph.wire.OtlpTag;
+import io.heliograph.wire.WireWriter;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.SplittableRandom;
@@ -103,5 +105,16 @@ public final class TestFrames {
       throw new AssertionError("frame " + id + ": not as it was appended");
     }
     return id;
+  }
+
+  /** A metrics request of over 8 KiB whose only metric has this metadata key. */
+  public static IngestFrame metricWithMetadata(String key) {
+    WireWriter out = new WireWriter();
+    out.begin(OtlpTag.Request.RESOURCE).begin(OtlpTag.ResourceItems.RESOURCE).end();
+    out.begin(OtlpTag.ResourceItems.SCOPE_ITEMS).begin(OtlpTag.ScopeItems.ITEMS);
+    out.string(OtlpTag.Metric.NAME, "up".repeat(4096));
+    out.begin(OtlpTag.Metric.METADATA).string(OtlpTag.KeyValue.KEY, key).end();
+    out.end().end().end();
+    return new IngestFrame(Signal.METRICS, "t", 0, 1, out.toByteArray(), 0, out.size());
   }
 }

@@ -11,6 +11,7 @@ public enum PayloadCompression {
 
   /**
    * As {@link #NONE} while the disk has bandwidth and space to spare, otherwise as {@link #ZSTD}.
+   * Remote write is always compressed.
    */
   ADAPTIVE
 }

@@ -3,6 +3,7 @@ package io.heliograph.ingestlog.file;
 import io.heliograph.ingestlog.AppendListener;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.PayloadCompressor;
+import io.heliograph.ingestlog.RemoteWriteFrames;
 import io.heliograph.ingestlog.file.segment.FrameLayout;
 
 /** Converts ingest frames to their stored form, on the appending threads. Thread-safe. */
@@ -23,7 +24,7 @@ final class PayloadEncoder implements AutoCloseable {
         switch (compression) {
           case NONE -> false;
           case ZSTD -> true;
-          case ADAPTIVE -> !hasHeadroom;
+          case ADAPTIVE -> !hasHeadroom || RemoteWriteFrames.isRemoteWrite(frame);
         };
     byte[] compressed = shouldCompress ? compressor.compress(frame) : null;
     byte[] stored = compressed == null ? frame.payload() : compressed;

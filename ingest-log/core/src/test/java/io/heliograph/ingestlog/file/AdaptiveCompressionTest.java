@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.heliograph.ingestlog.AppendResult;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.Signal;
+import io.heliograph.ingestlog.TestFrames;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
@@ -72,6 +73,16 @@ class AdaptiveCompressionTest {
 
     headroom.measuredFsync(SMALL, 16_000 * milli, 16_001 * milli);
     assertThat(headroom.isLeft()).isTrue();
+  }
+
+  @Test
+  void remoteWrite_isCompressedAlthoughTheDiskHasHeadroom() {
+    assertThat(isCompressed(SMALL)).isFalse();
+    long before = log.statistics().bytes();
+
+    log.append(TestFrames.metricWithMetadata("prometheus.series")).join();
+
+    assertThat(log.statistics().bytes() - before).isBetween(1L, 500L);
   }
 
   @Test
