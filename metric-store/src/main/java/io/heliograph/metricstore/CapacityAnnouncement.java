@@ -15,16 +15,25 @@ import java.util.Optional;
  * upgrade.
  *
  * @param server an ID of the process, or {@link SeriesBudget#SINGLE_SERVER}
+ * @param isUpgraded see {@link SeriesBudget#isUpgraded}
  */
-public record CapacityAnnouncement(long server, SeriesCapacity capacity) {
+public record CapacityAnnouncement(long server, SeriesCapacity capacity, boolean isUpgraded) {
 
   private static final String TENANT = "_series";
+
+  /** The announcement of a server of this version. */
+  public CapacityAnnouncement(long server, SeriesCapacity capacity) {
+    this(server, capacity, true);
+  }
 
   public IngestFrame frame(long unixNanos) {
     ByteOutput payload = new ByteOutput(24);
     payload.u64(server);
     payload.varint(capacity.limit());
     payload.varint(capacity.ofHeap());
+    if (isUpgraded) {
+      payload.u8(1);
+    }
     return TimeFrames.frame(TENANT, unixNanos, payload);
   }
 
@@ -36,7 +45,10 @@ public record CapacityAnnouncement(long server, SeriesCapacity capacity) {
     ByteInput in = new ByteInput(frame.payload(), frame.payloadOffset(), frame.payloadLength());
     try {
       return Optional.of(
-          new CapacityAnnouncement(in.u64(), new SeriesCapacity(in.size(), in.size())));
+          new CapacityAnnouncement(
+              in.u64(),
+              new SeriesCapacity(in.size(), in.size()),
+              in.remaining() > 0 && in.u8() != 0));
     } catch (CorruptBytesException | IllegalArgumentException e) {
       return Optional.empty();
     }

@@ -67,12 +67,12 @@ public final class MetricStore extends StoredMetrics implements AutoCloseable {
     IndexCache indexes = new IndexCache(config.indexCacheBytes());
     super(
         catalog::tenant,
-        ingest::omissions,
+        ingest.log()::omissions,
         new ReadSession.Environment(
             indexes,
             new SelectionCache(config.indexCacheBytes() / 4),
             corruption,
-            ingest::gapWarnings,
+            ingest.log()::gapWarnings,
             SeriesOwnership.ALL,
             Optional.empty(),
             Optional.empty()),
@@ -200,17 +200,17 @@ public final class MetricStore extends StoredMetrics implements AutoCloseable {
 
   /** The log's time at the last checkpoint, in nanoseconds since the epoch; 0 before the first. */
   public long checkpointedUnixNanos() {
-    return ingest.checkpointedUnixNanos();
+    return catalog.log().unixNanos();
   }
 
   /** The gaps: ranges of log frames that the store did not receive. */
   public List<LogEntry.Gap> gaps() {
-    return ingest.gaps();
+    return ingest.log().gaps();
   }
 
   /** The warnings about gaps that a read of a time range has. */
   public List<String> gapWarnings(TimeRange range) {
-    return ingest.gapWarnings(range.startUnixNanos(), range.endUnixNanos());
+    return ingest.log().gapWarnings(range.startUnixNanos(), range.endUnixNanos());
   }
 
   /**
@@ -238,7 +238,7 @@ public final class MetricStore extends StoredMetrics implements AutoCloseable {
 
   /** The tenants that count towards the limit: those with a frame within their retention period. */
   public List<String> admittedTenants() {
-    return ingest.admittedTenants();
+    return ingest.log().admittedTenants(appliedUnixNanos());
   }
 
   /**
@@ -257,12 +257,14 @@ public final class MetricStore extends StoredMetrics implements AutoCloseable {
 
   public SeriesUse seriesUse(String tenant) {
     return new SeriesUse(
-        activeSeries(tenant), ingest.reservedSeries(tenant), ingest.allowedSeries(tenant));
+        activeSeries(tenant),
+        ingest.quotas().reservedSeries(tenant),
+        ingest.quotas().allowedSeries(tenant));
   }
 
   /** The effects of a tenant's retention rules, up to the last applied frame. */
   public TenantRetention retention(String tenant) {
-    return ingest.retention(tenant);
+    return ingest.log().rules().of(tenant);
   }
 
   /** The state from which a tenant's retention rules are planned. */
@@ -291,12 +293,12 @@ public final class MetricStore extends StoredMetrics implements AutoCloseable {
 
   /** The timestamps that a tenant's points may have in a request. Other points are dropped. */
   public TimeRange acceptedTimes(String tenant, long receivedUnixNanos) {
-    return ingest.acceptedTimes(tenant, receivedUnixNanos);
+    return ingest.intake().acceptedTimes(tenant, receivedUnixNanos);
   }
 
   /** The server-wide series limit that applies now. */
   public int seriesLimit() {
-    return ingest.seriesLimit();
+    return ingest.quotas().seriesLimit();
   }
 
   /**
@@ -309,7 +311,7 @@ public final class MetricStore extends StoredMetrics implements AutoCloseable {
 
   /** The late spans and dropped points of a tenant, by reason and name. */
   public List<Omission> omissions(String tenant) {
-    return Omission.of(ingest.omissions().of(tenant));
+    return Omission.of(ingest.log().omissions().of(tenant));
   }
 
   /** When a tenant last sent a point that was dropped at a series limit; 0 if it has not. */
@@ -322,7 +324,7 @@ public final class MetricStore extends StoredMetrics implements AutoCloseable {
    * complete ten-second step, in nanoseconds since the epoch; 0 if there is none.
    */
   public long spanStepsEnd(String tenant) {
-    return ingest.spanStepsEnd(tenant);
+    return ingest.log().spans().closedEndUnixNanos(tenant);
   }
 
   /** The log's time at the last applied frame; 0 if there was none since startup. */
@@ -332,7 +334,7 @@ public final class MetricStore extends StoredMetrics implements AutoCloseable {
 
   /** The tenants for which {@link #spanStepsEnd} is not 0. */
   public Set<String> spanTenants() {
-    return ingest.spanTenants();
+    return ingest.log().spans().tenants();
   }
 
   /** The error patterns that span metrics have counted but not yet written, by service. */
@@ -353,7 +355,7 @@ public final class MetricStore extends StoredMetrics implements AutoCloseable {
   public MetricStoreStatistics statistics() {
     StatisticsCollector collector = new StatisticsCollector();
     catalog.tenants().forEach(collector::add);
-    return ingest.statistics(collector);
+    return ingest.intake().statistics(collector);
   }
 
   /**
@@ -363,7 +365,7 @@ public final class MetricStore extends StoredMetrics implements AutoCloseable {
   public MetricStoreStatistics statistics(String tenant) {
     StatisticsCollector collector = new StatisticsCollector();
     catalog.tenant(tenant).ifPresent(collector::add);
-    return ingest.statistics(collector);
+    return ingest.intake().statistics(collector);
   }
 
   /**

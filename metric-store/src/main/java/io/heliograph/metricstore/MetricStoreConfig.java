@@ -1,20 +1,24 @@
 package io.heliograph.metricstore;
 
+import io.heliograph.metricstore.head.SeriesLimits;
 import io.heliograph.metricstore.manifest.SeriesCapacity;
 import io.heliograph.storage.Retention;
 import io.heliograph.storage.TenantValues;
 import java.time.Duration;
 import java.util.Map;
+import java.util.OptionalInt;
 
 /**
  * Configuration of the metric store.
  *
  * @param retention retention by point timestamp; incoming points that are too old are also rejected
  * @param checkpointInterval maximum time between checkpoints of the head
- * @param headBytes total head size of all tenants that triggers an early checkpoint
+ * @param headBytes total head size of all tenants that triggers an early checkpoint, at most; few
+ *     series get a smaller head
  * @param maxSeriesPerTenant maximum number of series in a tenant's head; points of further series
- *     go to an overflow series if they can be summed, and are rejected otherwise
- * @param maxSeriesPerMetric the corresponding limit for each metric of a tenant
+ *     go to an overflow series if they can be summed, and are rejected otherwise. May be {@link
+ *     #AUTO}
+ * @param maxSeriesPerMetric the corresponding limit for each metric of a tenant, or {@link #AUTO}
  * @param maxTenants maximum number of tenants; points of further tenants are rejected
  * @param futureTolerance points are rejected if their timestamp is further than this after their
  *     receive time
@@ -38,6 +42,9 @@ public record MetricStoreConfig(
     boolean makesSpanMetrics,
     Map<String, Integer> tenantSeries,
     SeriesCapacity capacity) {
+
+  /** A series limit that follows from the announced capacity. */
+  public static final int AUTO = SeriesLimits.AUTO;
 
   /** The server's default configuration. */
   public static final MetricStoreConfig DEFAULT =
@@ -84,15 +91,22 @@ public record MetricStoreConfig(
     requirePositive("future tolerance", futureTolerance);
     requirePositive("retention bytes", retention.sizeBytes());
     requirePositive("head bytes", headBytes);
-    requirePositive("max series per tenant", maxSeriesPerTenant);
-    requirePositive("max series per metric", maxSeriesPerMetric);
+    requireLimit("max series per tenant", maxSeriesPerTenant);
+    requireLimit("max series per metric", maxSeriesPerMetric);
     requirePositive("max tenants", maxTenants);
     requirePositive("index cache bytes", indexCacheBytes);
   }
 
-  /** The maximum number of series in a tenant's head. */
-  public int maxSeriesOf(String tenant) {
-    return TenantValues.of(tenantSeries, tenant).orElse(maxSeriesPerTenant);
+  /** The maximum number of series in a tenant's head; empty if only the capacity limits them. */
+  public OptionalInt maxSeriesOf(String tenant) {
+    int limit = TenantValues.of(tenantSeries, tenant).orElse(maxSeriesPerTenant);
+    return limit == AUTO ? OptionalInt.empty() : OptionalInt.of(limit);
+  }
+
+  private static void requireLimit(String subject, int series) {
+    if (series != AUTO) {
+      requirePositive(subject, series);
+    }
   }
 
   private static void requirePositive(String subject, Duration value) {

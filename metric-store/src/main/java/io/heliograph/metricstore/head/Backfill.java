@@ -69,7 +69,7 @@ public final class Backfill {
   }
 
   /** Whether the backfill has taken half of the room below a limit. Requires the write lock. */
-  boolean crowds(Generation generation, SeriesLimits limits) {
+  boolean crowds(Generation generation, SeriesLimits limits, MetadataPolicy metadata) {
     if (series == 0 || spanNanos() <= CONCURRENT_NANOS) {
       return false;
     }
@@ -80,8 +80,8 @@ public final class Backfill {
             .anyMatch(metric ->
                 crowds(
                     metric.getValue(),
-                    generation.seriesOfMetric(metric.getKey()),
-                    limits.metricLimit()));
+                    generation.metrics().seriesOf(metric.getKey(), metadata),
+                    limits.metricLimit(generation, metric.getKey())));
   }
 
   private static boolean crowds(long backfilled, long total, long limit) {

@@ -27,6 +27,7 @@ import io.heliograph.wire.metric.NumberPointView;
 import io.heliograph.wire.metric.PointView;
 import io.heliograph.wire.metric.SummaryPointView;
 import io.heliograph.wire.validation.ItemValidator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Adds the valid points of a metrics request to a generation.
@@ -45,7 +46,11 @@ public final class FrameApplier {
    *     earlier ones, but add to no overflow series
    */
   public record Bounds(
-      TimeRange times, long backfillEndUnixNanos, SeriesLimits limits, boolean isRepeated) {}
+      TimeRange times,
+      long backfillEndUnixNanos,
+      SeriesLimits limits,
+      MetadataPolicy metadata,
+      boolean isRepeated) {}
 
   /** The tenant's state that records a frame's old points, and those that exceed a limit. */
   public record Records(LimitedPoints limited, Omissions omissions, Backfill backfill) {}
@@ -74,11 +79,16 @@ public final class FrameApplier {
     this.rejected = rejected;
   }
 
-  /** Adds the points of a frame. */
+  /**
+   * Adds the points of a frame.
+   *
+   * @param ended an earlier generation of the tenant, if one is still in memory
+   */
   public Applied apply(
       IngestFrame frame,
       LogPosition position,
       Generation generation,
+      @Nullable Generation ended,
       Bounds bounds,
       Records records) {
     generation.writeLock().lock();
@@ -86,9 +96,11 @@ public final class FrameApplier {
       Backfill backfill = records.backfill();
       long spanBefore = backfill.spanNanos();
       int seriesBefore = generation.seriesCount();
+      visitor.finder.begin(generation, ended, bounds);
       visitor.begin(generation, bounds, records, frame);
       frames.read(frame, position, ItemValidator::metrics, visitor);
       visitor.end();
+      generation.updateWeight();
       boolean isLonger = backfill.spanNanos() > spanBefore;
       boolean hasGrown = isLonger || generation.seriesCount() > seriesBefore;
       return new Applied(
@@ -96,7 +108,7 @@ public final class FrameApplier {
           visitor.beyondLimits,
           visitor.tooOld,
           (isLonger && backfill.isTooLong())
-              || (hasGrown && backfill.crowds(generation, bounds.limits())));
+              || (hasGrown && backfill.crowds(generation, bounds.limits(), bounds.metadata())));
     } finally {
       generation.writeLock().unlock();
     }
@@ -116,7 +128,8 @@ public final class FrameApplier {
     private final Slice bytes = new Slice();
     private Generation generation = new Generation(0);
     private PointBuffer buffer = generation.buffer();
-    private Bounds bounds = new Bounds(TimeRange.ALL, 0, new SeriesLimits(0, 0, () -> 0), false);
+    private Bounds bounds =
+        new Bounds(TimeRange.ALL, 0, SeriesLimits.none(), MetadataPolicy.SEPARATE, false);
     private Records records = new Records(new LimitedPoints(), new Omissions(), new Backfill());
     private String tenant = "";
     private long receivedUnixNanos;
@@ -144,7 +157,6 @@ public final class FrameApplier {
     private boolean isLossReport;
 
     void begin(Generation into, Bounds frameBounds, Records ofTenant, IngestFrame frame) {
-      finder.begin(into, frameBounds.limits());
       generation = into;
       buffer = into.buffer();
       bounds = frameBounds;
@@ -163,6 +175,7 @@ public final class FrameApplier {
     }
 
     void end() {
+      finder.end();
       countLimited();
       reject(LimitedPoints.TOO_OLD, tooOld);
       reject(LimitedPoints.TOO_NEW, tooNew);
@@ -361,6 +374,11 @@ public final class FrameApplier {
         share = Presence.SHARE;
         overflowed++;
         overflowedTimes.add(time);
+      } else if (!bounds.isRepeated() && finder.describe(series)) {
+        // Cached results have the series' earlier points under the untyped metric.
+        written.add(
+            Math.min(time, generation.leastTime(series)),
+            Math.max(time, generation.greatestTime(series)));
       }
       if (time < bounds.backfillEndUnixNanos()) {
         records.backfill().addPoint(time);

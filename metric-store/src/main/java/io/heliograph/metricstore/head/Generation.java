@@ -2,27 +2,23 @@ package io.heliograph.metricstore.head;
 
 import io.heliograph.metricstore.block.BlockReader;
 import io.heliograph.metricstore.block.Definitions;
-import io.heliograph.metricstore.index.CountingSort;
 import io.heliograph.metricstore.index.PartKind;
 import io.heliograph.metricstore.index.SeriesIndex;
 import io.heliograph.metricstore.index.TermLookup;
 import io.heliograph.metricstore.series.CanonicalOtlp;
-import io.heliograph.metricstore.series.MetricType;
+import io.heliograph.metricstore.series.NumberBuffer;
 import io.heliograph.metricstore.series.PointReader;
 import io.heliograph.metricstore.series.PointShape;
-import io.heliograph.metricstore.series.PointShape.Presence;
-import io.heliograph.metricstore.series.SeriesParts;
 import io.heliograph.metricstore.series.SeriesPoints;
-import io.heliograph.storage.table.SlotTable;
 import io.heliograph.wire.Slice;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.Comparator;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.IntPredicate;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -52,19 +48,18 @@ public final class Generation implements SeriesIndex {
   private final long number;
   private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
   private final PartDictionary[] dictionaries = new PartDictionary[PartKind.COUNT];
-  private final SlotTable numbers = new SlotTable();
-  private int[][] ordinals = new int[PartKind.COUNT][64];
-  private PointShape[] shapes = new PointShape[64];
-  private long[] leastTimes = new long[64];
-  private long[] greatestTimes = new long[64];
-  private int seriesCount;
+  private final MetricVariants metrics = new MetricVariants();
+  private final SeriesTable table = new SeriesTable(metrics);
+
+  /** Two values per series: its least and its greatest timestamp. */
+  private final LongColumn times = new LongColumn();
+
+  private int overflowAttributes = -1;
   private int overflowSeriesCount;
   private long labelBytes;
   private long partBytes;
   private volatile int weight;
-
-  /** Series counts by metric ordinal. */
-  private int[] seriesOfMetric = new int[16];
+  private final AtomicInteger revision = new AtomicInteger();
 
   private Definitions newDefinitions;
   private final ArrayPool spares = new ArrayPool();
@@ -129,7 +124,7 @@ public final class Generation implements SeriesIndex {
   public long indexBytes() {
     lock.readLock().lock();
     try {
-      long bytes = numbers.sizeBytes() + 36L * shapes.length + 4L * seriesOfMetric.length;
+      long bytes = table.sizeBytes() + times.sizeBytes();
       for (PartDictionary dictionary : dictionaries) {
         bytes += dictionary.sizeBytes();
       }
@@ -139,47 +134,20 @@ public final class Generation implements SeriesIndex {
     }
   }
 
-  /**
-   * Returns the number of the series, or -1. Requires the write lock.
-   *
-   * @param parts ordinals by kind
-   * @param expected a likely match, which is checked first
-   */
-  int find(int[] parts, int expected) {
-    if (isDefined(expected) && consistsOf(expected, parts)) {
-      return expected;
-    }
-    int hash = hash(parts);
-    for (int slot = numbers.first(hash); numbers.isTaken(slot); slot = numbers.next(slot)) {
-      if (numbers.hash(slot) == hash && consistsOf(numbers.number(slot), parts)) {
-        return numbers.number(slot);
-      }
-    }
-    return -1;
+  SeriesTable table() {
+    return table;
   }
 
-  private static int hash(int[] parts) {
-    long hash = 0;
-    for (int part : parts) {
-      hash = (hash ^ part) * 0x9E3779B97F4A7C15L;
-      hash ^= hash >>> 32;
-    }
-    return (int) hash;
-  }
-
-  private boolean consistsOf(int number, int[] parts) {
-    for (int i = 0; i < PartKind.COUNT; i++) {
-      if (ordinals[i][number] != parts[i]) {
-        return false;
-      }
-    }
-    return true;
+  MetricVariants metrics() {
+    return metrics;
   }
 
   /** Adds a new part and returns its ordinal. Requires the write lock. */
   int define(PartKind kind, byte[] part) {
     newDefinitions.addPart(kind, part);
-    return dictionary(kind).add(part);
+    int ordinal = dictionary(kind).size();
+    put(kind, ordinal, part);
+    return ordinal;
   }
 
   /**
@@ -187,43 +155,51 @@ public final class Generation implements SeriesIndex {
    *
    * @param parts ordinals by kind; the array is not copied
    */
-  int define(MetricType type, int[] parts) {
+  int define(int[] parts) {
     newDefinitions.addSeries(parts);
-    int number = seriesCount;
-    put(number, PointShape.of(type), parts);
-    return number;
+    add(parts);
+    return table.size() - 1;
   }
 
-  private void put(int number, PointShape shape, int[] parts) {
-    if (number >= shapes.length) {
-      grow(Math.max(number + 1, shapes.length + (shapes.length >> 1)));
-    }
-    for (int i = 0; i < PartKind.COUNT; i++) {
-      ordinals[i][number] = parts[i];
-    }
-    shapes[number] = shape;
-    leastTimes[number] = Long.MAX_VALUE;
-    greatestTimes[number] = Long.MIN_VALUE;
-    numbers.add(hash(parts), number);
-    seriesCount = number + 1;
-    int metric = parts[PartKind.METRIC.index()];
-    if (metric >= seriesOfMetric.length) {
-      seriesOfMetric = Arrays.copyOf(seriesOfMetric, 2 * metric);
-    }
-    seriesOfMetric[metric]++;
-    byte[] attributes = part(PartKind.ATTRIBUTES, parts[PartKind.ATTRIBUTES.index()]);
-    overflowSeriesCount += Arrays.equals(attributes, OVERFLOW_ATTRIBUTES) ? 1 : 0;
-    updateWeight();
+  /** Gives a series without metadata another variant of its metric. Requires the write lock. */
+  void describe(int series, int metric) {
+    table.describe(series, metric);
+    revision.incrementAndGet();
   }
 
-  private void updateWeight() {
-    labelBytes = 0;
-    partBytes = 0;
-    for (PartDictionary dictionary : dictionaries) {
-      labelBytes += dictionary.nominalBytes();
-      partBytes += dictionary.partBytes();
+  /** Changes whenever a series gets another metric. Requires no lock. */
+  public int revision() {
+    return revision.get();
+  }
+
+  private void put(PartKind kind, int ordinal, byte[] part) {
+    PartDictionary dictionary = dictionary(kind);
+    labelBytes -= dictionary.nominalBytes();
+    partBytes -= dictionary.partBytes();
+    dictionary.put(ordinal, part);
+    labelBytes += dictionary.nominalBytes();
+    partBytes += dictionary.partBytes();
+    if (kind == PartKind.METRIC) {
+      metrics.add(ordinal, part);
+    } else if (kind == PartKind.ATTRIBUTES && Arrays.equals(part, OVERFLOW_ATTRIBUTES)) {
+      overflowAttributes = ordinal;
     }
-    weight = Math.clamp(labelBytes / LABEL_BYTES_PER_SERIES, seriesCount, Integer.MAX_VALUE);
+  }
+
+  private void add(int[] parts) {
+    setTimes(table.size(), Long.MAX_VALUE, Long.MIN_VALUE);
+    table.add(parts);
+    overflowSeriesCount += parts[PartKind.ATTRIBUTES.index()] == overflowAttributes ? 1 : 0;
+  }
+
+  private void setTimes(int series, long leastTime, long greatestTime) {
+    times.set(2 * series, leastTime);
+    times.set(2 * series + 1, greatestTime);
+  }
+
+  /** Publishes the {@link #weight} after a frame. Requires the write lock. */
+  void updateWeight() {
+    weight = Math.clamp(labelBytes / LABEL_BYTES_PER_SERIES, table.size(), Integer.MAX_VALUE);
   }
 
   /**
@@ -236,7 +212,7 @@ public final class Generation implements SeriesIndex {
 
   /** The weight without the overflow series. Must not be called while a frame is applied. */
   public int weightWithoutOverflow() {
-    return (int) ((long) weight * (seriesCount - overflowSeriesCount) / Math.max(1, seriesCount));
+    return (int) ((long) weight * (table.size() - overflowSeriesCount) / Math.max(1, table.size()));
   }
 
   /**
@@ -244,7 +220,7 @@ public final class Generation implements SeriesIndex {
    * lock.
    */
   long weightWith(long newPartBytes) {
-    return Math.max(seriesCount + 1L, (labelBytes + 2 * newPartBytes) / LABEL_BYTES_PER_SERIES);
+    return Math.max(table.size() + 1L, (labelBytes + 2 * newPartBytes) / LABEL_BYTES_PER_SERIES);
   }
 
   /** The memory of all parts. Requires the write lock. */
@@ -252,69 +228,65 @@ public final class Generation implements SeriesIndex {
     return partBytes;
   }
 
-  /** The number of series of a metric. Requires the write lock. */
-  int seriesOfMetric(int metric) {
-    return metric < seriesOfMetric.length ? seriesOfMetric[metric] : 0;
-  }
-
-  private void grow(int capacity) {
-    for (int i = 0; i < PartKind.COUNT; i++) {
-      ordinals[i] = Arrays.copyOf(ordinals[i], capacity);
-    }
-    shapes = Arrays.copyOf(shapes, capacity);
-    leastTimes = Arrays.copyOf(leastTimes, capacity);
-    greatestTimes = Arrays.copyOf(greatestTimes, capacity);
-  }
-
   /** Extends the time range of a series. Requires the write lock. */
   void observe(int series, long leastTime, long greatestTime) {
-    leastTimes[series] = Math.min(leastTimes[series], leastTime);
-    greatestTimes[series] = Math.max(greatestTimes[series], greatestTime);
+    if (leastTime < leastTime(series)) {
+      times.set(2 * series, leastTime);
+    }
+    if (greatestTime > greatestTime(series)) {
+      times.set(2 * series + 1, greatestTime);
+    }
   }
 
   /** Whether no point was ever accepted. Must not be called while a frame is applied. */
   public boolean isEmpty() {
-    return seriesCount == 0;
+    return table.size() == 0;
   }
 
-  /** Restores the definitions of an increment after a restart. Call it oldest increment first. */
+  /**
+   * Restores the definitions of an increment after a restart. Call it oldest increment first, and
+   * before other threads use the generation.
+   */
   public void restore(Definitions definitions) {
-    lock.writeLock().lock();
-    try {
-      for (PartKind kind : PartKind.all()) {
-        int ordinal = definitions.firstPart(kind);
-        for (byte[] part : definitions.parts(kind)) {
-          dictionary(kind).put(ordinal++, part);
-        }
+    for (PartKind kind : PartKind.all()) {
+      int ordinal = definitions.firstPart(kind);
+      for (byte[] part : definitions.parts(kind)) {
+        put(kind, ordinal++, part);
       }
-      int series = definitions.firstSeries();
-      for (int[] parts : definitions.series()) {
-        if (hasParts(parts)) {
-          byte[] metric = dictionary(PartKind.METRIC).part(parts[PartKind.METRIC.index()]);
-          put(series, PointShape.of(SeriesParts.metric(metric).type()), parts);
-        }
-        series++;
+    }
+    skipTo(definitions.firstSeries());
+    for (int[] parts : definitions.series()) {
+      if (hasParts(parts)) {
+        add(parts);
+      } else {
+        skipTo(table.size() + 1);
       }
-      // The number of a lost series must not be reused.
-      if (series > shapes.length) {
-        grow(series);
-      }
-      seriesCount = Math.max(seriesCount, series);
-      updateWeight();
-      newDefinitions = emptyDefinitions();
-    } finally {
-      lock.writeLock().unlock();
+    }
+    updateWeight();
+    newDefinitions = emptyDefinitions();
+  }
+
+  /** The numbers of series that were lost to corruption must not be reused. */
+  private void skipTo(int series) {
+    while (table.size() < series) {
+      setTimes(table.size(), Long.MAX_VALUE, Long.MIN_VALUE);
+      table.skip();
     }
   }
 
   private Definitions emptyDefinitions() {
     int[] sizes = new int[PartKind.COUNT];
     Arrays.setAll(sizes, i -> dictionaries[i].size());
-    return new Definitions(sizes, seriesCount);
+    return new Definitions(sizes, table.size());
   }
 
   private boolean hasParts(int[] parts) {
-    return PartKind.all().stream().allMatch(kind -> hasPart(kind, parts[kind.index()]));
+    for (int kind = 0; kind < PartKind.COUNT; kind++) {
+      if (!dictionaries[kind].has(parts[kind])) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** Requires the read lock. */
@@ -323,15 +295,10 @@ public final class Generation implements SeriesIndex {
     return dictionary(kind).has(ordinal);
   }
 
-  /** Extends the time range of a series by its range in an increment, after a restart. */
+  /** Extends the time range of a series by its range in an increment, after {@link #restore}. */
   public void restoreTimes(int series, long leastTime, long greatestTime) {
-    lock.writeLock().lock();
-    try {
-      if (isDefined(series)) {
-        observe(series, leastTime, greatestTime);
-      }
-    } finally {
-      lock.writeLock().unlock();
+    if (isDefined(series)) {
+      observe(series, leastTime, greatestTime);
     }
   }
 
@@ -374,11 +341,7 @@ public final class Generation implements SeriesIndex {
       Supplier<Stream<PointBuffer>> inMemory) {
     lock.writeLock().lock();
     try {
-      series.stream()
-          .forEach(each -> {
-            this.leastTimes[each] = leastTimes[each];
-            this.greatestTimes[each] = greatestTimes[each];
-          });
+      series.stream().forEach(each -> setTimes(each, leastTimes[each], greatestTimes[each]));
       inMemory
           .get()
           .filter(points -> points.increment().isEmpty())
@@ -410,22 +373,22 @@ public final class Generation implements SeriesIndex {
   /** Requires the read lock. */
   @Override
   public boolean isDefined(int series) {
-    return series < seriesCount && shapes[series] != null;
+    return table.isDefined(series);
   }
 
   /** Requires the read lock. */
   public PointShape shape(int series) {
-    return shapes[series];
+    return metrics.shape(ordinal(PartKind.METRIC, series));
   }
 
   /** Requires the read lock. */
   public long leastTime(int series) {
-    return leastTimes[series];
+    return times.at(2 * series);
   }
 
   /** Requires the read lock. */
   public long greatestTime(int series) {
-    return greatestTimes[series];
+    return times.at(2 * series + 1);
   }
 
   /** Requires the read lock. */
@@ -455,7 +418,19 @@ public final class Generation implements SeriesIndex {
   /** Requires the read lock. */
   @Override
   public int seriesCount() {
-    return seriesCount;
+    return table.size();
+  }
+
+  /** Requires the read lock. */
+  @Override
+  public int seriesCount(PartKind kind, int ordinal) {
+    return table.count(kind, ordinal);
+  }
+
+  /** Requires the read lock. */
+  @Override
+  public boolean anySeries(PartKind kind, int ordinal, IntPredicate test) {
+    return table.anySeries(kind, ordinal, test);
   }
 
   @Override
@@ -463,15 +438,18 @@ public final class Generation implements SeriesIndex {
     return false;
   }
 
-  /** Requires the read lock. */
+  /**
+   * Requires the read lock. Between two holds of it, a series can get metadata, and so another
+   * metric of the same name and shape.
+   */
   @Override
   public int ordinal(PartKind kind, int series) {
-    return ordinals[kind.index()][series];
+    return table.ordinal(kind, series);
   }
 
   /** A snapshot of the defined series. Acquires the read lock. */
   public KnownSeries knownSeries() {
-    return whileLocked(() -> new KnownSeries(shapes, ordinals));
+    return whileLocked(() -> new KnownSeries(table, metrics, dictionaries));
   }
 
   /**
@@ -480,24 +458,24 @@ public final class Generation implements SeriesIndex {
    */
   public void read(
       PointBuffer from, int count, int series, PointReader reader, SeriesPoints.Builder into) {
-    Slice bytes = new Slice();
     for (int point : from.pointsOf(series, count)) {
-      append(from, point, reader, bytes, into);
+      from.appendTo(into, point, reader);
     }
   }
 
-  private static void append(
-      PointBuffer from, int point, PointReader reader, Slice bytes, SeriesPoints.Builder into) {
-    if (from.isEncoded(point)) {
-      reader.read(into.shape(), from.encoded(point, bytes), into);
-      if ((from.presence(point) & Presence.SHARE) != 0) {
-        into.share();
-      }
-    } else {
-      into.point(from.time(point), from.start(point), from.flags(point))
-          .scalar(0, from.presence(point))
-          .scalar(1, from.value(point));
-    }
+  /**
+   * As {@link #read}, for the numbers in a time range. Appends nothing and returns false unless
+   * they are in order, without flags or exemplars, and of one type and start time.
+   */
+  public boolean readNumbers(
+      PointBuffer from,
+      int count,
+      int series,
+      long startUnixNanos,
+      long endUnixNanos,
+      NumberBuffer into) {
+    return BufferedNumbers.read(
+        from, from.lastOf(series, count), startUnixNanos, endUnixNanos, into);
   }
 
   /**
@@ -513,77 +491,11 @@ public final class Generation implements SeriesIndex {
   /** Visits the points of a frozen buffer by series, in the order of an increment. */
   public void forEachSeries(
       Frozen frozen, PointReader reader, ObjIntConsumer<SeriesPoints> visitor) {
-    KnownSeries known = knownSeries();
-    PointBuffer from = frozen.buffer();
-    int[] points = inOrder(from);
-    Slice bytes = new Slice();
-    int next = 0;
-    while (next < points.length) {
-      int first = next;
-      int series = from.series(points[first]);
-      while (next < points.length && from.series(points[next]) == series) {
-        next++;
-      }
-      SeriesPoints.Builder builder = new SeriesPoints.Builder(known.shape(series), next - first);
-      for (int i = first; i < next; i++) {
-        append(from, points[i], reader, bytes, builder);
-      }
-      visitor.accept(builder.build(), series);
-    }
+    IncrementOrder.forEachSeries(knownSeries(), frozen.buffer(), reader, visitor);
   }
 
-  /**
-   * All points of a frozen buffer, grouped by series. Sorting is faster than following each series'
-   * chain of points, where every step is a cache miss.
-   */
-  private int[] inOrder(PointBuffer frozen) {
-    int[] series = inOrder(frozen.series());
-    int[] ranks = new int[Arrays.stream(series).max().orElse(-1) + 1];
-    for (int rank = 0; rank < series.length; rank++) {
-      ranks[series[rank]] = rank;
-    }
-    int[] points = IntStream.range(0, frozen.count()).toArray();
-    return CountingSort.sort(points, point -> ranks[frozen.series(point)], series.length);
-  }
-
-  /**
-   * Sorts series for an increment: by metric, then by the bytes of their resource. This is close to
-   * the order of later reads, so that consecutive series share pages.
-   *
-   * @param series ascending numbers; the order is preserved within a metric and resource
-   */
+  /** Sorts ascending series numbers into the order of an increment. */
   public int[] inOrder(int[] series) {
-    int[] metrics;
-    int[] resources;
-    byte[] @Nullable [] resourceParts;
-    lock.readLock().lock();
-    try {
-      // Entries of known series never change. Sort outside the lock to avoid blocking frames.
-      metrics = ordinals[PartKind.METRIC.index()];
-      resources = ordinals[PartKind.RESOURCE.index()];
-      resourceParts = dictionary(PartKind.RESOURCE).parts();
-    } finally {
-      lock.readLock().unlock();
-    }
-    int[] ranks = ranks(resourceParts);
-    int metricCount = Arrays.stream(series).map(each -> metrics[each] + 1).max().orElse(0);
-    int[] byResource = CountingSort.sort(series, each -> ranks[resources[each]], ranks.length);
-    return CountingSort.sort(byResource, each -> metrics[each], metricCount);
-  }
-
-  /** The rank of each part in byte order. */
-  private static int[] ranks(byte[] @Nullable [] parts) {
-    int[] order =
-        IntStream.range(0, parts.length)
-            .boxed()
-            .sorted(
-                Comparator.comparing(i -> parts[i], Comparator.nullsFirst(Arrays::compareUnsigned)))
-            .mapToInt(i -> i)
-            .toArray();
-    int[] ranks = new int[order.length];
-    for (int rank = 0; rank < order.length; rank++) {
-      ranks[order[rank]] = rank;
-    }
-    return ranks;
+    return IncrementOrder.sort(knownSeries(), series);
   }
 }

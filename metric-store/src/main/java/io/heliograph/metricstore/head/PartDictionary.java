@@ -35,10 +35,14 @@ public final class PartDictionary {
   private final ByteKeys aliases = new ByteKeys();
   private final GrowingTerms terms = new GrowingTerms();
   private final TermExtractor extractor = new TermExtractor();
-  private byte[] @Nullable [] parts = new byte[16][];
+
+  /** In {@link Pages}; null for missing parts. */
+  private volatile byte[][] @Nullable [] parts = new byte[0][][];
+
+  private int capacity;
 
   /** Two longs per part. */
-  private long[] hashes = new long[32];
+  private final LongColumn hashes = new LongColumn();
 
   private int size;
   private long partBytes;
@@ -55,7 +59,7 @@ public final class PartDictionary {
     return ordinals.sizeBytes()
         + aliases.sizeBytes()
         + terms.sizeBytes()
-        + 8L * hashes.length
+        + hashes.sizeBytes()
         + partBytes;
   }
 
@@ -113,15 +117,14 @@ public final class PartDictionary {
 
   /** Stores a part at an ordinal at or beyond the end. Skipped ordinals remain empty. */
   void put(int ordinal, byte[] part) {
-    if (ordinal >= parts.length) {
-      int capacity = Math.max(ordinal + 1, parts.length + (parts.length >> 1));
-      parts = Arrays.copyOf(parts, capacity);
-      hashes = Arrays.copyOf(hashes, 2 * capacity);
+    while (ordinal >= capacity) {
+      parts = Pages.grow(parts, capacity, byte[][]::new);
+      capacity = Pages.nextCapacity(capacity);
     }
-    parts[ordinal] = part;
+    parts[Pages.page(ordinal)][Pages.offset(ordinal)] = part;
     long[] hash = SeriesParts.hash(part);
-    hashes[2 * ordinal] = hash[0];
-    hashes[2 * ordinal + 1] = hash[1];
+    hashes.set(2 * ordinal, hash[0]);
+    hashes.set(2 * ordinal + 1, hash[1]);
     size = ordinal + 1;
     partBytes += PART_BYTES + part.length;
     ordinals.add(ByteKeys.hash(part, 0, part.length), ordinal);
@@ -129,23 +132,19 @@ public final class PartDictionary {
   }
 
   boolean has(int ordinal) {
-    return ordinal < size && parts[ordinal] != null;
+    return ordinal < size && parts[Pages.page(ordinal)][Pages.offset(ordinal)] != null;
   }
 
+  /** Requires no lock for an ordinal that was read under the lock. */
   public byte[] part(int ordinal) {
-    byte[] part = parts[ordinal];
+    byte[] part = parts[Pages.page(ordinal)][Pages.offset(ordinal)];
     if (part == null) {
       throw new IllegalStateException("unknown part of " + kind + ": " + ordinal);
     }
     return part;
   }
 
-  /** A snapshot of the parts by ordinal; null for missing parts. */
-  byte[] @Nullable [] parts() {
-    return Arrays.copyOf(parts, size);
-  }
-
   public long[] hash(int ordinal) {
-    return new long[] {hashes[2 * ordinal], hashes[2 * ordinal + 1]};
+    return new long[] {hashes.at(2 * ordinal), hashes.at(2 * ordinal + 1)};
   }
 }

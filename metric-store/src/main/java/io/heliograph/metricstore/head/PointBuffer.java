@@ -2,6 +2,9 @@ package io.heliograph.metricstore.head;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.heliograph.metricstore.block.BlockReader;
+import io.heliograph.metricstore.series.PointReader;
+import io.heliograph.metricstore.series.PointShape.Presence;
+import io.heliograph.metricstore.series.SeriesPoints;
 import io.heliograph.wire.Slice;
 import java.util.Arrays;
 import java.util.Optional;
@@ -54,7 +57,7 @@ public final class PointBuffer {
   private static final int LOOKBACK_POINTS = 128;
 
   private Chunk[] chunks = new Chunk[4];
-  private int[] lastOfSeries = new int[64];
+  private IntColumn lastOfSeries = new IntColumn();
   private int[] exemplarPoints = new int[16];
   private int exemplarPointCount;
   private int count;
@@ -139,7 +142,7 @@ public final class PointBuffer {
     if (flags != null) {
       flags[last & CHUNK - 1] = 0;
     }
-    lastOfSeries[series(last)] = previous(last) + 1;
+    lastOfSeries.set(series(last), previous(last) + 1);
     count = last;
     return true;
   }
@@ -196,9 +199,6 @@ public final class PointBuffer {
       chunks[chunkIndex] =
           new Chunk(chunkIndex == 0 ? new long[FIRST_CHUNK_POINTS * POINT_LONGS] : spares.points());
     }
-    if (series >= lastOfSeries.length) {
-      lastOfSeries = Arrays.copyOf(lastOfSeries, Math.max(series + 1, 2 * lastOfSeries.length));
-    }
     Chunk chunk = chunks[chunkIndex];
     int at = offsetInChunk(count);
     if (at == chunk.points.length) {
@@ -206,9 +206,9 @@ public final class PointBuffer {
     }
     chunk.points[at] = time;
     chunk.points[at + VALUE] = value;
-    chunk.points[at + SERIES] = (long) series << Integer.SIZE | lastOfSeries[series];
+    chunk.points[at + SERIES] = (long) series << Integer.SIZE | lastOfSeries.atOrZero(series);
     chunk.points[at + START] = (long) start << Integer.SIZE | presence;
-    lastOfSeries[series] = ++count;
+    lastOfSeries.set(series, ++count);
     return chunk;
   }
 
@@ -242,7 +242,7 @@ public final class PointBuffer {
     // Keep only as many arrays as were full: there may be many tenants with few points.
     spares.trim(count >>> CHUNK_SHIFT, Math.max(0, slabCount - 1));
     chunks = new Chunk[0];
-    lastOfSeries = new int[0];
+    lastOfSeries = new IntColumn();
     starts = new long[0];
     slabs = new byte[0][];
     exemplarPoints = new int[0];
@@ -254,23 +254,28 @@ public final class PointBuffer {
     return count;
   }
 
-  /** The approximate memory of the points. */
+  /**
+   * The approximate memory of the points. It omits the memory per series, which no checkpoint
+   * reduces.
+   */
   long sizeBytes() {
-    return (long) count * POINT_LONGS * Long.BYTES
-        + slabBytes
-        + 8L * starts.length
-        + 4L * lastOfSeries.length;
+    return (long) count * POINT_LONGS * Long.BYTES + slabBytes + 8L * starts.length;
+  }
+
+  /** The last point of a series among the first {@code limit}; -1 if there is none. */
+  int lastOf(int series, int limit) {
+    int point = lastOfSeries.atOrZero(series) - 1;
+    while (point >= limit) {
+      point = previous(point);
+    }
+    return point;
   }
 
   /** The points of a series among the first {@code limit}, in arrival order. */
   int[] pointsOf(int series, int limit) {
-    int point = series < lastOfSeries.length ? lastOfSeries[series] - 1 : -1;
-    while (point >= limit) {
-      point = previous(point);
-    }
     int length = 0;
     int[] points = new int[8];
-    for (; point >= 0; point = previous(point)) {
+    for (int point = lastOf(series, limit); point >= 0; point = previous(point)) {
       if (length == points.length) {
         points = Arrays.copyOf(points, 2 * length);
       }
@@ -284,7 +289,7 @@ public final class PointBuffer {
   }
 
   /** The previous point of the same series; -1 if there is none. */
-  private int previous(int point) {
+  int previous(int point) {
     return (int) longAt(point, SERIES) - 1;
   }
 
@@ -296,15 +301,28 @@ public final class PointBuffer {
   }
 
   /** The series that have points, in the order of their numbers. */
-  int[] series() {
-    int[] found = new int[lastOfSeries.length];
+  int[] seriesBelow(int end) {
+    int[] found = new int[Math.min(end, count)];
     int length = 0;
-    for (int series = 0; series < lastOfSeries.length; series++) {
-      if (lastOfSeries[series] != 0) {
+    for (int series = 0; series < end; series++) {
+      if (lastOfSeries.atOrZero(series) != 0) {
         found[length++] = series;
       }
     }
-    return Arrays.copyOf(found, length);
+    return length == found.length ? found : Arrays.copyOf(found, length);
+  }
+
+  void appendTo(SeriesPoints.Builder into, int point, PointReader reader) {
+    if (isEncoded(point)) {
+      reader.read(into.shape(), encoded(point, new Slice()), into);
+      if ((presence(point) & Presence.SHARE) != 0) {
+        into.share();
+      }
+    } else {
+      into.point(time(point), start(point), flags(point))
+          .scalar(0, presence(point))
+          .scalar(1, value(point));
+    }
   }
 
   private static int offsetInChunk(int point) {

@@ -4,7 +4,6 @@ import io.heliograph.metricstore.index.ByteKeys;
 import io.heliograph.metricstore.index.PartKind;
 import io.heliograph.metricstore.series.CanonicalOtlp;
 import io.heliograph.metricstore.series.Metric;
-import io.heliograph.metricstore.series.MetricType;
 import io.heliograph.metricstore.series.SeriesParts;
 import io.heliograph.wire.AttributesView;
 import io.heliograph.wire.OtlpTag;
@@ -14,6 +13,7 @@ import io.heliograph.wire.SliceList;
 import io.heliograph.wire.WireWriter;
 import io.heliograph.wire.metric.MetricView;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Looks up the series of points in a generation, and adds new series within the limits.
@@ -26,7 +26,8 @@ final class SeriesFinder {
 
   static final int NONE = -1;
 
-  private static final int DELTA = 1;
+  static final int DELTA = 1;
+  private static final int METRIC = PartKind.METRIC.index();
   private static final byte[] OVERFLOW = Generation.OVERFLOW_ATTRIBUTES;
 
   private final CanonicalOtlp canonical = new CanonicalOtlp();
@@ -35,8 +36,14 @@ final class SeriesFinder {
   private final WireWriter sent = new WireWriter();
 
   private Generation generation = new Generation(0);
-  private SeriesLimits limits = new SeriesLimits(0, 0, () -> 0);
-  private MetricType type = MetricType.GAUGE;
+  private SeriesLimits limits = SeriesLimits.none();
+  private MetadataPolicy policy = MetadataPolicy.SEPARATE;
+  private @Nullable Generation predecessor;
+
+  /** The current metric's group of {@link MetricVariants}; NONE if it would start one. */
+  private int group;
+
+  private boolean hasMetadata;
   private boolean isSummable;
 
   /** The series that is expected next. */
@@ -48,9 +55,19 @@ final class SeriesFinder {
   /** The canonical bytes of new parts, by kind. */
   private final byte[][] parts = new byte[PartKind.COUNT][];
 
-  void begin(Generation into, SeriesLimits frameLimits) {
+  /**
+   * @param ended an earlier generation of the tenant that no longer changes, if one is in memory
+   */
+  void begin(Generation into, @Nullable Generation ended, FrameApplier.Bounds bounds) {
     generation = into;
-    limits = frameLimits;
+    predecessor = ended;
+    limits = bounds.limits();
+    policy = bounds.metadata();
+  }
+
+  /** Lets the earlier generation be freed. */
+  void end() {
+    predecessor = null;
   }
 
   void resource(ResourceView resource) {
@@ -72,7 +89,6 @@ final class SeriesFinder {
   }
 
   void metric(MetricView metric) {
-    type = SeriesParts.type(metric);
     isSummable = metric.temporality() == DELTA;
     sent.reset();
     CanonicalOtlp.putMetricWithoutMetadata(sent, metric);
@@ -80,6 +96,11 @@ final class SeriesFinder {
     if (!findSent(PartKind.METRIC)) {
       find(PartKind.METRIC, canonical.metric(metric));
     }
+    MetricVariants variants = generation.metrics();
+    boolean isNew = ordinals[METRIC] == NONE;
+    group = isNew ? variants.group(parts[METRIC]) : variants.group(ordinals[METRIC]);
+    hasMetadata =
+        isNew ? variants.hasMetadata(parts[METRIC]) : variants.hasMetadata(ordinals[METRIC]);
   }
 
   /** Whether the points of the current metric can go to an overflow series. */
@@ -89,11 +110,9 @@ final class SeriesFinder {
 
   /** The metric of the last call of {@link #metric}. */
   Metric currentMetric() {
-    int ordinal = ordinals[PartKind.METRIC.index()];
+    int ordinal = ordinals[METRIC];
     return SeriesParts.metric(
-        ordinal == NONE
-            ? parts[PartKind.METRIC.index()]
-            : generation.part(PartKind.METRIC, ordinal));
+        ordinal == NONE ? parts[METRIC] : generation.part(PartKind.METRIC, ordinal));
   }
 
   private void putSent(int tag, AttributesView attributes) {
@@ -147,7 +166,7 @@ final class SeriesFinder {
   /** The series of a point of the current metric; NONE if it is new and a limit is reached. */
   int series(AttributesView attributes) {
     int series = existing(attributes);
-    if (series == NONE && limits.hasRoom(generation, seriesOfMetric(), newPartBytes())) {
+    if (series == NONE && limits.hasRoom(generation, group, seriesOfMetric(), newPartBytes())) {
       series = define();
     }
     expected = series + 1;
@@ -159,9 +178,37 @@ final class SeriesFinder {
     sent.reset();
     putSent(OtlpTag.Values.VALUES, attributes);
     if (!findSent(PartKind.ATTRIBUTES)) {
-      find(PartKind.ATTRIBUTES, canonical.attributes(attributes));
+      find(PartKind.ATTRIBUTES, canonicalAttributes(attributes));
     }
     return knownSeries();
+  }
+
+  /**
+   * Most series continue in the next generation. While both are in memory, they share the bytes.
+   */
+  private byte[] canonicalAttributes(AttributesView attributes) {
+    byte[] part = canonical.attributes(attributes);
+    if (predecessor == null) {
+      return part;
+    }
+    PartDictionary earlier = predecessor.dictionary(PartKind.ATTRIBUTES);
+    int ordinal = earlier.find(part);
+    return ordinal == NONE ? part : earlier.part(ordinal);
+  }
+
+  /** Gives a series the current metric's metadata if it has none, and returns whether it did. */
+  boolean describe(int series) {
+    int metric = generation.ordinal(PartKind.METRIC, series);
+    if (metric == ordinals[METRIC]
+        || policy != MetadataPolicy.JOIN_AND_DESCRIBE
+        || !hasMetadata
+        || generation.metrics().hasMetadata(metric)
+        || (ordinals[METRIC] == NONE && !limits.hasRoomForParts(generation, newPartBytes()))) {
+      return false;
+    }
+    defineParts();
+    generation.describe(series, ordinals[METRIC]);
+    return true;
   }
 
   /**
@@ -182,8 +229,8 @@ final class SeriesFinder {
   }
 
   private int seriesOfMetric() {
-    int metric = ordinals[PartKind.METRIC.index()];
-    return metric == NONE ? 0 : generation.seriesOfMetric(metric);
+    int metric = policy == MetadataPolicy.SEPARATE ? ordinals[METRIC] : group;
+    return metric == NONE ? 0 : generation.metrics().seriesOf(metric, policy);
   }
 
   private long newPartBytes() {
@@ -195,22 +242,32 @@ final class SeriesFinder {
   }
 
   private int knownSeries() {
-    for (int ordinal : ordinals) {
-      if (ordinal == NONE) {
-        return NONE;
-      }
+    SeriesTable table = generation.table();
+    if (table.isDefined(expected) && table.consistsOf(expected, ordinals)) {
+      return expected;
     }
-    return generation.find(ordinals, expected);
+    if (group == NONE || ordinals[PartKind.ATTRIBUTES.index()] == NONE) {
+      return NONE;
+    }
+    int series = table.find(ordinals, group);
+    return series == NONE || policy != MetadataPolicy.SEPARATE || table.consistsOf(series, ordinals)
+        ? series
+        : NONE;
   }
 
   /** Adds the series and its new parts. */
   private int define() {
+    defineParts();
+    return generation.define(ordinals.clone());
+  }
+
+  private void defineParts() {
     for (PartKind kind : PartKind.all()) {
       int i = kind.index();
       if (ordinals[i] == NONE) {
         ordinals[i] = generation.define(kind, parts[i]);
       }
     }
-    return generation.define(type, ordinals.clone());
+    group = generation.metrics().group(ordinals[METRIC]);
   }
 }

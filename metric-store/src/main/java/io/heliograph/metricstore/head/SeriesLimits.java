@@ -17,25 +17,36 @@ public final class SeriesLimits {
 
   private static final int UNKNOWN = -1;
 
-  /** The parts of a generation must fit one section of a block, which has at most 1 GiB. */
-  private static final long PART_BYTES_MAX = 900L << 20;
+  /** As a limit per metric: it follows from the tenant's limits. */
+  public static final int AUTO = 0;
+
+  /** The lowest automatic limit per metric, and the default of release 064b7a6. */
+  public static final int AUTO_METRIC_LIMIT_MIN = 100_000;
 
   private final int tenantLimit;
   private final int metricLimit;
+  private final long partBytesMax;
   private final IntSupplier allowance;
   private int serverLimit = UNKNOWN;
   private Kind reached = Kind.METRIC;
 
   /**
    * @param tenantLimit maximum number of series in total
-   * @param metricLimit maximum number of series per metric
+   * @param metricLimit maximum number of series per metric, or {@link #AUTO}
+   * @param partBytesMax maximum memory of the parts
    * @param allowance the tenant's share of the server-wide limit, as a {@link Generation#weight};
    *     called only if the frame has a new series
    */
-  public SeriesLimits(int tenantLimit, int metricLimit, IntSupplier allowance) {
+  public SeriesLimits(int tenantLimit, int metricLimit, long partBytesMax, IntSupplier allowance) {
     this.tenantLimit = tenantLimit;
     this.metricLimit = metricLimit;
+    this.partBytesMax = partBytesMax;
     this.allowance = allowance;
+  }
+
+  /** Limits that admit no series. */
+  static SeriesLimits none() {
+    return new SeriesLimits(0, AUTO, 0, () -> 0);
   }
 
   /** The limit that most recently rejected a series. */
@@ -46,8 +57,8 @@ public final class SeriesLimits {
   /**
    * @param newPartBytes length of the series' parts that the generation does not have yet
    */
-  boolean hasRoom(Generation generation, int seriesOfMetric, long newPartBytes) {
-    if (seriesOfMetric >= metricLimit) {
+  boolean hasRoom(Generation generation, int metric, int seriesOfMetric, long newPartBytes) {
+    if (seriesOfMetric >= metricLimit(generation, metric)) {
       reached = Kind.METRIC;
     } else if (generation.seriesCount() >= tenantLimit) {
       reached = Kind.TENANT;
@@ -60,22 +71,57 @@ public final class SeriesLimits {
   }
 
   boolean hasRoomForOverflow(Generation generation, int seriesOfMetric, long newPartBytes) {
-    return generation.seriesCount() <= tenantLimit + tenantLimit / 10L
-        && seriesOfMetric <= metricLimit + metricLimit / 10L
-        && fits(generation, newPartBytes, serverLimit() + serverLimit() / 10L);
+    return generation.seriesCount() <= withExcess(tenantLimit)
+        && seriesOfMetric <= withExcess(metricLimitMax())
+        && hasRoomForParts(generation, newPartBytes);
   }
 
-  private static boolean fits(Generation generation, long newPartBytes, long weight) {
+  /** Whether the parts of an overflow series fit, or the metadata of a known series. */
+  boolean hasRoomForParts(Generation generation, long newPartBytes) {
+    return fits(generation, newPartBytes, withExcess(serverLimit()));
+  }
+
+  private static long withExcess(int limit) {
+    return limit + limit / 10L;
+  }
+
+  private boolean fits(Generation generation, long newPartBytes, long weight) {
     return generation.weightWith(newPartBytes) <= weight
-        && generation.partBytes() + newPartBytes <= PART_BYTES_MAX;
+        && generation.partBytes() + newPartBytes <= partBytesMax;
   }
 
   int tenantLimit() {
     return tenantLimit;
   }
 
-  int metricLimit() {
-    return metricLimit;
+  /**
+   * The number of series from which a metric gets no new ones.
+   *
+   * <p>Half of the tenant's limit would not protect the other metrics if they already use the other
+   * half, or if a flood has long labels. So the automatic limit also stops a metric whose recent
+   * growth, its part of the newest eighth of all series, equals the free room.
+   *
+   * <p>For example, 2 of 2.7 million series are in use. A flood stops at a total of 2.4 million: it
+   * has all of the newest 300,000, and 300,000 are free. A histogram with a million older series
+   * can still grow.
+   *
+   * @param metric its ordinal; negative for a new metric
+   */
+  int metricLimit(Generation generation, int metric) {
+    if (metricLimit != AUTO || metric < 0) {
+      return metricLimitMax();
+    }
+    long free =
+        Math.min(
+            tenantLimit - generation.seriesCount(), serverLimit() + 1L - generation.weightWith(0));
+    return Math.clamp(
+        generation.metrics().olderSeriesOf(metric) + free, AUTO_METRIC_LIMIT_MIN, metricLimitMax());
+  }
+
+  private int metricLimitMax() {
+    return metricLimit == AUTO
+        ? Math.max(AUTO_METRIC_LIMIT_MIN, Math.min(tenantLimit, serverLimit()) / 2)
+        : metricLimit;
   }
 
   int serverLimit() {

@@ -1,11 +1,13 @@
 package io.heliograph.metricstore.manifest;
 
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.ImmutableSortedSet;
 import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.ingestlog.ConsumerLogState;
 import io.heliograph.storage.page.Bytes;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -26,6 +28,7 @@ import java.util.TreeMap;
  * @param omissions the late spans and dropped points; see {@link
  *     io.heliograph.metricstore.head.Omissions#encodeCounts}
  * @param retention the effects of retention rules
+ * @param fixedMetadata the tenants whose series keep their metadata until the window ends
  */
 public record LogState(
     Map<Integer, Long> positions,
@@ -37,7 +40,8 @@ public record LogState(
     Bytes backfills,
     Bytes limits,
     Bytes omissions,
-    RetentionState retention) {
+    RetentionState retention,
+    Set<String> fixedMetadata) {
 
   public static final LogState EMPTY =
       new LogState(Map.of(), Map.of(), new ConsumerLogState(), Bytes.EMPTY);
@@ -45,6 +49,7 @@ public record LogState(
   public LogState {
     positions = ImmutableSortedMap.copyOf(positions);
     tenants = ImmutableSortedMap.copyOf(tenants);
+    fixedMetadata = ImmutableSortedSet.copyOf(fixedMetadata);
   }
 
   /** The state of a log without a server-wide series limit. */
@@ -60,7 +65,8 @@ public record LogState(
         Bytes.EMPTY,
         Bytes.EMPTY,
         Bytes.EMPTY,
-        RetentionState.NONE);
+        RetentionState.NONE,
+        Set.of());
   }
 
   /** Returns a snapshot of a mutable log state. */
@@ -75,12 +81,32 @@ public record LogState(
     Map<Integer, Long> next = new TreeMap<>(positions);
     next.merge(partition, offset + 1, Math::max);
     return new LogState(
-        next, tenants, log, spans, series, retries, backfills, limits, omissions, retention);
+        next,
+        tenants,
+        log,
+        spans,
+        series,
+        retries,
+        backfills,
+        limits,
+        omissions,
+        retention,
+        fixedMetadata);
   }
 
   public LogState with(RetentionState other) {
     return new LogState(
-        positions, tenants, log, spans, series, retries, backfills, limits, omissions, other);
+        positions,
+        tenants,
+        log,
+        spans,
+        series,
+        retries,
+        backfills,
+        limits,
+        omissions,
+        other,
+        fixedMetadata);
   }
 
   /** The minimum of the log's time over all partitions; 0 before the first frame. */

@@ -14,17 +14,22 @@ import io.heliograph.storage.filter.FilterCodec;
 import io.heliograph.storage.page.Bytes;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Encodes the manifest's payload; {@code docs/format/metric-manifest.md} describes the fields. */
 final class ManifestCodec {
 
-  /** The only version that is written. Release 080d914 reads it too. */
-  static final int VERSION = 12;
+  /** The only version that is written. */
+  static final int VERSION = 13;
+
+  /** The first version with upgraded servers and fixed metadata. */
+  private static final int WITH_UPGRADES = 13;
 
   /** The first version with late spans and dropped points. */
   private static final int WITH_OMISSIONS = 12;
@@ -90,6 +95,8 @@ final class ManifestCodec {
     out.byteString(manifest.log().limits().unsafeArray());
     manifest.log().retention().encode(out);
     out.byteString(manifest.log().omissions().unsafeArray());
+    out.varint(manifest.log().fixedMetadata().size());
+    manifest.log().fixedMetadata().forEach(out::string);
   }
 
   private static void encodePostponed(Map<TenantDay, Long> postponed, ByteOutput out) {
@@ -161,7 +168,10 @@ final class ManifestCodec {
     ConsumerLogState followed = ConsumerLogState.decode(in);
     Bytes spans = version < WITH_SPANS ? SpanSteps.HISTORY : Bytes.copyOf(in.byteString());
     Map<TenantDay, Long> postponed = version < WITH_POSTPONED ? Map.of() : decodePostponed(in);
-    SeriesBudget series = version < WITH_SERIES ? SeriesBudget.NONE : SeriesBudget.decode(in);
+    SeriesBudget series =
+        version < WITH_SERIES
+            ? SeriesBudget.NONE
+            : SeriesBudget.decode(in, version >= WITH_UPGRADES);
     series = version < WITH_ALLOWANCE ? series : series.with(SeriesAllowance.decode(in));
     Bytes retries = version < WITH_RETRIES ? Bytes.EMPTY : Bytes.copyOf(in.byteString());
     Bytes backfills = version < WITH_BACKFILLS ? Bytes.EMPTY : Bytes.copyOf(in.byteString());
@@ -169,10 +179,23 @@ final class ManifestCodec {
     RetentionState retention =
         version < WITH_RULES ? RetentionState.NONE : RetentionState.decode(in);
     Bytes omissions = version < WITH_OMISSIONS ? Bytes.EMPTY : Bytes.copyOf(in.byteString());
+    Set<String> fixedMetadata = new HashSet<>();
+    for (int i = version < WITH_UPGRADES ? 0 : in.count(); i > 0; i--) {
+      fixedMetadata.add(tenant(in));
+    }
     LogState log =
         new LogState(
-            positions, tenants, followed, spans, series, retries, backfills, limits, omissions,
-            retention);
+            positions,
+            tenants,
+            followed,
+            spans,
+            series,
+            retries,
+            backfills,
+            limits,
+            omissions,
+            retention,
+            fixedMetadata);
     return new Manifest(log, numbers, settledWindow, blocks, deletions, postponed);
   }
 

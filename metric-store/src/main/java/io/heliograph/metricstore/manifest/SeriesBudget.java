@@ -39,8 +39,12 @@ public record SeriesBudget(
   /** Time for exporters to send their series again after generations have ended. */
   private static final long RESERVATION_LIFE_NANOS = Duration.ofMinutes(10).toNanos();
 
-  /** A server's capacity, and the log's time when it was announced. */
-  public record Announced(SeriesCapacity capacity, long unixNanos) {}
+  /**
+   * A server's capacity, and the log's time when it was announced.
+   *
+   * @param isUpgraded whether the server is newer than release 064b7a6
+   */
+  public record Announced(SeriesCapacity capacity, long unixNanos, boolean isUpgraded) {}
 
   public SeriesBudget {
     servers = ImmutableSortedMap.copyOf(servers);
@@ -48,10 +52,11 @@ public record SeriesBudget(
   }
 
   /** The budget after an announcement, which also removes the expired ones. */
-  public SeriesBudget announce(long server, SeriesCapacity capacity, long unixNanos) {
+  public SeriesBudget announce(long server, Announced announced) {
+    long unixNanos = announced.unixNanos;
     Map<Long, Announced> next = new HashMap<>(server == SINGLE_SERVER ? Map.of() : servers);
     next.values().removeIf(old -> Math.abs(unixNanos - old.unixNanos) > ANNOUNCEMENT_LIFE_NANOS);
-    next.put(server, new Announced(capacity, unixNanos));
+    next.put(server, announced);
     // A server that has left its cluster receives no more allowances.
     return new SeriesBudget(
         next,
@@ -72,6 +77,14 @@ public record SeriesBudget(
   /** The reservations that have not expired at a time of the log. */
   public Map<String, Integer> reservedAt(long unixNanos) {
     return Math.abs(unixNanos - reservedUnixNanos) < RESERVATION_LIFE_NANOS ? reserved : Map.of();
+  }
+
+  /**
+   * Whether all announced servers are newer than release 064b7a6. Until then, all of them accept
+   * series as that release does, so that replicas and replays keep the same ones.
+   */
+  public boolean isUpgraded() {
+    return !servers.isEmpty() && servers.values().stream().allMatch(Announced::isUpgraded);
   }
 
   /** The smallest announced capacity. */
@@ -99,6 +112,7 @@ public record SeriesBudget(
       out.varint(announced.capacity.limit());
       out.varint(announced.capacity.ofHeap());
       out.u64(announced.unixNanos);
+      out.u8(announced.isUpgraded ? 1 : 0);
     });
     out.varint(reserved.size());
     reserved.forEach((tenant, series) -> {
@@ -108,10 +122,12 @@ public record SeriesBudget(
     out.u64(reservedUnixNanos);
   }
 
-  static SeriesBudget decode(ByteInput in) {
+  static SeriesBudget decode(ByteInput in, boolean hasUpgrades) {
     Map<Long, Announced> servers = new HashMap<>();
     for (int i = in.count(); i > 0; i--) {
-      servers.put(in.u64(), new Announced(new SeriesCapacity(in.size(), in.size()), in.u64()));
+      long server = in.u64();
+      SeriesCapacity capacity = new SeriesCapacity(in.size(), in.size());
+      servers.put(server, new Announced(capacity, in.u64(), hasUpgrades && in.u8() != 0));
     }
     Map<String, Integer> reserved = new HashMap<>();
     for (int i = in.count(); i > 0; i--) {

@@ -17,6 +17,13 @@ public record SeriesCapacity(int limit, int ofHeap) {
   /** Covers two generations, the merge that seals one, and the share of queries; see ADR 21. */
   private static final long HEAP_BYTES_PER_SERIES = 2048;
 
+  /**
+   * The buffers for spans and log records do not grow with the heap, so more of a large one is
+   * free.
+   */
+  private static final long LARGE_HEAP_BYTES = 8L << 30;
+
+  private static final long LARGE_HEAP_BYTES_PER_SERIES = 1536;
   private static final long HEAP_BYTES_WITHOUT_SERIES = 64L << 20;
   private static final int SERIES_MIN = 10_000;
 
@@ -27,7 +34,10 @@ public record SeriesCapacity(int limit, int ofHeap) {
 
   /** The capacity of a heap, with the limit set to the number of series that fit. */
   public static SeriesCapacity of(long heapBytes) {
-    long fitting = (heapBytes - HEAP_BYTES_WITHOUT_SERIES) / HEAP_BYTES_PER_SERIES;
+    long large = Math.max(0, heapBytes - LARGE_HEAP_BYTES);
+    long fitting =
+        (heapBytes - large - HEAP_BYTES_WITHOUT_SERIES) / HEAP_BYTES_PER_SERIES
+            + large / LARGE_HEAP_BYTES_PER_SERIES;
     int series = Math.clamp(fitting, SERIES_MIN, Integer.MAX_VALUE);
     return new SeriesCapacity(series, series);
   }

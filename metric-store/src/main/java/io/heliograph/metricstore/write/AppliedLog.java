@@ -8,6 +8,7 @@ import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.LogEntry;
 import io.heliograph.ingestlog.retry.RetryFilter;
 import io.heliograph.metricstore.compaction.Windows;
+import io.heliograph.metricstore.head.MetadataPolicy;
 import io.heliograph.metricstore.head.Omissions;
 import io.heliograph.metricstore.manifest.LogState;
 import io.heliograph.metricstore.manifest.RetentionState;
@@ -20,9 +21,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -52,6 +55,7 @@ public final class AppliedLog {
   private final Map<Integer, Long> firstOffsets = new ConcurrentHashMap<>();
 
   private final Map<Integer, Backlog> backlogs = new ConcurrentHashMap<>();
+  private final Set<String> fixedMetadata = new HashSet<>();
   private final RetryFilter retries = new RetryFilter();
   private volatile ConsumerLogState log;
   private volatile SpanSteps spans;
@@ -78,6 +82,7 @@ public final class AppliedLog {
     retries.restore(begin.retries().unsafeArray());
     offsets.putAll(begin.positions());
     tenants.putAll(begin.tenants());
+    fixedMetadata.addAll(begin.fixedMetadata());
   }
 
   /** Reverts to an earlier state. Results are flagged until the later frames are replayed. */
@@ -86,7 +91,9 @@ public final class AppliedLog {
     offsets.clear();
     offsets.putAll(begin.positions());
     tenants.clear();
+    fixedMetadata.clear();
     tenants.putAll(begin.tenants());
+    fixedMetadata.addAll(begin.fixedMetadata());
     log = LogState.copy(begin.log());
     spans = SpanSteps.decode(begin.spans());
     series = begin.series();
@@ -109,7 +116,8 @@ public final class AppliedLog {
         backfills.encode(),
         omissions.encodeRanges(),
         omissions.encodeCounts(),
-        rules);
+        rules,
+        fixedMetadata);
   }
 
   /** The items that metrics lack. Thread-safe. */
@@ -140,7 +148,27 @@ public final class AppliedLog {
     hasChanges |=
         !changed.announced().equals(series.announced())
             || !changed.allowance().equals(series.allowance());
+    if (changed.isUpgraded() && !series.isUpgraded()) {
+      // An older release has not recorded the deletions of this window.
+      fixedMetadata.addAll(tenants.keySet());
+    }
     series = changed;
+  }
+
+  /** The treatment of late metadata in a tenant's next frame. */
+  public MetadataPolicy metadataPolicy(String tenant) {
+    if (!series.isUpgraded()) {
+      return MetadataPolicy.SEPARATE;
+    }
+    return fixedMetadata.contains(tenant) ? MetadataPolicy.JOIN : MetadataPolicy.JOIN_AND_DESCRIBE;
+  }
+
+  /**
+   * Makes a tenant's series keep their metadata until the window ends. A deletion needs this,
+   * because its filter is evaluated later: a deleted gauge would reappear if it became a counter.
+   */
+  void fixMetadata(String tenant) {
+    fixedMetadata.add(tenant);
   }
 
   /** The effects of retention rules. Thread-safe. */
@@ -182,6 +210,7 @@ public final class AppliedLog {
       log.forget(expired);
       omissions.forget(expired);
       backfills.end(position.partition());
+      fixedMetadata.clear();
     }
     return isInNewWindow;
   }

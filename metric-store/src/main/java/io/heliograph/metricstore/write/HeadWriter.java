@@ -32,6 +32,14 @@ public final class HeadWriter {
   private static final int OVERSHOOT_FACTOR = 2;
 
   /**
+   * A checkpoint has a cost per series, so a head should hold several points of each. But a restart
+   * replays the head, so it should be small. This is room for two points.
+   */
+  private static final int BYTES_PER_SERIES = 64;
+
+  private static final long BYTES_MIN = 32L << 20;
+
+  /**
    * The work for a checkpoint to write and publish.
    *
    * @param sequence sequence number of the last batch of points
@@ -54,6 +62,7 @@ public final class HeadWriter {
   private final Queue<Step> steps = new ConcurrentLinkedQueue<>();
 
   private final AtomicLong checkpoints = new AtomicLong();
+  private long limitBytes;
   private long headBytes;
   private long frozenBytes;
   private volatile long writtenBytes;
@@ -62,7 +71,7 @@ public final class HeadWriter {
   private volatile boolean isCompactionRequested;
 
   /**
-   * @param bytesMax the head size that triggers a checkpoint
+   * @param bytesMax the largest head size that triggers a checkpoint
    * @param background runs checkpoints and compaction, concurrently if it has two threads
    */
   public HeadWriter(
@@ -86,7 +95,16 @@ public final class HeadWriter {
   }
 
   private boolean isAboveHardLimit() {
-    return headBytes + frozenBytes - writtenBytes >= OVERSHOOT_FACTOR * bytesMax;
+    return headBytes + frozenBytes - writtenBytes >= OVERSHOOT_FACTOR * limitBytes;
+  }
+
+  /** The series of an ended generation count too, because they are about to return. */
+  private void updateLimit() {
+    long series = 0;
+    for (Tenant tenant : catalog.tenants()) {
+      series += Math.max(SeriesShares.used(tenant), SeriesShares.unsealed(tenant));
+    }
+    limitBytes = Math.min(bytesMax, Math.max(BYTES_MIN, BYTES_PER_SERIES * series));
   }
 
   /**
@@ -97,8 +115,11 @@ public final class HeadWriter {
    * @throws StorageUnavailableException if the heads are full and cannot be written
    */
   public void makeRoom(AppliedLog log) {
+    if (headBytes >= limitBytes) {
+      updateLimit();
+    }
     if (!isAboveHardLimit()) {
-      if (headBytes >= bytesMax) {
+      if (headBytes >= limitBytes) {
         var _ = start(log);
       }
       return;

@@ -86,6 +86,7 @@ public final class RetentionDecisions {
     RetentionState after = next(decision.tenant(), before.with(decision), position);
     Optional<Tenant> tenant = catalog.tenant(decision.tenant());
     if (tenant.isPresent() && before.removes(decision)) {
+      log.fixMetadata(decision.tenant());
       // A commit that has the decision but not its deletion would make a replay skip the deletion.
       LogState committed = log.state().behind(position.partition(), position.offset()).with(after);
       heads.whenWritten(log, sequence -> delete(tenant.get(), decision, sequence, committed));

@@ -23,6 +23,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -30,8 +31,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The golden files are {@link #manifestOf} each version, as the encoder of release 080d914 wrote
- * them. {@code GoldenFormatTest} has versions 2 and 3.
+ * The golden files are {@link #manifestOf} each version, up to 12 as the encoder of release 080d914
+ * wrote them. {@code GoldenFormatTest} has versions 2 and 3.
  */
 class ManifestFileTest {
 
@@ -47,8 +48,8 @@ class ManifestFileTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {4, 5, 6, 7, 8, 9, 10, 11, 12})
-  void releasedVersion_isRead_andPublishedAsVersion12(int version) throws IOException {
+  @ValueSource(ints = {4, 5, 6, 7, 8, 9, 10, 11, 12, 13})
+  void releasedVersion_isRead_andPublishedAsVersion13(int version) throws IOException {
     byte[] golden = golden(version);
     assertThat(golden[4]).isEqualTo((byte) version);
     Files.write(file.path(), golden);
@@ -57,16 +58,15 @@ class ManifestFileTest {
     file.publish(file.read());
 
     assertThat(HexFormat.of().formatHex(Files.readAllBytes(file.path())))
-        .startsWith("48474d4d0c000000");
+        .startsWith("48474d4d0d000000");
     assertFileHas(manifestOf(version));
   }
 
-  /** A rollback to that release needs this. */
   @Test
-  void manifest_published_hasTheBytesOfRelease080d914() throws IOException {
-    file.publish(manifestOf(12));
+  void manifest_published_hasTheGoldenBytes() throws IOException {
+    file.publish(manifestOf(13));
 
-    assertThat(Files.readAllBytes(file.path())).isEqualTo(golden(12));
+    assertThat(Files.readAllBytes(file.path())).isEqualTo(golden(13));
   }
 
   private void assertFileHas(Manifest expected) {
@@ -113,7 +113,8 @@ class ManifestFileTest {
         version < 6
             ? SeriesBudget.NONE
             : SeriesBudget.NONE
-                .announce(7, new SeriesCapacity(300, 5), 1)
+                .announce(
+                    7, new SeriesBudget.Announced(new SeriesCapacity(300, 5), 1, version >= 13))
                 .reserve(Map.of("a", 9), 2);
     TenantRetention retention =
         new TenantRetention(
@@ -130,6 +131,7 @@ class ManifestFileTest {
         version < 10 ? Bytes.EMPTY : Bytes.utf8("backfills"),
         version < 10 ? Bytes.EMPTY : Bytes.utf8("limits"),
         version < 12 ? Bytes.EMPTY : Bytes.utf8("omissions"),
-        version < 11 ? RetentionState.NONE : RetentionState.NONE.with("b", retention));
+        version < 11 ? RetentionState.NONE : RetentionState.NONE.with("b", retention),
+        version < 13 ? Set.of() : Set.of("b"));
   }
 }

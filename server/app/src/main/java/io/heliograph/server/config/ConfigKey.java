@@ -260,14 +260,21 @@ public enum ConfigKey {
       "Per-tenant override of metrics.retention"),
   METRICS_TENANT_MAX_SIZE(
       "metrics.tenant-max-size", Kind.TENANT_SIZES, "", "Per-tenant size limit for data points"),
-  METRICS_MAX_SERIES("metrics.max-series", Kind.COUNT, "1000000", "Cardinality limit per tenant"),
+  METRICS_MAX_SERIES(
+      "metrics.max-series",
+      Kind.COUNT,
+      "auto",
+      "Cardinality limit per tenant; auto is its share of the total"),
   METRICS_MAX_SERIES_PER_METRIC(
-      "metrics.max-series-per-metric", Kind.COUNT, "100000", "Cardinality limit per metric"),
+      "metrics.max-series-per-metric",
+      Kind.COUNT,
+      "auto",
+      "Cardinality limit per metric; auto is up to half of the tenant's"),
   METRICS_MAX_TOTAL_SERIES(
       "metrics.max-total-series",
       Kind.COUNT,
       "auto",
-      "Cardinality limit across all tenants; auto is one series per 2 KiB of heap"),
+      "Cardinality limit across all tenants; auto is about one series per 2 KiB of heap"),
   METRICS_SPAN_METRICS(
       "metrics.span-metrics",
       Kind.SWITCH,

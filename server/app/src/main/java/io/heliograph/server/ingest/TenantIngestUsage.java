@@ -106,7 +106,7 @@ public final class TenantIngestUsage implements TenantAccounts, IngestListener {
     return new Limits(
         rate(byteRates, tenant),
         rate(itemRates, tenant),
-        metrics.maxSeriesOf(tenant),
+        metrics.maxSeriesOf(tenant).orElse(metrics.capacity().limit()),
         sizeBytes(traces, tenant),
         sizeBytes(logs, tenant),
         sizeBytes(metrics.retention(), tenant));

@@ -215,7 +215,10 @@ public final class ShardMaintenance implements AutoCloseable {
       return;
     }
     List<QuotaUse> uses = map.numbers().stream().map(byShard::get).toList();
-    List<SeriesAllowance> allowances = QuotaShares.allowances(uses, metrics::maxSeriesOf);
+    // Without a configured limit, each shard's heap limits the tenant.
+    List<SeriesAllowance> allowances =
+        QuotaShares.allowances(
+            uses, tenant -> metrics.maxSeriesOf(tenant).orElse(Integer.MAX_VALUE));
     List<SizeCutoff> cutoffs = QuotaShares.cutoffs(uses, sizeLimits);
     long now = nowUnixNanos();
     List<Future<AppendResult>> results = new ArrayList<>();

@@ -81,15 +81,19 @@ public final class StoreConfigs {
         new MetricStoreConfig(
             metricsRetention(settings),
             defaults.checkpointInterval(),
-            Math.min(defaults.headBytes(), HEAP.budget().metricHeadBytes()),
-            settings.count(ConfigKey.METRICS_MAX_SERIES),
-            settings.count(ConfigKey.METRICS_MAX_SERIES_PER_METRIC),
+            HEAP.budget().metricHeadBytes(),
+            seriesLimit(settings, ConfigKey.METRICS_MAX_SERIES),
+            seriesLimit(settings, ConfigKey.METRICS_MAX_SERIES_PER_METRIC),
             tenantsMax(settings),
             defaults.futureTolerance(),
             HEAP.budget().metricIndexCacheBytes(),
             settings.enabled(ConfigKey.METRICS_SPAN_METRICS),
             settings.tenantCounts(ConfigKey.LIMITS_SERIES),
             HEAP.series(settings)));
+  }
+
+  private static int seriesLimit(Settings settings, ConfigKey key) {
+    return settings.isAuto(key) ? MetricStoreConfig.AUTO : settings.count(key);
   }
 
   public static Retention tracesRetention(Settings settings) {

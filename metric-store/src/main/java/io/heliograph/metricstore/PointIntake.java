@@ -1,0 +1,215 @@
+package io.heliograph.metricstore;
+
+import com.google.common.util.concurrent.AtomicLongMap;
+import io.heliograph.base.log.LogPosition;
+import io.heliograph.consumer.FrameReader;
+import io.heliograph.ingestlog.IngestFrame;
+import io.heliograph.ingestlog.Signal;
+import io.heliograph.ingestlog.retry.JoinedRequests;
+import io.heliograph.metricstore.compaction.Windows;
+import io.heliograph.metricstore.head.Backfill;
+import io.heliograph.metricstore.head.FrameApplier;
+import io.heliograph.metricstore.head.Generation;
+import io.heliograph.metricstore.head.MetadataPolicy;
+import io.heliograph.metricstore.head.Omissions;
+import io.heliograph.metricstore.manifest.FrameRange;
+import io.heliograph.metricstore.span.SpanSteps;
+import io.heliograph.metricstore.state.BlockCatalog;
+import io.heliograph.metricstore.state.GenerationView;
+import io.heliograph.metricstore.state.Tenant;
+import io.heliograph.metricstore.write.AppliedLog;
+import io.heliograph.metricstore.write.HeadWriter;
+import io.heliograph.storage.RetentionGuard;
+import io.heliograph.storage.search.TimeRange;
+import io.heliograph.wire.WireWriter;
+import java.time.InstantSource;
+import java.util.HashSet;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adds the points of requests and of span metrics to their tenant's generation. Guarded by the
+ * apply lock, except for methods marked thread-safe.
+ */
+final class PointIntake {
+
+  private final MetricStoreConfig config;
+  private final BlockCatalog catalog;
+  private final RetentionGuard guard;
+  private final HeadWriter heads;
+  private final AppliedLog log;
+  private final SeriesQuotas quotas;
+  private final LimitWarnings warnings;
+  private final FrameReader frames = new FrameReader();
+  private final AtomicLongMap<String> rejected = AtomicLongMap.create();
+  private final FrameApplier applier = new FrameApplier(frames, rejected);
+  private final AtomicLong points = new AtomicLong();
+
+  /** The tenants whose generation ends after the current frame. */
+  private final Set<Tenant> ending = new HashSet<>();
+
+  PointIntake(
+      MetricStoreConfig config,
+      BlockCatalog catalog,
+      RetentionGuard guard,
+      HeadWriter heads,
+      AppliedLog log,
+      SeriesQuotas quotas,
+      InstantSource clock) {
+    this.config = config;
+    this.catalog = catalog;
+    this.guard = guard;
+    this.heads = heads;
+    this.log = log;
+    this.quotas = quotas;
+    warnings = new LimitWarnings(clock);
+  }
+
+  /** Begins a frame of any kind. Its time may close steps of span metrics. */
+  void begin(IngestFrame frame, LogPosition position) {
+    ending.clear();
+    log.spans().pass(frame, spanMetrics(frame, position));
+  }
+
+  /** Ends the generations that the frame's backfill has filled. */
+  void end(LogPosition position) {
+    ending.forEach(tenant -> heads.endGeneration(log, tenant, position.partition()));
+  }
+
+  /** A repeated request may restore values that were overwritten, so it is applied too. */
+  void takeWithRepeats(IngestFrame frame, LogPosition position) {
+    List<IngestFrame> requests = JoinedRequests.separate(frame);
+    for (int i = 0; i < requests.size(); i++) {
+      take(requests.get(i), position, log.retries().hasRemoved(position, i));
+    }
+  }
+
+  void take(IngestFrame frame, LogPosition position, boolean isRepeated) {
+    Tenant tenant = tenant(frame, position);
+    if (tenant == null) {
+      return;
+    }
+    long time = log.unixNanos(position.partition());
+    Generation generation =
+        tenant
+            .currentGeneration(position.partition())
+            .orElseGet(() -> new Generation(catalog.newGeneration()));
+    Backfill backfill =
+        log.backfills().of(tenant.name(), position.partition(), generation.isEmpty());
+    if (generation.isEmpty()) {
+      tenant.begin(generation, FrameRange.from(position.partition(), position.offset(), time));
+    }
+    long before = generation.bufferBytes();
+    long received = frame.receivedUnixNanos();
+    FrameApplier.Bounds bounds =
+        new FrameApplier.Bounds(
+            acceptedTimes(tenant.name(), received),
+            Windows.begin(Windows.of(time)) - Backfill.AGE_NANOS,
+            quotas.limits(tenant, time),
+            MetadataPolicy.SEPARATE,
+            isRepeated);
+    FrameApplier.Records records =
+        new FrameApplier.Records(tenant.limited(), log.omissions(), backfill);
+    try {
+      FrameApplier.Applied applied =
+          applier.apply(frame, position, generation, lastEnded(tenant), bounds, records);
+      points.addAndGet(applied.points());
+      if (applied.beyondLimits() > 0) {
+        long dropped = tenant.limited().droppedAtLimit(received);
+        warnings.dropped(tenant.name(), dropped, bounds.limits().reached(), quotas.seriesLimit());
+      }
+
+      if (applied.endsGeneration()) {
+        ending.add(tenant);
+      }
+    } finally {
+      heads.grow(generation.bufferBytes() - before);
+      catalog.changes().added(tenant.name(), applier.written());
+    }
+  }
+
+  void countSpans(IngestFrame frame, LogPosition position) {
+    // Create the tenant first: a failure after counting would count the spans twice.
+    if (tenant(frame, position) != null) {
+      log.spans().take(frame, position, frames, spanMetrics(frame, position));
+    }
+  }
+
+  void countRecords(IngestFrame frame, LogPosition position) {
+    log.spans().takeRecords(frame, position, frames);
+  }
+
+  /** The newest generation that has ended but is not yet sealed. */
+  private static @Nullable Generation lastEnded(Tenant tenant) {
+    for (GenerationView view : tenant.view().generations().reversed()) {
+      if (view.isEnded()) {
+        return view.generation();
+      }
+    }
+    return null;
+  }
+
+  /** Returns a sink that ingests the points of closed steps as part of the given frame. */
+  private SpanSteps.Sink spanMetrics(IngestFrame sourceFrame, LogPosition position) {
+    return new SpanSteps.Sink() {
+      @Override
+      public void step(String tenant, WireWriter metrics) {
+        log.markChanged();
+        take(
+            new IngestFrame(
+                Signal.METRICS,
+                tenant,
+                sourceFrame.receivedUnixNanos(),
+                IngestFrame.VALID_OTLP_PROTOBUF,
+                metrics.array(),
+                0,
+                metrics.size()),
+            position,
+            false);
+      }
+
+      @Override
+      public void late(String service, LongSummaryStatistics ends) {
+        rejected.addAndGet(Omissions.LATE_SPAN, ends.getCount());
+        Omissions.Items spans = new Omissions.Items(ends.getCount(), ends.getMin(), ends.getMax());
+        log.omissions().add(sourceFrame.tenant(), Omissions.LATE_SPAN, service, spans);
+      }
+
+      @Override
+      public void unpaired(long spans) {
+        rejected.addAndGet("unpaired_call", spans);
+      }
+    };
+  }
+
+  /** Returns the frame's tenant, created if necessary; null if the tenant limit is reached. */
+  private @Nullable Tenant tenant(IngestFrame frame, LogPosition position) {
+    if (!log.admits(frame.tenant(), log.unixNanos(position.partition()))) {
+      frames.rejectTenant(frame, position);
+      return null;
+    }
+    return catalog.tenant(frame.tenant()).orElseGet(() -> catalog.add(frame.tenant()));
+  }
+
+  /** The timestamps that a tenant's points may have in a request. Thread-safe. */
+  TimeRange acceptedTimes(String tenant, long receivedUnixNanos) {
+    return TimeRange.closed(
+        guard.limit(receivedUnixNanos) - log.rules().ageOf(tenant, config.retention()).toNanos(),
+        receivedUnixNanos + config.futureTolerance().toNanos());
+  }
+
+  /** Thread-safe. */
+  MetricStoreStatistics statistics(StatisticsCollector collected) {
+    return collected.collect(
+        points.get(), rejected.asMap(), heads.checkpoints(), heads.merges(), heads.failure());
+  }
+
+  /** The skipped frames by reason. Thread-safe. */
+  Map<String, Long> omitted() {
+    return frames.omitted();
+  }
+}

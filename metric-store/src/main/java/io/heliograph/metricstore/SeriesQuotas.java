@@ -1,0 +1,87 @@
+package io.heliograph.metricstore;
+
+import io.heliograph.base.log.LogPosition;
+import io.heliograph.metricstore.head.SeriesLimits;
+import io.heliograph.metricstore.manifest.SeriesBudget;
+import io.heliograph.metricstore.state.BlockCatalog;
+import io.heliograph.metricstore.state.Tenant;
+import io.heliograph.metricstore.write.AppliedLog;
+import io.heliograph.metricstore.write.SeriesShares;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Derives each tenant's series limits from the configuration and from the announcements in the log.
+ * Guarded by the apply lock, except for methods marked thread-safe.
+ */
+final class SeriesQuotas {
+
+  private static final Logger LOG = LoggerFactory.getLogger(SeriesQuotas.class);
+
+  /** The default limit per tenant of release 064b7a6. */
+  private static final int RELEASED_TENANT_LIMIT = 1_000_000;
+
+  /** That release writes the parts of a generation to one section, which has at most 1 GiB. */
+  private static final long RELEASED_PART_BYTES_MAX = 900L << 20;
+
+  private final MetricStoreConfig config;
+  private final BlockCatalog catalog;
+  private final AppliedLog log;
+
+  SeriesQuotas(MetricStoreConfig config, BlockCatalog catalog, AppliedLog log) {
+    this.config = config;
+    this.catalog = catalog;
+    this.log = log;
+  }
+
+  void announce(CapacityAnnouncement announcement, LogPosition position) {
+    int before = log.series().announced().limit();
+    long time = log.unixNanos(position.partition());
+    var announced =
+        new SeriesBudget.Announced(announcement.capacity(), time, announcement.isUpgraded());
+    log.series(log.series().announce(announcement.server(), announced));
+    int limit = log.series().announced().limit();
+    if (limit != before) {
+      LOG.atInfo().addKeyValue("series", limit).log("server-wide series limit set");
+    }
+  }
+
+  /** The server-wide series limit that applies now. Thread-safe. */
+  int seriesLimit() {
+    return log.series().appliedBy(config.capacity()).limit();
+  }
+
+  /** The series that a tenant may have in this shard, if the heap has room. Thread-safe. */
+  int allowedSeries(String tenant) {
+    SeriesBudget budget = log.series();
+    int byDefault = budget.isUpgraded() ? Integer.MAX_VALUE : RELEASED_TENANT_LIMIT;
+    return budget.allowance().of(tenant, config.maxSeriesOf(tenant).orElse(byDefault));
+  }
+
+  /** The series that a tenant is expected to send again after a window has ended. Thread-safe. */
+  int reservedSeries(String tenant) {
+    return log.series().reservedAt(log.unixNanos(0)).getOrDefault(tenant, 0);
+  }
+
+  /** Reserves room for the series of the generations that are about to end. */
+  void reserve(int partition) {
+    Map<String, Integer> series = SeriesShares.toReserve(catalog.tenants(), partition);
+    log.series(log.series().reserve(series, log.unixNanos(partition)));
+  }
+
+  /** The limits for a frame at a time of the log. */
+  SeriesLimits limits(Tenant tenant, long unixNanos) {
+    boolean isUpgraded = log.series().isUpgraded();
+    int ofMetric = config.maxSeriesPerMetric();
+    return new SeriesLimits(
+        allowedSeries(tenant.name()),
+        ofMetric == SeriesLimits.AUTO && !isUpgraded
+            ? SeriesLimits.AUTO_METRIC_LIMIT_MIN
+            : ofMetric,
+        RELEASED_PART_BYTES_MAX,
+        () ->
+            SeriesShares.allowance(
+                tenant, catalog.tenants(), seriesLimit(), log.series().reservedAt(unixNanos)));
+  }
+}

@@ -1,0 +1,11 @@
+package io.heliograph.metricstore.head;
+
+/** The treatment of a Prometheus sample whose series exists with other metadata. */
+public enum MetadataPolicy {
+  /** It starts a second series, as in release 064b7a6. */
+  SEPARATE,
+  /** It joins the series, which keeps its metadata. */
+  JOIN,
+  /** It joins the series, which takes the sample's metadata if it had none. */
+  JOIN_AND_DESCRIBE
+}
