@@ -1,21 +1,27 @@
 package io.heliograph.metricstore.block;
 
+import com.google.common.base.Suppliers;
 import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.metricstore.codec.VectorColumns;
 import io.heliograph.metricstore.codec.VectorDecoder;
 import io.heliograph.metricstore.index.PartKind;
 import io.heliograph.metricstore.index.SeriesIndex;
+import io.heliograph.metricstore.index.SeriesOfParts;
 import io.heliograph.metricstore.index.SortedTerms;
 import io.heliograph.metricstore.index.TermLookup;
 import io.heliograph.metricstore.series.SeriesParts;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.function.IntPredicate;
+import java.util.function.Supplier;
 
 /**
  * A block's in-memory series index: the chunk location and time range of each series, and for a
  * sealed block also its parts and their terms. Immutable.
  */
 public final class BlockIndex implements SeriesIndex {
+
+  private final Supplier<SeriesOfParts> postings = Suppliers.memoize(() -> SeriesOfParts.of(this));
 
   /** Maximum number of entries per row in the dense table of rows by series number. */
   private static final int DENSE_ENTRIES_PER_ROW = 4;
@@ -136,6 +142,16 @@ public final class BlockIndex implements SeriesIndex {
   @Override
   public int seriesCount() {
     return counts.length;
+  }
+
+  @Override
+  public int seriesCount(PartKind kind, int ordinal) {
+    return postings.get().count(kind, ordinal);
+  }
+
+  @Override
+  public boolean anySeries(PartKind kind, int ordinal, IntPredicate test) {
+    return postings.get().anySeries(kind, ordinal, test);
   }
 
   @Override

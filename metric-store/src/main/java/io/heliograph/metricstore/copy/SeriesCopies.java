@@ -3,6 +3,7 @@ package io.heliograph.metricstore.copy;
 import io.heliograph.metricstore.head.PartDictionary;
 import io.heliograph.metricstore.index.PartKind;
 import io.heliograph.metricstore.index.SeriesIndex;
+import io.heliograph.metricstore.index.SeriesOfParts;
 import io.heliograph.metricstore.index.TermLookup;
 import io.heliograph.storage.budget.Reservation;
 import io.heliograph.storage.budget.SearchBudget;
@@ -12,6 +13,7 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntPredicate;
 
 /**
  * An index of series that were copied from other shards. A series that several shards have is in it
@@ -20,7 +22,7 @@ import java.util.Set;
 public final class SeriesCopies implements SeriesIndex {
 
   /** Memory per series, without its parts and points. */
-  private static final long SERIES_BYTES = 180;
+  private static final long SERIES_BYTES = 220;
 
   /**
    * One copy of a series.
@@ -35,6 +37,7 @@ public final class SeriesCopies implements SeriesIndex {
   private final List<PartDictionary> dictionaries =
       PartKind.all().stream().map(PartDictionary::new).toList();
   private final List<Copy> copies = new ArrayList<>();
+  private final SeriesOfParts postings = new SeriesOfParts();
   private final Set<String> warnings = new LinkedHashSet<>();
   private final Reservation memory;
   private long pointBytes;
@@ -58,6 +61,7 @@ public final class SeriesCopies implements SeriesIndex {
         }
         ordinals[kind] = ordinalCache[kind][part];
       }
+      postings.add(copies.size(), ordinals);
       copies.add(new Copy(ordinals, entry, batch.timeColumns()));
       pointBytes += entry.chunk().length;
     }
@@ -114,6 +118,16 @@ public final class SeriesCopies implements SeriesIndex {
   @Override
   public int seriesCount() {
     return copies.size();
+  }
+
+  @Override
+  public int seriesCount(PartKind kind, int ordinal) {
+    return postings.count(kind, ordinal);
+  }
+
+  @Override
+  public boolean anySeries(PartKind kind, int ordinal, IntPredicate test) {
+    return postings.anySeries(kind, ordinal, test);
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.heliograph.metricstore.index;
 
 import java.util.Arrays;
 import java.util.function.IntConsumer;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 import org.roaringbitmap.RoaringBitmap;
 
@@ -62,6 +63,26 @@ final class PartList implements TermLookup.Parts {
     for (int i = 0; i < size; i++) {
       visitor.accept(array[i]);
     }
+  }
+
+  @Override
+  public boolean anyMatch(IntPredicate test) {
+    RoaringBitmap bitmap = largeList;
+    if (bitmap == null) {
+      return TermLookup.Parts.super.anyMatch(test);
+    }
+    // The newest parts are the most likely to have points in a query's range.
+    for (var parts = bitmap.getReverseIntIterator(); parts.hasNext(); ) {
+      if (test.test(parts.next())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  @Override
+  public int count() {
+    return size;
   }
 
   /** The ordinals as a bitmap, which may be shared with this list. */

@@ -1,7 +1,6 @@
 package io.heliograph.metricstore.index;
 
 import io.heliograph.storage.filter.Filter;
-import io.heliograph.storage.page.RowSet;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntConsumer;
@@ -17,14 +16,14 @@ public final class ResourceFilters {
   /** Numbers of the filters that match, by the resource's ordinal; null if none does. */
   private final int[][] matching;
 
-  private final RowSet resources;
+  private final PartSet resources;
 
   public ResourceFilters(List<Filter> filters, SeriesIndex index) {
     this.index = index;
     List<SeriesCondition> conditions =
         filters.stream().map(new FilterCompiler(index)::compile).toList();
     matching = new int[index.partCount(PartKind.RESOURCE)][];
-    resources = RowSet.none(matching.length);
+    resources = new PartSet(index);
     int[] found = new int[conditions.size()];
     for (int resource = 0; resource < matching.length; resource++) {
       int count = 0;
@@ -35,15 +34,16 @@ public final class ResourceFilters {
       }
       if (count > 0) {
         matching[resource] = Arrays.copyOf(found, count);
-        resources.add(resource);
+        resources.add(PartKind.RESOURCE, resource);
       }
     }
   }
 
   /** Visits the series that match any filter, in ascending order of number. */
   public void forEach(IntConsumer visitor) {
-    new CandidateSeries(index, new SeriesCondition.HasPart().or(PartKind.RESOURCE, resources))
-        .forEach(visitor);
+    CandidateSeries candidates = new CandidateSeries(index);
+    candidates.require(resources);
+    candidates.find().series().forEach(visitor);
   }
 
   /** The numbers of the filters that match a visited series. */

@@ -2,7 +2,9 @@ package io.heliograph.metricstore.index;
 
 import io.heliograph.storage.page.RowSet;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +18,23 @@ sealed interface SeriesCondition {
 
   /** A set that contains this kind's part of every matching series; null if none is known. */
   @Nullable RowSet necessary(PartKind kind);
+
+  /** The series that may match, in ascending order. */
+  default IntStream candidates(SeriesIndex index) {
+    CandidateSeries candidates = new CandidateSeries(index);
+    List<SeriesCondition> all =
+        this instanceof All(List<SeriesCondition> parts) ? parts : List.of(this);
+    all.stream()
+        .filter(HasPart.class::isInstance)
+        .map(HasPart.class::cast)
+        .sorted(Comparator.comparingInt(HasPart::partCount))
+        .forEachOrdered(condition -> {
+          if (condition.partCount() < candidates.countMax()) {
+            candidates.require(condition.toPartSet(index));
+          }
+        });
+    return candidates.find().series();
+  }
 
   /** A conjunction. An empty one matches every series. */
   record All(List<SeriesCondition> parts) implements SeriesCondition {
@@ -119,6 +138,28 @@ sealed interface SeriesCondition {
     @Override
     public @Nullable RowSet necessary(PartKind kind) {
       return onlyKind() == kind.index() ? sets[kind.index()] : null;
+    }
+
+    private int partCount() {
+      int count = 0;
+      for (int kind = 0; kind < PartKind.COUNT; kind++) {
+        RowSet set = sets[kind];
+        count += set == null ? 0 : set.count();
+      }
+      return count;
+    }
+
+    private PartSet toPartSet(SeriesIndex index) {
+      PartSet parts = new PartSet(index);
+      for (PartKind kind : PartKind.all()) {
+        RowSet set = sets[kind.index()];
+        if (set != null) {
+          for (int ordinal = set.next(0); ordinal >= 0; ordinal = set.next(ordinal + 1)) {
+            parts.add(kind, ordinal);
+          }
+        }
+      }
+      return parts;
     }
 
     private int onlyKind() {

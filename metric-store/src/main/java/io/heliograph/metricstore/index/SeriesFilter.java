@@ -56,7 +56,8 @@ public final class SeriesFilter {
 
   /** Visits the matching series in ascending order of number. */
   public void forEach(IntConsumer visitor) {
-    new CandidateSeries(index, condition)
+    condition
+        .candidates(index)
         .forEach(series -> {
           if (matches(series)) {
             visitor.accept(series);

@@ -32,7 +32,7 @@ public final class SeriesTerm {
     return prefix(ATTRIBUTE, key.getBytes(UTF_8));
   }
 
-  static byte[] fieldPrefix(String name) {
+  public static byte[] fieldPrefix(String name) {
     return prefix(FIELD, name.getBytes(UTF_8));
   }
 
@@ -47,11 +47,11 @@ public final class SeriesTerm {
     out.byteString(key, offset, length);
   }
 
-  static byte[] of(byte[] prefix, ValueType type, byte[] value) {
+  public static byte[] of(byte[] prefix, ValueType type, byte[] value) {
     return join(prefix, value(type, value));
   }
 
-  static byte[] join(byte[] begin, byte[] end) {
+  public static byte[] join(byte[] begin, byte[] end) {
     byte[] term = Arrays.copyOf(begin, begin.length + end.length);
     System.arraycopy(end, 0, term, begin.length, end.length);
     return term;
@@ -68,7 +68,7 @@ public final class SeriesTerm {
   }
 
   /** All encoded values that equal a constant. Integers and doubles are compared numerically. */
-  static List<byte[]> valuesEqualTo(Value constant) {
+  public static List<byte[]> valuesEqualTo(Value constant) {
     return switch (constant) {
       case Value.Text text -> List.of(value(ValueType.STRING, text.utf8().toArray()));
       case Value.Binary binary -> List.of(value(ValueType.BYTES, binary.bytes().toArray()));
@@ -138,7 +138,7 @@ public final class SeriesTerm {
   }
 
   /** Converts an attribute term's value back to the OTLP bytes of an AnyValue. */
-  static byte[] anyValue(byte[] term) {
+  public static byte[] anyValue(byte[] term) {
     int at = prefixLength(term);
     byte[] content = Arrays.copyOfRange(term, at + 1, term.length);
     WireWriter out = new WireWriter(content.length + 16);

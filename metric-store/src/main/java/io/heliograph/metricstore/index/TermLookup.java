@@ -20,8 +20,21 @@ public interface TermLookup {
     return count[0];
   }
 
-  /** Visits the terms that start with {@code prefix}. The visitor may use the index. */
+  /**
+   * Visits the terms that start with {@code prefix}, which has a whole key or ends before the key.
+   * The visitor may use the index.
+   */
   void scan(byte[] prefix, TermVisitor visitor);
+
+  /** As {@link #scan}, but stops at the first term that passes. */
+  default boolean anyTerm(byte[] prefix, TermPredicate test) {
+    boolean[] found = {false};
+    scan(
+        prefix,
+        (array, offset, length, parts) ->
+            found[0] = found[0] || test.term(array, offset, length, parts));
+    return found[0];
+  }
 
   /** The distinct attribute keys, in no particular order. Should not visit their terms. */
   default List<String> keys() {
@@ -49,6 +62,12 @@ public interface TermLookup {
      * during the call.
      */
     void term(byte[] array, int offset, int length, Parts parts);
+  }
+
+  /** Tests terms. The arguments are those of {@link TermVisitor}. */
+  @FunctionalInterface
+  interface TermPredicate {
+    boolean term(byte[] array, int offset, int length, Parts parts);
   }
 
   /** The parts that have a term. A visitor makes at most one call for each term. */

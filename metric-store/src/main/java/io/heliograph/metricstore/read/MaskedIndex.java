@@ -1,60 +1,99 @@
 package io.heliograph.metricstore.read;
 
-import com.google.common.primitives.Bytes;
 import io.heliograph.base.tenant.ServiceScope;
+import io.heliograph.metricstore.index.IndexCost;
 import io.heliograph.metricstore.index.PartKind;
+import io.heliograph.metricstore.index.PartSet;
 import io.heliograph.metricstore.index.SeriesIndex;
 import io.heliograph.metricstore.index.TermLookup;
-import java.util.BitSet;
+import io.heliograph.storage.table.LongMap;
+import java.util.function.IntPredicate;
+import org.roaringbitmap.RoaringBitmap;
 
 /**
- * An index in which the series outside a scope are undefined, so that no selection finds them.
+ * An index in which the series outside a scope are undefined, so that no selection finds them. Its
+ * terms and counts are not masked: a term may be shown only after one of its series is found.
  * Confined to the query thread.
+ *
+ * <p>A narrow query tests its few series one by one. A wide one would test mostly other teams'
+ * series, so after enough tests the scope's own series are looked up in the postings.
  */
 final class MaskedIndex implements SeriesIndex {
   private final SeriesIndex index;
   private final SeriesMask mask;
 
-  /** By kind and ordinal, the complement of each part's facts; 0 until they are read. */
-  private final byte[][] facts = new byte[PartKind.COUNT][0];
+  /** The facts of the parts that were read, by ordinal and kind. */
+  private final LongMap facts = new LongMap(16);
 
-  /** The metrics with a visible series among the first {@link #checkedSeries}. */
-  private final BitSet metrics = new BitSet();
+  /** The visible series among the first {@link #resolvedSeries}, and their parts. */
+  private final RoaringBitmap visible = new RoaringBitmap();
 
-  private int checkedSeries;
+  private final PartSet visibleParts;
+  private int resolvedSeries;
+  private long tests;
 
   MaskedIndex(SeriesIndex index, ServiceScope scope) {
     this.index = index;
     this.mask = new SeriesMask(scope);
+    this.visibleParts = new PartSet(index);
   }
 
   @Override
   public boolean isDefined(int series) {
-    return index.isDefined(series) && mask.contains(kind -> facts(kind, series));
+    return isResolved() ? visible.contains(series) : test(series);
   }
 
-  private int facts(PartKind kind, int series) {
-    int ordinal = index.ordinal(kind, series);
-    byte[] known = Bytes.ensureCapacity(facts[kind.index()], ordinal + 1, ordinal);
-    facts[kind.index()] = known;
-    if (known[ordinal] == 0) {
-      known[ordinal] = (byte) ~mask.facts(kind, index.part(kind, ordinal));
+  private boolean test(int series) {
+    tests++;
+    return index.isDefined(series)
+        && mask.contains(kind -> facts(kind, index.ordinal(kind, series)));
+  }
+
+  private int facts(PartKind kind, int ordinal) {
+    long key = (long) ordinal * PartKind.COUNT + kind.index();
+    int known = facts.get(key);
+    if (known == LongMap.ABSENT) {
+      known = mask.facts(kind, index.part(kind, ordinal));
+      var _ = facts.putIfAbsent(key, known);
     }
-    return ~known[ordinal];
+    return known;
   }
 
-  /** Only metrics can be listed. Other parts must be reached through their series. */
+  /** Finds all visible series, once single tests have cost about as much. */
+  private boolean isResolved() {
+    if (resolvedSeries == 0) {
+      if (tests <= index.partCount(PartKind.RESOURCE) + index.seriesCount() / IndexCost.PART) {
+        return false;
+      }
+      mask.requiredParts(index, this::facts).forEachSeries(this::addIfVisible);
+      resolvedSeries = index.seriesCount();
+    }
+    // The head grows between the calls of one read.
+    for (; resolvedSeries < index.seriesCount(); resolvedSeries++) {
+      addIfVisible(resolvedSeries);
+    }
+    return true;
+  }
+
+  private void addIfVisible(int series) {
+    if (test(series)) {
+      visible.add(series);
+      visibleParts.addPartsOf(series);
+    }
+  }
+
+  @Override
+  public boolean anySeries(PartKind kind, int ordinal, IntPredicate test) {
+    return (!isResolved() || visibleParts.contains(kind, ordinal))
+        && index.anySeries(kind, ordinal, series -> isDefined(series) && test.test(series));
+  }
+
+  /** Whether a visible series has the part. */
   @Override
   public boolean hasPart(PartKind kind, int ordinal) {
-    for (int count = index.seriesCount(); checkedSeries < count; checkedSeries++) {
-      if (index.isDefined(checkedSeries)) {
-        int metric = index.ordinal(PartKind.METRIC, checkedSeries);
-        if (!metrics.get(metric) && isDefined(checkedSeries)) {
-          metrics.set(metric);
-        }
-      }
-    }
-    return kind == PartKind.METRIC && metrics.get(ordinal);
+    return isResolved()
+        ? visibleParts.contains(kind, ordinal)
+        : anySeries(kind, ordinal, _ -> true);
   }
 
   @Override
@@ -80,6 +119,11 @@ final class MaskedIndex implements SeriesIndex {
   @Override
   public int seriesCount() {
     return index.seriesCount();
+  }
+
+  @Override
+  public int seriesCount(PartKind kind, int ordinal) {
+    return index.seriesCount(kind, ordinal);
   }
 
   @Override

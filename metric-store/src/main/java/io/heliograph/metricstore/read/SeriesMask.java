@@ -6,18 +6,24 @@ import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.base.tenant.TeamDetails;
 import io.heliograph.metricstore.index.PartKind;
+import io.heliograph.metricstore.index.PartSet;
+import io.heliograph.metricstore.index.SeriesIndex;
+import io.heliograph.metricstore.index.SeriesTerm;
 import io.heliograph.metricstore.index.TermExtractor;
 import io.heliograph.metricstore.series.SeriesParts;
 import io.heliograph.metricstore.span.SpanShares;
+import io.heliograph.storage.attribute.ValueType;
 import io.heliograph.wire.AnyValueType;
 import io.heliograph.wire.AttributesView;
 import io.heliograph.wire.metric.MetricView;
 import io.heliograph.wire.metric.PrometheusMetadata;
 import io.heliograph.wire.metric.SpanMetricsScope;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.ToIntBiFunction;
 import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Decides which series are in a scope. Confined to one thread.
@@ -92,6 +98,54 @@ public final class SeriesMask {
     }
     return has(resource, has(metric, OF_NODE_EXPORTER) ? OWN | OWN_MACHINE : OWN)
         || (has(metric, OF_KUBERNETES) && has(facts.applyAsInt(PartKind.ATTRIBUTES), OWN_MACHINE));
+  }
+
+  /**
+   * Parts of which every series in the scope has at least one.
+   *
+   * @param facts returns the facts of a part, by kind and ordinal
+   */
+  PartSet requiredParts(SeriesIndex index, ToIntBiFunction<PartKind, Integer> facts) {
+    PartSet required = new PartSet(index);
+    for (PartKind kind : List.of(PartKind.RESOURCE, PartKind.SCOPE)) {
+      for (int part = 0; part < index.partCount(kind); part++) {
+        if (index.hasPart(kind, part)
+            && has(facts.applyAsInt(kind, part), OWN | OWN_MACHINE | OF_SPANS)) {
+          required.add(kind, part);
+        }
+      }
+    }
+    if (hasMachines) {
+      addLabels(index, "node", details::hasHost, required);
+      addLabels(index, "namespace", this::mayHavePodsIn, required);
+    }
+    if (mayHavePodsIn("")) {
+      addLabels(index, "pod", pod -> details.hasPod("", pod), required);
+    }
+    return required;
+  }
+
+  /** Compares a namespace with the text before the first star of each pattern. */
+  private boolean mayHavePodsIn(String namespace) {
+    String begin = namespace + "/";
+    return details.pods().stream()
+        .map(pattern -> pattern.substring(0, (pattern + "*").indexOf('*')))
+        .anyMatch(literal -> literal.startsWith(begin) || begin.startsWith(literal));
+  }
+
+  private static void addLabels(
+      SeriesIndex index, String key, Predicate<String> isWanted, PartSet into) {
+    byte[] prefix = SeriesTerm.of(SeriesTerm.attributePrefix(key), ValueType.STRING, new byte[0]);
+    index
+        .terms(PartKind.ATTRIBUTES)
+        .scan(
+            prefix,
+            (array, offset, length, parts) -> {
+              if (isWanted.test(
+                  new String(array, offset + prefix.length, length - prefix.length, UTF_8))) {
+                parts.forEach(part -> into.add(PartKind.ATTRIBUTES, part));
+              }
+            });
   }
 
   private static boolean has(int facts, int anyOf) {
@@ -176,7 +230,13 @@ public final class SeriesMask {
 
   /** The first string that these keys have; empty if they have none. */
   private static String first(AttributesView attributes, String... keys) {
-    return Stream.of(keys).flatMap(key -> text(attributes, key).stream()).findFirst().orElse("");
+    for (String key : keys) {
+      Optional<String> text = text(attributes, key);
+      if (text.isPresent()) {
+        return text.get();
+      }
+    }
+    return "";
   }
 
   private static Optional<String> text(AttributesView attributes, String key) {
