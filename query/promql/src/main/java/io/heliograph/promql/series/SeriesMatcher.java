@@ -36,13 +36,15 @@ public final class SeriesMatcher {
     this.conditions =
         matchers.stream()
             .map(matcher ->
-                new Condition(
-                    matcher.name(),
-                    matcher.condition(),
-                    matcher.kind() == LabelMatcher.Kind.EQUAL && matcher.value().contains("/")
-                        ? NAMESPACES.getOrDefault(matcher.name(), "")
-                        : ""))
+                new Condition(matcher.name(), matcher.condition(), namespaceLabel(matcher)))
             .toList();
+  }
+
+  /** The label of the namespace if the matcher's value may be a qualified name; else empty. */
+  public static String namespaceLabel(LabelMatcher matcher) {
+    return matcher.kind() == LabelMatcher.Kind.EQUAL && matcher.value().contains("/")
+        ? NAMESPACES.getOrDefault(matcher.name(), "")
+        : "";
   }
 
   public boolean matches(Labels labels) {

@@ -77,6 +77,20 @@ public record AttributeNaming(Map<String, String> values, Map<String, String> la
     return !label.isEmpty() && MetricNames.isDigit(label.charAt(0)) ? "key_" + label : label;
   }
 
+  /** Whether an attribute becomes a label. Most keys are ruled out by their last characters. */
+  static boolean becomes(String key, String label) {
+    for (int back = 1; back <= Math.min(key.length(), label.length()); back++) {
+      char c = key.charAt(key.length() - back);
+      if (!isLabelCharacter(c)) {
+        break;
+      }
+      if (c != label.charAt(label.length() - back)) {
+        return false;
+      }
+    }
+    return label(key).equals(label);
+  }
+
   private static boolean isLabelCharacter(char c) {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || MetricNames.isDigit(c) || c == '_';
   }

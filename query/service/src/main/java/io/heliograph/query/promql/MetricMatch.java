@@ -3,7 +3,6 @@ package io.heliograph.query.promql;
 import io.heliograph.metricstore.series.Metric;
 import io.heliograph.metricstore.series.MetricType;
 import io.heliograph.promql.series.Labels;
-import io.heliograph.promql.series.SeriesMatcher;
 import io.heliograph.query.promql.sample.SeriesPart;
 import io.heliograph.syntax.GoNumbers;
 import java.util.Collection;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -28,14 +28,15 @@ record MetricMatch(Metric metric, Map<String, String> names) {
    * A part matches by its Prometheus name, or by the OTLP name plus the suffix. A metric that came
    * from Prometheus has a single part, with its original name.
    */
-  static MetricMatch of(Metric metric, SeriesMatcher names) {
+  static MetricMatch of(Metric metric, Predicate<String> names) {
     String translated = prometheusName(metric);
     Map<String, String> found = new TreeMap<>();
     for (String suffix : suffixes(metric)) {
-      Stream.of(translated + suffix, metric.name() + suffix)
-          .filter(name -> names.matches(Labels.EMPTY.with(Labels.METRIC_NAME, name)))
-          .findFirst()
-          .ifPresent(name -> found.put(suffix, name));
+      if (names.test(translated + suffix)) {
+        found.put(suffix, translated + suffix);
+      } else if (names.test(metric.name() + suffix)) {
+        found.put(suffix, metric.name() + suffix);
+      }
     }
     return new MetricMatch(metric, found);
   }
@@ -68,6 +69,10 @@ record MetricMatch(Metric metric, Map<String, String> names) {
 
   /** Whether each point is one number. */
   boolean isOfNumbers() {
+    return isOfNumbers(metric);
+  }
+
+  static boolean isOfNumbers(Metric metric) {
     return metric.type() == MetricType.GAUGE || metric.type() == MetricType.SUM;
   }
 

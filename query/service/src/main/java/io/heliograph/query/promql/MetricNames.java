@@ -1,11 +1,15 @@
 package io.heliograph.query.promql;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.base.CharMatcher;
+import com.google.common.base.Splitter;
 import io.heliograph.api.v1.Metric;
 import io.heliograph.query.call.GatewayApi;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 
 /** The names that Prometheus gives to OTLP metrics: words and units, joined by underscores. */
 @GatewayApi
@@ -50,7 +54,12 @@ public final class MetricNames {
           "mo", "month",
           "y", "year");
 
-  private static final Pattern BETWEEN_WORDS = Pattern.compile("[^A-Za-z0-9:]+");
+  private static final Splitter WORDS =
+      Splitter.on(CharMatcher.forPredicate(letter -> !isOfWord(letter))).omitEmptyStrings();
+
+  /** The words that {@link #of} moves to the end of a name. */
+  private static final List<byte[]> MOVED =
+      List.of("total".getBytes(UTF_8), "ratio".getBytes(UTF_8));
 
   private MetricNames() {}
 
@@ -105,7 +114,49 @@ public final class MetricNames {
   }
 
   private static List<String> words(String text) {
-    return BETWEEN_WORDS.splitAsStream(text).filter(word -> !word.isEmpty()).toList();
+    return WORDS.splitToList(text);
+  }
+
+  private static boolean isOfWord(char c) {
+    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || isDigit(c) || c == ':';
+  }
+
+  /** The words of a name, without separators. */
+  static String letters(String name) {
+    return String.join("", words(name));
+  }
+
+  /**
+   * False only if no name of a metric begins with these {@link #letters}. A translation changes
+   * separators, appends words and moves two of them, so {@code http.total.size} can become {@code
+   * http_size_bytes_total}, but nothing that begins with {@code rpc}.
+   *
+   * @param name has the OTLP name in {@code [from, to)}
+   */
+  static boolean mayBeginWith(byte[] name, int from, int to, String letters) {
+    int matched = 0;
+    boolean startsWord = true;
+    for (int at = from; at < to && matched < letters.length(); at++) {
+      char letter = (char) name[at];
+      if (startsWord && isMoved(name, at, to)) {
+        return true;
+      }
+      startsWord = !isOfWord(letter);
+      if (!startsWord && letter != letters.charAt(matched++)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static boolean isMoved(byte[] name, int at, int to) {
+    for (byte[] word : MOVED) {
+      if (name[at] == word[0]
+          && Arrays.equals(name, at, Math.min(to, at + word.length), word, 0, word.length)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** A unit in words; text in braces is only an annotation. */

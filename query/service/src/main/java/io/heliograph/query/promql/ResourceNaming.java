@@ -18,9 +18,9 @@ import java.util.TreeMap;
  */
 record ResourceNaming(AttributeNaming attributes, Labels target) {
 
-  private static final String SERVICE = "service.name";
-  private static final String NAMESPACE = "service.namespace";
-  private static final String INSTANCE = "service.instance.id";
+  static final String SERVICE = "service.name";
+  static final String NAMESPACE = "service.namespace";
+  static final String INSTANCE = "service.instance.id";
   static final List<String> IDENTIFYING = List.of(SERVICE, NAMESPACE, INSTANCE);
 
   private static final List<String> TARGET = List.of("job", "instance");
@@ -37,12 +37,16 @@ record ResourceNaming(AttributeNaming attributes, Labels target) {
   /** The labels of target_info; empty without a job or instance, or without other attributes. */
   Labels info() {
     Map<String, String> describing = new TreeMap<>(attributes.values());
-    describing.keySet().removeAll(IDENTIFYING);
-    // A team's rule must not add a second target_info to the job that it records.
-    describing.remove(ServiceScope.TEAM_ATTRIBUTE);
+    describing.keySet().removeIf(key -> !isDescribing(key));
     Labels info = Labels.of(AttributeNaming.labels(describing));
     boolean isDescribed = !info.equals(Labels.EMPTY) && !target.equals(Labels.EMPTY);
     return isDescribed ? info.with(target) : Labels.EMPTY;
+  }
+
+  /** Whether a resource attribute becomes a label of target_info. */
+  static boolean isDescribing(String key) {
+    // A team's rule must not add a second target_info to the job that it records.
+    return !IDENTIFYING.contains(key) && !key.equals(ServiceScope.TEAM_ATTRIBUTE);
   }
 
   /** The labels of a series that name its target. */

@@ -3,7 +3,6 @@ package io.heliograph.query.promql;
 import io.heliograph.metricstore.index.SeriesSelector;
 import io.heliograph.metricstore.read.SeriesScan;
 import io.heliograph.metricstore.series.Metric;
-import io.heliograph.metricstore.series.SeriesParts;
 import io.heliograph.metricstore.span.SpanShares;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.promql.series.SeriesMatcher;
@@ -16,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** A PromQL selector, translated for the metric store. Immutable. */
@@ -56,30 +54,13 @@ final class StoreSelector {
    * Selects exactly the OTLP series whose samples match. The matchers {@link #onParts} remain to be
    * applied to histograms and summaries.
    */
-  SeriesSelector series() {
-    return series(this::match);
-  }
-
-  private SeriesSelector series(Function<Metric, MetricMatch> metrics) {
-    return (index, budget, visitor) -> {
-      MemberMatcher matcher = new MemberMatcher(this);
-      SeriesSelector.of(Filter.ALL)
-          .forEach(
-              index,
-              budget,
-              series -> {
-                SeriesParts parts = index.parts(series);
-                if (metrics.apply(parts.metricMessage()).isWanted()
-                    && matcher.matchesLabels(parts)) {
-                  visitor.accept(series);
-                }
-              });
-    };
+  IndexSelection series() {
+    return new IndexSelection(matchers, metric -> PrometheusOrigin.of(metric).hasSamples());
   }
 
   /** As {@link #series()}, and also the series that only carry exemplars. */
   SeriesSelector seriesWithExemplars() {
-    return series(this::matchExemplars);
+    return new IndexSelection(matchers, _ -> true);
   }
 
   /** Matchers on labels that have one value per OTLP series. */
@@ -100,7 +81,7 @@ final class StoreSelector {
   /** The requested parts of a metric's samples. */
   MetricMatch match(Metric metric) {
     return PrometheusOrigin.of(metric).hasSamples()
-        ? MetricMatch.of(metric, names)
+        ? MetricMatch.of(metric, this::matchesName)
         : new MetricMatch(metric, Map.of());
   }
 
@@ -111,7 +92,7 @@ final class StoreSelector {
 
   /** The requested parts of the series that a metric's exemplars belong to. */
   MetricMatch matchExemplars(Metric metric) {
-    return MetricMatch.of(metric, names);
+    return MetricMatch.of(metric, this::matchesName);
   }
 
   boolean wantsTargetInfo() {

@@ -1,0 +1,115 @@
+package io.heliograph.query.promql;
+
+import io.heliograph.metricstore.index.CandidateSeries;
+import io.heliograph.metricstore.index.IndexCost;
+import io.heliograph.metricstore.index.SeriesIndex;
+import io.heliograph.metricstore.index.SeriesSelector;
+import io.heliograph.metricstore.series.Metric;
+import io.heliograph.promql.series.Labels;
+import io.heliograph.promql.syntax.LabelMatcher;
+import io.heliograph.storage.budget.SearchBudget;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.IntConsumer;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Selects the series of a PromQL selector in any index. Confined to one thread.
+ *
+ * <p>Most matchers of a dashboard exclude almost nothing, and have huge postings. So matchers
+ * narrow the candidates in the order of their cost, and only while that is cheaper than testing the
+ * candidates. For {@code cpu{cluster="production", image!="", pod="cart-1"}}, the name and the pod
+ * leave two series. The other two labels are then read from these series' parts.
+ */
+final class IndexSelection implements SeriesSelector {
+
+  private final MetricMatcher metrics;
+  private final List<ValueMatcher> onSeries = new ArrayList<>();
+  private final List<ValueMatcher> onParts = new ArrayList<>();
+
+  IndexSelection(List<LabelMatcher> matchers, Predicate<Metric> isEligible) {
+    List<ValueMatcher> onName = new ArrayList<>();
+    for (LabelMatcher matcher : matchers) {
+      List<ValueMatcher> onLabel =
+          StoreSelector.PART_LABELS.contains(matcher.name()) ? onParts : onSeries;
+      (matcher.name().equals(Labels.METRIC_NAME) ? onName : onLabel).add(ValueMatcher.of(matcher));
+    }
+    metrics = new MetricMatcher(onName, isEligible);
+  }
+
+  MetricMatcher metrics() {
+    return metrics;
+  }
+
+  @Override
+  public void forEach(SeriesIndex index, SearchBudget budget, IntConsumer visitor) {
+    try (IndexLabels labels = new IndexLabels(index, budget)) {
+      MetricMatcher.InIndex names = metrics.in(labels);
+      LabelCondition[] ofSeries = resolve(onSeries, labels);
+      LabelCondition[] ofNumbers = resolve(onParts, labels);
+      List<RequiredParts> required = new ArrayList<>(List.of(names));
+      Collections.addAll(required, ofSeries);
+      // The buckets of an OTLP histogram have no terms.
+      if (ofNumbers.length > 0 && areAllNumbers(names)) {
+        Collections.addAll(required, ofNumbers);
+      }
+      CandidateSeries.Found candidates = narrow(required, labels);
+      Stream.of(ofSeries).forEach(condition -> condition.expect(candidates.count()));
+      candidates
+          .series()
+          .forEach(series -> {
+            labels.step();
+            MetricMatch metric = names.ofSeries(series);
+            if (metric.isWanted()
+                && matchesAll(ofSeries, series)
+                && (!metric.isOfNumbers() || matchesAll(ofNumbers, series))) {
+              visitor.accept(series);
+            }
+          });
+    }
+  }
+
+  private static LabelCondition[] resolve(List<ValueMatcher> matchers, IndexLabels labels) {
+    Map<String, LabelColumn> columns = new HashMap<>();
+    Function<String, LabelColumn> shared =
+        label -> columns.computeIfAbsent(label, _ -> labels.column(label, 0));
+    return matchers.stream()
+        .map(matcher -> new LabelCondition(matcher, labels, shared))
+        .toArray(LabelCondition[]::new);
+  }
+
+  private static boolean areAllNumbers(MetricMatcher.InIndex names) {
+    IntStream.Builder wanted = IntStream.builder();
+    names.forEach(wanted);
+    return wanted.build().allMatch(metric -> names.get(metric).isOfNumbers());
+  }
+
+  private static CandidateSeries.Found narrow(List<RequiredParts> required, IndexLabels labels) {
+    CandidateSeries candidates = new CandidateSeries(labels.index());
+    required.sort(Comparator.comparingLong(RequiredParts::cost));
+    for (RequiredParts parts : required) {
+      long costMax = IndexCost.SERIES * candidates.countMax();
+      if (parts.cost() < costMax) {
+        parts.find(costMax).ifPresent(candidates::require);
+      }
+    }
+    labels.reserve(candidates.sizeBytes());
+    return candidates.find();
+  }
+
+  private static boolean matchesAll(LabelCondition[] conditions, int series) {
+    for (LabelCondition condition : conditions) {
+      if (!condition.matches(series)) {
+        return false;
+      }
+    }
+    return true;
+  }
+}

@@ -1,0 +1,143 @@
+package io.heliograph.query.promql;
+
+import io.heliograph.metricstore.index.IndexCost;
+import io.heliograph.metricstore.index.PartKind;
+import io.heliograph.metricstore.index.PartSet;
+import io.heliograph.metricstore.index.SeriesIndex;
+import io.heliograph.metricstore.index.SeriesTerm;
+import io.heliograph.metricstore.series.Metric;
+import io.heliograph.metricstore.series.OtlpBytes;
+import io.heliograph.metricstore.series.SeriesParts;
+import io.heliograph.storage.attribute.ValueType;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.IntConsumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the metrics that match by name. An index has only OTLP names, and translating thousands for
+ * each selector is slow. So it first compares the bytes of their terms, and translates a remaining
+ * metric once for all indexes. Confined to one thread.
+ */
+final class MetricMatcher {
+
+  private static final int MATCH_BYTES = 400;
+  private static final byte[] NAME_TERMS =
+      SeriesTerm.of(SeriesTerm.fieldPrefix("name"), ValueType.STRING, new byte[0]);
+
+  private final List<ValueMatcher> matchers;
+  private final Predicate<Metric> isEligible;
+
+  /** Every matching name begins with one of these {@link MetricNames#letters}. */
+  private final List<String> beginnings;
+
+  private final Map<OtlpBytes, MetricMatch> matches = new HashMap<>();
+  private long matchBytes;
+
+  MetricMatcher(List<ValueMatcher> matchers, Predicate<Metric> isEligible) {
+    this.matchers = matchers;
+    this.isEligible = isEligible;
+    this.beginnings =
+        matchers.stream()
+            .map(matcher -> matcher.literals().orElse(Set.of(matcher.prefix())))
+            .map(names -> names.stream().map(MetricNames::letters).toList())
+            .filter(letters -> !letters.contains(""))
+            .findFirst()
+            .orElse(List.of(""));
+  }
+
+  InIndex in(IndexLabels labels) {
+    labels.reserve(matchBytes);
+    return new InIndex(labels);
+  }
+
+  private MetricMatch match(Metric metric) {
+    return isEligible.test(metric)
+        ? MetricMatch.of(metric, name -> matchers.stream().allMatch(one -> one.test().test(name)))
+        : new MetricMatch(metric, Map.of());
+  }
+
+  private boolean mayMatch(byte[] name, int from, int to) {
+    for (String letters : beginnings) {
+      if (MetricNames.mayBeginWith(name, from, to, letters)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** The metrics of one index. */
+  final class InIndex implements RequiredParts {
+
+    private final IndexLabels labels;
+    private final SeriesIndex index;
+    private final @Nullable MetricMatch[] byOrdinal;
+
+    private InIndex(IndexLabels labels) {
+      this.labels = labels;
+      this.index = labels.index();
+      this.byOrdinal = new @Nullable MetricMatch[index.partCount(PartKind.METRIC)];
+    }
+
+    MetricMatch ofSeries(int series) {
+      return get(index.ordinal(PartKind.METRIC, series));
+    }
+
+    MetricMatch get(int ordinal) {
+      MetricMatch known = byOrdinal[ordinal];
+      if (known == null) {
+        known =
+            matches.computeIfAbsent(
+                new OtlpBytes(index.part(PartKind.METRIC, ordinal)), this::decode);
+        byOrdinal[ordinal] = known;
+      }
+      return known;
+    }
+
+    private MetricMatch decode(OtlpBytes part) {
+      long bytes = MATCH_BYTES + 2L * part.array().length;
+      labels.reserve(bytes);
+      matchBytes += bytes;
+      return match(SeriesParts.metric(part.array()));
+    }
+
+    /**
+     * Visits the ordinals of the matching metrics, even if the caller sees none of their series.
+     */
+    void forEach(IntConsumer visitor) {
+      IntConsumer visitIfWanted =
+          ordinal -> {
+            if (get(ordinal).isWanted()) {
+              visitor.accept(ordinal);
+            }
+          };
+      index
+          .terms(PartKind.METRIC)
+          .scan(
+              NAME_TERMS,
+              (array, offset, length, parts) -> {
+                labels.step();
+                if (mayMatch(array, offset + NAME_TERMS.length, offset + length)) {
+                  parts.forEach(visitIfWanted);
+                }
+              });
+    }
+
+    /** A name comes first, because a block knows the metric of a series without reading a page. */
+    @Override
+    public long cost() {
+      return beginnings.contains("") ? IndexCost.WHOLE_PART * byOrdinal.length : 0;
+    }
+
+    @Override
+    public Optional<PartSet> find(long postingsMax) {
+      PartSet found = new PartSet(index);
+      forEach(ordinal -> found.add(PartKind.METRIC, ordinal));
+      return Optional.of(found);
+    }
+  }
+}
