@@ -19,7 +19,7 @@ public record PartialVector(List<PartialGroup> groups, List<SeriesValues> series
   public static PartialVector collect(QueryContext context, Consumer<SeriesSink> evaluation) {
     List<SeriesValues> series = new ArrayList<>();
     evaluation.accept(one -> {
-      context.budget().reserve(one.values().sizeBytes());
+      context.reserve(one.labels(), one.values().sizeBytes());
       series.add(one);
     });
     return new PartialVector(List.of(), series);

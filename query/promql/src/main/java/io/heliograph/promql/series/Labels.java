@@ -67,6 +67,15 @@ public final class Labels implements Comparable<Labels> {
     return 40 + 4L * parts.length;
   }
 
+  /** The number of characters in all names and values. */
+  public long textLength() {
+    long length = 0;
+    for (String part : parts) {
+      length += part.length();
+    }
+    return length;
+  }
+
   /** A single label. */
   public static Labels of(String name, String value) {
     return value.isEmpty() ? EMPTY : new Labels(new String[] {name, value});

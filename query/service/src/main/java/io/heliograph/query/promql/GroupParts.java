@@ -6,6 +6,7 @@ import io.heliograph.promql.series.SeriesMatcher;
 import io.heliograph.query.promql.sample.SampleCollector;
 import io.heliograph.query.promql.sample.SeriesPart;
 import io.heliograph.query.promql.sample.Succession;
+import io.heliograph.storage.budget.Reservation;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,8 @@ final class GroupParts {
   /** Series of one part that differ only in labels that the query requests. */
   private final Map<Labels, Map<Labels, SampleCollector>> successors = new HashMap<>();
 
+  private long sizeBytes;
+
   /**
    * @param onParts matchers on the le and quantile labels
    */
@@ -40,7 +43,7 @@ final class GroupParts {
   }
 
   /** Returns the samples of each Prometheus series, ordered by labels. */
-  Map<Labels, SampleCollector> read(SeriesScan.Reader reader) {
+  Map<Labels, SampleCollector> read(SeriesScan.Reader reader, Reservation memory) {
     for (int position : groups.order().members(group)) {
       MetricMatch metric = groups.series().metric(position);
       Map<PartKey, Optional<SampleCollector>> collectors = new HashMap<>();
@@ -51,7 +54,12 @@ final class GroupParts {
               collectors
                   .computeIfAbsent(
                       new PartKey(part.suffix(), part.labelValue()), _ -> collector(position, part))
-                  .ifPresent(samples -> samples.add(part, points, position));
+                  .ifPresent(samples -> {
+                    sizeBytes -= samples.sizeBytes();
+                    samples.add(part, points, position);
+                    sizeBytes += samples.sizeBytes();
+                    memory.growTo(sizeBytes);
+                  });
             }
           });
     }

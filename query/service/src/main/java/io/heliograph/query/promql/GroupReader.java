@@ -18,6 +18,8 @@ import io.heliograph.promql.series.Staleness;
 import io.heliograph.promql.series.StoredSeries;
 import io.heliograph.query.promql.sample.MixedCounters;
 import io.heliograph.query.promql.sample.SampleCollector;
+import io.heliograph.storage.budget.Reservation;
+import io.heliograph.storage.budget.SearchBudget;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -35,12 +37,20 @@ final class GroupReader implements AutoCloseable {
   private final Optional<SummaryRequest> summaries;
   private final NumberBuffer numbers;
 
+  /** The memory of the largest group so far. */
+  private final Reservation buffers;
+
   /**
    * @param onParts matchers on the le and quantile labels
    * @param range the samples that the query needs
    */
   GroupReader(
-      SeriesGroups groups, SeriesScan.Reader reader, SeriesMatcher onParts, SampleRange range) {
+      SeriesGroups groups,
+      SeriesScan.Reader reader,
+      SeriesMatcher onParts,
+      SampleRange range,
+      SearchBudget memory) {
+    this.buffers = new Reservation(memory);
     this.groups = groups;
     this.reader = reader;
     this.onParts = onParts;
@@ -76,7 +86,7 @@ final class GroupReader implements AutoCloseable {
                 numbers(series.selection().get(first), metric, series.labels()[first]), metric));
       } else {
         new GroupParts(groups, group, onParts)
-            .read(reader)
+            .read(reader, buffers)
             .forEach((labels, samples) ->
                 sink.accept(corrected(samples.series(labels), samples.metric())));
       }
@@ -103,6 +113,7 @@ final class GroupReader implements AutoCloseable {
     }
     // Each delta has a start time of its own, so they never fit the buffer.
     if (!metric.isDelta() && reader.readNumbers(series, numbers)) {
+      buffers.growTo(SampleCollector.SAMPLE_BYTES * numbers.size());
       FloatSamples samples =
           numbers.hasOneStart()
               ? new FloatSamples(numbers.unixMillis(), numbers.values(), numbers.startUnixMillis())
@@ -111,7 +122,12 @@ final class GroupReader implements AutoCloseable {
       return new StoredSeries(labels, samples, HistogramSamples.NONE);
     }
     SampleCollector samples = new SampleCollector(metric);
-    reader.read(series, samples::addNumbers);
+    reader.read(
+        series,
+        points -> {
+          samples.addNumbers(points);
+          buffers.growTo(samples.sizeBytes());
+        });
     return samples.series(labels);
   }
 

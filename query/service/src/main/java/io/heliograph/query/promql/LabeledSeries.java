@@ -13,6 +13,7 @@ import java.util.List;
  * @param labels at least the labels that the query keeps; for gauges and sums also the name
  * @param targets the labels job and instance
  * @param hashes the {@link LabelHash} of all shown labels, without the name
+ * @param textBytes the memory of the strings in the labels
  */
 // Never compared.
 @SuppressWarnings("ArrayRecordComponent")
@@ -22,7 +23,8 @@ record LabeledSeries(
     LabelRequest request,
     Labels[] labels,
     Labels[] targets,
-    long[] hashes) {
+    long[] hashes,
+    long textBytes) {
 
   /** The memory of a series in the arrays. */
   static final int SERIES_BYTES = 16;
@@ -49,8 +51,13 @@ record LabeledSeries(
     return haveSame(PartKind.RESOURCE, one, other) && haveSame(PartKind.SCOPE, one, other);
   }
 
+  LabeledSeries withTextBytes(long bytes) {
+    return new LabeledSeries(selection, metrics, request, labels, targets, hashes, bytes);
+  }
+
   /** A copy whose labels and hashes can be changed. */
   LabeledSeries copy() {
-    return new LabeledSeries(selection, metrics, request, labels.clone(), targets, hashes.clone());
+    return new LabeledSeries(
+        selection, metrics, request, labels.clone(), targets, hashes.clone(), textBytes);
   }
 }

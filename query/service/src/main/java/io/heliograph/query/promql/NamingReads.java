@@ -11,6 +11,7 @@ import io.heliograph.query.series.SeriesOwners;
 import io.heliograph.query.shard.LocalShard;
 import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.codec.ShardCodecs;
+import io.heliograph.storage.budget.Reservation;
 import io.heliograph.storage.search.TimeRange;
 import java.util.List;
 import java.util.Optional;
@@ -74,9 +75,11 @@ record NamingReads(Metrics metrics, Call call) {
     StoreSelector selector = new StoreSelector(request.matchers);
     OwnedSeries stored = new OwnedSeries(shard, call, SeriesOwners.STORING);
     TargetSenders senders = new TargetSenders();
+    Reservation memory = new Reservation(call.budget());
     for (TimeRange range : request.ranges) {
       try (SeriesScan scan = stored.scan(shard.metrics(), range)) {
         senders.add(scan, selector);
+        memory.growTo(senders.sizeBytes());
         if (!scan.statistics().complete()) {
           return new Senders(Optional.empty());
         }

@@ -24,7 +24,7 @@ import java.util.function.Function;
 public final class OrderedParallelEvaluator<P, R> {
 
   /** How many parts per thread may be in flight, so that no thread idles. */
-  private static final int PARTS_PER_THREAD = 3;
+  static final int PARTS_PER_THREAD = 3;
 
   /** A worker releases its thread after this many parts, for fairness to other queries. */
   private static final int PARTS_PER_WORKER = 32;

@@ -23,6 +23,9 @@ public final class PromqlMessages {
 
   private static final long NANOS_PER_MILLI = 1_000_000;
 
+  /** The memory of a label in a message's map. Its text is needed for the serialized form. */
+  private static final long LABEL_BYTES = 56;
+
   private PromqlMessages() {}
 
   /**
@@ -45,12 +48,12 @@ public final class PromqlMessages {
           response.setType("scalar").addSeries(values(QueriedSeries.newBuilder(), values, steps));
       case PromqlResult.Value.Vector(List<SeriesValues> series) -> {
         for (SeriesValues one : series) {
-          response.addSeries(values(labelled(one.labels()), one.values(), steps));
+          response.addSeries(values(labelled(one.labels(), budget), one.values(), steps));
         }
         yield response.setType("vector");
       }
       case PromqlResult.Value.Matrix(List<RangeSeries> series) -> {
-        series.forEach(one -> response.addSeries(samples(one)));
+        series.forEach(one -> response.addSeries(samples(one, budget)));
         yield response.setType("matrix");
       }
     };
@@ -102,7 +105,8 @@ public final class PromqlMessages {
     return (steps.start() + step * steps.interval()) * NANOS_PER_MILLI;
   }
 
-  private static QueriedSeries.Builder labelled(Labels labels) {
+  private static QueriedSeries.Builder labelled(Labels labels, SearchBudget budget) {
+    budget.reserve(LABEL_BYTES * labels.size() + labels.textLength());
     QueriedSeries.Builder message = QueriedSeries.newBuilder();
     labels.forEach(message::putLabels);
     return message;
@@ -121,8 +125,8 @@ public final class PromqlMessages {
     return message;
   }
 
-  private static QueriedSeries samples(RangeSeries series) {
-    QueriedSeries.Builder message = labelled(series.labels());
+  private static QueriedSeries samples(RangeSeries series, SearchBudget budget) {
+    QueriedSeries.Builder message = labelled(series.labels(), budget);
     for (int i = 0; i < series.floats().size(); i++) {
       message
           .addTimesUnixNano(series.floats().time(i) * NANOS_PER_MILLI)

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class SeriesLabeler {
 
   private static final int SERIES_PER_CHECK = 1024;
+  private static final int METRIC_BYTES = 512;
   private static final int MAP_ENTRY_BYTES = 40;
 
   private final Selection selection;
@@ -78,7 +79,7 @@ final class SeriesLabeler {
     int size = selection.size();
     result =
         new LabeledSeries(
-            selection, metrics, request, new Labels[size], new Labels[size], new long[size]);
+            selection, metrics, request, new Labels[size], new Labels[size], new long[size], 0);
   }
 
   /**
@@ -86,7 +87,9 @@ final class SeriesLabeler {
    */
   static LabeledSeries label(
       Selection selection, StoreSelector selector, LabelRequest request, SearchBudget memory) {
-    memory.reserve((long) LabeledSeries.SERIES_BYTES * selection.size());
+    memory.reserve(
+        (long) LabeledSeries.SERIES_BYTES * selection.size()
+            + (long) METRIC_BYTES * selection.partCount(PartKind.METRIC));
     SeriesLabeler labeler = new SeriesLabeler(selection, selector, request);
     List<Attributes> ofMetrics =
         labeler.metrics.stream()
@@ -98,10 +101,10 @@ final class SeriesLabeler {
     Reservation reserved = new Reservation(memory);
     for (int from = 0; from < selection.size(); from += SERIES_PER_CHECK) {
       labeler.labelRange(from, Math.min(selection.size(), from + SERIES_PER_CHECK), ofMetrics);
-      reserved.growTo(labeler.sizeBytes());
+      reserved.growTo(labeler.labelBytes + labeler.textBytes());
       memory.checkTime();
     }
-    return labeler.result;
+    return labeler.result.withTextBytes(labeler.textBytes());
   }
 
   private void labelRange(int from, int to, List<Attributes> ofMetrics) {
@@ -150,9 +153,8 @@ final class SeriesLabeler {
     return known == null ? labels : known;
   }
 
-  private long sizeBytes() {
-    return labelBytes
-        + senders.sizeBytes()
+  private long textBytes() {
+    return senders.sizeBytes()
         + fromPrometheus.decoder.sizeBytes()
         + fromOtlp.decoder.sizeBytes()
         + irregular.sizeBytes();

@@ -138,13 +138,17 @@ final class StoreSeries implements SeriesSource {
     SeriesGroups groups = groups(scan, selector, range);
     int count = groups.order().size();
     int batchSize = batchSize(groups, range, steps);
+    int threads = ProcessBudget.OF_THIS_PROCESS.threads();
+    long groupsInFlight =
+        Math.min(count, OrderedParallelEvaluator.PARTS_PER_THREAD * threads * batchSize);
+    scan.memory().reserve(groupsInFlight * steps * Double.BYTES);
     Queue<GroupReader> idle = new ConcurrentLinkedQueue<>();
     Function<Integer, SeriesBatch<StoredSeries>> reading =
         from -> {
           GroupReader known = idle.poll();
           GroupReader reader =
               known == null
-                  ? new GroupReader(groups, scan.reader(), selector.onParts(), range)
+                  ? new GroupReader(groups, scan.reader(), selector.onParts(), range, scan.memory())
                   : known;
           SeriesBatch<StoredSeries> batch = batches.get();
           reader.read(
@@ -157,11 +161,13 @@ final class StoreSeries implements SeriesSource {
           idle.add(reader);
           return batch;
         };
-    new OrderedParallelEvaluator<>(reading, ProcessBudget.OF_THIS_PROCESS.threads(), budget::fork)
+    new OrderedParallelEvaluator<>(reading, threads, budget::fork)
         .forEach(
             () -> IntStream.iterate(0, from -> from < count, from -> from + batchSize).iterator(),
             SeriesBatch::merge);
     idle.forEach(GroupReader::close);
+    // The series that the engine buffers still refer to these strings after the scan.
+    budget.reserve(groups.series().textBytes());
   }
 
   /** Independent of the number of cores, so that sums are rounded the same way on every machine. */

@@ -18,6 +18,11 @@ import java.util.stream.LongStream;
 /** Collects a series' samples, keeping the last one per millisecond. Confined to one thread. */
 public final class SampleCollector {
 
+  /**
+   * The memory of a time, a start time and a float, in growing arrays and in their final copies.
+   */
+  public static final long SAMPLE_BYTES = 48;
+
   private static final long NANOS_PER_MILLI = 1_000_000;
   private static final int NO_RECORDED_VALUE = 1;
 
@@ -31,6 +36,7 @@ public final class SampleCollector {
   private long time;
 
   private long start;
+  private long histogramBytes;
 
   private int sender = -1;
 
@@ -96,6 +102,12 @@ public final class SampleCollector {
   void add(FloatHistogram value) {
     histogramTimes.add(time, start);
     histograms.add(value);
+    histogramBytes += SAMPLE_BYTES + value.sizeBytes();
+  }
+
+  /** The approximate memory of the samples. */
+  public long sizeBytes() {
+    return SAMPLE_BYTES * floatTimes.size() + histogramBytes;
   }
 
   /** Adds a staleness marker. */
