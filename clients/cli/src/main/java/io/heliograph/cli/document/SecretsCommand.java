@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "secrets",
     description =
-        "Lists the secrets that settings can reference as ${secret:NAME}, or sets or deletes one.")
+        "Lists the secrets that settings can reference as $${secret:NAME}, or sets or deletes one.")
 public final class SecretsCommand extends ServerCommand {
 
   @Mixin private final Author author = new Author();
