@@ -2,7 +2,6 @@ package io.heliograph.alertingruntime.detection;
 
 import io.heliograph.alertingruntime.detection.step.SpanMetricSteps;
 import io.heliograph.alertingruntime.incident.Incidents;
-import io.heliograph.detection.detector.Detector;
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.metrics.Meter;
@@ -47,8 +46,7 @@ final class DetectionMetrics {
                 .tenants()
                 .forEach((tenant, tenantDetection) ->
                     measurement.record(
-                        tenantDetection.read(Detector::operationsOmitted),
-                        Attributes.of(TENANT, tenant))));
+                        tenantDetection.operationsOmitted(), Attributes.of(TENANT, tenant))));
     meter
         .gaugeBuilder("heliograph.detection.incidents.open")
         .ofLongs()

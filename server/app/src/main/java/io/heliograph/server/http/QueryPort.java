@@ -18,6 +18,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 
@@ -154,10 +155,15 @@ public final class QueryPort implements AutoCloseable {
     return builder;
   }
 
+  /** A scrape reads the JVM's files in /proc, and waits for any other collection of the metrics. */
   private static void installMetrics(ServerBuilder builder, Supplier<String> metrics) {
     builder.service(
         "/metrics",
-        (context, request) -> HttpResponse.of(HttpStatus.OK, PROMETHEUS_TEXT, metrics.get()));
+        (context, _) ->
+            HttpResponse.of(
+                CompletableFuture.supplyAsync(
+                    () -> HttpResponse.of(HttpStatus.OK, PROMETHEUS_TEXT, metrics.get()),
+                    context.blockingTaskExecutor())));
   }
 
   private static QueryPort start(ServerBuilder builder, InetSocketAddress address, BasePath base)

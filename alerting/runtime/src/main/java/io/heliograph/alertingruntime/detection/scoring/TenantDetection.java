@@ -16,6 +16,7 @@ import io.heliograph.alertingruntime.detection.step.StoredSteps;
 import io.heliograph.alertingruntime.detection.step.VersionChange;
 import io.heliograph.analysis.state.Corrections;
 import io.heliograph.base.encoding.CorruptBytesException;
+import io.heliograph.base.file.CapacityExceededException;
 import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.detection.Decision;
 import io.heliograph.detection.Step;
@@ -71,7 +72,10 @@ public final class TenantDetection {
   private final ClusterRole role;
   private final Path file;
   private final InstantSource clock;
-  private final ReentrantLock lock = new ReentrantLock();
+
+  /** Fair, or scoring would take it again at once for as long as it catches up. */
+  private final ReentrantLock lock = new ReentrantLock(true);
+
   private final StepSlice slice = new StepSlice();
   private final LateDecisions late = new LateDecisions();
   private final RetrainedModels retrained;
@@ -81,8 +85,11 @@ public final class TenantDetection {
 
   private EntryOperations entries = new EntryOperations();
 
-  /** End of the last step that was scored; 0 before the first. */
-  private long scoredUnixSeconds;
+  /** End of the last step that was scored; 0 before the first. Also read without the lock. */
+  private volatile long scoredUnixSeconds;
+
+  /** As of that step. Also read without the lock. */
+  private volatile int operationsOmitted;
 
   private long savedUnixSeconds;
   private long savedAtMillis;
@@ -149,6 +156,7 @@ public final class TenantDetection {
     entries = state.entries();
     scoredUnixSeconds = state.scoredUnixSeconds();
     savedUnixSeconds = scoredUnixSeconds;
+    operationsOmitted = detectors.active().operationsOmitted();
     incidents.markLocal(detectors.active().incidents());
   }
 
@@ -249,6 +257,9 @@ public final class TenantDetection {
       isSplit = name -> names.find(name).size() > 1 && !names.resolve(name).contains(name);
       steps.name(names, Set.copyOf(detectors.active().services()));
       read = steps.read(start, endUnixSeconds, Filter.ALL, Filter.ALL, budget);
+    } catch (CapacityExceededException e) {
+      slice.halve(endUnixSeconds - start);
+      throw e;
     }
     List<Decision> all = decisions.all(tenant);
     if (role.isShared()) {
@@ -274,6 +285,7 @@ public final class TenantDetection {
       detectors.decide(due.get(decided++));
     }
     scoredUnixSeconds = endUnixSeconds;
+    operationsOmitted = detectors.active().operationsOmitted();
     slice.recordRead(steps.points(), endUnixSeconds - start);
     long sizeBytes = detectors.sizeBytes();
     shares.use(tenant, sizeBytes);
@@ -374,13 +386,13 @@ public final class TenantDetection {
     return readAll(_ -> entries.versions().changes());
   }
 
-  /** The end of the last scored step; 0 before the first. */
+  /** The end of the last scored step; 0 before the first. Does not wait for scoring. */
   public long scoredUnixSeconds() {
-    lock.lock();
-    try {
-      return scoredUnixSeconds;
-    } finally {
-      lock.unlock();
-    }
+    return scoredUnixSeconds;
+  }
+
+  /** The operations for which the active detector has no room. Does not wait for scoring. */
+  public int operationsOmitted() {
+    return operationsOmitted;
   }
 }

@@ -18,6 +18,11 @@ public final class StepSlice {
     return (long) steps * Step.SECONDS;
   }
 
+  /** Shortens the slice after a read of so many seconds has run out of memory. */
+  public void halve(long seconds) {
+    steps = Math.clamp(seconds / Step.SECONDS / 2, 1, STEPS_MAX);
+  }
+
   /** Adjusts the slice size after a read. */
   public void recordRead(long points, long seconds) {
     long perStep = Math.max(1, points / Math.max(1, seconds / Step.SECONDS));
