@@ -14,6 +14,7 @@ import io.heliograph.testkit.fs.FaultFileSystem;
 import io.heliograph.tracestore.catalogue.Listing;
 import io.heliograph.tracestore.catalogue.RedCatalogue;
 import io.heliograph.tracestore.catalogue.RedRequest;
+import io.heliograph.tracestore.catalogue.ServiceBatch;
 import io.heliograph.tracestore.catalogue.ServiceRequests;
 import io.heliograph.tracestore.catalogue.WorkSelection;
 import io.heliograph.tracestore.red.Steps;
@@ -135,7 +136,8 @@ class JobRunsTest {
             store
                 .store()
                 .red(TenantScope.all(TestStore.TENANT), budget)
-                .serviceWork(Optional.empty(), Optional.empty(), selection, ALL_TIME))
+                .serviceWork(
+                    Optional.empty(), Optional.empty(), ServiceBatch.ALL, selection, ALL_TIME))
         .entries()
         .stream()
         .map(one ->

@@ -69,6 +69,10 @@ public final class RedCatalogue {
     this.budget = budget;
   }
 
+  public ServiceNames names() {
+    return names;
+  }
+
   /**
    * Returns the RED metrics of each service's requests.
    *
@@ -115,6 +119,7 @@ public final class RedCatalogue {
   public Listing<WorkSeries> serviceWork(
       Optional<String> environment,
       Optional<String> service,
+      ServiceBatch batch,
       WorkSelection selection,
       Steps steps) {
     RedRequest request =
@@ -125,9 +130,9 @@ public final class RedCatalogue {
             plain(service),
             Optional.empty(),
             true,
-            Optional.of(selection));
+            Optional.of(batch.restrict(selection)));
     List<WorkSeries> all = new ArrayList<>();
-    sum(request, service)
+    sum(request, service, batch)
         .forEach((key, sums) -> all.add(WorkSeries.of((RedKey.Spans) key, steps, sums)));
     return listing(all);
   }
@@ -327,11 +332,20 @@ public final class RedCatalogue {
   }
 
   private Map<RedKey, SortedMap<Integer, Red>> sum(RedRequest request, Optional<String> service) {
+    return sum(request, service, ServiceBatch.ALL);
+  }
+
+  /** Shards also return keys outside the batch, such as those of corrected operations. */
+  private Map<RedKey, SortedMap<Integer, Red>> sum(
+      RedRequest request, Optional<String> service, ServiceBatch batch) {
     Map<RedKey, SortedMap<Integer, Red>> total = new HashMap<>();
     for (RedSums shard : shards.apply(request)) {
       shard
           .groups()
           .forEach((key, sums) -> {
+            if (key instanceof RedKey.Spans spans && !batch.contains(spans.service().utf8())) {
+              return;
+            }
             Optional<RedKey> named =
                 key instanceof RedKey.Spans spans
                     ? name(spans.service(), spans.namespace(), service)

@@ -28,13 +28,16 @@ public record WorkSelection(Set<String> corrected, Map<String, Set<SpanWork>> sk
   /** Runs have few steps each, and one name is one job. */
   private static final int RUN_NAMES_MAX = 200;
 
+  Set<SpanWork> skippedOf(String service) {
+    return skipped.getOrDefault(service, skipped.getOrDefault("", Set.of()));
+  }
+
   /** Returns a thread-safe function that gives the group of a key, for one read. */
   Function<RedKey.Spans, Optional<RedKey>> groups() {
     Map<List<Object>, Set<Bytes>> admitted = new HashMap<>();
     return key -> {
       SpanWork work = key.classify();
-      Set<SpanWork> unwanted =
-          skipped.getOrDefault(key.service().utf8(), skipped.getOrDefault("", Set.of()));
+      Set<SpanWork> unwanted = skippedOf(key.service().utf8());
       boolean isNamed = corrected.contains(key.name().utf8());
       if (!isNamed && unwanted.contains(work)) {
         return Optional.empty();

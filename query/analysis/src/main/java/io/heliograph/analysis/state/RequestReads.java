@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.heliograph.api.v1.FailingCaller;
 import io.heliograph.api.v1.StateCorrection.Treatment;
 import io.heliograph.api.v1.SubjectState.State;
+import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.query.trace.red.RedMessages;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.search.TimeRange;
@@ -13,6 +14,7 @@ import io.heliograph.tracestore.catalogue.Listing;
 import io.heliograph.tracestore.catalogue.OperationSeries.Step;
 import io.heliograph.tracestore.catalogue.OperationSeriesRequest;
 import io.heliograph.tracestore.catalogue.RedCatalogue;
+import io.heliograph.tracestore.catalogue.ServiceBatch;
 import io.heliograph.tracestore.catalogue.ServiceCall;
 import io.heliograph.tracestore.catalogue.SpanChoice;
 import io.heliograph.tracestore.catalogue.WorkSelection;
@@ -30,6 +32,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Reads the work before one time from the rollups. Confined to the call's thread. */
 final class RequestReads {
@@ -47,6 +51,7 @@ final class RequestReads {
   private final Map<Subject, ServiceWork> subjects = new HashMap<>();
   private final Map<TimeRange, List<ServiceCall>> graphs = new HashMap<>();
   private final List<ReadOutcome> outcomes = new ArrayList<>();
+  private ServiceBatch batch = ServiceBatch.ALL;
   private boolean isComplete = true;
 
   RequestReads(
@@ -63,12 +68,32 @@ final class RequestReads {
   }
 
   /**
+   * Reads services in {@linkplain ServiceBatches batches}, and returns the results of all.
+   *
+   * @param judge gets all environments and namesakes of a service together
+   */
+  <T> List<T> services(
+      Optional<String> service,
+      Corrections.Of corrections,
+      Function<Map<Subject, ServiceWork>, List<T>> judge) {
+    List<Steps> periods = periods(service);
+    return ServiceBatches.read(
+        service.isPresent() ? ServiceNames.NONE : catalogue.names(),
+        budget,
+        next -> {
+          batch = next;
+          subjects.clear();
+          return judge.apply(readBatch(service, corrections, periods));
+        });
+  }
+
+  /**
    * Reads a day of each service. The week before is read only for those that have rare work, or a
    * pause that may recur.
    */
-  Map<Subject, ServiceWork> services(Optional<String> service, Corrections.Of corrections) {
+  private Map<Subject, ServiceWork> readBatch(
+      Optional<String> service, Corrections.Of corrections, List<Steps> periods) {
     Map<String, Set<SpanWork>> skipped = new HashMap<>();
-    List<Steps> periods = periods(service);
     for (Steps steps : periods) {
       read(service, corrections, skipped, steps).forEach(one -> add(one, corrections));
       subjects.forEach((subject, work) -> {
@@ -111,14 +136,20 @@ final class RequestReads {
       }
     });
     if (!wanted.isEmpty()) {
+      Set<String> plain = wanted.stream().map(this::plainName).collect(Collectors.toSet());
       subjects.keySet().stream()
-          .map(subject -> subject.node().name())
-          .filter(name -> !wanted.contains(name))
+          .map(subject -> plainName(subject.node().name()))
+          .filter(name -> !plain.contains(name))
           .forEach(name -> skipped.put(name, EnumSet.allOf(SpanWork.class)));
       read(service, corrections, skipped, timeline.week).stream()
           .filter(one -> wanted.contains(one.service()))
           .forEach(one -> add(one, corrections));
     }
+  }
+
+  /** The name by which shards select a service together with its namesakes. */
+  private String plainName(String name) {
+    return catalogue.names().idOf(name).name();
   }
 
   /**
@@ -132,6 +163,7 @@ final class RequestReads {
         catalogue.serviceWork(
             environment,
             service,
+            ServiceBatch.ALL,
             new WorkSelection(Set.of(), Map.of("", EnumSet.allOf(SpanWork.class))),
             hour);
     if (budget.statistics().pagesDecoded() - before <= HOUR_PAGES_MAX) {
@@ -178,7 +210,7 @@ final class RequestReads {
       Map<String, Set<SpanWork>> skipped,
       Steps steps) {
     WorkSelection selection = new WorkSelection(corrections.operations(), Map.copyOf(skipped));
-    return entries(catalogue.serviceWork(environment, service, selection, steps), steps);
+    return entries(catalogue.serviceWork(environment, service, batch, selection, steps), steps);
   }
 
   private void add(WorkSeries series, Corrections.Of corrections) {

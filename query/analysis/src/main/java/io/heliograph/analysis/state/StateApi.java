@@ -33,6 +33,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Implements {@code StateService}. Thread-safe. */
 public final class StateApi implements BindableService {
@@ -95,16 +96,35 @@ public final class StateApi implements BindableService {
     Optional<String> service = nonEmpty(request.getService());
     long indexed = indexedUntil(call, time, now);
     WorkStates.Reading reading = work.read(call, environment, indexed);
+    Environments ofAll =
+        new Environments(() -> work.read(call, Optional.empty(), indexed).services(service));
+    List<SubjectState> states =
+        read(
+            reading,
+            request.getSubjects(),
+            service,
+            subjects -> {
+              Environments environments =
+                  environment.isEmpty() ? new Environments(() -> reading.states(subjects)) : ofAll;
+              return states(
+                  reading, request, subjects, incidents(call, environment, environments, time));
+            });
+    return ListStatesResponse.newBuilder()
+        .addAllStates(states.stream().sorted(MOST_URGENT_FIRST).toList())
+        .setStatistics(ApiConversions.statistics(reading.reads().outcome()))
+        .build();
+  }
+
+  /** The state of each subject over its environments, unordered. */
+  private static List<SubjectState> states(
+      WorkStates.Reading reading,
+      ListStatesRequest request,
+      Map<Subject, ServiceWork> subjects,
+      IncidentSymptoms incidents) {
     RequestReads reads = reading.reads();
-    Map<Subject, ServiceWork> subjects = subjects(reading, request.getSubjects(), service);
+    Optional<String> environment = nonEmpty(request.getEnvironment());
     boolean areServices =
         request.getSubjectsValue() <= ListStatesRequest.Subjects.SUBJECTS_SERVICES_VALUE;
-    Environments environments =
-        new Environments(() ->
-            environment.isEmpty()
-                ? reading.states(subjects)
-                : work.read(call, Optional.empty(), indexed).services(service));
-    IncidentSymptoms incidents = incidents(call, environment, environments, time);
     Map<Subject, List<SubjectState>> byEnvironment = new HashMap<>();
     subjects.forEach((located, spans) -> {
       Subject subject = located.in("");
@@ -125,13 +145,7 @@ public final class StateApi implements BindableService {
           .computeIfAbsent(subject, _ -> new ArrayList<>())
           .add(state.setSinceUnixNano(incidents.since(state)).build());
     });
-    List<SubjectState> states = new ArrayList<>();
-    byEnvironment.values().forEach(all -> states.add(Environments.overall(all)));
-    states.sort(MOST_URGENT_FIRST);
-    return ListStatesResponse.newBuilder()
-        .addAllStates(states)
-        .setStatistics(ApiConversions.statistics(reads.outcome()))
-        .build();
+    return byEnvironment.values().stream().map(Environments::overall).toList();
   }
 
   /** Requests that wait for indexing must not look like silence. */
@@ -153,18 +167,21 @@ public final class StateApi implements BindableService {
     return Math.max(Timeline.TIME_MIN, indexed);
   }
 
-  private static Map<Subject, ServiceWork> subjects(
-      WorkStates.Reading reading, ListStatesRequest.Subjects subjects, Optional<String> service) {
+  private static List<SubjectState> read(
+      WorkStates.Reading reading,
+      ListStatesRequest.Subjects subjects,
+      Optional<String> service,
+      Function<Map<Subject, ServiceWork>, List<SubjectState>> judge) {
     RequestReads reads = reading.reads();
     return switch (subjects) {
       case SUBJECTS_UNSPECIFIED, SUBJECTS_SERVICES ->
-          reads.services(service, reading.corrections());
-      case SUBJECTS_OPERATIONS -> reads.operations(service);
+          reads.services(service, reading.corrections(), judge);
+      case SUBJECTS_OPERATIONS -> judge.apply(reads.operations(service));
       case SUBJECTS_DEPENDENCIES -> {
         if (service.isPresent()) {
           throw ApiErrors.invalid("service", "not allowed with dependencies");
         }
-        yield reads.dependencies();
+        yield judge.apply(reads.dependencies());
       }
       case UNRECOGNIZED ->
           throw ApiErrors.invalid(

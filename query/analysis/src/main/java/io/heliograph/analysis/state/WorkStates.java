@@ -38,7 +38,7 @@ public final class WorkStates {
 
     /** Reads services, and returns their states in each environment without incidents. */
     List<SubjectState> services(Optional<String> service) {
-      return states(reads.services(service, corrections));
+      return reads.services(service, corrections, this::states);
     }
 
     List<SubjectState> states(Map<Subject, ServiceWork> subjects) {

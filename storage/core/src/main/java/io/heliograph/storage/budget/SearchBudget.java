@@ -391,6 +391,12 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
     release(Math.max(0, reservedBytes.get() - earlierBytes));
   }
 
+  /** Forgets the exceeded limit, for a caller that repeats the failed part with less data. */
+  public void forgetExceeded() {
+    exceeded = "";
+    root.exceeded = "";
+  }
+
   /** Adds to the counter, or returns false if that would exceed the limit. */
   private static boolean add(AtomicLong used, long amount, long limit) {
     long before = used.get();

@@ -1,0 +1,67 @@
+package io.heliograph.analysis.state;
+
+import io.heliograph.base.file.CapacityExceededException;
+import io.heliograph.base.tenant.ServiceId;
+import io.heliograph.base.tenant.ServiceNames;
+import io.heliograph.storage.budget.SearchBudget;
+import io.heliograph.tracestore.catalogue.ServiceBatch;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * Reads as many services at a time as fit into a query's memory.
+ *
+ * <p>A day of a busy operation takes about 32 kB, so 8,000 operations need 256 MB. Their size is
+ * unknown before the read, and each batch repeats the scan of the spans that rollups do not cover.
+ * So all services are tried at once, and the batch is halved when it does not fit. With 600
+ * services and 100 MB, the reads of 600 and of 300 fail, and four of 150 follow.
+ */
+final class ServiceBatches {
+
+  private ServiceBatches() {}
+
+  /**
+   * Returns the results of all batches.
+   *
+   * @param known the last batch also has any service that is not known yet
+   * @param reader must keep only its result, because its memory is released
+   * @throws CapacityExceededException if a single service does not fit
+   */
+  static <T> List<T> read(
+      ServiceNames known, SearchBudget budget, Function<ServiceBatch, List<T>> reader) {
+    List<String> names =
+        known.all().stream()
+            .map(ServiceId::name)
+            .filter(name -> !name.isEmpty())
+            .distinct()
+            .sorted()
+            .toList();
+    List<T> results = new ArrayList<>();
+    long reservedBytes = budget.reservedBytes();
+    int size = names.size();
+    int start = 0;
+    do {
+      try {
+        results.addAll(reader.apply(batch(names, start, size)));
+        start += size;
+      } catch (CapacityExceededException e) {
+        if (size <= 1) {
+          throw e;
+        }
+        budget.forgetExceeded();
+        size = Math.ceilDiv(Math.min(size, names.size() - start), 2);
+      } finally {
+        budget.releaseAbove(reservedBytes);
+      }
+    } while (start < names.size());
+    return results;
+  }
+
+  private static ServiceBatch batch(List<String> names, int start, int size) {
+    return start + size < names.size()
+        ? new ServiceBatch(Set.copyOf(names.subList(start, start + size)), false)
+        : new ServiceBatch(Set.copyOf(names.subList(0, start)), true);
+  }
+}
