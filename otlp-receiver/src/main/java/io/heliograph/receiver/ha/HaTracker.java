@@ -14,7 +14,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -71,9 +70,8 @@ public final class HaTracker {
 
   private final Config config;
   private final HaPair.Shared shared;
-  private final AtomicLong freeSeries;
+  private final OwnerTable table;
   private final Map<String, Map<String, HaPair>> byTenant = new HashMap<>();
-  private final Map<String, SeriesOwners> owners = new ConcurrentHashMap<>();
   private final Queue<ByteOutput> announcements = new ConcurrentLinkedQueue<>();
   private final AtomicLong droppedSamples = new AtomicLong();
 
@@ -94,7 +92,7 @@ public final class HaTracker {
             config.failoverTimeout.toMillis(),
             config.heldBytesMax,
             new AtomicLong(config.heldBytesMax));
-    this.freeSeries = new AtomicLong(config.seriesBytesMax / SeriesOwners.SERIES_BYTES);
+    this.table = new OwnerTable(config.seriesBytesMax);
   }
 
   public HaLabels newLabels() {
@@ -134,11 +132,11 @@ public final class HaTracker {
   }
 
   private SeriesOwners owners(String tenant) {
-    return owners.computeIfAbsent(
-        tenant,
-        _ ->
-            new SeriesOwners(
-                tenant, freeSeries, shared.peers().get() == Peers.NONE ? null : announcements));
+    return table.of(tenant, shared.peers().get() == Peers.NONE ? null : announcements);
+  }
+
+  public OwnerTable table() {
+    return table;
   }
 
   /** Removes the next announcement for the other servers; null if there is none. */
@@ -173,7 +171,7 @@ public final class HaTracker {
     if (Math.abs(nowMillis - seriesExpiredMillis) >= SERIES_EXPIRY_INTERVAL_MILLIS) {
       seriesExpiredMillis = nowMillis;
       long millis = SERIES_IDLE_TIME_MAX.plus(config.failoverTimeout.multipliedBy(3)).toMillis();
-      owners.values().removeIf(ofTenant -> ofTenant.expire(millis, nowMillis));
+      table.expire(millis, nowMillis);
     }
     shared.elections().updateAll(changes);
     shared.elections().expire(idleMillis);

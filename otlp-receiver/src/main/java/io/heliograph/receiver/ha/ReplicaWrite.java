@@ -31,7 +31,7 @@ public final class ReplicaWrite {
   private @Nullable HeldRequest held;
   private boolean hasSamples;
   private boolean hasDuplicates;
-  private boolean hasUntracked;
+  private long untracked;
 
   ReplicaWrite(
       HaPair pair,
@@ -63,7 +63,7 @@ public final class ReplicaWrite {
     newestMillis[bucket] = Math.max(newestMillis[bucket], scrapeMillis);
     SeriesOwner series = owners.of(seriesKey, nowMillis);
     if (series == null) {
-      hasUntracked = true;
+      untracked++;
       return true;
     }
     // Once it has passed its predecessor, older samples are those with an exporter's timestamps.
@@ -87,7 +87,7 @@ public final class ReplicaWrite {
 
   /** Whether samples were kept only because there was no memory for their series. */
   public boolean hasUntracked() {
-    return hasUntracked;
+    return untracked > 0;
   }
 
   /** Removes a held request whose released samples this request must store. */
@@ -118,6 +118,9 @@ public final class ReplicaWrite {
       pair.drop(request -> request.equals(held));
     } else if (outcome instanceof IngestOutcome.Accepted) {
       owners.stored(rank, kept);
+      if (untracked > 0) {
+        owners.storedUntracked(untracked, nowMillis);
+      }
       if (isElected) {
         pair.observe(election, ScrapeTimes.of(newestMillis), nowMillis);
       }

@@ -3,11 +3,12 @@ package io.heliograph.receiver.ha;
 import com.google.common.collect.Lists;
 import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.ByteOutput;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,32 +25,55 @@ final class SeriesOwners {
   private static final int ANNOUNCED_SAMPLES_MAX = 3_000;
 
   private final String tenant;
-  private final AtomicLong freeSeries;
+  private final OwnerTable table;
   private final @Nullable Queue<ByteOutput> announcements;
   private final Map<Long, SeriesOwner> byKey = new ConcurrentHashMap<>();
 
+  /** Kept between evictions, because a new one would pass all emptied slots. Guarded by this. */
+  private Iterator<Long> evictions = Collections.emptyIterator();
+
   /**
-   * @param freeSeries the number of series that all tenants together may still add
    * @param announcements null for a single server
    */
-  SeriesOwners(String tenant, AtomicLong freeSeries, @Nullable Queue<ByteOutput> announcements) {
+  SeriesOwners(String tenant, OwnerTable table, @Nullable Queue<ByteOutput> announcements) {
     this.tenant = tenant;
-    this.freeSeries = freeSeries;
+    this.table = table;
     this.announcements = announcements;
   }
 
   /** Null if the series is new, and there is no memory for it. */
   @Nullable SeriesOwner of(long key, long nowMillis) {
     SeriesOwner known = byKey.get(key);
-    if (known != null || freeSeries.get() <= 0) {
+    if (known != null || !table.makeRoom(this)) {
       return known;
     }
     return byKey.computeIfAbsent(
         key,
         _ -> {
-          freeSeries.decrementAndGet();
+          table.countAdded();
           return new SeriesOwner(key, nowMillis);
         });
+  }
+
+  int size() {
+    return byKey.size();
+  }
+
+  /** Forgets an arbitrary series, and returns whether it did. Its held samples stay held. */
+  synchronized boolean evict() {
+    while (!byKey.isEmpty()) {
+      if (!evictions.hasNext()) {
+        evictions = byKey.keySet().iterator();
+      } else if (byKey.remove(evictions.next()) != null) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Counts samples that were stored although their series have no owner. */
+  void storedUntracked(long samples, long nowMillis) {
+    table.countUntracked(tenant, samples, nowMillis);
   }
 
   /** Records and announces a replica's stored samples. */
@@ -87,11 +111,7 @@ final class SeriesOwners {
 
   /** Forgets the series that have been idle for so long, and returns whether none is left. */
   boolean expire(long idleMillis, long nowMillis) {
-    byKey.forEach((key, series) -> {
-      if (series.isIdle(idleMillis, nowMillis) && byKey.remove(key, series)) {
-        freeSeries.incrementAndGet();
-      }
-    });
+    byKey.values().removeIf(series -> series.isIdle(idleMillis, nowMillis));
     return byKey.isEmpty();
   }
 }

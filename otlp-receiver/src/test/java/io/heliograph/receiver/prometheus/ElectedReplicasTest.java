@@ -360,6 +360,9 @@ class ElectedReplicasTest {
 
     assertThat(stored()).containsExactly("a@0", "a:y@0", "b:y@7");
     assertThat(notice).contains("too many series");
+    assertThat(small.table().untrackedSamples()).containsEntry("shop", 2L);
+    assertThat(small.table().isFull(START + 60_000)).isTrue();
+    assertThat(small.table().isFull(START + 600_000)).isFalse();
   }
 
   @Test
