@@ -53,6 +53,24 @@ groups:
           summary: '{{ $labels.instance }} drops data points of tenant {{ $labels.tenant }} ({{ $labels.reason }}).'
           description: These points were acknowledged and are not stored. See the server log.
 
+      - alert: HeliographCheckFailing
+        expr: heliograph_checks_failing > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: The background check {{ $labels.check }} of {{ $labels.instance }} fails for tenant {{ $labels.tenant }}.
+          description: Incidents or new errors can go unreported. See the server log.
+
+      - alert: HeliographHaTableNearLimit
+        expr: sum without (tenant) (heliograph_ha_series) / heliograph_ha_series_limit > 0.8
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.instance }} uses more than 80% of its table for the series of HA pairs.'
+          description: Series beyond the table get the samples of both replicas. Give the server more memory.
+
       - alert: HeliographClockNotTrusted
         expr: abs(heliograph_clock_offset_seconds) > 30
         labels:

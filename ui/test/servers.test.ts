@@ -20,6 +20,7 @@ describe.skipIf(!hasChromium)("servers", () => {
   beforeEach(() => {
     server.store.cluster = server.store.shards = undefined;
     delete server.store.archive;
+    server.store.problems = [];
   });
   afterAll(async () => {
     await browser?.close();
@@ -51,6 +52,19 @@ describe.skipIf(!hasChromium)("servers", () => {
     expect(await page.getByRole("link", { name: /servers/i }).count()).toBe(0);
     await page.goto(`${server.url}/settings/servers`);
     await page.getByText("This server is not part of a cluster").waitFor();
+  });
+
+  test("a background check that fails is shown with the rules", async () => {
+    const message =
+      "the check of states fails for a tenant (not enough memory), so its failing jobs and quiet services open no incident; the server's log names the tenant and the cause; add memory or CPU, or raise the query limit that it names";
+    server.store.problems = [
+      { alert: "HeliographCheckFailing", server: "heliograph-a", message },
+      { alert: "HeliographDiskFull", server: "heliograph-b", message: "disk is full" },
+    ];
+    const page = await open("/alerts", undefined);
+    await page.getByText(`Server heliograph-a: ${message}`).waitFor();
+    expect(await page.getByText("disk is full").count()).toBe(0);
+    await screenshot(page, "alerts-failing-check");
   });
 
   test("the keyboard leads from the top bar to them, and the page follows the loss of a zone", async () => {

@@ -3,6 +3,7 @@ import { Link, useNavigate, useSearch } from "@tanstack/react-router";
 import { AlertList } from "../alerts/AlertList";
 import { boardOf, type PlacedRule } from "../alerts/board";
 import { CreateAlert } from "../alerts/CreateAlert";
+import { FailingChecks } from "../alerts/FailingChecks";
 import { ReceiverList } from "../alerts/ReceiverList";
 import { servicesOfRule } from "../alerts/rows";
 import { RuleDetails } from "../alerts/RuleDetails";
@@ -121,6 +122,7 @@ function Alerts({ isRecording }: { readonly isRecording: boolean }) {
         </Link>
         <CreateAlert queries={NEW_RULE} />
       </Toolbar>
+      {!isRecording && <FailingChecks />}
       {all.length === 0 ? (
         isRecording ? (
           <Message title="No recording rules" />

@@ -65,6 +65,11 @@ public enum Remedy {
   CHECK_LAG("check that Kafka is reachable; if the lag grows, add CPU or reduce the load"),
   AWAIT_CATCH_UP("wait until the store has caught up"),
 
+  // Alerting and deduplication
+  REPAIR_CHECK(
+      "the server's log names the tenant and the cause; add memory or CPU, or raise the query limit that it names"),
+  RAISE_HEAP("give the server more memory, or send fewer series"),
+
   // Disk and keys
   CHECK_DISK("check the disk; the server retries by itself"),
   FREE_DISK("free up space, or lower a store's max-size or retention"),

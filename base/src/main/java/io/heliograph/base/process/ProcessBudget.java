@@ -113,6 +113,31 @@ public record ProcessBudget(long heapBytes, int processors) {
     return Math.max(heapBytes / 4, Math.min(128L << 20, heapBytes / 3));
   }
 
+  /**
+   * The memory of all running rules. Each kind of background work has its own pool, because all are
+   * busiest during an outage, and must not fail each other then.
+   *
+   * @param queryBytes {@link #queryBytes}, or the setting that replaces it
+   */
+  public long ruleBytes(long queryBytes) {
+    return queryBytes / 2;
+  }
+
+  /** The memory of the leader's checks of states and errors together; see {@link #ruleBytes}. */
+  public long checkBytes(long queryBytes) {
+    return queryBytes / 2;
+  }
+
+  /** The span metrics that anomaly detection reads at once. */
+  public long detectionReadBytes() {
+    return Math.max(heapBytes / 32, Math.min(128L << 20, heapBytes / 7));
+  }
+
+  /** The root-cause analysis of incidents, of which one runs at a time. */
+  public long rootCauseBytes() {
+    return Math.max(heapBytes / 16, Math.min(192L << 20, heapBytes / 3));
+  }
+
   /** The default size of the column cache, which the garbage collector may take back. */
   public long columnCacheBytes() {
     return heapBytes / 8;

@@ -12,6 +12,9 @@ import io.heliograph.alertingruntime.detection.incident.IncidentWatch;
 import io.heliograph.alertingruntime.detection.incident.StateIncidents;
 import io.heliograph.alertingruntime.detection.step.SpanMetricSteps;
 import io.heliograph.alertingruntime.errors.ErrorAlerts;
+import io.heliograph.alertingruntime.health.BackgroundCheck;
+import io.heliograph.alertingruntime.health.CheckHealth;
+import io.heliograph.alertingruntime.health.IncompleteCheckException;
 import io.heliograph.alertingruntime.incident.IncidentCauses;
 import io.heliograph.alertingruntime.incident.Incidents;
 import io.heliograph.alertingruntime.incident.RuleIncidents;
@@ -44,7 +47,9 @@ import io.heliograph.server.document.Secrets;
 import io.heliograph.server.storage.Closeables;
 import io.heliograph.server.storage.ConsumerAgents;
 import io.heliograph.server.storage.DataDirectory;
+import io.heliograph.server.storage.HeapShares;
 import io.heliograph.server.storage.Storage;
+import io.heliograph.storage.budget.MemoryBudget;
 import io.opentelemetry.api.metrics.Meter;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -58,12 +63,14 @@ import java.util.function.BooleanSupplier;
  * @param tester previews rules and tests receivers
  * @param detectionQueries serves requests about incidents and baselines
  * @param documents changes documents for the API, and enforces the bindings of secrets
+ * @param health the outcomes of the background checks
  */
 record Alerting(
     ServerRules rules,
     AlertTester tester,
     DetectionQueries detectionQueries,
-    DocumentChanges documents) {
+    DocumentChanges documents,
+    CheckHealth health) {
 
   private static final Duration INDEXING_WAIT = Duration.ofSeconds(5);
 
@@ -136,12 +143,15 @@ record Alerting(
             RulesSettings.destinationPolicy(settings));
     QueryService.Stores stores =
         new QueryService.Stores(dependencies.shards(), storage.documents());
+    CheckHealth health = new CheckHealth(clock);
+    health.register(meter);
     IncidentCauses causes =
         open.add(
             IncidentCauses.start(
                 leaderIncidents,
                 new StoredCauses(stores, dependencies.agents()),
                 dependencies::leadsWithAllStores,
+                health,
                 settings.duration(ConfigKey.ALERTS_ROOT_CAUSE_TIMEOUT),
                 clock));
     ServerRules.Dependencies ruleDependencies =
@@ -157,7 +167,12 @@ record Alerting(
     ServerRules rules = open.add(openRules(config, ruleDependencies));
     rules.register(meter);
     LeaderChecks.Leader leader =
-        new LeaderChecks.Leader(dependencies::leadsWithAllStores, config.limits(), clock);
+        new LeaderChecks.Leader(
+            dependencies::leadsWithAllStores,
+            config.limits(),
+            new MemoryBudget(HeapShares.ofThisProcess().checkBytes(settings)),
+            health,
+            clock);
     ErrorAlerts errors =
         open.add(
             ErrorAlerts.start(
@@ -167,7 +182,8 @@ record Alerting(
     ClusterRole clusterRole = new ClusterRole(dependencies.isShared(), lease::epoch, leased);
     Optional<ServerDetection> detection =
         settings.enabled(ConfigKey.DETECTION_ENABLED)
-            ? Optional.of(open.add(detection(dependencies, leaderIncidents, notifier, clusterRole)))
+            ? Optional.of(
+                open.add(detection(dependencies, leaderIncidents, notifier, clusterRole, health)))
             : Optional.empty();
     detection.ifPresent(running -> running.register(meter));
     DetectionQueries queries = new DetectionQueries(incidents, notifier, clock, () -> detection);
@@ -175,13 +191,12 @@ record Alerting(
       WorkStates states =
           new WorkStates(dependencies.shards(), storage.documents(), leased, queries);
       StateIncidents stateIncidents = new StateIncidents(leaderIncidents, notifier);
-      stateIncidents.skipped().register(meter);
       var _ =
           open.add(
               watchStates(
                   states, stateIncidents, detection.get(), ruleDependencies.watermark(), leader));
     }
-    return new Alerting(rules, rules.tester(), queries, receivers.checkedChanges());
+    return new Alerting(rules, rules.tester(), queries, receivers.checkedChanges(), health);
   }
 
   /** Spans that wait for indexing must not look like silence, so a lag skips the check. */
@@ -192,17 +207,17 @@ record Alerting(
       DataWatermark watermark,
       LeaderChecks.Leader leader) {
     return LeaderChecks.start(
+        BackgroundCheck.STATES,
         "state-watch",
         StateIncidents.INTERVAL,
         leader,
         detection::tenantNames,
         (call, now) -> {
-          if (watermark.mark(Language.TRACEQL).awaitApplied(INDEXING_WAIT)) {
-            Set<String> trained = detection.trainedServices(call.tenant());
-            incidents.check(call.tenant(), states.abnormal(call, now), trained::contains, now);
-          } else {
-            incidents.skipped().skip(call.tenant(), "indexing of traces lags");
+          if (!watermark.mark(Language.TRACEQL).awaitApplied(INDEXING_WAIT)) {
+            throw new IncompleteCheckException("indexing of traces lags");
           }
+          Set<String> trained = detection.trainedServices(call.tenant());
+          incidents.check(call.tenant(), states.abnormal(call, now), trained::contains, now);
         });
   }
 
@@ -232,7 +247,8 @@ record Alerting(
       Dependencies dependencies,
       Incidents incidents,
       IncidentNotifier notifier,
-      ClusterRole clusterRole) {
+      ClusterRole clusterRole,
+      CheckHealth health) {
     Storage storage = dependencies.storage();
     Metrics metrics = new Metrics(dependencies.shards());
     return ServerDetection.start(
@@ -246,6 +262,7 @@ record Alerting(
             incidents,
             notifier,
             clusterRole,
+            health,
             dependencies.clock()));
   }
 

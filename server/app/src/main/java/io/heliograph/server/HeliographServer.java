@@ -269,6 +269,8 @@ public final class HeliographServer implements WarmUp.ScratchServer {
     Optional<HaTracking> tracking =
         HaTracking.start(settings, elections, cluster, ServerClock.of(backend.clock()))
             .map(started -> open.add(started).register(backend.meter()));
+    tracking.ifPresent(
+        started -> backend.problems().add(OutageNotice.Kind.HA_TABLE_FULL, started::problem));
     Optional<HaTracker> haTracker = tracking.map(HaTracking::tracker);
     if (haTracker.isPresent() && cluster.isPresent()) {
       open.add(SampleAnnouncer.start(haTracker.get(), backend.ingestLog(), backend.clock()));
@@ -309,6 +311,7 @@ public final class HeliographServer implements WarmUp.ScratchServer {
             Suppliers.memoizeWithExpiration(secrets::keyProblem, Duration.ofSeconds(5)));
     Alerting alerting =
         Alerting.open(settings, dependencies(backend, shards, secrets), backend.meter(), open);
+    backend.problems().add(OutageNotice.Kind.CHECK_FAILING, alerting.health()::problem);
     QueryService.ServerView view =
         new QueryService.ServerView(
             backend.agents(),

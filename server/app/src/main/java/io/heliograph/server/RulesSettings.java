@@ -25,9 +25,6 @@ import java.util.stream.Stream;
 /** Builds the configuration of rules and notifications from the server's settings. */
 final class RulesSettings {
 
-  /** Rules have their own memory budget: the query budget divided by this number. */
-  private static final int MEMORY_DIVISOR = 2;
-
   private RulesSettings() {}
 
   /**
@@ -64,7 +61,7 @@ final class RulesSettings {
         settings.duration(ConfigKey.QUERY_TIMEOUT),
         settings.sizeBytes(ConfigKey.QUERY_MAX_DECODED_SIZE),
         settings.count(ConfigKey.QUERY_MAX_ROWS),
-        HeapShares.ofThisProcess().queryBytes(settings) / MEMORY_DIVISOR);
+        HeapShares.ofThisProcess().ruleBytes(settings));
   }
 
   private static NotifierConfig notifierConfig(

@@ -58,7 +58,17 @@ public record OutageNotice(Kind kind, String subject, long startsAt, long resolv
         "HeliographSecretsKeyMismatch",
         "server",
         "cannot decrypt the stored secrets",
-        "Notifications that use a secret fail. Put back the file of secrets.key-file, or store the secrets again.");
+        "Notifications that use a secret fail. Put back the file of secrets.key-file, or store the secrets again."),
+    CHECK_FAILING(
+        "HeliographCheckFailing",
+        "server",
+        "has a background check that fails",
+        "Incidents or new errors can go unreported. Run heliograph servers for the check, and see the server's log for the tenant and the cause."),
+    HA_TABLE_FULL(
+        "HeliographHaTableFull",
+        "server",
+        "has no memory to deduplicate more series of Prometheus HA pairs",
+        "Further series get the samples of both replicas, which can look like counter resets. Give the server more memory, or send fewer series.");
 
     final String alertName;
     private final String label;
@@ -76,6 +86,11 @@ public record OutageNotice(Kind kind, String subject, long startsAt, long resolv
       return alertName;
     }
 
+    /** All tenants get the alert, so one that may concern only another tenant is not critical. */
+    private String severity() {
+      return this == CHECK_FAILING || this == HA_TABLE_FULL ? "warning" : "critical";
+    }
+
     /** Empty for an alert that only a later version has. */
     public static Optional<Kind> named(String alertName) {
       return Stream.of(values()).filter(kind -> kind.alertName.equals(alertName)).findFirst();
@@ -85,7 +100,13 @@ public record OutageNotice(Kind kind, String subject, long startsAt, long resolv
   NotifiedAlert notified(UiLinks pages) {
     return new NotifiedAlert(
         new TreeMap<>(
-            Map.of(Alert.NAME_LABEL, kind.alertName, kind.label, subject, "severity", "critical")),
+            Map.of(
+                Alert.NAME_LABEL,
+                kind.alertName,
+                kind.label,
+                subject,
+                "severity",
+                kind.severity())),
         new TreeMap<>(
             Map.of(
                 "summary",

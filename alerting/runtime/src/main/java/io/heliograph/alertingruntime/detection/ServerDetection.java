@@ -12,6 +12,8 @@ import io.heliograph.alertingruntime.detection.scoring.BaselineShares;
 import io.heliograph.alertingruntime.detection.scoring.TenantDetection;
 import io.heliograph.alertingruntime.detection.step.SpanMetricSteps;
 import io.heliograph.alertingruntime.detection.step.StoredSteps;
+import io.heliograph.alertingruntime.health.BackgroundCheck;
+import io.heliograph.alertingruntime.health.CheckHealth;
 import io.heliograph.alertingruntime.incident.Incidents;
 import io.heliograph.analysis.state.Corrections;
 import io.heliograph.base.file.DurableFiles;
@@ -29,7 +31,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -39,8 +40,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs anomaly detection for all tenants. One thread scores steps as soon as they are complete.
@@ -48,12 +47,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ServerDetection implements AutoCloseable {
 
-  private static final Logger log = LoggerFactory.getLogger(ServerDetection.class);
-
   private static final Duration INTERVAL = Duration.ofSeconds(1);
-
-  /** Memory for the steps that are read at once. */
-  private static final long MEMORY_BYTES = 128L << 20;
 
   private final Dependencies dependencies;
   private final Path directory;
@@ -62,16 +56,14 @@ public final class ServerDetection implements AutoCloseable {
   private final CalendarDocuments calendars;
   private final ThresholdLearning learning;
   private final Retraining retraining;
-  private final MemoryBudget memory = new MemoryBudget(MEMORY_BYTES);
+  private final MemoryBudget memory =
+      new MemoryBudget(ProcessBudget.OF_THIS_PROCESS.detectionReadBytes());
   private final BaselineShares shares =
       new BaselineShares(ProcessBudget.OF_THIS_PROCESS.baselineBytes());
   private final Map<String, TenantDetection> tenants = new ConcurrentSkipListMap<>();
   private final CountDownLatch closing = new CountDownLatch(1);
   private final Thread thread;
   private final AtomicLong busyNanos = new AtomicLong();
-
-  /** Tenants whose last scoring pass failed. Confined to the thread. */
-  private final Set<String> failing = new HashSet<>();
 
   /**
    * The dependencies of anomaly detection. They must stay open until it is closed.
@@ -89,6 +81,7 @@ public final class ServerDetection implements AutoCloseable {
       Incidents incidents,
       IncidentNotifier notifier,
       ClusterRole role,
+      CheckHealth health,
       InstantSource clock) {}
 
   private ServerDetection(Path directory, Dependencies dependencies) {
@@ -167,12 +160,10 @@ public final class ServerDetection implements AutoCloseable {
             retraining.abandon();
           }
         }
-        failing.remove(tenant);
+        dependencies.health.succeeded(BackgroundCheck.DETECTION, tenant);
       } catch (RuntimeException e) {
         // Outermost loop of the thread: the next pass may succeed.
-        if (failing.add(tenant)) {
-          log.warn("anomaly scoring failed for tenant {}; will retry", tenant, e);
-        }
+        dependencies.health.failed(BackgroundCheck.DETECTION, tenant, e);
       }
       busyNanos.addAndGet(System.nanoTime() - start);
     }

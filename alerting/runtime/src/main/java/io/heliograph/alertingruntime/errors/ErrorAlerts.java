@@ -3,6 +3,7 @@ package io.heliograph.alertingruntime.errors;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.heliograph.alerting.notification.ErrorNotice;
+import io.heliograph.alertingruntime.health.BackgroundCheck;
 import io.heliograph.alertingruntime.leader.LeaderChecks;
 import io.heliograph.analysis.errors.ErrorDocuments;
 import io.heliograph.analysis.errors.ErrorWatch;
@@ -46,7 +47,13 @@ public final class ErrorAlerts implements AutoCloseable {
     return new ErrorAlerts(
         documents,
         leader.clock(),
-        LeaderChecks.start("error-watch", INTERVAL, leader, documents::tenants, watch::check));
+        LeaderChecks.start(
+            BackgroundCheck.ERRORS,
+            "error-watch",
+            INTERVAL,
+            leader,
+            documents::tenants,
+            watch::check));
   }
 
   /** Passes each firing or recently ended alert to the notifier, with its tenant. */

@@ -4,6 +4,8 @@ import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.heliograph.alerting.notification.CauseLookup.Cause;
+import io.heliograph.alertingruntime.health.BackgroundCheck;
+import io.heliograph.alertingruntime.health.CheckHealth;
 import io.heliograph.api.text.CauseSentence;
 import io.heliograph.api.v1.FindRootCauseRequest;
 import io.heliograph.api.v1.FiredRule;
@@ -87,6 +89,7 @@ public final class IncidentCauses implements AutoCloseable {
   private final Incidents incidents;
   private final Analysis analysis;
   private final BooleanSupplier isLeader;
+  private final CheckHealth health;
   private final Duration timeout;
   private final InstantSource clock;
   private final LongSupplier nanoTime;
@@ -112,12 +115,14 @@ public final class IncidentCauses implements AutoCloseable {
       Incidents incidents,
       Analysis analysis,
       BooleanSupplier isLeader,
+      CheckHealth health,
       Duration timeout,
       InstantSource clock,
       LongSupplier nanoTime) {
     this.incidents = incidents;
     this.analysis = analysis;
     this.isLeader = isLeader;
+    this.health = health;
     this.timeout = timeout;
     this.clock = clock;
     this.nanoTime = nanoTime;
@@ -140,10 +145,11 @@ public final class IncidentCauses implements AutoCloseable {
       Incidents incidents,
       Analysis analysis,
       BooleanSupplier isLeader,
+      CheckHealth health,
       Duration timeout,
       InstantSource clock) {
     IncidentCauses started =
-        new IncidentCauses(incidents, analysis, isLeader, timeout, clock, System::nanoTime);
+        new IncidentCauses(incidents, analysis, isLeader, health, timeout, clock, System::nanoTime);
     started.worker.start();
     return started;
   }
@@ -210,18 +216,20 @@ public final class IncidentCauses implements AutoCloseable {
   boolean analyseNext() throws InterruptedException {
     try {
       List<Due> due = isLeader.getAsBoolean() ? due(clock.instant()) : List.of();
+      boolean hasAnalysed = false;
       if (!due.isEmpty()) {
         Job job = due.getFirst().job;
-        analyse(
-            job,
-            due.getFirst().incident,
-            due.stream()
-                .filter(one -> one.job.equals(job))
-                .map(one -> one.incident.getId())
-                .toList());
+        hasAnalysed =
+            analyse(
+                job,
+                due.getFirst().incident,
+                due.stream()
+                    .filter(one -> one.job.equals(job))
+                    .map(one -> one.incident.getId())
+                    .toList());
       }
       publish();
-      return !due.isEmpty();
+      return hasAnalysed;
     } catch (RuntimeException e) {
       // Outermost loop of the thread: other incidents must still be analysed.
       log.warn("root-cause analysis of an incident failed; it will be retried", e);
@@ -257,16 +265,24 @@ public final class IncidentCauses implements AutoCloseable {
     return StreamSupport.stream(incidents.tenants().spliterator(), false);
   }
 
-  private void analyse(Job job, Incident first, List<String> ids) throws InterruptedException {
+  /** Returns false if the analysis failed. */
+  private boolean analyse(Job job, Incident first, List<String> ids) throws InterruptedException {
     ids.forEach(id -> attempted.put(Map.entry(job, id), clock.instant().plus(FAILURE_BACKOFF)));
-    RootCause cause =
-        CauseRequests.run(first, job.request, request -> analysis.run(job.tenant, request));
+    RootCause cause;
+    try {
+      cause = CauseRequests.run(first, job.request, request -> analysis.run(job.tenant, request));
+    } catch (RuntimeException e) {
+      health.failed(BackgroundCheck.ROOT_CAUSES, job.tenant, e);
+      return false;
+    }
+    health.succeeded(BackgroundCheck.ROOT_CAUSES, job.tenant);
     for (String id : ids) {
       attempted.put(Map.entry(job, id), repeatAt(first, cause));
       var _ =
           incidents.change(
               job.tenant, id, "", known -> CauseUpdates.analysed(known, cause, clock.instant()));
     }
+    return true;
   }
 
   /** The earliest time at which the analysis that gave a result may run again. */

@@ -8,6 +8,7 @@ import io.heliograph.api.v1.FindRootCauseRequest;
 import io.heliograph.api.v1.RootCause;
 import io.heliograph.api.v1.RootCause.MissingData;
 import io.heliograph.base.log.LogEnds;
+import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.ingestlog.Signal;
@@ -24,7 +25,7 @@ import java.time.Duration;
 /** Runs the analyses of incidents against the stores, with a budget of their own. Thread-safe. */
 public final class StoredCauses implements IncidentCauses.Analysis {
 
-  private static final long MEMORY_BYTES = 192L << 20;
+  private static final long MEMORY_BYTES = ProcessBudget.OF_THIS_PROCESS.rootCauseBytes();
 
   /** With twice a query's time limit, an analysis reduces its samples to end in 10 s. */
   private static final SearchBudget.Limits LIMITS =

@@ -1,5 +1,8 @@
 package io.heliograph.alertingruntime.leader;
 
+import io.heliograph.alertingruntime.health.BackgroundCheck;
+import io.heliograph.alertingruntime.health.CheckHealth;
+import io.heliograph.alertingruntime.health.IncompleteCheckException;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.base.time.ServerClock;
 import io.heliograph.base.time.UnixNanos;
@@ -8,18 +11,12 @@ import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.HashSet;
-import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Repeats a check for one tenant after the other, while this server leads. Thread-safe. */
 public final class LeaderChecks implements AutoCloseable {
-
-  private static final Logger log = LoggerFactory.getLogger(LeaderChecks.class);
 
   /** The check of one tenant. */
   @FunctionalInterface
@@ -31,23 +28,40 @@ public final class LeaderChecks implements AutoCloseable {
    * The conditions under which checks run.
    *
    * @param isLeader whether this server holds the lease and has current documents
-   * @param limits the limits for checking one tenant
+   * @param limits the time, byte and row limits for checking one tenant
+   * @param memory shared by all checks. Each may use three quarters, so that the other still runs
    */
-  public record Leader(BooleanSupplier isLeader, SearchBudget.Limits limits, InstantSource clock) {}
+  public record Leader(
+      BooleanSupplier isLeader,
+      SearchBudget.Limits limits,
+      MemoryBudget memory,
+      CheckHealth health,
+      InstantSource clock) {
 
+    private SearchBudget begin(BooleanSupplier isAbandoned) {
+      var own =
+          new SearchBudget.Limits(
+              limits.time(),
+              limits.bytes(),
+              limits.rows(),
+              memory.limitBytes() - memory.limitBytes() / 4);
+      return new SearchBudget(own, memory, System::nanoTime, isAbandoned, SearchBudget.THREAD_EACH);
+    }
+  }
+
+  private final BackgroundCheck kind;
   private final Leader leader;
   private final CountDownLatch closing = new CountDownLatch(1);
   private final Thread thread;
 
-  /** The tenants whose last check failed. Confined to the thread. */
-  private final Set<String> failing = new HashSet<>();
-
   private LeaderChecks(
+      BackgroundCheck kind,
       String name,
       Duration interval,
       Leader leader,
       Supplier<Iterable<String>> tenants,
       Check check) {
+    this.kind = kind;
     this.leader = leader;
     this.thread = Thread.ofVirtual().name(name).unstarted(() -> run(interval, tenants, check));
   }
@@ -58,12 +72,13 @@ public final class LeaderChecks implements AutoCloseable {
    * @param name the name of the thread
    */
   public static LeaderChecks start(
+      BackgroundCheck kind,
       String name,
       Duration interval,
       Leader leader,
       Supplier<Iterable<String>> tenants,
       Check check) {
-    LeaderChecks checks = new LeaderChecks(name, interval, leader, tenants, check);
+    LeaderChecks checks = new LeaderChecks(kind, name, interval, leader, tenants, check);
     checks.thread.start();
     return checks;
   }
@@ -74,6 +89,8 @@ public final class LeaderChecks implements AutoCloseable {
         for (String tenant : tenants.get()) {
           if (!isClosing() && leader.isLeader.getAsBoolean()) {
             check(tenant, check);
+          } else {
+            leader.health.stopped(kind);
           }
         }
       }
@@ -83,16 +100,17 @@ public final class LeaderChecks implements AutoCloseable {
   }
 
   private void check(String tenant, Check check) throws InterruptedException {
-    MemoryBudget memory = new MemoryBudget(leader.limits.memoryBytes());
-    try (SearchBudget budget =
-        new SearchBudget(
-            leader.limits, memory, System::nanoTime, this::isClosing, SearchBudget.THREAD_EACH)) {
+    try (SearchBudget budget = leader.begin(this::isClosing)) {
       check.run(new Call(TenantScope.all(tenant), budget), UnixNanos.of(leader.clock.instant()));
-      failing.remove(tenant);
+      if (!budget.exceeded().isEmpty()) {
+        // A read that a limit stops returns a partial result instead of failing.
+        throw new IncompleteCheckException(budget.exceeded());
+      }
+      leader.health.succeeded(kind, tenant);
     } catch (RuntimeException e) {
       // Outermost loop of the thread: the next check may succeed.
-      if (failing.add(tenant) && !isClosing()) {
-        log.warn("the check {} failed for tenant {}; will retry", thread.getName(), tenant, e);
+      if (!isClosing()) {
+        leader.health.failed(kind, tenant, e);
       }
     }
   }

@@ -4,6 +4,7 @@ import io.heliograph.alertingruntime.detection.incident.ClusterRole;
 import io.heliograph.alertingruntime.detection.incident.IncidentNotifier;
 import io.heliograph.alertingruntime.detection.scoring.Detectors;
 import io.heliograph.alertingruntime.detection.step.SpanMetricSteps;
+import io.heliograph.alertingruntime.health.CheckHealth;
 import io.heliograph.alertingruntime.incident.Incidents;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.StateCorrection;
@@ -48,6 +49,7 @@ final class DetectionFixture implements IncidentNotifier, SpanMetricSteps, AutoC
 
   final List<Incident> notified = new ArrayList<>();
   final List<String> resumed = new ArrayList<>();
+  final CheckHealth health = new CheckHealth(this::now);
   final Incidents incidents;
   final DetectionQueries queries;
 
@@ -108,6 +110,7 @@ final class DetectionFixture implements IncidentNotifier, SpanMetricSteps, AutoC
             new Incidents(documents, role.changes(), RetentionGuard.none()),
             this,
             role,
+            health,
             this::now));
   }
 

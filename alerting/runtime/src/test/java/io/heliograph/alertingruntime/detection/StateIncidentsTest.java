@@ -6,10 +6,12 @@ import static io.heliograph.api.v1.SubjectState.State.STATE_FAILING;
 import static io.heliograph.api.v1.SubjectState.State.STATE_SILENT;
 import static io.heliograph.api.v1.SubjectState.State.STATE_SLOW;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.heliograph.alertingruntime.detection.incident.IncidentTitle;
 import io.heliograph.alertingruntime.detection.incident.ScopedIncidents;
 import io.heliograph.alertingruntime.detection.incident.StateIncidents;
+import io.heliograph.alertingruntime.health.IncompleteCheckException;
 import io.heliograph.analysis.state.WorkStates;
 import io.heliograph.api.v1.GetIncidentResponse;
 import io.heliograph.api.v1.Incident;
@@ -97,9 +99,8 @@ class StateIncidentsTest {
     assertThat(openIncidents().getFirst().getEndUnixNano()).isPositive();
     restart();
     check(60, failing);
-    assertThat(checks.skipped().counts()).isEmpty();
-    check(new WorkStates.Abnormal(List.of(), false, 0));
-    assertThat(checks.skipped().counts()).containsEntry(TENANT, 1L);
+    assertThatThrownBy(() -> check(new WorkStates.Abnormal(List.of(), false, 0)))
+        .isInstanceOf(IncompleteCheckException.class);
     assertThat(openIncidents().getFirst().getEndUnixNano()).isZero();
 
     restart();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Status;
 import io.heliograph.alerting.notification.CauseLookup.Cause;
+import io.heliograph.alertingruntime.health.CheckHealth;
 import io.heliograph.analysis.cause.RootCauses;
 import io.heliograph.api.v1.FindRootCauseRequest;
 import io.heliograph.api.v1.FiredRule;
@@ -82,7 +83,14 @@ class IncidentCausesTest {
           }
         };
     causes =
-        new IncidentCauses(incidents, analysis, () -> isLeader, TIMEOUT, clock, clock::nanoTime);
+        new IncidentCauses(
+            incidents,
+            analysis,
+            () -> isLeader,
+            new CheckHealth(clock),
+            TIMEOUT,
+            clock,
+            clock::nanoTime);
   }
 
   @AfterEach

@@ -1,6 +1,8 @@
 package io.heliograph.server.ingest;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.heliograph.base.blocker.Blocker;
+import io.heliograph.base.blocker.Remedy;
 import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.base.time.ServerClock;
 import io.heliograph.cluster.Capability;
@@ -8,13 +10,18 @@ import io.heliograph.cluster.Membership;
 import io.heliograph.receiver.OtlpReceiver;
 import io.heliograph.receiver.ha.Elections;
 import io.heliograph.receiver.ha.HaTracker;
+import io.heliograph.receiver.ha.OwnerTable;
 import io.heliograph.receiver.ingest.RetryLaterException;
 import io.heliograph.server.config.ConfigException;
 import io.heliograph.server.config.ConfigKey;
 import io.heliograph.server.config.Settings;
+import io.opentelemetry.api.common.AttributeKey;
+import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.metrics.Meter;
+import io.opentelemetry.api.metrics.ObservableLongMeasurement;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.slf4j.Logger;
@@ -24,6 +31,7 @@ import org.slf4j.LoggerFactory;
 public final class HaTracking implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(HaTracking.class);
+  private static final AttributeKey<String> TENANT = AttributeKey.stringKey("tenant");
   private static final Duration TIMEOUT_MIN = Duration.ofSeconds(1);
 
   private final HaTracker tracker;
@@ -89,7 +97,42 @@ public final class HaTracking implements AutoCloseable {
         .setDescription("Held samples of Prometheus replicas that were dropped, but no duplicates")
         .setUnit("{sample}")
         .buildWithCallback(measurement -> measurement.record(tracker.droppedSamples()));
+    OwnerTable table = tracker.table();
+    meter
+        .counterBuilder("heliograph.ha.samples.untracked")
+        .setDescription("Samples of Prometheus replicas that a full table could not deduplicate")
+        .setUnit("{sample}")
+        .buildWithCallback(measurement -> record(measurement, table.untrackedSamples()));
+    meter
+        .gaugeBuilder("heliograph.ha.series")
+        .ofLongs()
+        .setDescription("Series of Prometheus replicas that are deduplicated")
+        .setUnit("{series}")
+        .buildWithCallback(measurement -> record(measurement, table.series()));
+    meter
+        .gaugeBuilder("heliograph.ha.series.limit")
+        .ofLongs()
+        .setDescription("Series of all tenants that can be deduplicated")
+        .setUnit("{series}")
+        .buildWithCallback(measurement -> measurement.record(table.seriesMax()));
     return this;
+  }
+
+  private static void record(
+      ObservableLongMeasurement measurement, Map<String, ? extends Number> byTenant) {
+    byTenant.forEach(
+        (tenant, count) -> measurement.record(count.longValue(), Attributes.of(TENANT, tenant)));
+  }
+
+  /** Present while samples are stored without deduplication. */
+  public Optional<Blocker> problem() {
+    if (!tracker.table().isFull(clock.millis())) {
+      return Optional.empty();
+    }
+    String problem =
+        "the table of HA pairs is full at %d series, so further series of the largest tenants get the samples of both replicas"
+            .formatted(tracker.table().seriesMax());
+    return Optional.of(new Blocker(problem, Remedy.RAISE_HEAP));
   }
 
   public HaTracker tracker() {

@@ -17,6 +17,14 @@ public record HeapShares(ProcessBudget budget) {
     return sizeBytes(settings, ConfigKey.QUERY_MAX_MEMORY, budget.queryBytes());
   }
 
+  public long ruleBytes(Settings settings) {
+    return budget.ruleBytes(queryBytes(settings));
+  }
+
+  public long checkBytes(Settings settings) {
+    return budget.checkBytes(queryBytes(settings));
+  }
+
   long columnCacheBytes(Settings settings) {
     return sizeBytes(settings, ConfigKey.QUERY_COLUMN_CACHE_SIZE, budget.columnCacheBytes());
   }

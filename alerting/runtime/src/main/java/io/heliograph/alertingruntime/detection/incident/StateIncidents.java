@@ -1,6 +1,7 @@
 package io.heliograph.alertingruntime.detection.incident;
 
 import io.heliograph.alertingruntime.detection.step.StoredSteps;
+import io.heliograph.alertingruntime.health.IncompleteCheckException;
 import io.heliograph.alertingruntime.incident.Incidents;
 import io.heliograph.analysis.state.WorkStates;
 import io.heliograph.api.v1.GetIncidentResponse;
@@ -42,7 +43,6 @@ public final class StateIncidents {
 
   private final Incidents incidents;
   private final IncidentNotifier notifier;
-  private final SkippedChecks skipped = new SkippedChecks();
 
   /** By tenant, service and environment: since when this server has seen an abnormal state. */
   private final Map<String, Map<List<String>, Long>> firstSeen = new ConcurrentHashMap<>();
@@ -55,24 +55,19 @@ public final class StateIncidents {
     this.notifier = notifier;
   }
 
-  public SkippedChecks skipped() {
-    return skipped;
-  }
-
   /**
    * Opens, updates and closes the incidents of a tenant.
    *
-   * @param states nothing changes unless they are complete
    * @param isTrained whether the detector has a daily pattern for a service
+   * @throws IncompleteCheckException without a change, if the states are incomplete
    */
   public void check(
       String tenant, WorkStates.Abnormal states, Predicate<String> isTrained, long unixNanos)
       throws InterruptedException {
     if (!states.isComplete()) {
-      skipped.skip(tenant, "some spans could not be read; `heliograph services` shows why");
-      return;
+      throw new IncompleteCheckException(
+          "some spans could not be read; heliograph services shows why");
     }
-    skipped.resume(tenant);
     long now = unixNanos - unixNanos % StoredSteps.NANOS_PER_SECOND;
     Map<List<String>, Long> seen = observe(tenant, states.states(), now);
     List<Incident> known = incidents.stream(tenant).toList();
