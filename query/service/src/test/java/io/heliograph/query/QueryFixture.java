@@ -1,5 +1,6 @@
 package io.heliograph.query;
 
+import com.google.common.collect.MapMaker;
 import com.google.protobuf.Message;
 import com.linecorp.armeria.client.grpc.GrpcClientBuilder;
 import com.linecorp.armeria.client.grpc.GrpcClients;
@@ -7,6 +8,7 @@ import com.linecorp.armeria.server.Server;
 import com.linecorp.armeria.server.ServerBuilder;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
+import io.grpc.Context;
 import io.grpc.Metadata;
 import io.grpc.stub.MetadataUtils;
 import io.heliograph.base.log.LogPosition;
@@ -53,6 +55,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.UUID;
@@ -88,6 +91,10 @@ public class QueryFixture implements AutoCloseable {
    */
   public volatile Runnable whileRunning = () -> {};
 
+  /** Runs whenever the planning of a slow query reads the clock. */
+  volatile Runnable whilePlanning = () -> {};
+
+  private final Map<Context, Boolean> isPlanning = new MapMaker().weakKeys().makeMap();
   private final AtomicLong queryNanos = new AtomicLong();
   private final MemoryBudget memory = new MemoryBudget(MEMORY_BYTES);
   private final TraceStore traces;
@@ -263,11 +270,26 @@ public class QueryFixture implements AutoCloseable {
     }
   }
 
+  /** A slow query is planned after its response, and must not move the next query's clock. */
   private long queryNanos() {
+    if (isPlanningSlowQuery()) {
+      whilePlanning.run();
+      return queryNanos.get();
+    }
     if (!Thread.currentThread().isVirtual()) {
       whileRunning.run();
     }
     return queryNanos.addAndGet(nanosPerLook.get());
+  }
+
+  /** Planning has a context of its own, so one walk of the stack per context is enough. */
+  private boolean isPlanningSlowQuery() {
+    return isPlanning.computeIfAbsent(
+        Context.current(),
+        _ ->
+            StackWalker.getInstance()
+                .walk(frames ->
+                    frames.anyMatch(frame -> frame.getMethodName().equals("addPlanAndLog"))));
   }
 
   /** Advances the query clock. Thread-safe. */

@@ -1,5 +1,6 @@
 package io.heliograph.query;
 
+import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.api.v1.AdminServiceGrpc;
@@ -11,6 +12,7 @@ import io.heliograph.api.v1.LogServiceGrpc.LogServiceBlockingStub;
 import io.heliograph.api.v1.SlowQuery;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -56,7 +58,6 @@ class SlowQueriesTest {
 
     fixture.nanosPerLook.set(QueryFixture.TIMEOUT.toNanos() / 2);
     runQuery("order");
-    // The plan has a second, too.
     fixture.nanosPerLook.set(0);
 
     assertThat(listed(QueryFixture.TENANT, 0))
@@ -88,6 +89,21 @@ class SlowQueriesTest {
     assertThat(queries.getFirst().getRequest()).contains("heartbeat");
     assertThat(queries.getFirst().getPlan(0).getUnits()).isPositive();
     assertThat(listed(QueryFixture.TENANT, 0)).hasSize(2);
+  }
+
+  @Test
+  void response_does_not_wait_for_the_plan() {
+    CompletableFuture<Boolean> responded = new CompletableFuture<>();
+    CompletableFuture<Boolean> respondedBeforePlan = new CompletableFuture<>();
+    fixture.whilePlanning =
+        () -> respondedBeforePlan.complete(responded.completeOnTimeout(false, 30, SECONDS).join());
+    fixture.nanosPerLook.set(QueryFixture.TIMEOUT.toNanos() / 2);
+
+    runQuery("order");
+    responded.complete(true);
+
+    assertThat(listed(QueryFixture.TENANT, 0)).hasSize(1);
+    assertThat(respondedBeforePlan).isCompletedWithValue(true);
   }
 
   @Test

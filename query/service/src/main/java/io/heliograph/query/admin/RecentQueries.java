@@ -1,9 +1,7 @@
 package io.heliograph.query.admin;
 
 import io.heliograph.api.v1.SlowQuery;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.Iterator;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +24,7 @@ final class RecentQueries {
 
   /** One tenant's queries, newest first. */
   private static final class TenantQueries {
-    final Deque<SlowQuery> queries = new ArrayDeque<>();
+    final List<SlowQuery> queries = new ArrayList<>();
     long sizeBytes;
   }
 
@@ -41,10 +39,23 @@ final class RecentQueries {
     TenantQueries kept = byTenant.computeIfAbsent(tenant, name -> new TenantQueries());
     kept.queries.addFirst(query);
     kept.sizeBytes += query.getSerializedSize();
-    Iterator<SlowQuery> oldest = kept.queries.descendingIterator();
+    dropOldest(kept);
+  }
+
+  /** Does nothing if {@code query} was cleared or dropped. */
+  synchronized void replace(String tenant, SlowQuery query, SlowQuery replacement) {
+    TenantQueries kept = byTenant.getOrDefault(tenant, new TenantQueries());
+    int index = kept.queries.indexOf(query);
+    if (index >= 0) {
+      kept.queries.set(index, replacement);
+      kept.sizeBytes += replacement.getSerializedSize() - query.getSerializedSize();
+      dropOldest(kept);
+    }
+  }
+
+  private void dropOldest(TenantQueries kept) {
     while (kept.sizeBytes > sizeBytesMax) {
-      kept.sizeBytes -= oldest.next().getSerializedSize();
-      oldest.remove();
+      kept.sizeBytes -= kept.queries.removeLast().getSerializedSize();
     }
   }
 

@@ -1,5 +1,7 @@
 package io.heliograph.query.admin;
 
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.heliograph.api.v1.DeleteLogRecordsRequest;
@@ -23,6 +25,9 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.function.LongSupplier;
 
 /** Records and logs queries that were slow or hit a limit, with their plans. Thread-safe. */
@@ -30,7 +35,7 @@ public final class SlowQueries implements CompletedCall.Listener {
 
   private static final int TENANT_BYTES = 512 << 10;
 
-  /** The client of a slow query also waits for its plan. */
+  /** A slow query keeps its query slot while it is planned. */
   private static final Duration PLAN_TIMEOUT = Duration.ofSeconds(1);
 
   private final Duration threshold;
@@ -39,6 +44,10 @@ public final class SlowQueries implements CompletedCall.Listener {
   private final InstantSource clock;
   private final SlowQueryLog log;
   private final RecentQueries recent = new RecentQueries(TENANT_BYTES);
+
+  private final Set<PendingPlan> planning = ConcurrentHashMap.newKeySet();
+
+  private record PendingPlan(String tenant, CountDownLatch done) {}
 
   /**
    * @param threshold the duration from which a query is slow
@@ -57,17 +66,40 @@ public final class SlowQueries implements CompletedCall.Listener {
     this.log = new SlowQueryLog(nanoTime);
   }
 
+  /**
+   * Planning can take as long as the query did, so it follows the response. The query is recorded
+   * before the response, because the client's next request can be a deletion that must clear it.
+   */
   @Override
-  public void ended(CompletedCall call) {
-    if (call.request() instanceof DeleteLogRecordsRequest) {
-      // It has the text that was deleted. Other deletions take no query slot, and do not get here.
+  public void ended(CompletedCall call, Runnable endResponse) {
+    if (!isRecorded(call)) {
+      endResponse.run();
       return;
     }
-    if (call.cost().nanos() >= threshold.toNanos() || !call.exceeded().isEmpty()) {
-      SlowQuery query = describe(call);
-      recent.add(call.tenant(), query);
-      log.write(call.tenant(), query);
+    SlowQuery query = describe(call);
+    recent.add(call.tenant(), query);
+    PendingPlan pending = new PendingPlan(call.tenant(), new CountDownLatch(1));
+    planning.add(pending);
+    try {
+      endResponse.run();
+      // The end of the response cancels the call's context, and with it any request to a shard.
+      Context.current().fork().run(() -> addPlanAndLog(call, query));
+    } finally {
+      planning.remove(pending);
+      pending.done().countDown();
     }
+  }
+
+  private boolean isRecorded(CompletedCall call) {
+    // A deletion has the deleted text. Other deletions take no query slot, and do not get here.
+    return !(call.request() instanceof DeleteLogRecordsRequest)
+        && (call.cost().nanos() >= threshold.toNanos() || !call.exceeded().isEmpty());
+  }
+
+  private void addPlanAndLog(CompletedCall call, SlowQuery query) {
+    SlowQuery withPlan = query.toBuilder().addAllPlan(plan(call)).build();
+    recent.replace(call.tenant(), query, withPlan);
+    log.write(call.tenant(), withPlan);
   }
 
   private SlowQuery describe(CompletedCall call) {
@@ -81,7 +113,6 @@ public final class SlowQueries implements CompletedCall.Listener {
         .setWaitedNanos(call.waited().toNanos())
         .setOutcome(outcome(call.outcome()))
         .setStatistics(ApiConversions.statistics(warnings, call.cost()))
-        .addAllPlan(plan(call))
         .build();
   }
 
@@ -106,8 +137,13 @@ public final class SlowQueries implements CompletedCall.Listener {
     }
   }
 
-  /** Returns a tenant's latest slow queries, newest first. */
+  /** Returns a tenant's latest slow queries, newest first. Waits for their plans. */
   List<SlowQuery> latest(String tenant, int limit) {
+    for (PendingPlan pending : List.copyOf(planning)) {
+      if (pending.tenant().equals(tenant)) {
+        Uninterruptibles.awaitUninterruptibly(pending.done());
+      }
+    }
     return recent.latest(tenant, limit);
   }
 

@@ -286,8 +286,8 @@ public final class CallRunner implements AutoCloseable {
               waited,
               failure.map(StatusRuntimeException::getStatus).orElse(Status.OK),
               budget.exceeded(),
-              budget.statistics()));
-      responses.end(failure);
+              budget.statistics()),
+          () -> responses.end(failure));
     }
   }
 }

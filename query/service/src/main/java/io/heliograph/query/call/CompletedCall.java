@@ -23,9 +23,13 @@ public record CompletedCall(
     String exceeded,
     SearchStatistics cost) {
 
-  /** Notified on the thread that ran the call, before the client sees the call end. */
+  /** Notified on the thread that ran the call, while the call still has its query slot. */
   @FunctionalInterface
   public interface Listener {
-    void ended(CompletedCall call);
+
+    /**
+     * @param endResponse must be run once. The client waits only for the work before it.
+     */
+    void ended(CompletedCall call, Runnable endResponse);
   }
 }
