@@ -4,7 +4,6 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryUsage;
 import java.util.function.LongSupplier;
-import javax.management.NotificationEmitter;
 
 /**
  * Keeps the heap proportional to the live data. The serial collector grows the old generation to
@@ -43,11 +42,7 @@ final class HeapGrowth {
     for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
       if (pool.getName().equals(SERIAL_OLD_GENERATION)) {
         HeapGrowth growth = new HeapGrowth(pool, cachedBytes);
-        for (var collector : ManagementFactory.getGarbageCollectorMXBeans()) {
-          if (collector instanceof NotificationEmitter emitter) {
-            emitter.addNotificationListener((_, _) -> growth.check(), null, null);
-          }
-        }
+        GarbageCollection.listen(_ -> growth.check());
       }
     }
   }

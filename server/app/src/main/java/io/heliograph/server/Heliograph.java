@@ -73,6 +73,7 @@ public final class Heliograph implements Runnable {
   @Override
   public void run() {
     Settings settings = options.resolve(commandLineKeys());
+    PauseLog.start();
     HeliographServer server = HeliographServer.start(settings);
     HeapGrowth.limit(server.columnCache()::sizeBytes);
     WarmUp warmUp = server.newWarmUp(settings);
