@@ -80,7 +80,7 @@
     <protoc-gen-grpc.version>1.83.1</protoc-gen-grpc.version>
     <slf4j.version>2.0.20</slf4j.version>
     <!-- What every JVM of this project runs with, tests included. -->
-    <jvm.options>--enable-native-access=ALL-UNNAMED -XX:+UseCompactObjectHeaders</jvm.options>
+    <jvm.options>--enable-native-access=ALL-UNNAMED</jvm.options>
     <!--
       Test JVMs are short-lived: the optimizing compiler doubles their CPU time. The sizes avoid full collections
       during class loading. Huge pages are used where Linux offers them. Servers that tests start as processes

@@ -16,7 +16,7 @@ run_bench() {
     exec_program "$program"
   ) >"$command_file"
   exec "$java" -XX:+UseSerialGC -Xmx1g --enable-native-access=ALL-UNNAMED \
-    -XX:+UseCompactObjectHeaders \
+    "$(object_header_option)" \
     "-Dheliograph.root=$root" "-Dheliograph.bench.server-command=$command_file" \
     -cp "$(class_path_of evaluation)" io.heliograph.evaluation.Evaluation "$@"
 }

@@ -20,7 +20,7 @@ broker_sources() {
 # Execs a broker with settings, NAME=VALUE each; print_only is as for exec_program.
 exec_broker() {
   set -- "$java" --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
-    -XX:+UseCompactObjectHeaders -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xms48m -Xmx256m \
+    "$(object_header_option)" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xms48m -Xmx256m \
     -XX:+ExitOnOutOfMemoryError -cp "$(for_brokers class_path_of kafka-brokers)" \
     io.heliograph.kafkabrokers.BrokerProgram "$@"
   if [ -n "${print_only:-}" ]; then printf '%s\n' "$@"; else exec "$@"; fi

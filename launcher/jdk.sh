@@ -43,6 +43,16 @@ find_java() {
   return 1
 }
 
+# Compact object headers save memory, but before JDK 27 the optimizing compiler can then zero the start
+# of a copied array (JDK-8380060). Some vendors enable them by default, so they are disabled explicitly.
+object_header_option() {
+  if [ "$(java_major "$java_home")" -ge 27 ]; then
+    echo -XX:+UseCompactObjectHeaders
+  else
+    echo -XX:-UseCompactObjectHeaders
+  fi
+}
+
 # In a clone a JDK is needed, in a distribution a runtime is enough.
 java_program() {
   if [ -n "$packaged" ]; then echo java; else echo javac; fi

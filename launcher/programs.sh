@@ -100,7 +100,7 @@ exec_program() {
   fi
   # Libraries that still use Unsafe are known; the JDK's warning would be each program's first lines.
   set -- "$java" --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
-    -XX:+UseCompactObjectHeaders "$@"
+    "$(object_header_option)" "$@"
   if [ -n "${print_only:-}" ]; then
     printf '%s\n' "$@"
   else

@@ -32,6 +32,6 @@ link_runtime() {
     fail "jlink failed, see above (expected: a JDK that supports jlink, such as Temurin)"
   uname -sm >"$1/platform"
   # The shared archive of the JDK's classes, for the object headers that all programs run with.
-  "$1/bin/java" -Xshare:dump -XX:+UseCompactObjectHeaders -XX:+UseSerialGC >"$staging/dump.txt" ||
+  "$1/bin/java" -Xshare:dump "$(object_header_option)" -XX:+UseSerialGC >"$staging/dump.txt" ||
     fail "the new runtime does not run: $(tail -n 1 "$staging/dump.txt")"
 }

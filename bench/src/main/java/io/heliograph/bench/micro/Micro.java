@@ -26,11 +26,7 @@ public final class Micro {
 
   /** The server's options, with a heap that no benchmark fills. */
   private static final String[] JVM_OPTIONS = {
-    "--enable-native-access=ALL-UNNAMED",
-    "-XX:+UseCompactObjectHeaders",
-    "-XX:+UseSerialGC",
-    "-Xms1g",
-    "-Xmx1g"
+    "--enable-native-access=ALL-UNNAMED", "-XX:+UseSerialGC", "-Xms1g", "-Xmx1g"
   };
 
   private Micro() {}

@@ -79,7 +79,6 @@ class ManyTenantsIT {
           "-XX:FreqInlineSize=120",
           "-XX:MaxInlineLevel=8",
           "-XX:TieredStopAtLevel=4",
-          "-XX:+UseCompactObjectHeaders",
           "-XX:+ExitOnOutOfMemoryError",
           "-da");
       server.awaitReady();
