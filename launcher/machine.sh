@@ -4,22 +4,49 @@
 # The root of /proc and /sys; tests set another.
 system=
 
+# Prints the user's JVM options, in the order in which the JVM applies them.
+user_options() {
+  echo " ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${HELIOGRAPH_JAVA_OPTS:-}"
+}
+
 # Prints the options that select the collector; none if the user has selected one.
 #
-# The serial collector takes the least CPU and memory, but its pauses grow with the heap. The parallel
-# one divides them among the CPUs. G1 would take an idle server above 300 MB.
+# The serial collector takes the least memory, but its pauses grow with the live data. G1 keeps them
+# short in a large heap, if the collections that the server requests are concurrent too (ADR 70).
 collector_options() {
-  for word in ${HELIOGRAPH_JAVA_OPTS:-} ${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-}; do
+  for word in $(user_options); do
     case $word in
       -XX:+UseSerialGC | -XX:+UseParallelGC | -XX:+UseG1GC | -XX:+UseZGC | -XX:+UseShenandoahGC) return 0 ;;
     esac
   done
-  read_machine
-  if [ "$cpus" -ge 4 ] && [ "$memory_mib" -ge 7168 ]; then
-    echo -XX:+UseParallelGC
+  if has_large_heap; then
+    echo -XX:+UseG1GC -XX:+ExplicitGCInvokesConcurrent -XX:MaxGCPauseMillis=100
   else
     echo -XX:+UseSerialGC
   fi
+}
+
+# Whether the heap may exceed 2 GiB. A size in the user's options takes precedence over a percentage.
+has_large_heap() {
+  read_machine
+  heap_size=
+  heap_percent=50
+  for word in $(user_options); do
+    case $word in
+      -Xmx*) heap_size=${word#-Xmx} ;;
+      -XX:MaxHeapSize=*) heap_size=${word#*=} ;;
+      -XX:MaxRAMPercentage=[1-9]*) heap_percent=${word#*=} ;;
+    esac
+  done
+  case $heap_size in
+    [1-9]*[tT]) return 0 ;;
+    [1-9]*[gG]) small=2 ;;
+    [1-9]*[mM]) small=2048 ;;
+    [1-9]*[kK]) small=2097152 ;;
+    [1-9]*) small=2147483648 ;;
+    *) small=2048 heap_size=$((memory_mib * ${heap_percent%%[!0-9]*} / 100)) ;;
+  esac
+  [ "${heap_size%%[!0-9]*}" -gt "$small" ]
 }
 
 # Prints the initial size of the heap.
@@ -28,13 +55,13 @@ collector_options() {
 # 64 MB heap, one query causes several pauses and its temporary objects are promoted. Without a
 # maximum it grows to half of the old generation, and all of it is resident.
 initial_heap_options() {
-  for word in ${HELIOGRAPH_JAVA_OPTS:-} ${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-}; do
+  for word in $(user_options); do
     case $word in
       -Xm* | -XX:*HeapSize* | -XX:*New* | -XX:*RAM* | -XX:+Use*GC) echo -Xms64m && return 0 ;;
     esac
   done
   read_machine
-  if [ "$cpus" -lt 4 ] && [ "$memory_mib" -ge 3072 ]; then
+  if [ "$memory_mib" -ge 3072 ] && ! has_large_heap; then
     echo -Xms96m -XX:NewSize=64m -XX:MaxNewSize=512m
   else
     echo -Xms64m

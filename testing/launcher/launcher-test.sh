@@ -200,17 +200,49 @@ collector_on() (
 )
 
 collector_follows_the_machine() {
-  [ "$(collector_on 0-1 64 0::/)" = Serial ] &&
+  [ "$(collector_on 0-1 64 0::/)" = G1 ] &&
     [ "$(collector_on 0-15 4 0::/)" = Serial ] &&
-    [ "$(collector_on 0,2,4-5 16 0::/)" = Parallel ] &&
-    [ "$(collector_on 0-15 64 0::/ memory.max max cpu.max 'max 100000')" = Parallel ] &&
-    [ "$(collector_on 0-15 64 0::/ cpu.max '200000 100000')" = Serial ] &&
+    [ "$(collector_on 0-15 64 0::/ memory.max max)" = G1 ] &&
     [ "$(collector_on 0-15 64 0::/a.slice/b.service a.slice/memory.max 2147483648)" = Serial ] &&
-    [ "$(collector_on 0-15 64 4:memory:/docker/1 memory/memory.limit_in_bytes 2147483648)" = Serial ] &&
-    [ "$(collector_on 0-15 64 3:cpu,cpuacct:/ cpu/cpu.cfs_quota_us -1 cpu/cpu.cfs_period_us 100000)" = Parallel ] &&
-    [ "$(collector_on 0-15 64 3:cpu,cpuacct:/ cpu/cpu.cfs_quota_us 50000 cpu/cpu.cfs_period_us 100000)" = Serial ]
+    [ "$(collector_on 0-15 64 4:memory:/docker/1 memory/memory.limit_in_bytes 2147483648)" = Serial ]
 }
-test_that "the collector follows the CPUs and memory of the machine or its cgroup" collector_follows_the_machine
+test_that "the collector follows the memory of the machine or its cgroup" collector_follows_the_machine
+
+collector_follows_the_heap() {
+  for small in -Xmx2g -Xmx2048M -Xmx2097152k -XX:MaxHeapSize=2147483648 '-Xmx6g -Xmx1g' \
+    -XX:MaxRAMPercentage=2.5 '-Xmx1g -XX:MaxRAMPercentage=75'; do
+    [ "$(HELIOGRAPH_JAVA_OPTS=$small collector_on 0-1 64 0::/)" = Serial ] || return 1
+  done
+  for large in -Xmx3G -Xmx2049m -Xmx1t -XX:MaxRAMPercentage=75; do
+    [ "$(HELIOGRAPH_JAVA_OPTS=$large collector_on 0-1 4 0::/)" = G1 ] || return 1
+  done
+}
+test_that "the collector follows a heap size that the user has set" collector_follows_the_heap
+
+cpus_on() (
+  use_machine "$@"
+  read_machine
+  echo "$cpus"
+)
+
+cpus_follow_the_cgroup() {
+  [ "$(cpus_on 0,2,4-5 16 0::/)" = 4 ] &&
+    [ "$(cpus_on 0-15 64 0::/ cpu.max 'max 100000')" = 16 ] &&
+    [ "$(cpus_on 0-15 64 0::/ cpu.max '200000 100000')" = 2 ] &&
+    [ "$(cpus_on 0-15 64 3:cpu,cpuacct:/ cpu/cpu.cfs_quota_us -1 cpu/cpu.cfs_period_us 100000)" = 16 ] &&
+    [ "$(cpus_on 0-15 64 3:cpu,cpuacct:/ cpu/cpu.cfs_quota_us 50000 cpu/cpu.cfs_period_us 100000)" = 1 ]
+}
+test_that "the CPUs are those of the machine or its cgroup" cpus_follow_the_cgroup
+
+compact_headers_need_a_fixed_jdk() {
+  stub_java "$work/jdk 27" 27
+  for command in run export; do
+    [ "$(heliograph $command | grep CompactObjectHeaders)" = -XX:-UseCompactObjectHeaders ] &&
+      (HELIOGRAPH_JAVA_HOME="$work/jdk 27" heliograph $command) | grep -qx -e -XX:+UseCompactObjectHeaders ||
+      return 1
+  done
+}
+test_that "compact object headers are off on a JDK that miscompiles them" compact_headers_need_a_fixed_jdk
 
 # Prints the initial heap options for a list of CPUs, GiB of memory and the user's JVM options.
 initial_heap_on() (
@@ -219,11 +251,12 @@ initial_heap_on() (
 )
 
 young_generation_is_enlarged_where_safe() {
-  [ "$(initial_heap_on 0-1 8 '')" = "-Xms96m -XX:NewSize=64m -XX:MaxNewSize=512m" ] &&
+  [ "$(initial_heap_on 0-1 4 '')" = "-Xms96m -XX:NewSize=64m -XX:MaxNewSize=512m" ] &&
+    [ "$(initial_heap_on 0-1 8 '')" = -Xms64m ] &&
     [ "$(initial_heap_on 0-1 1 '')" = -Xms64m ] &&
     [ "$(initial_heap_on 0-1 8 -Xmx80m)" = -Xms64m ]
 }
-test_that "the young generation starts larger, unless memory is small or the user sizes the heap" young_generation_is_enlarged_where_safe
+test_that "the serial collector's young generation starts larger, unless memory is small or the user sizes the heap" young_generation_is_enlarged_where_safe
 
 # Prints the number of malloc arenas and the compiler's thread option for a machine.
 native_limits_on() (
