@@ -100,6 +100,13 @@ public final class RequestBuffer implements AutoCloseable {
     }
   }
 
+  /** Grows the buffer in advance, which saves copying, unless too many bytes are in flight. */
+  public void tryReserve(int capacity) {
+    if (capacity > bytes.length && capacity <= maxBytes) {
+      var _ = grow(capacity);
+    }
+  }
+
   /** Appends bytes. */
   public Fill append(byte[] source, int offset, int count) {
     Fill fill = extend(count);

@@ -5,7 +5,6 @@ import io.heliograph.receiver.prometheus.RemoteWriteTag.TimeSeries;
 import io.heliograph.receiver.translation.DefectException;
 import io.heliograph.receiver.translation.LabelSet;
 import io.heliograph.receiver.translation.PushLabel;
-import io.heliograph.wire.FastPathKeyValue;
 import io.heliograph.wire.OtlpTag;
 import io.heliograph.wire.Slice;
 import io.heliograph.wire.Utf8;
@@ -18,8 +17,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The fast path for remote write 1.0. Reads a series in one pass if it has the most common form:
- * short, sorted, non-empty ASCII labels with a metric name, followed only by samples. Such a series
- * cannot have invalid labels. Any other series is read into a LabelSet, with the same result.
+ * sorted, non-empty ASCII labels with short names, with a metric name, followed only by samples.
+ * Such a series cannot have invalid labels. Any other series is read into a LabelSet, with the same
+ * result.
  *
  * <p>Mutable and reused. Confined to one thread.
  */
@@ -67,8 +67,7 @@ final class FastPathSeries {
     byte[] array = series.array();
     int from = series.offset();
     int to = readLabels(array, from, series.end());
-    // The tags and lengths between the strings are below 128, as ASCII is.
-    if (to == NONE || name.isEmpty() || !Utf8.isAscii(array, from, to - from)) {
+    if (to == NONE || name.isEmpty()) {
       return false;
     }
     samples.wrap(array, to, series.end() - to);
@@ -82,21 +81,31 @@ final class FastPathSeries {
   /** Returns where the labels end, or NONE. */
   private int readLabels(byte[] array, int from, int end) throws DefectException {
     int at = from;
+    int unchecked = from;
     long lastPrefix = 0;
     int lastKey = from;
     int lastKeyEnd = from;
     while (at < end && array[at] == Labels.LABELS_1) {
-      int label = at + HEAD_BYTES;
-      at = endOfField(array, at, end);
+      int field = at;
+      at = endOfField(array, field, end);
       if (at == NONE || at - from > LABEL_BYTES_MAX) {
         return NONE;
       }
-      // A Label has the tags of a KeyValue, with a string in place of the AnyValue.
-      int keyLength = FastPathKeyValue.keyLength(array, label, at - label);
-      int keyAt = FastPathKeyValue.keyOffset(label);
-      int valueAt = FastPathKeyValue.valueOffset(label, keyLength);
-      if (keyLength <= 0 || valueAt == at || keyAt > array.length - Long.BYTES) {
+      int label = contentOf(array, field);
+      int valueAt = valueOffset(array, label, at);
+      int keyAt = label + HEAD_BYTES;
+      if (valueAt == NONE || valueAt == at || keyAt > array.length - Long.BYTES) {
         return NONE;
+      }
+      int keyLength = array[label + 1];
+      if (label > field + HEAD_BYTES) {
+        // Tags and short lengths pass as ASCII. The lengths of a long label, such as a cgroup, do
+        // not.
+        if (!Utf8.isAscii(array, unchecked, field - unchecked)
+            || !Utf8.isAscii(array, keyAt, keyLength)) {
+          return NONE;
+        }
+        unchecked = valueAt;
       }
       long prefix = prefix(array, keyAt, keyLength);
       if (prefix <= lastPrefix
@@ -124,15 +133,34 @@ final class FastPathSeries {
             value.wrap(array, valueAt, at - valueAt));
       }
     }
-    return at;
+    return Utf8.isAscii(array, unchecked, at - unchecked) ? at : NONE;
   }
 
-  /** The end of the field at {@code at}; NONE unless its length takes one byte and fits. */
-  private static int endOfField(byte[] array, int at, int end) {
-    int available = end - at - HEAD_BYTES;
-    return available >= 0 && array[at + 1] >= 0 && array[at + 1] <= available
-        ? at + HEAD_BYTES + array[at + 1]
+  /** Where a Label's value begins; NONE unless it has only a short name and then a value. */
+  private static int valueOffset(byte[] array, int label, int end) {
+    if (end - label < HEAD_BYTES
+        || array[label] != RemoteWriteTag.Label.NAME
+        || array[label + 1] <= 0) {
+      return NONE;
+    }
+    int field = label + HEAD_BYTES + array[label + 1];
+    return endOfField(array, field, end) == end && array[field] == RemoteWriteTag.Label.VALUE
+        ? contentOf(array, field)
         : NONE;
+  }
+
+  /** The end of the field at {@code at}; NONE unless its length takes one or two bytes and fits. */
+  private static int endOfField(byte[] array, int at, int end) {
+    if (end - at < HEAD_BYTES || contentOf(array, at) > end) {
+      return NONE;
+    }
+    int length = array[at + 1] >= 0 ? array[at + 1] : (array[at + 1] & 0x7F) | array[at + 2] << 7;
+    int content = contentOf(array, at);
+    return length >= 0 && length <= end - content ? content + length : NONE;
+  }
+
+  private static int contentOf(byte[] array, int field) {
+    return field + HEAD_BYTES + (array[field + 1] < 0 ? 1 : 0);
   }
 
   /** The first eight bytes of a name, padded with zeros. ASCII names sort as these numbers do. */

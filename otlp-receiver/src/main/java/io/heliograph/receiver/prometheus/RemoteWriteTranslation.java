@@ -120,6 +120,7 @@ final class RemoteWriteTranslation {
         tally.drop(1, e.defect(), labelsToReport(message));
       }
       if (pieces.isDue()) {
+        pieces.reserveFor((double) (message.end() - body.offset()) / body.length());
         drain();
       }
     }

@@ -15,6 +15,9 @@ public final class RequestPieces {
   /** Room for the item that completes a piece. */
   private static final int SPARE_BYTES = 1 << 10;
 
+  /** An estimate may be far too high, so larger requests grow as they are written. */
+  private static final int RESERVED_BYTES_MAX = 8 * PIECE_BYTES;
+
   private final WireWriter out;
   private final RequestBuffer target;
 
@@ -38,6 +41,17 @@ public final class RequestPieces {
   /** Whether the output should be flushed before more is written. */
   public boolean isDue() {
     return out.size() >= PIECE_BYTES;
+  }
+
+  /**
+   * Sizes the buffer for the whole request, by extrapolating from the first piece.
+   *
+   * @param share the part of the input that has been translated, above 0 and up to 1
+   */
+  public void reserveFor(double share) {
+    if (target.length() == 0) {
+      target.tryReserve((int) Math.min(RESERVED_BYTES_MAX, 1.1 * out.size() / share));
+    }
   }
 
   /**

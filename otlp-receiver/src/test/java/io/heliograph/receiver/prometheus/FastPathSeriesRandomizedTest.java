@@ -40,8 +40,10 @@ final class FastPathSeriesRandomizedTest {
           "job\0",
           "le");
 
-  private static final List<String> VALUES = List.of("a", "b/c", "x_count", "v".repeat(111));
-  private static final List<String> ODD_STRINGS = List.of("", "é", "job", "v".repeat(130));
+  private static final List<String> VALUES =
+      List.of("a", "b/c", "x_count", "v".repeat(111), "v".repeat(120), "v".repeat(200));
+  private static final List<String> ODD_STRINGS =
+      List.of("", "é", "job", "v".repeat(130), "é".repeat(70));
 
   private final SplittableRandom random = Seeds.random("UsualSeriesRandomizedTest");
   private int baselineCount;
