@@ -176,7 +176,7 @@ final class SeriesFinder {
   /** The same, without creating a series. */
   int existing(AttributesView attributes) {
     sent.reset();
-    putSent(OtlpTag.Values.VALUES, attributes);
+    SentAttributes.write(attributes.messages(), sent);
     if (!findSent(PartKind.ATTRIBUTES)) {
       find(PartKind.ATTRIBUTES, canonicalAttributes(attributes));
     }
@@ -187,7 +187,10 @@ final class SeriesFinder {
    * Most series continue in the next generation. While both are in memory, they share the bytes.
    */
   private byte[] canonicalAttributes(AttributesView attributes) {
-    byte[] part = canonical.attributes(attributes);
+    byte[] part =
+        canonical.isSorted(attributes.messages())
+            ? sent.toByteArray()
+            : canonical.attributes(attributes);
     if (predecessor == null) {
       return part;
     }

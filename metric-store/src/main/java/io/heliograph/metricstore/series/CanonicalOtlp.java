@@ -1,6 +1,7 @@
 package io.heliograph.metricstore.series;
 
 import io.heliograph.wire.AttributesView;
+import io.heliograph.wire.FastPathKeyValue;
 import io.heliograph.wire.KeyValueView;
 import io.heliograph.wire.OtlpTag;
 import io.heliograph.wire.ResourceView;
@@ -128,13 +129,28 @@ public final class CanonicalOtlp {
     }
   }
 
-  private boolean isSorted(SliceList messages) {
+  /** Whether KeyValues are in canonical order. */
+  public boolean isSorted(SliceList messages) {
     for (int i = 1; i < messages.size(); i++) {
-      if (compare(messages, i - 1, i) > 0) {
+      if (!hasLowerInitial(messages, i - 1, i) && compare(messages, i - 1, i) > 0) {
         return false;
       }
     }
     return true;
+  }
+
+  /** Most neighbours differ in the first byte of their keys, which needs no views. */
+  private static boolean hasLowerInitial(SliceList messages, int a, int b) {
+    int first = initial(messages, a);
+    return first >= 0 && first < initial(messages, b);
+  }
+
+  /** The first byte of a key; negative if it is not ASCII, or not on the fast path. */
+  private static int initial(SliceList messages, int index) {
+    int offset = messages.offset(index);
+    return FastPathKeyValue.keyLength(messages.array(), offset, messages.length(index)) > 0
+        ? messages.array()[FastPathKeyValue.keyOffset(offset)]
+        : -1;
   }
 
   private int compare(SliceList messages, int a, int b) {

@@ -2,8 +2,6 @@ package io.heliograph.metricstore.series;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.google.common.hash.HashCode;
-import com.google.common.hash.Hashing;
 import io.heliograph.wire.OtlpTag;
 import io.heliograph.wire.Slice;
 import io.heliograph.wire.SliceList;
@@ -38,9 +36,7 @@ public record SeriesParts(byte[] metric, byte[] resource, byte[] scope, byte[] a
 
   /** The hash of one part. */
   public static long[] hash(byte[] part) {
-    HashCode code = Hashing.murmur3_128().hashBytes(part);
-    ByteBuffer bytes = ByteBuffer.wrap(code.asBytes()).order(ByteOrder.LITTLE_ENDIAN);
-    return new long[] {bytes.getLong(), bytes.getLong()};
+    return Murmur3.hash(part);
   }
 
   /** The identity of the series whose parts have these hashes. */
