@@ -30,6 +30,9 @@ public final class PartDictionary {
   /** Memory per part in addition to its bytes and hash: the array header and a reference. */
   private static final int PART_BYTES = 24;
 
+  /** Smaller dictionaries are not worth the memory of {@link RecentLabels}. */
+  private static final int CACHED_PARTS_MIN = 1 << 12;
+
   private final PartKind kind;
   private final SlotTable ordinals = new SlotTable();
   private final ByteKeys aliases = new ByteKeys();
@@ -44,6 +47,7 @@ public final class PartDictionary {
   /** Two longs per part. */
   private final LongColumn hashes = new LongColumn();
 
+  private @Nullable RecentLabels labels;
   private int size;
   private long partBytes;
 
@@ -128,7 +132,18 @@ public final class PartDictionary {
     size = ordinal + 1;
     partBytes += PART_BYTES + part.length;
     ordinals.add(ByteKeys.hash(part, 0, part.length), ordinal);
-    extractor.extract(kind, part, (term, length) -> terms.add(term, length, ordinal));
+    addTerms(ordinal, part);
+  }
+
+  private void addTerms(int ordinal, byte[] part) {
+    if (kind != PartKind.ATTRIBUTES || size < CACHED_PARTS_MIN) {
+      extractor.extract(kind, part, (term, length) -> terms.add(term, length, ordinal));
+      return;
+    }
+    if (labels == null) {
+      labels = new RecentLabels(terms);
+    }
+    labels.add(part, ordinal);
   }
 
   boolean has(int ordinal) {
