@@ -47,9 +47,12 @@ final class RecentLabels {
   }
 
   private void addUncached(byte[] label, int slot, int ordinal) {
-    extractor.extract(PartKind.ATTRIBUTES, label, (term, length) -> {
-      numbers[slot] = terms.add(term, length, ordinal);
-      labels[slot] = label;
-    });
+    extractor.extract(
+        PartKind.ATTRIBUTES,
+        label,
+        (term, length) -> {
+          numbers[slot] = terms.add(term, length, ordinal);
+          labels[slot] = label;
+        });
   }
 }

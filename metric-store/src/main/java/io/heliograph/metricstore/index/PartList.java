@@ -3,78 +3,72 @@ package io.heliograph.metricstore.index;
 import java.util.Arrays;
 import java.util.function.IntConsumer;
 import java.util.function.IntPredicate;
-import org.jspecify.annotations.Nullable;
 import org.roaringbitmap.RoaringBitmap;
 
-/** An append-only list of ascending part ordinals. Confined to one thread. */
+/**
+ * An append-only list of ascending part ordinals. A target's series arrive together, so most lists
+ * consist of a few runs. Guarded by its owner's lock.
+ */
 final class PartList implements TermLookup.Parts {
 
-  private static final int ARRAY_SIZE_MAX = 64;
+  /** A complement ends a run that began with the previous entry: 3, 7, ~9 means 3, 7, 8, 9. */
+  private int[] entries = new int[4];
 
-  private int[] array = new int[4];
-  private int size;
-
-  /** Replaces the array once the list is long. */
-  private @Nullable RoaringBitmap largeList;
+  private int length;
+  private int count;
 
   static PartList of(int part) {
     PartList list = new PartList();
-    list.add(part);
+    list.entries[list.length++] = part;
+    list.count = 1;
     return list;
   }
 
   int size() {
-    return size;
+    return count;
   }
 
   /** Appends an ordinal, unless it repeats the last one. */
   void add(int part) {
-    if (size > 0 && last() == part) {
+    int last = last(length - 1);
+    if (part == last) {
       return;
     }
-    if (size == ARRAY_SIZE_MAX) {
-      largeList = toBitmap();
-      array = new int[0];
+    boolean continuesRun = part == last + 1;
+    if (continuesRun && entries[length - 1] < 0) {
+      length--;
+    } else if (length == entries.length) {
+      entries = Arrays.copyOf(entries, length + length / 2);
     }
-    RoaringBitmap bitmap = largeList;
-    if (bitmap != null) {
-      bitmap.add(part);
-    } else {
-      if (size == array.length) {
-        array = Arrays.copyOf(array, 2 * size);
-      }
-      array[size] = part;
-    }
-    size++;
+    entries[length++] = continuesRun ? ~part : part;
+    count++;
   }
 
-  private int last() {
-    RoaringBitmap bitmap = largeList;
-    return bitmap == null ? array[size - 1] : bitmap.last();
+  private int first(int entry) {
+    return entries[entry] < 0 ? entries[entry - 1] + 1 : entries[entry];
+  }
+
+  private int last(int entry) {
+    return entries[entry] < 0 ? ~entries[entry] : entries[entry];
   }
 
   @Override
   public void forEach(IntConsumer visitor) {
-    RoaringBitmap bitmap = largeList;
-    if (bitmap != null) {
-      bitmap.forEach((int part) -> visitor.accept(part));
-      return;
-    }
-    for (int i = 0; i < size; i++) {
-      visitor.accept(array[i]);
+    for (int entry = 0; entry < length; entry++) {
+      for (int part = first(entry), last = last(entry); part <= last; part++) {
+        visitor.accept(part);
+      }
     }
   }
 
+  /** Tests the newest parts first: they are the most likely to have points in a query's range. */
   @Override
   public boolean anyMatch(IntPredicate test) {
-    RoaringBitmap bitmap = largeList;
-    if (bitmap == null) {
-      return TermLookup.Parts.super.anyMatch(test);
-    }
-    // The newest parts are the most likely to have points in a query's range.
-    for (var parts = bitmap.getReverseIntIterator(); parts.hasNext(); ) {
-      if (test.test(parts.next())) {
-        return true;
+    for (int entry = length - 1; entry >= 0; entry--) {
+      for (int part = last(entry), first = first(entry); part >= first; part--) {
+        if (test.test(part)) {
+          return true;
+        }
       }
     }
     return false;
@@ -82,12 +76,12 @@ final class PartList implements TermLookup.Parts {
 
   @Override
   public int count() {
-    return size;
+    return count;
   }
 
-  /** The ordinals as a bitmap, which may be shared with this list. */
   RoaringBitmap toBitmap() {
-    RoaringBitmap bitmap = largeList;
-    return bitmap != null ? bitmap : RoaringBitmap.bitmapOf(Arrays.copyOf(array, size));
+    RoaringBitmap bitmap = new RoaringBitmap();
+    forEach(bitmap::add);
+    return bitmap;
   }
 }

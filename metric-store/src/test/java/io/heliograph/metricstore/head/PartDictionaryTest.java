@@ -31,26 +31,35 @@ class PartDictionaryTest {
     TermExtractor extractor = new TermExtractor();
     Map<Bytes, Set<Integer>> expected = new HashMap<>();
     for (int i = 0; i < 7_000; i++) {
-      byte[] part = attributes(i, i / 50, random.nextInt(3), random.nextInt(3), random.nextInt(5_000));
+      byte[] part =
+          attributes(i, i / 50, random.nextInt(3), random.nextInt(3), random.nextInt(5_000));
       int ordinal = dictionary.add(part);
-      extractor.extract(PartKind.ATTRIBUTES, part, (term, length) -> {
-        uncached.add(term, length, ordinal);
-        expected.computeIfAbsent(Bytes.copyOf(Arrays.copyOf(term, length)), _ -> new TreeSet<>()).add(ordinal);
-      });
+      extractor.extract(
+          PartKind.ATTRIBUTES,
+          part,
+          (term, length) -> {
+            uncached.add(term, length, ordinal);
+            expected
+                .computeIfAbsent(Bytes.copyOf(Arrays.copyOf(term, length)), _ -> new TreeSet<>())
+                .add(ordinal);
+          });
     }
 
     assertThat(dictionary.terms().nominalBytes()).isEqualTo(uncached.nominalBytes());
     expected.forEach((term, parts) -> {
       List<Integer> found = new ArrayList<>();
       dictionary.terms().find(term.unsafeArray(), found::add);
-      assertThat(found).isEqualTo(List.copyOf(parts)).hasSize(dictionary.terms().count(term.unsafeArray()));
+      assertThat(found)
+          .isEqualTo(List.copyOf(parts))
+          .hasSize(dictionary.terms().count(term.unsafeArray()));
     });
   }
 
   private static byte[] attributes(int... values) {
     WireWriter out = new WireWriter(128);
     for (int value : values) {
-      out.stringAttribute(OtlpTag.Values.VALUES, new Slice().wrapUtf8("key"), new Slice().wrapUtf8("" + value));
+      out.stringAttribute(
+          OtlpTag.Values.VALUES, new Slice().wrapUtf8("key"), new Slice().wrapUtf8("" + value));
     }
     return out.toByteArray();
   }
