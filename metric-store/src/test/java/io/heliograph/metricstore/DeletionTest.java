@@ -16,10 +16,15 @@ import io.heliograph.testkit.fs.FileOperation;
 import io.heliograph.testkit.otlp.OtlpValues;
 import io.opentelemetry.proto.metrics.v1.MetricsData;
 import io.opentelemetry.proto.metrics.v1.NumberDataPoint;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Deletions while points are in the head, in increments and in sealed blocks. */
@@ -105,6 +110,33 @@ class DeletionTest {
       requireOnlyB(store);
       assertThat(new ManifestFile(files.path("/other")).read().deletions()).isEmpty();
       assertThat(store.statistics().blockPoints()).isEqualTo(2);
+    }
+  }
+
+  @Test
+  void deletion_inALargeHistory_takesEffectAtOnce_andIsCountedByCompaction() throws IOException {
+    OneAfterTheOther background = new OneAfterTheOther();
+    StoreHarness other =
+        new StoreHarness(StoreHarness.CONFIG, () -> files.path("/other"), background);
+    MetricStore store = other.store();
+    try (store;
+        background) {
+      NumberDataPoint[] points = new NumberDataPoint[4_100];
+      Arrays.setAll(points, i -> Points.point(now(), 1, RandomMetrics.text("id", "" + i)));
+      other.send(TENANT, Points.gauge("a", "m", points));
+      other.pass(Duration.ofHours(3));
+      store.checkpoint();
+      background.runWaiting();
+
+      CompletableFuture<DeletedSeries> outcome = other.delete(TENANT, OF_A, 0, Long.MAX_VALUE);
+
+      assertThat(outcome).isNotDone();
+      other.requireAll();
+      background.runWaiting();
+      assertThat(outcome).isCompletedWithValue(new DeletedSeries(points.length, List.of()));
+      try (Stream<Path> left = Files.walk(files.path("/other"))) {
+        assertThat(left).noneMatch(file -> file.toString().endsWith(".block"));
+      }
     }
   }
 

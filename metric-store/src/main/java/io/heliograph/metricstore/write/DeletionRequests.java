@@ -78,7 +78,9 @@ public final class DeletionRequests {
                   behind.unixNanos(),
                   Optional.empty());
           try {
-            SeriesCount count = new SeriesDeletion(tenant, deletion).publish(catalog, behind);
+            SeriesCount count =
+                new SeriesDeletion(tenant, deletion, heads.readableSeries())
+                    .publish(catalog, behind);
             heads.whenCounted(count, deleted -> outcomes.complete(requestId, deleted));
           } catch (IllegalArgumentException e) {
             outcomes.fail(requestId, e);

@@ -203,6 +203,14 @@ public final class HeadWriter {
     steps.add(new Step(before, log.state(), frozenBytes, () -> then.accept(sequence)));
   }
 
+  /**
+   * The series in sealed blocks that an action of {@link #whenWritten} may read. No checkpoint runs
+   * meanwhile, so it must end long before the heads are full. Thread-safe.
+   */
+  long readableSeries() {
+    return bytesMax / BYTES_PER_SERIES / 4;
+  }
+
   /** Whether a checkpoint is in progress or has failed. */
   public boolean isPending() {
     return !steps.isEmpty();
@@ -263,7 +271,7 @@ public final class HeadWriter {
     compact();
   }
 
-  /** Reports a deletion's outcome once its series in evicted blocks are counted. Thread-safe. */
+  /** Reports a deletion's outcome once its series in deferred blocks are counted. Thread-safe. */
   public void whenCounted(SeriesCount count, Consumer<DeletedSeries> outcome) {
     counts.report(count, outcome);
     isCompactionRequested = true;
@@ -310,6 +318,7 @@ public final class HeadWriter {
       checkpoint.await();
     }
     compaction.await();
+    counts.abandon();
   }
 
   /** The number of completed checkpoints. Thread-safe. */

@@ -5,7 +5,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 
 /**
- * Deletions that are in effect, but whose series in evicted blocks are not yet counted.
+ * Deletions that are in effect, but whose series in deferred blocks are not yet counted.
  * Thread-safe.
  */
 final class PendingDeletionCounts {
@@ -26,6 +26,13 @@ final class PendingDeletionCounts {
     }
   }
 
+  /** Releases the blocks of all counts, when the store closes. */
+  void abandon() {
+    for (Waiting next = waiting.poll(); next != null; next = waiting.poll()) {
+      next.count().abandon();
+    }
+  }
+
   boolean isEmpty() {
     return waiting.isEmpty();
   }
@@ -37,7 +44,7 @@ final class PendingDeletionCounts {
         remaining > 0 && failures < FAILURES_PER_RUN_MAX;
         remaining--) {
       Waiting next = waiting.remove();
-      next.count().countEvicted();
+      next.count().countDeferred();
       if (next.count().isDone()) {
         next.outcome().accept(next.count().result());
       } else {

@@ -104,6 +104,8 @@ public final class RetentionDecisions {
             decision.dayUnixNanos() + Windows.DAY_NANOS,
             committed.unixNanos(),
             Optional.of(new PointDeletion.Rules(decision.rules(), catalog.compiler())));
-    var _ = new SeriesDeletion(tenant, deletion).publish(catalog, committed);
+    new SeriesDeletion(tenant, deletion, heads.readableSeries())
+        .publish(catalog, committed)
+        .abandon();
   }
 }

@@ -17,18 +17,19 @@ import java.util.List;
 import java.util.function.IntConsumer;
 
 /**
- * Counts the series that lose points to a deletion. Evicted blocks are counted last, because they
- * need the network. Confined to the checkpoint thread, and then to the compaction thread.
+ * Counts the series that lose points to a deletion. Evicted blocks need the network, and a long
+ * history takes minutes, so those blocks are deferred. Confined to the checkpoint thread, and then
+ * to the compaction thread.
  */
 public final class SeriesCount {
 
   /**
-   * An evicted block at the time of the deletion. Its reader holds no resources and outlives the
-   * stub.
+   * A block at the time of the deletion. A local block is retained. An evicted block's reader holds
+   * no resources and outlives the stub.
    *
    * @param earlier earlier deletions that were not yet applied to the block
    */
-  private record Evicted(BlockSeries series, List<PointDeletion> earlier) {}
+  private record Deferred(BlockSeries series, List<PointDeletion> earlier) {}
 
   private final Tenant tenant;
   private final PointDeletion deletion;
@@ -36,7 +37,7 @@ public final class SeriesCount {
       new DistinctSeries(
           SearchBudget.unlimited(new MemoryBudget(Long.MAX_VALUE), System::nanoTime));
   private final List<String> unread = new ArrayList<>();
-  private final Deque<Evicted> evicted = new ArrayDeque<>();
+  private final Deque<Deferred> deferred = new ArrayDeque<>();
 
   SeriesCount(Tenant tenant, PointDeletion deletion) {
     this.tenant = tenant;
@@ -67,25 +68,41 @@ public final class SeriesCount {
         });
   }
 
-  /** Defers a block to {@link #countEvicted}. */
-  void addEvicted(BlockSeries block, List<PointDeletion> earlier) {
-    evicted.add(new Evicted(block, earlier));
+  /** Defers an open block to {@link #countDeferred}. */
+  void defer(BlockSeries block, List<PointDeletion> earlier) {
+    if (!block.block().isEvicted()) {
+      block.block().reader().retain();
+    }
+    deferred.add(new Deferred(block, earlier));
   }
 
   /** Whether all blocks have been counted. */
   boolean isDone() {
-    return evicted.isEmpty();
+    return deferred.isEmpty();
   }
 
-  /** Counts evicted blocks until one is unavailable. */
-  void countEvicted() {
-    while (!evicted.isEmpty() && count(evicted.element())) {
-      evicted.remove();
+  /** Counts deferred blocks until one is unavailable. */
+  void countDeferred() {
+    while (!deferred.isEmpty() && count(deferred.element())) {
+      release(deferred.remove());
+    }
+  }
+
+  /** Releases the blocks that were not counted. */
+  void abandon() {
+    while (!deferred.isEmpty()) {
+      release(deferred.remove());
+    }
+  }
+
+  private static void release(Deferred counted) {
+    if (!counted.series().block().isEvicted()) {
+      counted.series().block().reader().release();
     }
   }
 
   /** Returns false if the block must be retried. */
-  private boolean count(Evicted block) {
+  private boolean count(Deferred block) {
     BlockSeries series = refresh(block.series());
     BlockReader reader = series.block().reader();
     try {

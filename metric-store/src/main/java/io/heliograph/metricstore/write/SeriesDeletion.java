@@ -9,6 +9,7 @@ import io.heliograph.metricstore.manifest.LogState;
 import io.heliograph.metricstore.state.BlockCatalog;
 import io.heliograph.metricstore.state.BlockSeries;
 import io.heliograph.metricstore.state.GenerationView;
+import io.heliograph.metricstore.state.OpenBlock;
 import io.heliograph.metricstore.state.Tenant;
 import io.heliograph.metricstore.state.TenantView;
 import java.util.Arrays;
@@ -32,7 +33,7 @@ import java.util.Map;
  *
  * <p>Confined to the checkpoint thread.
  */
-public final class SeriesDeletion {
+final class SeriesDeletion {
 
   private final Tenant tenant;
   private final PointDeletion deletion;
@@ -40,21 +41,38 @@ public final class SeriesDeletion {
   /** The series that lose points, by unsealed generation. */
   private final Map<Generation, BitSet> affected = new HashMap<>();
 
-  public SeriesDeletion(Tenant tenant, PointDeletion deletion) {
+  private long readableSeries;
+
+  /**
+   * @param readableSeries how many series of sealed blocks to read; further blocks are deferred
+   */
+  SeriesDeletion(Tenant tenant, PointDeletion deletion, long readableSeries) {
+    this.readableSeries = readableSeries;
     this.tenant = tenant;
     this.deletion = deletion;
   }
 
   /**
    * Publishes the deletion, unless it is known to match nothing. Later reads do not see the points.
-   * Evicted blocks and exemplars are too slow to read while frames may be waiting for this thread,
-   * so the deletion is assumed to match them.
+   * Evicted blocks, a long history and exemplars are too slow to read while frames may be waiting
+   * for this thread, so the deletion is assumed to match them.
    *
    * @param log the log state to commit with the deletion
+   * @return the count, which the caller must finish or abandon
    * @throws IllegalArgumentException if the filter has an invalid regular expression
    */
-  public SeriesCount publish(BlockCatalog catalog, LogState log) {
-    SeriesCount found = tenant.withBlocks(this::find);
+  SeriesCount publish(BlockCatalog catalog, LogState log) {
+    SeriesCount count = new SeriesCount(tenant, deletion);
+    try {
+      publish(tenant.withBlocks(view -> find(view, count)), catalog, log);
+      return count;
+    } catch (RuntimeException e) {
+      count.abandon();
+      throw e;
+    }
+  }
+
+  private void publish(SeriesCount found, BlockCatalog catalog, LogState log) {
     boolean isUncertain =
         !found.isDone()
             || (deletion.selectsExemplars()
@@ -68,12 +86,9 @@ public final class SeriesDeletion {
       catalog.delete(tenant, deletion, log);
       boolean ignored = tenant.withBlocks(this::retime);
     }
-    return found;
   }
 
-  private SeriesCount find(TenantView view) {
-    affected.clear();
-    SeriesCount count = new SeriesCount(tenant, deletion);
+  private SeriesCount find(TenantView view, SeriesCount count) {
     view.corrupt().stream()
         .filter(entry -> entry.overlaps(deletion.startUnixNanos(), deletion.endUnixNanos()))
         .forEach(entry -> count.addUnread("corrupt block quarantined: " + entry.fileName()));
@@ -97,8 +112,8 @@ public final class SeriesDeletion {
         block.block().entry().greatestTimeUnixNanos())) {
       return;
     }
-    if (block.block().isEvicted()) {
-      count.addEvicted(block, view.deletionsOf(block.block()));
+    if (block.generation().isEmpty() && !tryAfford(block.block())) {
+      count.defer(block, view.deletionsOf(block.block()));
       return;
     }
     BitSet ofGeneration =
@@ -107,6 +122,14 @@ public final class SeriesDeletion {
             .map(generation -> affected.computeIfAbsent(generation, absent -> new BitSet()))
             .orElseGet(BitSet::new);
     count.add(block, view.deletionsOf(block.block()), ofGeneration::set);
+  }
+
+  private boolean tryAfford(OpenBlock sealed) {
+    if (sealed.isEvicted()) {
+      return false;
+    }
+    readableSeries -= sealed.reader().summary().seriesCount();
+    return readableSeries >= 0;
   }
 
   /** Shrinks the series' time ranges, so that they are not listed for times without points. */
