@@ -39,6 +39,7 @@ final class GenerationReadSource implements ReadSource {
 
   private final ReadSession session;
   private final Generation generation;
+  private final int revision;
 
   /** Oldest first, like {@link #inMemory}, whose points are all newer. */
   private final List<Increment> increments;
@@ -53,6 +54,7 @@ final class GenerationReadSource implements ReadSource {
       List<Frozen> inMemory) {
     this.session = session;
     this.generation = generation;
+    this.revision = generation.revision();
     this.increments = increments;
     this.inMemory = inMemory;
   }
@@ -130,19 +132,41 @@ final class GenerationReadSource implements ReadSource {
 
   @Override
   public void readNumbers(int series, NumberBuffer into) {
-    SeriesPoints recent = hasPointsInMemory() ? inMemory(series) : null;
-    for (Increment increment : increments) {
-      if (increment.deleted.isEmpty()) {
-        int row = session.rows().rowOf(increment.scan, series);
-        if (row >= 0) {
-          session.rows().readNumbers(increment.scan, row, into);
-        }
-      } else {
-        read(increment, series, false, into::add);
+    for (int next = 0; ; switchToIncrement()) {
+      for (; next < increments.size(); next++) {
+        readNumbers(increments.get(next), series, into);
+      }
+      if (!hasPointsInMemory() || tryVisitBuffers(points -> readNumbers(points, series, into))) {
+        return;
       }
     }
-    if (recent != null) {
-      session.rows().addInRange(recent, into);
+  }
+
+  private void readNumbers(Increment increment, int series, NumberBuffer into) {
+    if (!increment.deleted.isEmpty()) {
+      read(increment, series, false, into::add);
+      return;
+    }
+    int row = session.rows().rowOf(increment.scan, series);
+    if (row >= 0) {
+      session.rows().readNumbers(increment.scan, row, into);
+    }
+  }
+
+  private void readNumbers(Frozen points, int series, NumberBuffer into) {
+    int before = into.size();
+    if (generation.readNumbers(
+        points.buffer(),
+        points.count(),
+        series,
+        session.startUnixNanos(),
+        session.endUnixNanos(),
+        into)) {
+      session.rows().countNumbers(into.size() - before);
+    } else {
+      SeriesPoints.Builder all = new SeriesPoints.Builder(shape(series), 8);
+      generation.read(points.buffer(), points.count(), series, reader, all);
+      session.rows().addInRange(all.build(), into);
     }
   }
 
@@ -153,6 +177,11 @@ final class GenerationReadSource implements ReadSource {
   @Override
   public Object identity() {
     return generation;
+  }
+
+  @Override
+  public int revision() {
+    return revision;
   }
 
   private List<PointDeletion> deletionsOf(Increment increment, int series) {

@@ -38,8 +38,16 @@ public sealed interface ReadSource
   /** Appends the points of a series of numbers in the time range to a buffer. */
   void readNumbers(int series, NumberBuffer into);
 
-  /** The block or generation. Sources with the same one have the same series in each row. */
+  /**
+   * The block or generation. Sources with the same one and revision have the same series in each
+   * row.
+   */
   Object identity();
+
+  /** Increases when metadata that arrives late changes the metric of a row. */
+  default int revision() {
+    return 0;
+  }
 
   /** Passes summaries of a number series' points in the range to the sink. */
   void summaries(int series, SummaryRequest request, Consumer<PointSummary> sink);

@@ -14,8 +14,8 @@ import java.util.List;
  * An LRU cache of values that follow from the identities of series alone, such as their labels.
  * Thread-safe.
  *
- * <p>Every read selects its own rows, and they are part of the key. The series in a row never
- * changes, so nothing is invalidated: a new series, a deletion or another scope gives other rows.
+ * <p>Every read selects its own rows, and they are part of the key. Nothing therefore has to be
+ * invalidated: a new series, a deletion or another scope gives other rows.
  */
 public final class SelectionCache {
 
@@ -31,7 +31,7 @@ public final class SelectionCache {
 
   private record Key(Object derivation, List<SourceKey> sources) {}
 
-  private record SourceKey(int number, Identity index, IntBuffer rows) {}
+  private record SourceKey(int number, Identity index, int revision, IntBuffer rows) {}
 
   private record Entry(Object value, long valueBytes) {}
 
@@ -91,9 +91,10 @@ public final class SelectionCache {
     for (int number = 0; number < sources.size(); number++) {
       int[] rows = selected.bySource()[number];
       if (rows.length > 0) {
+        ReadSource source = sources.get(number);
         keys.add(
             new SourceKey(
-                number, new Identity(sources.get(number).identity()), IntBuffer.wrap(rows)));
+                number, new Identity(source.identity()), source.revision(), IntBuffer.wrap(rows)));
       }
     }
     return new Key(derivation, keys);
