@@ -8,6 +8,7 @@ import io.heliograph.ingestlog.LogEntry;
 import io.heliograph.ingestlog.Outcomes;
 import io.heliograph.metricstore.deletion.RuleCompiler;
 import io.heliograph.metricstore.manifest.TenantRetention;
+import io.heliograph.metricstore.paged.PageCache;
 import io.heliograph.metricstore.read.IndexCache;
 import io.heliograph.metricstore.read.ReadSession;
 import io.heliograph.metricstore.read.SelectionCache;
@@ -161,7 +162,13 @@ public final class MetricStore extends StoredMetrics implements AutoCloseable {
       RetentionGuard guard,
       RuleCompiler compiler,
       @Nullable ExecutorService owned) {
-    BlockCatalog catalog = BlockCatalog.open(directory, remote, config.capacity(), compiler);
+    BlockCatalog catalog =
+        BlockCatalog.open(
+            directory,
+            remote,
+            new PageCache(config.indexCacheBytes()),
+            config.capacity(),
+            compiler);
     PointIngest ingest = new PointIngest(config, clock, background, catalog, guard);
     return new MetricStore(config, owned, catalog, ingest);
   }

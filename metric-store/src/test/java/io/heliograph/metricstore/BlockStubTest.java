@@ -9,6 +9,7 @@ import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.base.file.UnknownVersionException;
 import io.heliograph.metricstore.block.BlockReader;
 import io.heliograph.metricstore.block.BlockStub;
+import io.heliograph.metricstore.paged.PageCache;
 import io.heliograph.metricstore.state.BlockFormat;
 import io.heliograph.storage.remote.RemoteObject;
 import io.heliograph.testkit.Seeds;
@@ -41,7 +42,7 @@ class BlockStubTest {
 
   private byte[] summary() throws IOException {
     Files.write(path, golden("v3/tenant/" + BLOCK));
-    BlockReader block = BlockReader.open(path);
+    BlockReader block = BlockReader.open(path, new PageCache(0));
     try {
       return BlockStub.summaryOf(block);
     } finally {
@@ -104,7 +105,7 @@ class BlockStubTest {
     for (int i = 0; i < MUTATIONS; i++) {
       Files.write(path, mutated(sound, random));
       try {
-        BlockReader block = BlockReader.open(path);
+        BlockReader block = BlockReader.open(path, new PageCache(0));
         assertThat(block.remote().orElseThrow().key()).matches("[ -~]{1,1024}");
         assertThatThrownBy(block::index).isInstanceOf(CorruptFileException.class);
         block.release();

@@ -6,6 +6,7 @@ import io.heliograph.base.file.DiskSpace;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.ingestlog.SizeCutoff;
 import io.heliograph.metricstore.manifest.SeriesCapacity;
+import io.heliograph.metricstore.paged.PageCache;
 import io.heliograph.metricstore.state.BlockCatalog;
 import io.heliograph.metricstore.write.HeadWriter;
 import io.heliograph.storage.RetentionGuard;
@@ -35,7 +36,11 @@ class CompactionRequestTest {
     RetentionGuard guard = new RetentionGuard(() -> Long.MAX_VALUE, disk);
     try (BlockCatalog catalog =
         BlockCatalog.open(
-            directory, RemoteObjects.NONE, SeriesCapacity.UNLIMITED, ServiceRules.COMPILER)) {
+            directory,
+            RemoteObjects.NONE,
+            new PageCache(1 << 20),
+            SeriesCapacity.UNLIMITED,
+            ServiceRules.COMPILER)) {
       HeadWriter heads =
           new HeadWriter(1 << 20, StoreHarness.CONFIG.retention(), guard, catalog, runs::add);
       heads.cutOff(CUTOFF);

@@ -33,9 +33,12 @@ class GoldenFormatTest {
   /** The time between the first requests and the last two. */
   private static final Duration AGE = Duration.ofHours(2);
 
-  /** Version 3 adds a time frame, version 7 a span, and version 8 an allowance. */
+  /**
+   * Version 3 adds a time frame, version 7 a span, and version 8 an allowance. Version 13 has paged
+   * blocks.
+   */
   @ParameterizedTest
-  @CsvSource({"2, 40", "3, 41", "7, 42", "8, 43"})
+  @CsvSource({"2, 40", "3, 41", "7, 42", "8, 43", "13, 43"})
   void files_opened_haveTheirPoints(int version, long frames) throws IOException {
     PointModel expected = new PointModel();
     content().forEach(data -> expected.apply(data, 0, Long.MAX_VALUE));

@@ -180,7 +180,7 @@ class ServerSeriesLimitTest {
   }
 
   @Test
-  void day_isMergedWithStableSeries_andStaysInFinalBlocksWithChurn() {
+  void day_isMerged_evenWithMoreSeriesThanFitTheHead() {
     announce(SeriesBudget.SINGLE_SERVER, LIMIT);
     for (int window = 0; window < 6; window++) {
       send("stable", 0, 150);
@@ -191,17 +191,17 @@ class ServerSeriesLimitTest {
     store().checkpoint();
 
     assertThat(store().statistics("stable").blocks()).isEqualTo(1);
-    assertThat(store().statistics("churn").blocks()).isEqualTo(6);
-    assertThat(units()).hasSize(7).allMatch(SealedUnit::isFinal);
+    assertThat(store().statistics("churn").blocks()).isEqualTo(1);
+    assertThat(units()).hasSize(2).allMatch(SealedUnit::isFinal);
     harness.requireAll();
   }
 
   @Test
-  void blockIndexes_beyondTheCache_countAsQueryMemory() {
+  void indexDirectories_beyondTheCache_countAsQueryMemory() {
     send("a", 0, LIMIT);
     harness.pass(WINDOW);
     store().checkpoint();
-    MemoryBudget memory = new MemoryBudget(10_000);
+    MemoryBudget memory = new MemoryBudget(1_000);
 
     assertThatThrownBy(() ->
             store()

@@ -58,6 +58,10 @@ final class BlockEnds {
     out.u64(summary.sizeBytes());
   }
 
+  boolean isPaged() {
+    return header.getShort(BlockLayout.HEADER_VERSION) != BlockLayout.UNPAGED_VERSION;
+  }
+
   BlockSummary summary() {
     return summary;
   }
@@ -79,7 +83,7 @@ final class BlockEnds {
       throw new CorruptFileException(path, 0, "wrong magic number (expected: HGMB)");
     }
     int version = header.getShort(BlockLayout.HEADER_VERSION);
-    UnknownVersionException.check(path, version, BlockLayout.VERSION, BlockLayout.STUB_VERSION);
+    UnknownVersionException.check(path, version, BlockLayout.UNPAGED_VERSION, BlockLayout.VERSION);
     if (version == BlockLayout.STUB_VERSION) {
       throw new CorruptFileException(
           path, BlockLayout.HEADER_VERSION, "file is a stub, not a block");

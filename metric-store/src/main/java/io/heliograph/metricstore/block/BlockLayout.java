@@ -1,19 +1,22 @@
 package io.heliograph.metricstore.block;
 
 /**
- * The layout of a block file: header, pages, sections, footer.
+ * The layout of a block file: header, pages, index, exemplar index, footer.
  *
  * <pre>
  *   header   u32 magic "HGMB" | u16 version | u16 kind | u64 sequence
  *   page*    u32 length | u32 crc32c of the payload | payload
- *   section* like a page; the payload is a varint raw length and zstd
+ *   index    frames like those of pages; see IndexLayout
  *   footer   see the constants
  * </pre>
  */
 final class BlockLayout {
 
   static final int MAGIC = 0x424D4748;
-  static final int VERSION = 2;
+  static final int VERSION = 4;
+
+  /** The version with an {@link UnpagedIndex}, which is still read. */
+  static final int UNPAGED_VERSION = 2;
 
   /** The version of a {@link BlockStub}. Releases without stub support reject it. */
   static final int STUB_VERSION = 3;
@@ -30,6 +33,11 @@ final class BlockLayout {
 
   /** Maximum frame length, so that a corrupt length cannot cause a huge allocation. */
   static final int FRAME_BYTES_MAX = 1 << 30;
+
+  /** The Zstandard level of short-lived data. */
+  static final int FAST_LEVEL = 1;
+
+  static final int FULL_LEVEL = 6;
 
   static final int SECTION_COUNT = 5;
 
@@ -48,15 +56,19 @@ final class BlockLayout {
 
   private BlockLayout() {}
 
-  /** The sections, in file order. */
+  /** The offsets in the footer. Unused ones are 0. */
   enum Section {
-    /** The parts of series identities; in an increment, only the new parts and new series. */
+    /** The end of the pages, in all versions. */
+    INDEX(0),
+    /** The root of the {@link IndexLayout}. */
+    ROOT(1),
+    /** Version 2: the parts; in an increment, only the new parts and new series. */
     PARTS(0),
-    /** One row per series. */
+    /** Version 2: one row per series. */
     SERIES(1),
-    /** Terms of parts; empty in an increment. */
+    /** Version 2: the terms of parts; empty in an increment. */
     TERMS(2),
-    /** The locations of pages and time columns. */
+    /** Version 2: the locations of pages and time columns. */
     PAGES(3),
     /** One row per exemplar. */
     EXEMPLARS(4);

@@ -3,17 +3,21 @@ package io.heliograph.metricstore.block;
 import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.Checksum;
 import io.heliograph.base.encoding.Decoding;
-import io.heliograph.base.encoding.Decompression;
 import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.base.file.ReadableFile;
 import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.base.file.UnknownVersionException;
 import io.heliograph.metricstore.block.BlockLayout.Section;
+import io.heliograph.metricstore.block.IndexLayout.Bytes;
 import io.heliograph.metricstore.codec.VectorDecoder;
+import io.heliograph.metricstore.paged.ByteTable;
+import io.heliograph.metricstore.paged.CompressedFrames;
+import io.heliograph.metricstore.paged.FrameSource;
+import io.heliograph.metricstore.paged.PageCache;
 import io.heliograph.storage.remote.RemoteObject;
 import io.heliograph.storage.remote.RemoteObjects;
 import java.io.IOException;
-import java.lang.ref.SoftReference;
+import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
@@ -21,6 +25,7 @@ import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +37,10 @@ import org.jspecify.annotations.Nullable;
  * <p>Reference-counted: the store holds one reference, and each read of the block holds another.
  * Releasing the last reference closes the file and, if requested, deletes it. Thread-safe.
  */
-public final class BlockReader {
+public final class BlockReader implements FrameSource {
+
+  /** Enough for the current page of each table, and for the locations of time columns. */
+  private static final long SEQUENTIAL_CACHE_BYTES = 2 << 20;
 
   private final ReadableFile file;
   private final BlockSummary summary;
@@ -40,21 +48,27 @@ public final class BlockReader {
   private final @Nullable RemoteObject remote;
   private final AtomicInteger references = new AtomicInteger(1);
 
-  /** The garbage collector takes the index back before the heap runs out. */
-  private volatile SoftReference<@Nullable BlockIndex> index = new SoftReference<>(null);
+  private final PageCache cache;
+  private final PageCache.Slots<BlockIndex> index;
+  private final PageCache.Slots<ExemplarIndex> exemplarIndex;
 
-  private volatile @Nullable ExemplarIndex exemplarIndex;
+  /** Finds an index that the cache has evicted while a read still holds it. */
+  private volatile WeakReference<@Nullable BlockIndex> lastIndex = new WeakReference<>(null);
 
   /** The rows that have exemplars, once known. The set is small, so it outlives the index. */
   private volatile @Nullable BitSet exemplarRows;
 
   private volatile boolean isDeletedWhenClosed;
 
-  private BlockReader(ReadableFile file, BlockEnds ends, @Nullable RemoteObject remote) {
+  private BlockReader(
+      ReadableFile file, BlockEnds ends, @Nullable RemoteObject remote, PageCache cache) {
     this.file = file;
     this.summary = ends.summary();
     this.ends = ends;
     this.remote = remote;
+    this.cache = cache;
+    index = cache.slots(1, _ -> sharedIndex());
+    exemplarIndex = cache.slots(1, _ -> loadExemplarIndex(true));
   }
 
   /**
@@ -63,16 +77,16 @@ public final class BlockReader {
    * @throws CorruptFileException if the header or footer is corrupt
    * @throws UnknownVersionException if the format version is not supported
    */
-  public static BlockReader open(Path path) {
-    return open(path, RemoteObjects.NONE);
+  public static BlockReader open(Path path, PageCache cache) {
+    return open(path, RemoteObjects.NONE, cache);
   }
 
   /** Opens a block or its stub. A stub needs no object store request, and its file is closed. */
-  public static BlockReader open(Path path, RemoteObjects objects) {
+  public static BlockReader open(Path path, RemoteObjects objects, PageCache cache) {
     try {
       ReadableFile file = ReadableFile.open(path);
       try {
-        return open(file, objects);
+        return open(file, objects, cache);
       } catch (RuntimeException e) {
         file.close();
         throw e;
@@ -82,18 +96,18 @@ public final class BlockReader {
     }
   }
 
-  private static BlockReader open(ReadableFile file, RemoteObjects objects) {
+  private static BlockReader open(ReadableFile file, RemoteObjects objects, PageCache cache) {
     Optional<BlockStub> stub = BlockStub.read(file);
     if (stub.isEmpty()) {
-      return new BlockReader(file, BlockEnds.read(file), null);
+      return new BlockReader(file, BlockEnds.read(file), null, cache);
     }
     file.close();
-    return of(stub.get(), file.path(), objects);
+    return of(stub.get(), file.path(), objects, cache);
   }
 
   /** Opens the block for the stub at {@code path}. */
-  public static BlockReader of(BlockStub stub, Path path, RemoteObjects objects) {
-    return new BlockReader(objects.open(stub.object(), path), stub.ends(), stub.object());
+  public static BlockReader of(BlockStub stub, Path path, RemoteObjects objects, PageCache cache) {
+    return new BlockReader(objects.open(stub.object(), path), stub.ends(), stub.object(), cache);
   }
 
   private static ByteBuffer read(ReadableFile file, long position, int length) {
@@ -106,6 +120,7 @@ public final class BlockReader {
     return bytes;
   }
 
+  @Override
   public Path path() {
     return file.path();
   }
@@ -130,11 +145,12 @@ public final class BlockReader {
 
   /** The size of the sections, which hold no points. */
   public long sectionBytes() {
-    return summary.sizeBytes() - ends.offset(Section.PARTS);
+    return summary.sizeBytes() - ends.offset(Section.INDEX);
   }
 
   /** Reads the payload of the frame at {@code offset} and verifies its checksum. */
-  byte[] frame(long offset) {
+  @Override
+  public byte[] frame(long offset) {
     return frame(offset, byte[]::new).array();
   }
 
@@ -165,54 +181,42 @@ public final class BlockReader {
 
   /** Reads, verifies and decompresses the payload of the frame at {@code offset}. */
   byte[] compressedFrame(long offset) {
-    ByteInput payload = new ByteInput(frame(offset));
-    return decode(
-        offset,
-        () -> {
-          int rawLength = payload.size();
-          return Decompression.decompress(payload, payload.remaining(), rawLength);
-        });
+    return decode(offset, () -> CompressedFrames.decompress(frame(offset)));
   }
 
-  private ByteInput section(Section section) {
+  ByteInput section(Section section) {
     return new ByteInput(compressedFrame(ends.offset(section)));
   }
 
-  /** The index, from memory or from the file. */
+  /** The index, with its pages in the store's cache. */
   public BlockIndex index() {
-    BlockIndex cached = index.get();
-    if (cached == null) {
-      cached = loadIndex();
-      index = new SoftReference<>(cached);
+    return index.page(0);
+  }
+
+  private BlockIndex sharedIndex() {
+    BlockIndex shared = lastIndex.get();
+    if (shared == null) {
+      shared = openIndex(cache);
+      lastIndex = new WeakReference<>(shared);
     }
-    return cached;
+    return shared;
   }
 
-  /** Returns the index without caching it if it has to be loaded. */
+  /** An index for reading the block in order, which does not displace the pages of queries. */
   public BlockIndex uncachedIndex() {
-    BlockIndex cached = index.get();
-    return cached == null ? loadIndex() : cached;
+    return openIndex(new PageCache(SEQUENTIAL_CACHE_BYTES));
   }
 
-  private BlockIndex loadIndex() {
-    boolean isSealed = summary.kind() == BlockKind.SEALED;
-    ByteInput none = new ByteInput(new byte[0]);
-    ByteInput parts = isSealed ? section(Section.PARTS) : none;
-    ByteInput terms = isSealed ? section(Section.TERMS) : none;
-    ByteInput series = section(Section.SERIES);
-    ByteInput pages = section(Section.PAGES);
-    return decode(
-        ends.offset(Section.SERIES), () -> new BlockIndex(isSealed, parts, series, terms, pages));
+  BlockIndex openIndex(PageCache pages) {
+    return new BlockIndex(
+        ends.isPaged()
+            ? IndexTables.open(this, ends.offset(Section.ROOT), pages)
+            : UnpagedIndex.convert(this, pages));
   }
 
   /** The exemplars, from memory or from the file. */
   public ExemplarIndex exemplarIndex() {
-    ExemplarIndex cached = exemplarIndex;
-    if (cached == null) {
-      cached = loadExemplarIndex(true);
-      exemplarIndex = cached;
-    }
-    return cached;
+    return exemplarIndex.page(0);
   }
 
   /**
@@ -246,9 +250,18 @@ public final class BlockReader {
     return cached == null ? summary.exemplarCount() > 0 : cached.get(row);
   }
 
-  /** The definitions that an increment adds to its generation. */
-  public Definitions definitions() {
-    return decode(ends.offset(Section.PARTS), () -> Definitions.decode(section(Section.PARTS)));
+  /** Visits the definitions that an increment adds to its generation, in consecutive pieces. */
+  public void forEachDefinitions(Consumer<Definitions> visitor) {
+    if (!ends.isPaged()) {
+      visitor.accept(
+          decode(ends.offset(Section.PARTS), () -> Definitions.decode(section(Section.PARTS))));
+      return;
+    }
+    ByteTable pieces = uncachedIndex().tables.table(Bytes.DEFINITIONS);
+    for (int entry = 0; entry < pieces.size(); entry++) {
+      ByteInput piece = pieces.value(entry);
+      visitor.accept(pieces.decoding(() -> Definitions.decode(piece)));
+    }
   }
 
   /** Runs a decoder on the frame at {@code offset}. */
@@ -268,25 +281,21 @@ public final class BlockReader {
     while (at < end) {
       at += BlockLayout.FRAME_HEADER_BYTES + frame(at).length;
     }
-    loadIndex();
+    uncachedIndex().load(Long.MAX_VALUE);
     loadExemplarIndex(true);
     if (summary.kind() == BlockKind.INCREMENT) {
-      definitions();
+      forEachDefinitions(_ -> {});
     }
-  }
-
-  /** The memory of the currently loaded indexes. */
-  public long indexBytes() {
-    BlockIndex cached = index.get();
-    ExemplarIndex exemplars = exemplarIndex;
-    return (cached == null ? 0 : cached.sizeBytes())
-        + (exemplars == null ? 0 : 48L * exemplars.count());
   }
 
   /** Drops the indexes; the next read loads them again. */
   public void dropIndex() {
     index.clear();
-    exemplarIndex = null;
+    exemplarIndex.clear();
+    BlockIndex shared = lastIndex.get();
+    if (shared != null) {
+      shared.tables.evict();
+    }
   }
 
   /** Acquires a reference. Returns false if the block is already closed. */
@@ -309,6 +318,7 @@ public final class BlockReader {
   /** Releases a reference. */
   public void release() {
     if (references.decrementAndGet() == 0) {
+      dropIndex();
       file.close();
       if (isDeletedWhenClosed) {
         delete(path());

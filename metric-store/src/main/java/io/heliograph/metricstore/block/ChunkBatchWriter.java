@@ -2,6 +2,7 @@ package io.heliograph.metricstore.block;
 
 import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.metricstore.codec.Effort;
+import io.heliograph.metricstore.paged.Spill;
 import io.heliograph.metricstore.series.SeriesPoints;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -13,7 +14,7 @@ import java.util.List;
  */
 public final class ChunkBatchWriter {
 
-  private final TimeColumnWriter times = new TimeColumnWriter(Effort.FAST);
+  private final TimeColumnWriter times = new TimeColumnWriter(Effort.FAST, Spill.inMemory());
   private final ChunkEncoder chunks = new ChunkEncoder(Effort.FAST, times);
   private final IdentityHashMap<long[], Integer> columnOfArray = new IdentityHashMap<>();
   private final ByteOutput out = new ByteOutput(1 << 10);
@@ -24,7 +25,7 @@ public final class ChunkBatchWriter {
    * Encodes the points of a series, followed by their exemplars if they have any.
    *
    * @param points the points; must not be empty
-   * @param resource any number that is equal for the series of one resource
+   * @param resource any small number from 0 that is equal for the series of one resource
    */
   public byte[] chunk(SeriesPoints points, int resource) {
     out.clear();

@@ -1,5 +1,6 @@
 package io.heliograph.metricstore.block;
 
+import com.google.common.primitives.ImmutableIntArray;
 import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.metricstore.codec.Effort;
@@ -7,8 +8,11 @@ import io.heliograph.metricstore.codec.VectorColumns;
 import io.heliograph.metricstore.codec.VectorDecoder;
 import io.heliograph.metricstore.codec.VectorEncoder;
 import io.heliograph.metricstore.index.PartKind;
+import java.util.AbstractList;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * The additions to a generation's index during one interval: new parts of each kind, and new series
@@ -17,10 +21,17 @@ import java.util.List;
  */
 public final class Definitions {
 
+  private static final int PIECE_BYTES = 256 << 10;
+  private static final int SERIES_BYTES = PartKind.COUNT * Integer.BYTES;
+
   private final int[] firstPart = new int[PartKind.COUNT];
   private final List<List<byte[]>> parts = new ArrayList<>();
   private final int firstSeries;
-  private final List<int[]> series = new ArrayList<>();
+
+  /** The part ordinals of all series, concatenated. */
+  private final ImmutableIntArray.Builder ordinals = ImmutableIntArray.builder();
+
+  private final ImmutableIntArray.Builder described = ImmutableIntArray.builder();
 
   /**
    * @param firstPart the ordinal of the first new part, by kind
@@ -42,10 +53,20 @@ public final class Definitions {
   }
 
   /**
-   * @param ordinals the ordinals of the series' parts, indexed by kind; the array is not copied
+   * @param ordinals the ordinals of the series' parts, indexed by kind
    */
   public void addSeries(int[] ordinals) {
-    series.add(ordinals);
+    this.ordinals.addAll(ordinals);
+  }
+
+  /** Records that late metadata gave a series, possibly an earlier one, another metric ordinal. */
+  public void addDescribed(int series, int metric) {
+    described.add(series).add(metric);
+  }
+
+  /** The pairs of {@link #addDescribed}, concatenated. They apply after the new series. */
+  public ImmutableIntArray described() {
+    return described.build();
   }
 
   public int firstPart(PartKind kind) {
@@ -62,28 +83,60 @@ public final class Definitions {
 
   /** The part ordinals of each series. */
   public List<int[]> series() {
-    return series;
+    ImmutableIntArray all = ordinals.build();
+    return new AbstractList<>() {
+      @Override
+      public int[] get(int index) {
+        return all.subArray(index * PartKind.COUNT, (index + 1) * PartKind.COUNT).toArray();
+      }
+
+      @Override
+      public int size() {
+        return all.length() / PartKind.COUNT;
+      }
+    };
   }
 
-  /**
-   * Appends the definitions that immediately follow these.
-   *
-   * @return false if there is a gap; nothing is appended in that case
-   */
-  public boolean append(Definitions next) {
+  /** Splits these definitions into small consecutive ones. All parts precede the series. */
+  void forEachPiece(Consumer<Definitions> visitor) {
+    Splitter splitter = new Splitter(new Definitions(firstPart, firstSeries), visitor);
     for (PartKind kind : PartKind.all()) {
-      if (next.firstPart(kind) != firstPart(kind) + parts(kind).size()) {
-        return false;
+      parts(kind).forEach(part -> splitter.pieceFor(part.length).addPart(kind, part));
+    }
+    series().forEach(series -> splitter.pieceFor(SERIES_BYTES).addSeries(series));
+    ImmutableIntArray pairs = described();
+    for (int i = 0; i < pairs.length(); i += 2) {
+      splitter.pieceFor(2 * Integer.BYTES).addDescribed(pairs.get(i), pairs.get(i + 1));
+    }
+    visitor.accept(splitter.piece);
+  }
+
+  /** The empty definitions that follow these. */
+  private Definitions next() {
+    int[] next = new int[PartKind.COUNT];
+    Arrays.setAll(next, kind -> firstPart[kind] + parts.get(kind).size());
+    return new Definitions(next, firstSeries + series().size());
+  }
+
+  private static final class Splitter {
+    final Consumer<Definitions> visitor;
+    Definitions piece;
+    long sizeBytes;
+
+    Splitter(Definitions first, Consumer<Definitions> visitor) {
+      this.piece = first;
+      this.visitor = visitor;
+    }
+
+    Definitions pieceFor(int addedBytes) {
+      if (sizeBytes >= PIECE_BYTES) {
+        visitor.accept(piece);
+        piece = piece.next();
+        sizeBytes = 0;
       }
+      sizeBytes += addedBytes;
+      return piece;
     }
-    if (next.firstSeries != firstSeries + series.size()) {
-      return false;
-    }
-    for (PartKind kind : PartKind.all()) {
-      parts(kind).addAll(next.parts(kind));
-    }
-    series.addAll(next.series);
-    return true;
   }
 
   void encode(ByteOutput out) {
@@ -95,14 +148,22 @@ public final class Definitions {
       }
     }
     out.varint(firstSeries);
-    out.varint(series.size());
     VectorEncoder encoder = new VectorEncoder(Effort.FULL);
-    long[] column = new long[series.size()];
-    for (PartKind kind : PartKind.all()) {
-      for (int i = 0; i < column.length; i++) {
-        column[i] = series.get(i)[kind.index()];
+    encodeRows(encoder, ordinals.build(), PartKind.COUNT, out);
+    if (!described().isEmpty()) {
+      encodeRows(encoder, described(), 2, out);
+    }
+  }
+
+  private static void encodeRows(
+      VectorEncoder encoder, ImmutableIntArray rows, int width, ByteOutput out) {
+    long[] values = new long[rows.length() / width];
+    out.varint(values.length);
+    for (int column = 0; column < width; column++) {
+      for (int row = 0; row < values.length; row++) {
+        values[row] = rows.get(row * width + column);
       }
-      VectorColumns.encode(encoder, column, column.length, out);
+      VectorColumns.encode(encoder, values, values.length, out);
     }
   }
 
@@ -121,15 +182,22 @@ public final class Definitions {
     for (PartKind kind : PartKind.all()) {
       definitions.parts(kind).addAll(parts.get(kind.index()));
     }
-    int count = in.size();
-    VectorDecoder decoder = new VectorDecoder();
-    int[][] columns = new int[PartKind.COUNT][];
-    for (int i = 0; i < PartKind.COUNT; i++) {
-      columns[i] = VectorColumns.decodeInts(decoder, in, count);
-    }
-    for (int i = 0; i < count; i++) {
-      definitions.addSeries(new int[] {columns[0][i], columns[1][i], columns[2][i], columns[3][i]});
+    decodeRows(in, PartKind.COUNT, definitions.ordinals);
+    if (in.remaining() > 0) {
+      decodeRows(in, 2, definitions.described);
     }
     return definitions;
+  }
+
+  private static void decodeRows(ByteInput in, int width, ImmutableIntArray.Builder rows) {
+    int count = in.size();
+    VectorDecoder decoder = new VectorDecoder();
+    int[][] columns = new int[width][];
+    Arrays.setAll(columns, _ -> VectorColumns.decodeInts(decoder, in, count));
+    for (int row = 0; row < count; row++) {
+      for (int[] column : columns) {
+        rows.add(column[row]);
+      }
+    }
   }
 }

@@ -3,11 +3,14 @@ package io.heliograph.metricstore.block;
 import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.metricstore.codec.VectorColumns;
 import io.heliograph.metricstore.codec.VectorDecoder;
+import io.heliograph.metricstore.paged.PageCache;
 import java.util.Arrays;
 import java.util.BitSet;
 
 /** The index of a block's exemplars, without their bytes. Immutable. */
-public final class ExemplarIndex {
+public final class ExemplarIndex implements PageCache.Page {
+
+  private static final long EXEMPLAR_BYTES = 48;
 
   private static final long[] NONE = new long[0];
 
@@ -49,6 +52,11 @@ public final class ExemplarIndex {
     traceHighs = withTraces ? VectorColumns.decode(decoder, in, count) : NONE;
     traceLows = withTraces ? VectorColumns.decode(decoder, in, count) : NONE;
     byTrace = withTraces ? VectorColumns.decodeInts(decoder, in, in.size()) : new int[0];
+  }
+
+  @Override
+  public long sizeBytes() {
+    return EXEMPLAR_BYTES * count();
   }
 
   public int count() {

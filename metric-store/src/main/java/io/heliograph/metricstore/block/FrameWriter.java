@@ -1,9 +1,9 @@
 package io.heliograph.metricstore.block;
 
-import com.github.luben.zstd.Zstd;
 import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.base.encoding.Checksum;
 import io.heliograph.base.file.DurableFiles;
+import io.heliograph.metricstore.paged.CompressedFrames;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -61,16 +61,8 @@ final class FrameWriter implements AutoCloseable {
 
   /** Appends a frame of compressed bytes and returns its offset. */
   long putCompressed(ByteOutput raw, int level) throws IOException {
-    byte[] target = new byte[(int) Zstd.compressBound(raw.length())];
-    long size =
-        Zstd.compressByteArray(target, 0, target.length, raw.array(), 0, raw.length(), level);
-    if (Zstd.isError(size)) {
-      throw new IllegalStateException("zstd compression failed: " + Zstd.getErrorName(size));
-    }
-    ByteOutput payload = new ByteOutput((int) size + 8);
-    payload.varint(raw.length());
-    payload.bytes(target, 0, (int) size);
-    return putFrame(payload.array(), payload.length());
+    byte[] payload = CompressedFrames.compress(raw, level);
+    return putFrame(payload, payload.length);
   }
 
   /** Flushes and fsyncs the file. */

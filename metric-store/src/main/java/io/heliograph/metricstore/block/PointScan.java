@@ -6,6 +6,8 @@ import com.google.common.base.Suppliers;
 import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.metricstore.codec.VectorDecoder;
+import io.heliograph.metricstore.paged.NumberPage;
+import io.heliograph.metricstore.paged.PageCache;
 import io.heliograph.metricstore.series.NumberBuffer;
 import io.heliograph.metricstore.series.PointShape;
 import io.heliograph.metricstore.series.PointSummary;
@@ -14,6 +16,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.function.BiPredicate;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
@@ -54,20 +57,28 @@ public final class PointScan {
   private long bytesRead;
 
   public PointScan(BlockReader block) {
-    this(block, block.index(), block::exemplarIndex);
+    this(block, block.index(), Suppliers.memoize(block::exemplarIndex));
   }
 
   private PointScan(BlockReader block, BlockIndex index, Supplier<ExemplarIndex> exemplars) {
     this.block = block;
     this.index = index;
     this.exemplars = exemplars;
-    this.pages = new ChunkPages(block, this::countPage);
+    this.pages = new ChunkPages(block, index, this::countPage);
   }
 
   /** Creates a scan for a merge, which needs the block's indexes once and does not cache them. */
   public static PointScan forMerge(BlockReader block) {
     return new PointScan(
         block, block.uncachedIndex(), Suppliers.memoize(() -> block.loadExemplarIndex(false)));
+  }
+
+  /** The same for a merge that does not read in order, and needs more pages of the index. */
+  public static PointScan forMerge(BlockReader block, long cacheBytes) {
+    return new PointScan(
+        block,
+        block.openIndex(new PageCache(cacheBytes)),
+        Suppliers.memoize(() -> block.loadExemplarIndex(false)));
   }
 
   /** Creates a scan of the same block for another thread. */
@@ -91,6 +102,15 @@ public final class PointScan {
 
   public BlockIndex index() {
     return index;
+  }
+
+  /** The approximate memory of the pages and timestamps that the scan holds now. */
+  public long sizeBytes() {
+    return pages.sizeBytes()
+        + summaryPages.sizeBytes
+        + timePages.sizeBytes
+        + exemplarPages.sizeBytes
+        + (long) Long.BYTES * cachedTimes;
   }
 
   public long pagesRead() {
@@ -117,13 +137,13 @@ public final class PointScan {
    */
   public SeriesPoints read(
       int row, PointShape shape, boolean withExemplars, long startUnixNanos, long endUnixNanos) {
-    long offset = index.pageOffsets[index.pages[row]];
+    long offset = pages.seek(row);
     SeriesPoints points =
         block.decode(
             offset,
             () ->
                 chunks.decode(
-                    chunk(offset, row), shape, timeColumnByNumber, startUnixNanos, endUnixNanos));
+                    pages.chunk(row), shape, timeColumnByNumber, startUnixNanos, endUnixNanos));
     return withExemplars && points.size() > 0 && block.mayHaveExemplars(row)
         ? withExemplars(row, points)
         : points;
@@ -148,16 +168,12 @@ public final class PointScan {
    */
   public boolean readPlainNumbers(
       int row, long startUnixNanos, long endUnixNanos, NumberBuffer into) {
-    long offset = index.pageOffsets[index.pages[row]];
+    long offset = pages.seek(row);
     return block.decode(
         offset,
         () ->
             chunks.decodeNumbers(
-                chunk(offset, row), timeColumnByNumber, startUnixNanos, endUnixNanos, into));
-  }
-
-  private ByteInput chunk(long pageOffset, int row) {
-    return pages.from(pageOffset, index.offsets[row]);
+                pages.chunk(row), timeColumnByNumber, startUnixNanos, endUnixNanos, into));
   }
 
   private void countPage(int payloadBytes) {
@@ -178,12 +194,19 @@ public final class PointScan {
     if (cached != null) {
       return cached;
     }
-    byte[] bytes = timePages.at(index.pageOffsets[index.timePages[column]], false);
-    ByteInput in = new ByteInput(bytes, index.timeOffsets[column]);
-    long[] decoded = TimeColumnWriter.decodeShared(times, in, index.timeCounts[column]);
+    ByteInput in = encodedTimes(column);
+    long[] decoded =
+        TimeColumnWriter.decodeShared(
+            times, in, index.timeColumns.intAt(IndexLayout.COUNT, column));
     makeRoom(decoded.length);
     timeColumns.put(column, decoded);
     return decoded;
+  }
+
+  private ByteInput encodedTimes(int column) {
+    NumberPage locations = index.timeColumns.pageOf(column);
+    byte[] page = timePages.at(index.pageOffset(locations.intAt(IndexLayout.PAGE, column)), false);
+    return new ByteInput(page, locations.intAt(IndexLayout.POSITION, column));
   }
 
   private void makeRoom(int timeCount) {
@@ -201,8 +224,8 @@ public final class PointScan {
    * @throws io.heliograph.base.file.CorruptFileException if the bytes are corrupt
    */
   public long[] times(int row) {
-    long offset = index.pageOffsets[index.pages[row]];
-    return block.decode(offset, () -> chunks.times(chunk(offset, row), timeColumnByNumber));
+    long offset = pages.seek(row);
+    return block.decode(offset, () -> chunks.times(pages.chunk(row), timeColumnByNumber));
   }
 
   /**
@@ -212,7 +235,7 @@ public final class PointScan {
    * @throws io.heliograph.base.file.CorruptFileException if the bytes are corrupt
    */
   public List<PointSummary> summaries(int row) {
-    long offset = index.summaryOffsets[index.pages[row]];
+    long offset = index.summaryOffset(index.page(row));
     if (offset == 0) {
       return List.of();
     }
@@ -224,8 +247,7 @@ public final class PointScan {
   private TimeHours timeHours(int column) {
     TimeHours cached = timeHours.get(column);
     if (cached == null) {
-      byte[] bytes = timePages.at(index.pageOffsets[index.timePages[column]], false);
-      ByteInput in = new ByteInput(bytes, index.timeOffsets[column]);
+      ByteInput in = encodedTimes(column);
       in.size();
       cached = TimeHours.decode(times, in);
       makeRoom(3 * cached.size());
@@ -283,7 +305,8 @@ public final class PointScan {
   private final class FrameCache {
 
     private final int max;
-    private final Map<Long, byte[]> payloads = new LinkedHashMap<>();
+    private final SequencedMap<Long, byte[]> payloads = new LinkedHashMap<>();
+    private long sizeBytes;
 
     FrameCache(int max) {
       this.max = max;
@@ -297,9 +320,10 @@ public final class PointScan {
       byte[] payload = isCompressed ? block.compressedFrame(offset) : block.frame(offset);
       countPage(payload.length);
       if (payloads.size() == max) {
-        payloads.remove(payloads.keySet().iterator().next());
+        sizeBytes -= payloads.pollFirstEntry().getValue().length;
       }
       payloads.put(offset, payload);
+      sizeBytes += payload.length;
       return payload;
     }
   }

@@ -16,9 +16,11 @@ public final class RowSizes {
 
   private RowSizes(BlockIndex index, long[] exemplarPages, long pagesEnd) {
     this.index = index;
-    this.sizes = new double[index.pages.length];
+    this.sizes = new double[index.seriesCount()];
+    long[] pages = IntStream.range(0, index.pages.size()).mapToLong(index::pageOffset).toArray();
+    long[] summaries = IntStream.range(0, pages.length).mapToLong(index::summaryOffset).toArray();
     this.frames =
-        Stream.of(index.pageOffsets, index.summaryOffsets, exemplarPages, new long[] {pagesEnd})
+        Stream.of(pages, summaries, exemplarPages, new long[] {pagesEnd})
             .flatMapToLong(LongStream::of)
             .sorted()
             .toArray();
@@ -43,15 +45,10 @@ public final class RowSizes {
 
   /** A chunk ends where the next one begins, or its page ends. */
   private void addChunks() {
-    long[] chunkOffsets =
-        IntStream.range(0, sizes.length).mapToLong(this::chunkOffset).sorted().toArray();
     for (int row = 0; row < sizes.length; row++) {
-      int next = Arrays.binarySearch(chunkOffsets, chunkOffset(row)) + 1;
-      long end = frameEnd(index.pageOffsets[index.pages[row]]);
-      sizes[row] =
-          (double)
-              ((next < chunkOffsets.length ? Math.min(end, chunkOffsets[next]) : end)
-                  - chunkOffset(row));
+      boolean isLast = row + 1 == sizes.length || index.page(row + 1) != index.page(row);
+      long end = isLast ? frameEnd(index.pageOffset(index.page(row))) : chunkOffset(row + 1);
+      sizes[row] = (double) (end - chunkOffset(row));
     }
   }
 
@@ -64,9 +61,7 @@ public final class RowSizes {
 
   /** The file offset of a row's chunk. */
   private long chunkOffset(int row) {
-    return index.pageOffsets[index.pages[row]]
-        + BlockLayout.FRAME_HEADER_BYTES
-        + index.offsets[row];
+    return index.pageOffset(index.page(row)) + BlockLayout.FRAME_HEADER_BYTES + index.position(row);
   }
 
   private long frameEnd(long offset) {

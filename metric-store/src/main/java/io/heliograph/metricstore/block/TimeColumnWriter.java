@@ -1,19 +1,18 @@
 package io.heliograph.metricstore.block;
 
-import com.google.common.hash.HashCode;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
+import com.google.common.primitives.Ints;
 import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.metricstore.codec.Effort;
 import io.heliograph.metricstore.codec.VectorColumns;
 import io.heliograph.metricstore.codec.VectorDecoder;
 import io.heliograph.metricstore.codec.VectorEncoder;
-import java.util.ArrayList;
+import io.heliograph.metricstore.paged.Spill;
+import io.heliograph.storage.table.LongMap;
 import java.util.Arrays;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
+import java.util.BitSet;
 import java.util.Optional;
 
 /**
@@ -45,15 +44,27 @@ final class TimeColumnWriter {
     record None() implements Match {}
   }
 
-  private record Key(int resource, int count, HashCode times) {}
-
   private final VectorEncoder encoder;
   private final VectorDecoder decoder = new VectorDecoder();
-  private final Map<Key, Integer> byTimes = new HashMap<>();
-  private final Map<Integer, int[]> recentByResource = new HashMap<>();
-  private final List<byte[]> columns = new ArrayList<>();
-  private final List<Integer> counts = new ArrayList<>();
-  private final List<Optional<TimeHours>> hours = new ArrayList<>();
+
+  /** The encoded columns. Each series may have its own, so they need not fit into the heap. */
+  private final Spill columns;
+
+  /** Columns by the hash of their resource and timestamps. */
+  private final LongMap byTimes = new LongMap(16);
+
+  private int columnCount;
+  private int[] counts = {};
+
+  /** By resource: its newest column plus 1, or 0. */
+  private int[] newest = {};
+
+  /** By column: the previous column of its resource, or -1. */
+  private int[] previous = {};
+
+  private final BitSet withHours = new BitSet();
+  private int lastHoursColumn = -1;
+  private Optional<TimeHours> lastHours = Optional.empty();
   private final ByteOutput scratch = new ByteOutput(1024);
   private final ByteOutput hourScratch = new ByteOutput(256);
 
@@ -63,25 +74,34 @@ final class TimeColumnWriter {
   private int lastResource = -1;
   private long[] lastTimes = new long[0];
 
-  TimeColumnWriter(Effort effort) {
+  TimeColumnWriter(Effort effort, Spill columns) {
+    this.columns = columns;
     encoder = new VectorEncoder(effort);
   }
 
   int columnCount() {
-    return columns.size();
+    return columnCount;
   }
 
   byte[] column(int column) {
-    return columns.get(column);
+    return columns.read(column);
   }
 
   int pointCount(int column) {
-    return counts.get(column);
+    return counts[column];
   }
 
   /** The hours of a column; empty if it has too few timestamps for summaries. */
   Optional<TimeHours> hours(int column) {
-    return hours.get(column);
+    if (!withHours.get(column)) {
+      return Optional.empty();
+    }
+    if (column != lastHoursColumn) {
+      byte[] encoded = new ByteInput(columns.read(column)).byteString();
+      lastHours = Optional.of(TimeHours.decode(decoder, new ByteInput(encoded)));
+      lastHoursColumn = column;
+    }
+    return lastHours;
   }
 
   /** Finds the column that has these times, or adds it. */
@@ -90,9 +110,10 @@ final class TimeColumnWriter {
         && Arrays.equals(lastTimes, 0, lastTimes.length, times, 0, count)) {
       return last;
     }
-    Key key = new Key(resource, count, hash(times, count));
-    Integer known = byTimes.get(key);
-    if (known != null && Arrays.equals(decode(known), 0, count, times, 0, count)) {
+    long key = hash(resource, times, count);
+    int known = byTimes.get(key);
+    if (known != LongMap.ABSENT
+        && Arrays.equals(decode(known), 0, counts[known], times, 0, count)) {
       return cacheWholeMatch(known, resource, times, count);
     }
     Match partial = partialMatch(resource, times, count);
@@ -100,7 +121,7 @@ final class TimeColumnWriter {
       return partial;
     }
     int column = add(resource, times, count);
-    byTimes.put(key, column);
+    byTimes.putIfAbsent(key, column);
     return cacheWholeMatch(column, resource, times, count);
   }
 
@@ -112,9 +133,9 @@ final class TimeColumnWriter {
   }
 
   private Match partialMatch(int resource, long[] times, int count) {
-    for (int column : recentByResource.getOrDefault(resource, new int[0])) {
-      int columnCount = counts.get(column);
-      if (columnCount > count && columnCount / Byte.SIZE < count) {
+    int column = resource < newest.length ? newest[resource] - 1 : -1;
+    for (int tried = 0; tried < CANDIDATES && column >= 0; tried++, column = previous[column]) {
+      if (counts[column] > count && counts[column] / Byte.SIZE < count) {
         Match match = partialMatch(column, decode(column), times, count);
         if (!(match instanceof Match.None)) {
           return match;
@@ -154,29 +175,28 @@ final class TimeColumnWriter {
     scratch.clear();
     scratch.byteString(hourScratch);
     encode(encoder, times, count, scratch);
-    int column = columns.size();
-    columns.add(scratch.toByteArray());
-    counts.add(count);
-    hours.add(ofColumn);
-    int[] recent = recentByResource.getOrDefault(resource, new int[0]);
-    int kept = Math.min(recent.length, CANDIDATES - 1);
-    int[] updated = new int[kept + 1];
-    updated[0] = column;
-    System.arraycopy(recent, 0, updated, 1, kept);
-    recentByResource.put(resource, updated);
+    int column = columns.add(scratch.toByteArray());
+    columnCount++;
+    counts = Ints.ensureCapacity(counts, columnCount, column / 2);
+    previous = Ints.ensureCapacity(previous, columnCount, column / 2);
+    newest = Ints.ensureCapacity(newest, resource + 1, resource / 2);
+    counts[column] = count;
+    withHours.set(column, ofColumn.isPresent());
+    previous[column] = newest[resource] - 1;
+    newest[resource] = column + 1;
     return column;
   }
 
   private long[] decode(int column) {
-    return decodeShared(decoder, new ByteInput(columns.get(column)), counts.get(column));
+    return decodeShared(decoder, new ByteInput(columns.read(column)), counts[column]);
   }
 
-  private static HashCode hash(long[] times, int count) {
-    Hasher hasher = Hashing.murmur3_128().newHasher();
+  private static long hash(int resource, long[] times, int count) {
+    Hasher hasher = Hashing.murmur3_128().newHasher().putInt(resource);
     for (int i = 0; i < count; i++) {
       hasher.putLong(times[i]);
     }
-    return hasher.hash();
+    return hasher.hash().asLong();
   }
 
   static void encode(VectorEncoder encoder, long[] times, int count, ByteOutput out) {

@@ -7,13 +7,16 @@ import io.heliograph.metricstore.index.SeriesIndex;
 import io.heliograph.metricstore.series.PointShape;
 import io.heliograph.metricstore.series.SeriesParts;
 import io.heliograph.metricstore.series.SeriesPoints;
+import java.util.stream.IntStream;
 
 /** A sealed block as a merge source. Confined to one thread. */
-public final class BlockSource implements MergeSource {
+final class BlockSource implements MergeSource {
 
   private final PointScan scan;
+  private int lastMetric = -1;
+  private PointShape shape = PointShape.NUMBER;
 
-  public BlockSource(BlockReader block) {
+  BlockSource(BlockReader block) {
     scan = PointScan.forMerge(block);
   }
 
@@ -23,14 +26,17 @@ public final class BlockSource implements MergeSource {
   }
 
   @Override
-  public boolean hasPoints(int series) {
-    return true;
+  public IntStream series() {
+    return IntStream.range(0, scan.index().seriesCount());
   }
 
   @Override
   public SeriesPoints read(int series) {
     int metric = scan.index().ordinal(PartKind.METRIC, series);
-    byte[] part = scan.index().part(PartKind.METRIC, metric);
-    return scan.read(series, PointShape.of(SeriesParts.metric(part).type()), true);
+    if (metric != lastMetric) {
+      shape = PointShape.of(SeriesParts.type(scan.index().part(PartKind.METRIC, metric)));
+      lastMetric = metric;
+    }
+    return scan.read(series, shape, true);
   }
 }

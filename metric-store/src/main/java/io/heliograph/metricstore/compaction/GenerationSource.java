@@ -5,6 +5,7 @@ import io.heliograph.metricstore.index.SeriesIndex;
 import io.heliograph.metricstore.series.SeriesPoints;
 import java.util.BitSet;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** An ended generation as a merge source. Its index no longer changes. Confined to one thread. */
 public final class GenerationSource implements MergeSource {
@@ -45,8 +46,8 @@ public final class GenerationSource implements MergeSource {
   }
 
   @Override
-  public boolean hasPoints(int series) {
-    return generation.isDefined(series) && withPoints.get(series);
+  public IntStream series() {
+    return withPoints.stream().filter(generation::isDefined);
   }
 
   @Override

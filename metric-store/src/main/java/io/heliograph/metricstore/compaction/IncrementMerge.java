@@ -1,18 +1,21 @@
 package io.heliograph.metricstore.compaction;
 
 import io.heliograph.metricstore.block.BlockKind;
-import io.heliograph.metricstore.block.BlockReader;
 import io.heliograph.metricstore.block.BlockWriter;
-import io.heliograph.metricstore.block.Definitions;
 import io.heliograph.metricstore.head.Generation;
 import io.heliograph.metricstore.head.KnownSeries;
 import io.heliograph.metricstore.series.SeriesPoints;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Merges adjacent increments of a generation into one. Confined to one thread. */
 public final class IncrementMerge {
+
+  /** The read lock blocks ingestion, so it is held only for this many series. */
+  private static final int BATCH_SERIES = 1 << 16;
 
   private IncrementMerge() {}
 
@@ -21,15 +24,7 @@ public final class IncrementMerge {
    *
    * @param increments oldest first, without a gap
    */
-  public static BlockReader run(
-      Generation generation, List<StoredIncrement> increments, Path target) {
-    Definitions definitions = increments.getFirst().block().definitions();
-    for (StoredIncrement increment : increments.subList(1, increments.size())) {
-      if (!definitions.append(increment.block().definitions())) {
-        throw new IllegalStateException(
-            "increment: " + increment.block().path() + " does not follow the previous increment");
-      }
-    }
+  public static void run(Generation generation, List<StoredIncrement> increments, Path target) {
     List<IncrementScan> scans =
         increments.stream().map(increment -> new IncrementScan(generation, increment)).toList();
     long sequence = increments.getLast().block().summary().sequence();
@@ -41,9 +36,9 @@ public final class IncrementMerge {
           writer.add(series, known.ordinals(series), points);
         }
       }
-      writer.finishIncrement(definitions);
+      increments.forEach(increment -> increment.block().forEachDefinitions(writer::define));
+      writer.finishIncrement();
     }
-    return BlockReader.open(target);
   }
 
   private static int[] seriesOf(Generation generation, List<IncrementScan> scans) {
@@ -54,6 +49,14 @@ public final class IncrementMerge {
 
   /** Omits the series whose definition was in a corrupt increment. */
   private static int[] defined(Generation generation, BitSet series) {
-    return generation.whileLocked(() -> series.stream().filter(generation::isDefined).toArray());
+    int[] all = series.stream().toArray();
+    int count = 0;
+    for (int from = 0; from < all.length; from += BATCH_SERIES) {
+      IntStream batch = Arrays.stream(all, from, Math.min(all.length, from + BATCH_SERIES));
+      int[] defined = generation.whileLocked(batch.filter(generation::isDefined)::toArray);
+      System.arraycopy(defined, 0, all, count, defined.length);
+      count += defined.length;
+    }
+    return Arrays.copyOf(all, count);
   }
 }

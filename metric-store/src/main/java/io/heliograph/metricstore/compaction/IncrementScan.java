@@ -13,13 +13,18 @@ import java.util.List;
 /** Reads an increment by series, without deleted points. Confined to one thread. */
 final class IncrementScan {
 
+  /** The rows of one metric and resource are read in any order. This fits 500,000 of them. */
+  private static final long ROW_CACHE_BYTES = 16 << 20;
+
   private final Generation generation;
   private final PointScan scan;
   private final DeletedPoints deleted;
 
   IncrementScan(Generation generation, StoredIncrement increment) {
     this.generation = generation;
-    scan = PointScan.forMerge(increment.block());
+    // Each metric's series numbers are spread over the whole lookup of rows.
+    long lookupBytes = (long) Integer.BYTES * generation.whileLocked(generation::seriesCount);
+    scan = PointScan.forMerge(increment.block(), lookupBytes + ROW_CACHE_BYTES);
     deleted = generation.whileLocked(() -> new DeletedPoints(increment.deletions(), generation));
   }
 

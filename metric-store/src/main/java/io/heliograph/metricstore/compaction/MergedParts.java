@@ -2,68 +2,102 @@ package io.heliograph.metricstore.compaction;
 
 import io.heliograph.metricstore.index.PartKind;
 import io.heliograph.metricstore.index.SeriesIndex;
-import java.util.ArrayList;
+import io.heliograph.wire.Longs;
 import java.util.Arrays;
-import java.util.Comparator;
+import java.util.BitSet;
 import java.util.List;
+import java.util.PrimitiveIterator;
+import java.util.PriorityQueue;
+import java.util.stream.IntStream;
 
 /**
- * The distinct parts of several indexes, sorted by their bytes, and a mapping from each index's
- * ordinals to the merged ordinals. Confined to one thread.
+ * The distinct parts of one kind in several sources, numbered in the order of their bytes. The
+ * parts stay in the sources: this class holds only their ordinals. Confined to one thread.
  */
 final class MergedParts {
 
-  /** A part with its source index and ordinal. */
-  // Used only while numbering the parts.
-  @SuppressWarnings("ArrayRecordComponent")
-  private record Origin(byte[] part, int index, int ordinal) {}
+  private final PartKind kind;
+  private final List<SeriesIndex> indexes;
 
-  private final byte[][][] parts = new byte[PartKind.COUNT][][];
-  private final int[][][] mapped;
+  /** By source and its ordinal: the merged ordinal. */
+  private final int[][] mapped;
 
   /**
-   * @param used the ordinals to include, by index and kind
+   * By merged ordinal: a source with the part in the high half, and its ordinal in the low half.
    */
-  MergedParts(List<SeriesIndex> indexes, List<boolean[][]> used) {
-    mapped = new int[indexes.size()][PartKind.COUNT][];
-    for (PartKind kind : PartKind.all()) {
-      List<Origin> origins = new ArrayList<>();
-      for (int i = 0; i < indexes.size(); i++) {
-        boolean[] ofIndex = used.get(i)[kind.index()];
-        mapped[i][kind.index()] = new int[ofIndex.length];
-        for (int ordinal = 0; ordinal < ofIndex.length; ordinal++) {
-          if (ofIndex[ordinal]) {
-            origins.add(new Origin(indexes.get(i).part(kind, ordinal), i, ordinal));
-          }
-        }
+  private final Longs origins = new Longs();
+
+  /** Iterates over the parts of a source in the order of their bytes. */
+  private final class Cursor implements Comparable<Cursor> {
+    final int source;
+    final PrimitiveIterator.OfInt ordinals;
+    int ordinal;
+    byte[] part = {};
+
+    Cursor(int source, IntStream ordinals) {
+      this.source = source;
+      this.ordinals = ordinals.iterator();
+    }
+
+    void advance(PriorityQueue<Cursor> queue) {
+      if (ordinals.hasNext()) {
+        ordinal = ordinals.nextInt();
+        part = indexes.get(source).part(kind, ordinal);
+        queue.add(this);
       }
-      origins.sort(Comparator.comparing(Origin::part, Arrays::compareUnsigned));
-      parts[kind.index()] = number(kind, origins);
+    }
+
+    @Override
+    public int compareTo(Cursor other) {
+      int order = Arrays.compareUnsigned(part, other.part);
+      return order != 0 ? order : Integer.compare(source, other.source);
     }
   }
 
-  /** Numbers the sorted parts and returns them without duplicates. */
-  private byte[][] number(PartKind kind, List<Origin> origins) {
-    byte[][] distinct = new byte[origins.size()][];
-    int count = 0;
-    for (Origin origin : origins) {
-      if (count == 0 || !Arrays.equals(distinct[count - 1], origin.part)) {
-        distinct[count++] = origin.part;
-      }
-      mapped[origin.index][kind.index()][origin.ordinal] = count - 1;
+  MergedParts(PartKind kind, List<MergeSource> sources) {
+    this.kind = kind;
+    indexes = sources.stream().map(MergeSource::index).toList();
+    mapped = new int[sources.size()][];
+    PriorityQueue<Cursor> queue = new PriorityQueue<>();
+    for (int source = 0; source < mapped.length; source++) {
+      mapped[source] = new int[indexes.get(source).partCount(kind)];
+      new Cursor(source, inOrder(sources.get(source))).advance(queue);
     }
-    return Arrays.copyOf(distinct, count);
+    byte[] previous = null;
+    while (!queue.isEmpty()) {
+      Cursor least = queue.remove();
+      if (!Arrays.equals(previous, least.part)) {
+        origins.add(((long) least.source << Integer.SIZE) | least.ordinal);
+        previous = least.part;
+      }
+      mapped[least.source][least.ordinal] = origins.size() - 1;
+      least.advance(queue);
+    }
   }
 
-  int count(PartKind kind) {
-    return parts[kind.index()].length;
+  private IntStream inOrder(MergeSource source) {
+    SeriesIndex index = source.index();
+    if (index.isSorted()) {
+      return IntStream.range(0, index.partCount(kind));
+    }
+    BitSet used = new BitSet();
+    source.series().forEach(series -> used.set(index.ordinal(kind, series)));
+    int[] ordinals = used.stream().toArray();
+    PartSorter.sort(ordinals, ordinal -> index.part(kind, ordinal));
+    return Arrays.stream(ordinals);
   }
 
-  byte[] part(PartKind kind, int ordinal) {
-    return parts[kind.index()][ordinal];
+  int count() {
+    return origins.size();
   }
 
-  int map(int index, PartKind kind, int ordinal) {
-    return mapped[index][kind.index()][ordinal];
+  /** Reads a part from a source, which is cheap for ascending ordinals. */
+  byte[] part(int ordinal) {
+    long origin = origins.at(ordinal);
+    return indexes.get((int) (origin >>> Integer.SIZE)).part(kind, (int) origin);
+  }
+
+  int map(int source, int ordinal) {
+    return mapped[source][ordinal];
   }
 }

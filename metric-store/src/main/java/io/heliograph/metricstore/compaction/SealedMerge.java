@@ -4,7 +4,7 @@ import io.heliograph.metricstore.block.BlockKind;
 import io.heliograph.metricstore.block.BlockReader;
 import io.heliograph.metricstore.block.BlockWriter;
 import io.heliograph.metricstore.index.PartKind;
-import io.heliograph.metricstore.index.SeriesIndex;
+import io.heliograph.metricstore.paged.PageCache;
 import io.heliograph.metricstore.series.SeriesPoints;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,7 +16,6 @@ import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,12 +28,15 @@ import org.jspecify.annotations.Nullable;
  * from 09:50 to 11:50 becomes two blocks, divided at 10:00.
  *
  * <p>All points together may not fit into the heap. The merge therefore works series by series, so
- * that memory holds only the indexes and the points of one series.
+ * that memory holds only a few ints per series, some pages of each source, and the points of one
+ * series.
  */
 public final class SealedMerge {
 
   /** Each open block holds buffers and a file. More windows need another pass over the sources. */
   private static final int WRITERS_MAX = 64;
+
+  private static final int SERIES_PER_PAUSE = 1 << 14;
 
   private final List<MergeSource> sources;
   private final Windows windows;
@@ -61,16 +63,23 @@ public final class SealedMerge {
     this.paths = paths;
   }
 
-  /** Writes and publishes the blocks. Leaves no files behind on failure. */
-  public List<BlockReader> run() {
+  /**
+   * Writes and publishes the blocks. Leaves no files behind on failure.
+   *
+   * @param cache the cache of the new blocks
+   * @param pause called regularly, for work that cannot wait for the end of a long merge
+   */
+  public List<BlockReader> run(PageCache cache, Runnable pause) {
+    List<MergedParts> parts =
+        PartKind.all().stream().map(kind -> new MergedParts(kind, sources)).toList();
     List<BlockReader> published = new ArrayList<>();
     try {
       while (needsPass) {
         needsPass = false;
-        MergedParts parts = merge();
+        merge(parts, pause);
         for (BlockWriter writer : writers.values()) {
-          writer.finishSealed(parts::part);
-          published.add(BlockReader.open(writer.target()));
+          writer.finishSealed((kind, ordinal) -> parts.get(kind.index()).part(ordinal));
+          published.add(BlockReader.open(writer.target(), cache));
         }
         finished.addAll(writers.keySet());
         writers.clear();
@@ -87,42 +96,20 @@ public final class SealedMerge {
     }
   }
 
-  private MergedParts merge() {
-    List<SeriesIndex> indexes = sources.stream().map(MergeSource::index).toList();
-    List<int[]> series = sources.stream().map(SealedMerge::seriesOf).toList();
-    List<boolean[][]> used = new ArrayList<>();
-    for (int i = 0; i < indexes.size(); i++) {
-      used.add(used(indexes.get(i), series.get(i)));
-    }
-    MergedParts parts = new MergedParts(indexes, used);
+  private void merge(List<MergedParts> parts, Runnable pause) {
     PriorityQueue<MergeInput> inputs = new PriorityQueue<>();
     for (int i = 0; i < sources.size(); i++) {
-      MergeInput input = new MergeInput(i, sources.get(i), series.get(i), parts);
+      MergeInput input = new MergeInput(i, sources.get(i), parts);
       if (!input.isAtEnd()) {
         inputs.add(input);
       }
     }
-    while (!inputs.isEmpty()) {
+    for (int merged = 1; !inputs.isEmpty(); merged++) {
       mergeNext(inputs);
-    }
-    return parts;
-  }
-
-  private static int[] seriesOf(MergeSource source) {
-    return IntStream.range(0, source.index().seriesCount()).filter(source::hasPoints).toArray();
-  }
-
-  private static boolean[][] used(SeriesIndex index, int[] allSeries) {
-    boolean[][] used = new boolean[PartKind.COUNT][];
-    for (PartKind kind : PartKind.all()) {
-      used[kind.index()] = new boolean[index.partCount(kind)];
-    }
-    for (int series : allSeries) {
-      for (PartKind kind : PartKind.all()) {
-        used[kind.index()][index.ordinal(kind, series)] = true;
+      if (merged % SERIES_PER_PAUSE == 0) {
+        pause.run();
       }
     }
-    return used;
   }
 
   private void mergeNext(PriorityQueue<MergeInput> inputs) {

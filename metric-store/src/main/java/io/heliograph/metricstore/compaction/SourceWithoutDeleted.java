@@ -1,11 +1,13 @@
 package io.heliograph.metricstore.compaction;
 
+import io.heliograph.metricstore.block.BlockReader;
 import io.heliograph.metricstore.deletion.DeletedPoints;
 import io.heliograph.metricstore.deletion.PointDeletion;
 import io.heliograph.metricstore.index.SeriesIndex;
 import io.heliograph.metricstore.series.SeriesPoints;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** A source without its deleted points. Confined to one thread. */
 public final class SourceWithoutDeleted implements MergeSource {
@@ -18,11 +20,13 @@ public final class SourceWithoutDeleted implements MergeSource {
     this.deleted = deleted;
   }
 
-  /** Wraps a source, or returns it unchanged if there are no deletions. */
-  public static MergeSource of(MergeSource source, List<PointDeletion> deletions) {
+  /** A sealed block as a source. */
+  public static MergeSource of(BlockReader block, List<PointDeletion> deletions) {
+    MergeSource source = new BlockSource(block);
+    // Rules read parts out of order, so they need the store's cache.
     return deletions.isEmpty()
         ? source
-        : new SourceWithoutDeleted(source, new DeletedPoints(deletions, source.index()));
+        : new SourceWithoutDeleted(source, new DeletedPoints(deletions, block.index()));
   }
 
   @Override
@@ -31,8 +35,8 @@ public final class SourceWithoutDeleted implements MergeSource {
   }
 
   @Override
-  public boolean hasPoints(int series) {
-    return source.hasPoints(series);
+  public IntStream series() {
+    return source.series();
   }
 
   @Override

@@ -153,7 +153,7 @@ final class HeldBlocks {
   Optional<PointScan> open(BlockReader block) {
     try {
       PointScan scan = session.rows().add(new PointScan(block));
-      cache.used(block);
+
       indexBytes += scan.index().sizeBytes();
       uncachedIndexes.growTo(indexBytes - cache.limitBytes());
       return Optional.of(scan);

@@ -16,6 +16,7 @@ import io.heliograph.metricstore.manifest.ManifestFile;
 import io.heliograph.metricstore.manifest.SeriesBudget;
 import io.heliograph.metricstore.manifest.SeriesCapacity;
 import io.heliograph.metricstore.manifest.TenantDay;
+import io.heliograph.metricstore.paged.PageCache;
 import io.heliograph.storage.TenantDirectory;
 import io.heliograph.storage.change.ChangeTracker;
 import io.heliograph.storage.remote.RemoteObjects;
@@ -54,6 +55,7 @@ public final class BlockCatalog implements AutoCloseable {
   private final RuleCompiler compiler;
   private final ConcurrentMap<String, Tenant> tenants = new ConcurrentHashMap<>();
   private final RemoteObjects objects;
+  private final PageCache cache;
   private final SeriesCapacity capacity;
   private final ChangeTracker changes = new ChangeTracker();
 
@@ -76,10 +78,12 @@ public final class BlockCatalog implements AutoCloseable {
       ManifestFile manifestFile,
       Manifest manifest,
       RemoteObjects objects,
+      PageCache cache,
       SeriesCapacity capacity,
       RuleCompiler compiler) {
     this.compiler = compiler;
     this.objects = objects;
+    this.cache = cache;
     this.capacity = capacity;
     this.postponed = manifest.postponed();
     this.directory = directory;
@@ -100,15 +104,19 @@ public final class BlockCatalog implements AutoCloseable {
    *     supported; nothing is changed in that case
    */
   public static BlockCatalog open(
-      Path directory, RemoteObjects objects, SeriesCapacity capacity, RuleCompiler compiler) {
+      Path directory,
+      RemoteObjects objects,
+      PageCache cache,
+      SeriesCapacity capacity,
+      RuleCompiler compiler) {
     try {
       DurableFiles.createDirectories(directory);
       ManifestFile manifestFile = new ManifestFile(directory);
       Manifest manifest = read(directory, manifestFile, compiler);
       warnIfHeapShrank(manifest.log().series(), capacity);
       BlockCatalog catalog =
-          new BlockCatalog(directory, manifestFile, manifest, objects, capacity, compiler);
-      catalog.tenants.putAll(BlockLoader.load(directory, manifest, objects));
+          new BlockCatalog(directory, manifestFile, manifest, objects, cache, capacity, compiler);
+      catalog.tenants.putAll(BlockLoader.load(directory, manifest, objects, cache));
       try {
         catalog.deleteLeftovers(manifest);
         return catalog;
@@ -151,7 +159,7 @@ public final class BlockCatalog implements AutoCloseable {
         throw new StorageUnavailableException(
             "cannot read metric store to roll back unpublished changes: " + directory, e);
       }
-      Map<String, Tenant> published = BlockLoader.load(directory, manifest, objects);
+      Map<String, Tenant> published = BlockLoader.load(directory, manifest, objects, cache);
       published.forEach((name, tenant) -> tenants.computeIfAbsent(name, this::newTenant));
       for (Tenant tenant : tenants.values()) {
         TenantView before = tenant.view();
@@ -199,6 +207,11 @@ public final class BlockCatalog implements AutoCloseable {
         }
       }
     }
+  }
+
+  /** The cache of the blocks' index pages. */
+  public PageCache cache() {
+    return cache;
   }
 
   /** Evaluates the retention rules of deletions. */
@@ -316,7 +329,7 @@ public final class BlockCatalog implements AutoCloseable {
       }
       Path path = block.reader().path();
       stub.write(path);
-      OpenBlock evicted = new OpenBlock(block.entry(), BlockReader.of(stub, path, objects));
+      OpenBlock evicted = new OpenBlock(block.entry(), BlockReader.of(stub, path, objects, cache));
       tenant.update(view -> view.withEvicted(block, evicted));
       if (block.isEvicted()) {
         // Another server has rewritten the object, possibly without some points.

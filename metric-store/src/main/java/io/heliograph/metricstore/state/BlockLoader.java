@@ -10,6 +10,7 @@ import io.heliograph.metricstore.head.Generation;
 import io.heliograph.metricstore.manifest.BlockEntry;
 import io.heliograph.metricstore.manifest.FrameRange;
 import io.heliograph.metricstore.manifest.Manifest;
+import io.heliograph.metricstore.paged.PageCache;
 import io.heliograph.storage.TenantDirectory;
 import io.heliograph.storage.remote.RemoteObjects;
 import java.nio.file.Path;
@@ -34,13 +35,15 @@ final class BlockLoader {
   private final Path directory;
   private final Manifest manifest;
   private final RemoteObjects objects;
+  private final PageCache cache;
   private final Map<String, Tenant> tenants = new HashMap<>();
 
   /** Collected and added in one update, because a tenant may have thousands. */
   private final Map<Tenant, List<OpenBlock>> sealed = new HashMap<>();
 
-  private BlockLoader(Path directory, Manifest manifest, RemoteObjects objects) {
+  private BlockLoader(Path directory, Manifest manifest, RemoteObjects objects, PageCache cache) {
     this.objects = objects;
+    this.cache = cache;
     this.directory = directory;
     this.manifest = manifest;
   }
@@ -51,8 +54,9 @@ final class BlockLoader {
    * @throws io.heliograph.base.file.UnknownVersionException if a block's format version is not
    *     supported
    */
-  static Map<String, Tenant> load(Path directory, Manifest manifest, RemoteObjects objects) {
-    BlockLoader loader = new BlockLoader(directory, manifest, objects);
+  static Map<String, Tenant> load(
+      Path directory, Manifest manifest, RemoteObjects objects, PageCache cache) {
+    BlockLoader loader = new BlockLoader(directory, manifest, objects, cache);
     try {
       loader.load();
       loader.sealed.forEach(
@@ -85,7 +89,7 @@ final class BlockLoader {
       Optional<BlockReader> reader =
           entry.isCorrupt()
               ? Optional.empty()
-              : open(() -> OpenBlock.open(directory, entry, objects));
+              : open(() -> OpenBlock.open(directory, entry, objects, cache));
       if (reader.isEmpty()) {
         tenant.update(view -> view.withCorrupt(entry.corrupt()));
         restoreDefinitions(tenant, entry);
@@ -124,7 +128,7 @@ final class BlockLoader {
     Generation generation = generation(tenant, increment.entry());
     tenant.update(view -> view.edit(generation, old -> old.with(increment)));
     try {
-      generation.restore(increment.reader().definitions());
+      increment.reader().forEachDefinitions(generation::restore);
       restoreTimes(tenant, generation, increment);
     } catch (CorruptFileException e) {
       LOG.warn("corrupt block quarantined: {}", increment.reader().path(), e);
@@ -153,10 +157,10 @@ final class BlockLoader {
     if (corrupt.kind() != BlockKind.INCREMENT || !isNeeded(corrupt)) {
       return;
     }
-    open(() -> OpenBlock.openAny(directory, corrupt, objects))
+    open(() -> OpenBlock.openAny(directory, corrupt, objects, cache))
         .ifPresent(reader -> {
           try {
-            generation(tenant, corrupt).restore(reader.definitions());
+            reader.forEachDefinitions(generation(tenant, corrupt)::restore);
           } catch (CorruptFileException e) {
             LOG.warn("cannot recover series definitions from corrupt block {}", reader.path(), e);
           } finally {

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.common.math.IntMath;
 import io.heliograph.metricstore.block.BlockReader;
-import io.heliograph.metricstore.compaction.BlockSource;
 import io.heliograph.metricstore.compaction.GenerationSource;
 import io.heliograph.metricstore.compaction.IncrementMerge;
 import io.heliograph.metricstore.compaction.MergeSource;
@@ -42,9 +41,14 @@ import java.util.concurrent.atomic.AtomicLong;
 final class BlockMerges {
 
   private final BlockCatalog catalog;
+  private final Runnable pause;
   private final AtomicLong count = new AtomicLong();
 
-  BlockMerges(BlockCatalog catalog) {
+  /**
+   * @param pause called regularly while sealed blocks are written
+   */
+  BlockMerges(BlockCatalog catalog, Runnable pause) {
+    this.pause = pause;
     this.catalog = catalog;
   }
 
@@ -103,21 +107,12 @@ final class BlockMerges {
         .toList();
   }
 
-  /** Merges the blocks of a day, unless the merge would not fit into the heap. */
-  void mergeDay(Tenant tenant, DayBlocks day, long window) {
-    if (tenant.oversizedDays().fits(day, catalog.seriesOfHeap())) {
-      mergeSealed(tenant, day.blocks(), window);
-    }
-  }
-
   /** Merges sealed blocks of one day into one block. */
   void mergeSealed(Tenant tenant, List<OpenBlock> old, long window) {
     TenantView before = tenant.view();
     List<MergeSource> sources = new ArrayList<>();
     for (OpenBlock block : old) {
-      sources.add(
-          SourceWithoutDeleted.of(
-              new BlockSource(block.reader()), before.deletionsOf(block, window)));
+      sources.add(SourceWithoutDeleted.of(block.reader(), before.deletionsOf(block, window)));
     }
     long sequence = old.getLast().entry().sequence();
     FrameRange frames =
@@ -151,7 +146,7 @@ final class BlockMerges {
                   files.put(path, file);
                   return path;
                 })
-            .run();
+            .run(catalog.cache(), pause);
     count.incrementAndGet();
     List<OpenBlock> blocks = new ArrayList<>();
     for (BlockReader reader : readers) {
@@ -165,9 +160,9 @@ final class BlockMerges {
   void mergeIncrements(Tenant tenant, GenerationView view, List<OpenBlock> old, long window) {
     TenantView before = tenant.view();
     long file = catalog.newFile();
-    BlockReader reader =
-        IncrementMerge.run(
-            view.generation(), stored(old, before, window), BlockCatalog.path(tenant, file));
+    Path path = BlockCatalog.path(tenant, file);
+    IncrementMerge.run(view.generation(), stored(old, before, window), path);
+    BlockReader reader = BlockReader.open(path, catalog.cache());
     count.incrementAndGet();
     int rank = old.getFirst().entry().rank() + (old.size() > 1 ? 1 : 0);
     OpenBlock into =

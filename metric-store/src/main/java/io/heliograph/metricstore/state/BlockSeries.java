@@ -44,14 +44,9 @@ public record BlockSeries(OpenBlock block, Optional<Generation> generation) {
     if (deletions.isEmpty()) {
       return false;
     }
-    try {
-      DeletedPoints deleted = deletedBy(deletions);
-      return !forEach((index, series, first, last) -> !deleted.hits(series, first, last))
-          || losesExemplarsTo(deletions);
-    } finally {
-      // The indexes of several months do not fit into memory.
-      block.reader().dropIndex();
-    }
+    DeletedPoints deleted = deletedBy(deletions);
+    return !forEach((index, series, first, last) -> !deleted.hits(series, first, last))
+        || losesExemplarsTo(deletions);
   }
 
   /** Whether any of the deletions removes an exemplar without its point. */

@@ -37,9 +37,7 @@ final class BlockUnits {
     TenantView view = tenant.view();
     List<SealedUnit> units = new ArrayList<>();
     for (DayBlocks day : DayBlocks.of(view.sealed())) {
-      boolean isFinal =
-          day.isOver(window)
-              && (!day.isWorthMerging(window) || tenant.oversizedDays().contains(day));
+      boolean isFinal = day.isOver(window) && !day.isWorthMerging(window);
       for (OpenBlock block : day.blocks()) {
         if (block.isEvicted() || view.corrupt().stream().noneMatch(lost -> mayOmit(block, lost))) {
           units.add(unit(block, isFinal));

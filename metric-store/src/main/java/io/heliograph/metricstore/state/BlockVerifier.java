@@ -4,6 +4,7 @@ import io.heliograph.base.file.StorageException;
 import io.heliograph.metricstore.block.BlockReader;
 import io.heliograph.metricstore.manifest.BlockEntry;
 import io.heliograph.metricstore.manifest.ManifestFile;
+import io.heliograph.metricstore.paged.PageCache;
 import io.heliograph.storage.TenantDirectory;
 import io.heliograph.storage.remote.RemoteObjects;
 import java.nio.file.Path;
@@ -44,7 +45,7 @@ public final class BlockVerifier {
       return;
     }
     try {
-      BlockReader block = OpenBlock.open(directory, entry, RemoteObjects.NONE);
+      BlockReader block = OpenBlock.open(directory, entry, RemoteObjects.NONE, new PageCache(0));
       try {
         if (block.remote().isEmpty()) {
           block.verify();

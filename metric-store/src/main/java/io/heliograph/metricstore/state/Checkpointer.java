@@ -89,9 +89,10 @@ public final class Checkpointer {
     try (BlockWriter writer = BlockWriter.create(path, BlockKind.INCREMENT, frozen.sequence())) {
       generation.forEachSeries(
           frozen, reader, (points, series) -> writer.add(series, known.ordinals(series), points));
-      writer.finishIncrement(frozen.definitions());
+      writer.define(frozen.definitions());
+      writer.finishIncrement();
     }
-    return OpenBlock.of(tenant.name(), file, BlockReader.open(path), view.frames())
+    return OpenBlock.of(tenant.name(), file, BlockReader.open(path, catalog.cache()), view.frames())
         .of(generation.number(), 0);
   }
 }

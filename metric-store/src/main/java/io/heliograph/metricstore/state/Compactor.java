@@ -43,7 +43,7 @@ public final class Compactor {
   public Compactor(BlockCatalog catalog, Retention retention, RetentionGuard guard) {
     this.catalog = catalog;
     this.guard = guard;
-    merges = new BlockMerges(catalog);
+    merges = new BlockMerges(catalog, this::mergeOpenIncrements);
     expired = new ExpiredBlocks(catalog, retention, guard);
     postponed = new PostponedDays(catalog, merges, expired);
   }
@@ -137,7 +137,7 @@ public final class Compactor {
           each ->
               applyDeletions(each, newest)
                   || seal(each, newest + 1, newest)
-                  || mergeIncrements(each, newest));
+                  || mergeIncrements(each, newest, _ -> true));
       expired.dropOld(tenant, now);
     }
     postponed.catchUp(newest, newest);
@@ -202,14 +202,26 @@ public final class Compactor {
     return frames.to() <= catalog.log().positions().getOrDefault(frames.partition(), 0L);
   }
 
+  /**
+   * Runs in the pauses of a long merge. Checkpoints continue meanwhile, and each increment slows
+   * queries down. The long merge reads sealed blocks or an ended generation, which this leaves
+   * alone.
+   */
+  private void mergeOpenIncrements() {
+    long newest = Windows.of(catalog.log().unixNanos());
+    for (Tenant tenant : catalog.tenants()) {
+      repeat(tenant, each -> mergeIncrements(each, newest, view -> !view.isEnded()));
+    }
+  }
+
   /** Merges increments of a generation; false if there are none to merge. */
-  private boolean mergeIncrements(Tenant tenant, long window) {
+  private boolean mergeIncrements(Tenant tenant, long window, Predicate<GenerationView> isWanted) {
     for (GenerationView view : tenant.view().generations()) {
       boolean hasGap =
           tenant.view().corrupt().stream()
               .anyMatch(entry -> entry.generation() == view.generation().number());
       Optional<List<OpenBlock>> run = hasGap ? Optional.empty() : runOfOneRank(view.increments());
-      if (run.isPresent()) {
+      if (run.isPresent() && isWanted.test(view)) {
         merges.mergeIncrements(tenant, view, run.get(), window);
         return true;
       }
@@ -268,13 +280,11 @@ public final class Compactor {
   /** Merges or postpones one day at the start of a window. Returns false if no day is due. */
   private boolean mergeDay(Tenant tenant, long window) {
     for (DayBlocks day : DayBlocks.of(tenant.view().sealed())) {
-      if (day.isWorthMerging(window)
-          && !catalog.postponed().containsKey(day.day())
-          && !tenant.oversizedDays().isKnown(day, catalog.seriesOfHeap())) {
+      if (day.isWorthMerging(window) && !catalog.postponed().containsKey(day.day())) {
         if (day.hasEvicted()) {
           catalog.postpone(day.day(), window);
         } else {
-          merges.mergeDay(tenant, day, window - 1);
+          merges.mergeSealed(tenant, day.blocks(), window - 1);
         }
         return true;
       }

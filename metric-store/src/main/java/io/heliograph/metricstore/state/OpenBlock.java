@@ -8,6 +8,7 @@ import io.heliograph.metricstore.compaction.Windows;
 import io.heliograph.metricstore.manifest.BlockEntry;
 import io.heliograph.metricstore.manifest.FrameRange;
 import io.heliograph.metricstore.manifest.TenantDay;
+import io.heliograph.metricstore.paged.PageCache;
 import io.heliograph.storage.TenantDirectory;
 import io.heliograph.storage.remote.RemoteObjects;
 import java.nio.file.Files;
@@ -24,8 +25,9 @@ public record OpenBlock(BlockEntry entry, BlockReader reader) {
    *
    * @throws CorruptFileException if the file is missing or does not match the entry
    */
-  static BlockReader open(Path directory, BlockEntry entry, RemoteObjects objects) {
-    BlockReader reader = openAny(directory, entry, objects);
+  static BlockReader open(
+      Path directory, BlockEntry entry, RemoteObjects objects, PageCache cache) {
+    BlockReader reader = openAny(directory, entry, objects, cache);
     if (reader.remote().isPresent()
         ? isCopy(reader.summary(), entry)
         : matchesEntry(reader, entry)) {
@@ -55,12 +57,13 @@ public record OpenBlock(BlockEntry entry, BlockReader reader) {
   }
 
   /** Opens a block file even if its header does not match the manifest. */
-  static BlockReader openAny(Path directory, BlockEntry entry, RemoteObjects objects) {
+  static BlockReader openAny(
+      Path directory, BlockEntry entry, RemoteObjects objects, PageCache cache) {
     Path path = TenantDirectory.of(directory, entry.tenant()).resolve(entry.fileName());
     if (!Files.exists(path)) {
       throw new CorruptFileException(path, 0, "file is listed in the manifest but missing");
     }
-    return BlockReader.open(path, objects);
+    return BlockReader.open(path, objects, cache);
   }
 
   /** Creates an entry from the block's summary, with generation and rank 0. */

@@ -104,7 +104,7 @@ final class PostponedDays {
       expired.dropOld(tenant, sealedBy(tenant, day, window, last).blocks(), Windows.begin(window));
       DayBlocks sealedBlocks = sealedBy(tenant, day, window, last);
       if (sealedBlocks.isWorthMerging(window)) {
-        merges.mergeDay(tenant, sealedBlocks, window - 1);
+        merges.mergeSealed(tenant, sealedBlocks.blocks(), window - 1);
       }
       catalog.postpone(day, window + 1);
     }

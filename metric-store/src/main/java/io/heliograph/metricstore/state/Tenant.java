@@ -17,7 +17,6 @@ public final class Tenant {
   private final String name;
   private final Path directory;
   private final LimitedPoints limited = new LimitedPoints();
-  private final OversizedDays oversizedDays = new OversizedDays();
   private final Object updateLock = new Object();
   private volatile TenantView view = TenantView.EMPTY;
 
@@ -37,10 +36,6 @@ public final class Tenant {
   /** The points that exceeded a series limit since startup. */
   public LimitedPoints limited() {
     return limited;
-  }
-
-  OversizedDays oversizedDays() {
-    return oversizedDays;
   }
 
   public TenantView view() {

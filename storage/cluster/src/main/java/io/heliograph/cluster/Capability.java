@@ -28,7 +28,9 @@ public enum Capability {
   /** Announces the samples of Prometheus replicas that it stores. */
   SAMPLE_ANNOUNCEMENTS(8),
   /** Reads teams with pods, hosts or namespace patterns. */
-  TEAM_DETAILS(9);
+  TEAM_DETAILS(9),
+  /** Reads metric blocks of version 4. */
+  PAGED_METRIC_BLOCKS(10);
 
   private final int code;
 
@@ -42,6 +44,6 @@ public enum Capability {
 
   /** Whether a receiver, which stores only documents, may lack it without blocking the feature. */
   boolean exemptsReceivers() {
-    return this == BUSY_TENANT_LANES || this == SCOPED_SERIES_RULES;
+    return this == BUSY_TENANT_LANES || this == SCOPED_SERIES_RULES || this == PAGED_METRIC_BLOCKS;
   }
 }

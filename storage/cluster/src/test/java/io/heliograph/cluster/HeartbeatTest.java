@@ -97,8 +97,8 @@ class HeartbeatTest {
 
   @Test
   void capabilities_keepTheirCodes() {
-    assertThat(IntStream.rangeClosed(1, 9))
-        .flatMap(code -> decode("0000000000" + "010" + code).capabilities())
+    assertThat(IntStream.rangeClosed(1, 10))
+        .flatMap(code -> decode("0000000000" + "01%02x".formatted(code)).capabilities())
         .containsExactly(
             Capability.SHARDS,
             Capability.REQUEST_DIGESTS,
@@ -108,7 +108,8 @@ class HeartbeatTest {
             Capability.BUSY_TENANT_LANES,
             Capability.SCOPED_SERIES_RULES,
             Capability.SAMPLE_ANNOUNCEMENTS,
-            Capability.TEAM_DETAILS);
+            Capability.TEAM_DETAILS,
+            Capability.PAGED_METRIC_BLOCKS);
   }
 
   /** The list is 300, 6 and 99, and a further field follows it. */

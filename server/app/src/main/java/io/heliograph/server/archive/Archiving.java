@@ -9,6 +9,7 @@ import io.heliograph.archive.log.SharedLogShipper;
 import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.base.time.ServerClock;
 import io.heliograph.base.time.UnixNanos;
+import io.heliograph.cluster.Capability;
 import io.heliograph.cluster.snapshot.Snapshots;
 import io.heliograph.ingestlog.AppendResult;
 import io.heliograph.ingestlog.TimeFrames;
@@ -44,7 +45,7 @@ public final class Archiving {
   private final ArchiveSource source;
   private final Storage storage;
   private final boolean isShared;
-  private final List<ArchivedStore> stores;
+
   private final Optional<Archive> archive;
 
   /** The first offset that a store needs, before any has consumed a frame. */
@@ -89,7 +90,7 @@ public final class Archiving {
     this.source = source;
     this.storage = mode.storage();
     this.isShared = mode.isShared();
-    this.stores = stores(settings, storage);
+
     this.archive = archive;
     this.neededOffset = Progress.of(storage.consumers()).checkpointedOffset();
   }
@@ -141,7 +142,7 @@ public final class Archiving {
   }
 
   /** The stores that have sealed partitions or blocks. */
-  private static List<ArchivedStore> stores(Settings settings, Storage storage) {
+  private List<ArchivedStore> stores(Mode.Running running) {
     return List.of(
         new ArchivedStore(
             DataSnapshots.TRACES,
@@ -155,7 +156,9 @@ public final class Archiving {
             settings.duration(ConfigKey.LOGS_LOCAL_RETENTION)),
         new ArchivedStore(
             DataSnapshots.METRICS,
-            storage.metrics().sealedStore(),
+            new GatedUploads(
+                storage.metrics().sealedStore(),
+                () -> running.serversWithout(Capability.PAGED_METRIC_BLOCKS).isEmpty()),
             storage.metrics()::gaps,
             settings.duration(ConfigKey.METRICS_LOCAL_RETENTION)));
   }
@@ -175,6 +178,7 @@ public final class Archiving {
               .snapshots()
               .orElseGet(() ->
                   open.add(DataSnapshots.open(storage.root(), running.agents(), System::nanoTime)));
+      List<ArchivedStore> stores = stores(running);
       open.add(archive.get())
           .start(
               new ServerAdapter(storage, isShared, stores, running, snapshots),
@@ -182,7 +186,7 @@ public final class Archiving {
               clock,
               () -> {
                 report.roundEnded();
-                evictDeletedObjects();
+                evictDeletedObjects(stores);
               });
     }
     return report;
@@ -211,7 +215,7 @@ public final class Archiving {
   }
 
   /** Objects removed by retention or a deletion leave the cache too. */
-  private void evictDeletedObjects() {
+  private void evictDeletedObjects(List<ArchivedStore> stores) {
     source
         .cache()
         .retainOnly(
