@@ -3,7 +3,6 @@ package io.heliograph.metricstore;
 import io.heliograph.metricstore.index.AttributeCounts;
 import io.heliograph.metricstore.index.PartKind;
 import io.heliograph.metricstore.index.SeriesIndex;
-import io.heliograph.metricstore.read.DistinctSeries;
 import io.heliograph.metricstore.read.ReadSession;
 import io.heliograph.metricstore.read.ReadSource;
 import io.heliograph.metricstore.series.OtlpBytes;
@@ -18,7 +17,7 @@ final class CardinalityReader {
 
   private final ReadSession session;
   private final SearchBudget budget;
-  private final DistinctSeries distinct;
+  private final PartCounts counts;
   private final Map<OtlpBytes, Long> metrics = new HashMap<>();
   private final AttributeCounts attributes = new AttributeCounts();
   private long chunks;
@@ -28,13 +27,13 @@ final class CardinalityReader {
   CardinalityReader(ReadSession session, SearchBudget budget) {
     this.session = session;
     this.budget = budget;
-    distinct = new DistinctSeries(budget);
+    counts = new PartCounts(session, Filter.ALL, PartKind.all());
   }
 
   CardinalityCounts read(List<LimitedMetric> limited) {
     session.untilBudgetEnds(() -> session.forEachSource(this::add));
     return new CardinalityCounts(
-        distinct.count(),
+        metrics.values().stream().mapToLong(Long::longValue).sum(),
         chunks,
         minTime,
         maxTime,
@@ -46,28 +45,20 @@ final class CardinalityReader {
 
   private void add(ReadSource source) {
     long before = attributes.sizeBytes();
-    source.withIndex(index -> {
-      int[][] seriesOfPart = new int[PartKind.COUNT][];
-      for (PartKind kind : PartKind.all()) {
-        budget.reserve((long) Integer.BYTES * index.partCount(kind));
-        seriesOfPart[kind.index()] = new int[index.partCount(kind)];
-      }
-      source.forEachSeries(Filter.ALL, index, series -> add(source, index, series, seriesOfPart));
-      addMetrics(index, seriesOfPart[PartKind.METRIC.index()]);
-      attributes.add(index, seriesOfPart);
-    });
+    counts.count(
+        source,
+        (_, series) -> add(source, series),
+        (index, seriesOfPart) -> {
+          addMetrics(index, seriesOfPart[PartKind.METRIC.index()]);
+          attributes.add(index, seriesOfPart);
+        });
     budget.reserve(attributes.sizeBytes() - before);
   }
 
-  private void add(ReadSource source, SeriesIndex index, int series, int[][] seriesOfPart) {
+  private void add(ReadSource source, int series) {
     chunks++;
     minTime = Math.min(minTime, source.firstTime(series));
     maxTime = Math.max(maxTime, source.lastTime(series));
-    if (distinct.add(index, series)) {
-      for (PartKind kind : PartKind.all()) {
-        seriesOfPart[kind.index()][index.ordinal(kind, series)]++;
-      }
-    }
   }
 
   private void addMetrics(SeriesIndex index, int[] seriesOfMetric) {

@@ -1,12 +1,12 @@
 package io.heliograph.metricstore;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.heliograph.metricstore.index.ListedSeries;
 import io.heliograph.metricstore.index.PartKind;
-import io.heliograph.metricstore.index.TermExtractor;
-import io.heliograph.metricstore.read.DistinctSeries;
+import io.heliograph.metricstore.index.SeriesSelector;
+import io.heliograph.metricstore.index.SeriesTerm;
+import io.heliograph.metricstore.index.TermLookup;
 import io.heliograph.metricstore.read.ReadSession;
-import io.heliograph.metricstore.read.SelectedSeries;
+import io.heliograph.metricstore.read.ReadSource;
 import io.heliograph.metricstore.series.Metric;
 import io.heliograph.metricstore.series.OtlpBytes;
 import io.heliograph.metricstore.series.SeriesParts;
@@ -15,26 +15,33 @@ import io.heliograph.storage.attribute.ValueType;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.count.AttributeKey;
 import io.heliograph.storage.filter.Filter;
-import io.heliograph.wire.AttributesView;
-import io.heliograph.wire.KeyValueView;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumSet;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 
 /** Lists metrics, attribute keys and attribute values. Confined to the query thread. */
 final class MetricLister {
 
+  private static final int ENTRY_BYTES = 160;
+
+  private static final Map<Level, PartKind> KINDS =
+      Map.of(
+          Level.RESOURCE,
+          PartKind.RESOURCE,
+          Level.SCOPE,
+          PartKind.SCOPE,
+          Level.ITEM,
+          PartKind.ATTRIBUTES);
+
   private final ReadSession session;
-  private final TermExtractor parts = new TermExtractor();
 
   MetricLister(ReadSession session) {
     this.session = session;
@@ -48,17 +55,9 @@ final class MetricLister {
 
   MetricList metrics(Filter filter, SearchBudget budget) {
     Map<byte[], Tally> tallies = new TreeMap<>(Arrays::compareUnsigned);
-    DistinctSeries distinct = new DistinctSeries(budget);
-    session.untilBudgetEnds(() ->
-        session.forEachSource(source ->
-            source.forEachSeries(
-                filter,
-                (index, series) -> {
-                  byte[] part = index.part(PartKind.METRIC, index.ordinal(PartKind.METRIC, series));
-                  Tally tally = tallies.computeIfAbsent(part, _ -> new Tally());
-                  tally.series += distinct.add(index, series) ? 1 : 0;
-                  tally.lastTime = Math.max(tally.lastTime, source.lastTime(series));
-                })));
+    PartCounts counts = new PartCounts(session, filter, List.of(PartKind.METRIC));
+    forEachSource(source -> addMetrics(source, counts, tallies));
+    budget.reserve((long) ENTRY_BYTES * tallies.size());
     List<MetricList.Entry> entries = new ArrayList<>();
     tallies.forEach((part, tally) -> {
       Metric metric = SeriesParts.metric(part);
@@ -68,64 +67,76 @@ final class MetricLister {
     return new MetricList(entries, session.statistics());
   }
 
+  private static void addMetrics(ReadSource source, PartCounts counts, Map<byte[], Tally> tallies) {
+    Map<Integer, Tally> byOrdinal = new HashMap<>();
+    counts.count(
+        source,
+        (index, series) -> {
+          Tally tally =
+              byOrdinal.computeIfAbsent(
+                  index.ordinal(PartKind.METRIC, series),
+                  metric ->
+                      tallies.computeIfAbsent(
+                          index.part(PartKind.METRIC, metric), _ -> new Tally()));
+          tally.lastTime = Math.max(tally.lastTime, source.lastTime(series));
+        },
+        (_, seriesOfPart) ->
+            byOrdinal.forEach(
+                (metric, tally) -> tally.series += seriesOfPart[PartKind.METRIC.index()][metric]));
+  }
+
+  private void forEachSource(Consumer<ReadSource> visitor) {
+    session.untilBudgetEnds(() -> session.forEachSource(visitor));
+  }
+
   AttributeKeyList keys(Filter filter) {
     Map<Level, Map<String, Set<ValueType>>> found = new TreeMap<>();
-    session.untilBudgetEnds(() -> {
-      Collection<SelectedSeries> candidates = session.select(filter);
-      for (Level level : List.of(Level.RESOURCE, Level.SCOPE, Level.ITEM)) {
-        Map<String, Set<ValueType>> keys = found.computeIfAbsent(level, at -> new TreeMap<>());
-        for (byte[] part : distinctParts(candidates, level)) {
-          addKeys(attributes(level, part), keys);
-        }
-      }
-    });
+    forEachSource(source ->
+        source.withIndex(index -> {
+          try (ListedSeries listed =
+              filter.equals(Filter.ALL)
+                  ? ListedSeries.all(index, source::isInRange, session.budget())
+                  : ListedSeries.of(
+                      index, SeriesSelector.of(filter), source::isInRange, session.budget())) {
+            KINDS.forEach((level, kind) ->
+                addKeys(
+                    listed.terms(kind),
+                    listed.has(kind),
+                    found.computeIfAbsent(level, _ -> new TreeMap<>())));
+          }
+        }));
     List<AttributeKey> entries = new ArrayList<>();
     found.forEach((level, keys) ->
         keys.forEach((key, types) -> entries.add(new AttributeKey(key, level, types))));
     return new AttributeKeyList(entries, session.statistics());
   }
 
-  private static Set<byte[]> distinctParts(Collection<SelectedSeries> candidates, Level level) {
-    Set<byte[]> parts = new TreeSet<>(Arrays::compareUnsigned);
-    for (SelectedSeries candidate : candidates) {
-      parts.add(part(candidate, level));
-    }
-    return parts;
-  }
-
-  private static byte[] part(SelectedSeries candidate, Level level) {
-    return switch (level) {
-      case RESOURCE -> candidate.parts().resource();
-      case SCOPE -> candidate.parts().scope();
-      case ITEM -> candidate.parts().attributes();
-      case EVENT, LINK -> new byte[0];
-    };
-  }
-
-  private static void addKeys(AttributesView attributes, Map<String, Set<ValueType>> keys) {
-    for (int i = 0; i < attributes.size(); i++) {
-      KeyValueView keyValue = attributes.at(i);
-      keys.computeIfAbsent(keyValue.key().utf8(), absent -> EnumSet.noneOf(ValueType.class))
-          .add(type(keyValue));
-    }
-  }
-
-  private static ValueType type(KeyValueView keyValue) {
-    ValueType type = ValueType.of(keyValue.value().type());
-    return type == ValueType.VERBATIM ? ValueType.EMPTY : type;
-  }
-
-  AttributeValueList values(Level level, String key, SeriesQuery query) {
-    byte[] wanted = key.getBytes(UTF_8);
-    Map<OtlpBytes, Long> counts = new LinkedHashMap<>();
-    session.untilBudgetEnds(() -> {
-      for (SelectedSeries candidate : session.select(query.filter())) {
-        AttributesView attributes = attributes(level, part(candidate, level));
-        for (OtlpBytes value : values(attributes, wanted)) {
-          counts.merge(value, 1L, Long::sum);
+  private void addKeys(TermLookup terms, IntPredicate isListed, Map<String, Set<ValueType>> keys) {
+    for (String key : terms.keys()) {
+      session.budget().checkTime();
+      for (ValueType type : ValueType.values()) {
+        byte[] prefix = SeriesTerm.of(SeriesTerm.attributePrefix(key), type, new byte[0]);
+        if (!keys.getOrDefault(key, Set.of()).contains(type)
+            && terms.anyTerm(prefix, (_, _, _, parts) -> parts.anyMatch(isListed))) {
+          session.budget().reserve(ENTRY_BYTES + (long) prefix.length);
+          keys.computeIfAbsent(key, _ -> EnumSet.noneOf(ValueType.class)).add(type);
         }
       }
-    });
+    }
+  }
+
+  /** Each value comes with its number of series, so this visits the selected series' ordinals. */
+  AttributeValueList values(Level level, String key, SeriesQuery query) {
+    Map<OtlpBytes, Long> counts = new HashMap<>();
+    PartKind kind = KINDS.get(level);
+    if (kind != null) {
+      PartCounts parts = new PartCounts(session, query.filter(), List.of(kind));
+      forEachSource(source ->
+          parts.count(
+              source,
+              (_, _) -> {},
+              (index, series) -> addValues(index.terms(kind), key, series[kind.index()], counts)));
+    }
     List<AttributeValueList.Entry> entries = new ArrayList<>();
     counts.forEach((value, count) -> entries.add(new AttributeValueList.Entry(value, count)));
     entries.sort(
@@ -136,25 +147,18 @@ final class MetricLister {
     return new AttributeValueList(entries.subList(0, kept), session.statistics());
   }
 
-  private static Set<OtlpBytes> values(AttributesView attributes, byte[] key) {
-    Set<OtlpBytes> values = new HashSet<>();
-    for (int i = 0; i < attributes.size(); i++) {
-      KeyValueView keyValue = attributes.at(i);
-      if (keyValue.key().contentEquals(key)) {
-        values.add(new OtlpBytes(keyValue.valueMessage().toByteArray()));
-      }
-    }
-    return values;
-  }
-
-  /** The attributes in a part; valid until the next call. */
-  private AttributesView attributes(Level level, byte[] part) {
-    PartKind kind =
-        switch (level) {
-          case RESOURCE -> PartKind.RESOURCE;
-          case SCOPE -> PartKind.SCOPE;
-          case ITEM, EVENT, LINK -> PartKind.ATTRIBUTES;
-        };
-    return parts.attributes(kind, part);
+  private void addValues(
+      TermLookup terms, String key, int[] seriesOfPart, Map<OtlpBytes, Long> counts) {
+    terms.scan(
+        SeriesTerm.attributePrefix(key),
+        (array, offset, length, parts) -> {
+          long series = parts.sum(seriesOfPart);
+          if (series > 0) {
+            byte[] value = SeriesTerm.anyValue(Arrays.copyOfRange(array, offset, offset + length));
+            if (counts.merge(new OtlpBytes(value), series, Long::sum) == series) {
+              session.budget().reserve(ENTRY_BYTES + (long) value.length);
+            }
+          }
+        });
   }
 }

@@ -77,10 +77,9 @@ public final class AttributeCounts {
           .scan(
               attributes,
               (array, offset, length, parts) -> {
-                int[] sum = new int[1];
-                parts.forEach(part -> sum[0] += counts[part]);
-                if (sum[0] > 0) {
-                  add(kind, array, offset, length, sum[0]);
+                int sum = parts.sum(counts);
+                if (sum > 0) {
+                  add(kind, array, offset, length, sum);
                 }
               });
     }

@@ -84,6 +84,13 @@ public interface TermLookup {
       return found[0];
     }
 
+    /** Adds the numbers at the parts' ordinals. */
+    default int sum(int[] byOrdinal) {
+      int[] sum = {0};
+      forEach(part -> sum[0] += byOrdinal[part]);
+      return sum[0];
+    }
+
     /** The number of parts. Should not decode their ordinals. */
     default int count() {
       int[] count = {0};

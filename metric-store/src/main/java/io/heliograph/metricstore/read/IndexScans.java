@@ -24,18 +24,6 @@ public final class IndexScans {
 
   private IndexScans() {}
 
-  /** Visits the parts of the matching series, once per source that contains them. */
-  static void forEachParts(
-      ReadSession session, SeriesSelector selector, Consumer<SeriesParts> visitor) {
-    session.forEachSource(source -> {
-      try (SearchBudget memory = session.budget().branch()) {
-        int[] rows = SelectedRows.find(source, selector, session.budget(), memory);
-        SelectionBuilder.ofSource(source, rows, session.budget(), memory)
-            .forEach(series -> visitor.accept(series.parts()));
-      }
-    });
-  }
-
   /** Visits the distinct origins (metric, resource, scope) of the matching series, per source. */
   static void forEachOrigin(
       ReadSession session, SeriesSelector selector, Consumer<SeriesParts> visitor) {
@@ -90,7 +78,7 @@ public final class IndexScans {
       ReadSession session, SeriesSelector selector, ObjIntConsumer<SeriesIndex> visitor) {
     DistinctSeries distinct = new DistinctSeries(session.budget());
     session.forEachSource(source -> {
-      boolean areUnique = session.sources().size() == 1 && !(source instanceof CopiedSource);
+      boolean areUnique = session.hasUniqueSeries();
       try (SearchBudget memory = session.budget().branch()) {
         int[] rows = SelectedRows.find(source, selector, session.budget(), memory);
         source.inSlices(

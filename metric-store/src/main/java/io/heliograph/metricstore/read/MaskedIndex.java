@@ -6,8 +6,12 @@ import io.heliograph.metricstore.index.PartKind;
 import io.heliograph.metricstore.index.PartSet;
 import io.heliograph.metricstore.index.SeriesIndex;
 import io.heliograph.metricstore.index.TermLookup;
+import io.heliograph.storage.budget.Reservation;
+import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.table.LongMap;
+import java.util.BitSet;
 import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
 import org.roaringbitmap.RoaringBitmap;
 
 /**
@@ -23,19 +27,35 @@ final class MaskedIndex implements SeriesIndex {
   private final SeriesMask mask;
 
   /** The facts of the parts that were read, by ordinal and kind. */
-  private final LongMap facts = new LongMap(16);
+  private LongMap facts = new LongMap(16);
 
   /** The visible series among the first {@link #resolvedSeries}, and their parts. */
   private final RoaringBitmap visible = new RoaringBitmap();
 
   private final PartSet visibleParts;
+  private final Reservation memory;
+
+  /** The metrics of the visible series; null until they are needed. */
+  private @Nullable BitSet visibleMetrics;
+
   private int resolvedSeries;
   private long tests;
 
-  MaskedIndex(SeriesIndex index, ServiceScope scope) {
+  MaskedIndex(SeriesIndex index, ServiceScope scope, SearchBudget budget) {
+    this.memory = new Reservation(budget);
     this.index = index;
     this.mask = new SeriesMask(scope);
     this.visibleParts = new PartSet(index);
+  }
+
+  /** Call this if the index may have changed: late metadata gives a series another metric. */
+  MaskedIndex refreshed() {
+    visibleMetrics = null;
+    return this;
+  }
+
+  void release() {
+    memory.release();
   }
 
   @Override
@@ -55,6 +75,7 @@ final class MaskedIndex implements SeriesIndex {
     if (known == LongMap.ABSENT) {
       known = mask.facts(kind, index.part(kind, ordinal));
       var _ = facts.putIfAbsent(key, known);
+      memory.growTo(facts.sizeBytes());
     }
     return known;
   }
@@ -67,6 +88,9 @@ final class MaskedIndex implements SeriesIndex {
       }
       mask.requiredParts(index, this::facts).forEachSeries(this::addIfVisible);
       resolvedSeries = index.seriesCount();
+      facts = new LongMap(16);
+      memory.release();
+      memory.growTo(visible.getLongSizeInBytes() + visibleParts.sizeBytes());
     }
     // The head grows between the calls of one read.
     for (; resolvedSeries < index.seriesCount(); resolvedSeries++) {
@@ -82,18 +106,28 @@ final class MaskedIndex implements SeriesIndex {
     }
   }
 
+  private boolean isOfVisible(PartKind kind, int ordinal) {
+    if (kind != PartKind.METRIC || index.isSorted()) {
+      return visibleParts.contains(kind, ordinal);
+    }
+    if (visibleMetrics == null) {
+      BitSet metrics = new BitSet();
+      visible.forEach((int series) -> metrics.set(index.ordinal(kind, series)));
+      visibleMetrics = metrics;
+    }
+    return visibleMetrics.get(ordinal);
+  }
+
   @Override
   public boolean anySeries(PartKind kind, int ordinal, IntPredicate test) {
-    return (!isResolved() || visibleParts.contains(kind, ordinal))
+    return (!isResolved() || isOfVisible(kind, ordinal))
         && index.anySeries(kind, ordinal, series -> isDefined(series) && test.test(series));
   }
 
   /** Whether a visible series has the part. */
   @Override
   public boolean hasPart(PartKind kind, int ordinal) {
-    return isResolved()
-        ? visibleParts.contains(kind, ordinal)
-        : anySeries(kind, ordinal, _ -> true);
+    return isResolved() ? isOfVisible(kind, ordinal) : anySeries(kind, ordinal, _ -> true);
   }
 
   @Override

@@ -64,7 +64,7 @@ public final class ReadSession implements AutoCloseable {
   }
 
   private final ServiceScope scope;
-  private final IdentityHashMap<SeriesIndex, SeriesIndex> maskedIndexes = new IdentityHashMap<>(2);
+  private final IdentityHashMap<SeriesIndex, MaskedIndex> maskedIndexes = new IdentityHashMap<>(2);
   private final long startUnixNanos;
   private final long endUnixNanos;
   private final SearchBudget budget;
@@ -146,6 +146,11 @@ public final class ReadSession implements AutoCloseable {
     }
   }
 
+  /** Whether no series can occur twice in the sources. */
+  public boolean hasUniqueSeries() {
+    return sources.size() == 1 && !(sources.getFirst() instanceof CopiedSource);
+  }
+
   ServiceScope scope() {
     return scope;
   }
@@ -154,7 +159,9 @@ public final class ReadSession implements AutoCloseable {
   SeriesIndex masked(SeriesIndex index) {
     return scope.isAll()
         ? index
-        : maskedIndexes.computeIfAbsent(index, _ -> new MaskedIndex(index, scope));
+        : maskedIndexes
+            .computeIfAbsent(index, _ -> new MaskedIndex(index, scope, budget))
+            .refreshed();
   }
 
   /** Whether the read includes a series of the store. */
@@ -282,6 +289,7 @@ public final class ReadSession implements AutoCloseable {
 
   @Override
   public void close() {
+    maskedIndexes.values().forEach(MaskedIndex::release);
     blocks.release();
   }
 }

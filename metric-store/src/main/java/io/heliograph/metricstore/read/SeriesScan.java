@@ -90,9 +90,7 @@ public final class SeriesScan implements AutoCloseable {
     }
   }
 
-  /**
-   * The metrics whose series may have points in the range. More precise, but checks each series.
-   */
+  /** The metrics whose series may have points in the range. */
   public List<Metric> metricsInRange() {
     return partsInRange(PartKind.METRIC, SeriesParts::metric);
   }
@@ -120,7 +118,9 @@ public final class SeriesScan implements AutoCloseable {
 
   private static BitSet ordinalsInRange(ReadSource source, SeriesIndex index, PartKind kind) {
     BitSet ordinals = new BitSet(index.partCount(kind));
-    source.forEachSeries(Filter.ALL, index, series -> ordinals.set(index.ordinal(kind, series)));
+    for (int part = 0; part < index.partCount(kind); part++) {
+      ordinals.set(part, index.anySeries(kind, part, source::isInRange));
+    }
     return ordinals;
   }
 
@@ -203,19 +203,6 @@ public final class SeriesScan implements AutoCloseable {
   }
 
   /**
-   * A view of the scan's series. It is built only if the cache has no valid view of the same
-   * blocks.
-   *
-   * @throws IllegalArgumentException if the view's filter has an invalid regular expression
-   */
-  public <T> SeriesView.InRange<T> view(SeriesView<T> view) {
-    SeriesView.Built<T> built = view.build(this::select);
-    BitSet all = new BitSet();
-    all.set(0, built.series().size());
-    return new SeriesView.InRange<>(built.value(), all);
-  }
-
-  /**
    * The number of series that {@link #select} would return, or fewer if the budget runs out.
    *
    * @throws IllegalArgumentException if the filter has an invalid regular expression
@@ -229,21 +216,6 @@ public final class SeriesScan implements AutoCloseable {
     int[] count = {0};
     session.untilBudgetEnds(() -> count[0] = IndexScans.count(session, selector));
     return count[0];
-  }
-
-  /**
-   * Visits the parts of the series that {@link #select} would return, without IDs and in no
-   * particular order. A series that is in several blocks is visited several times.
-   *
-   * @throws IllegalArgumentException if the filter has an invalid regular expression
-   */
-  public void forEachParts(Filter filter, Consumer<SeriesParts> visitor) {
-    forEachParts(SeriesSelector.of(filter), visitor);
-  }
-
-  /** As {@link #forEachParts(Filter, Consumer)}. */
-  public void forEachParts(SeriesSelector selector, Consumer<SeriesParts> visitor) {
-    session.untilBudgetEnds(() -> IndexScans.forEachParts(session, selector, visitor));
   }
 
   /**

@@ -103,7 +103,7 @@ final class SeriesCorrelation {
       Call call, SeriesSelection selection, TimeRange range, ParallelParts parts) {
     try (SeriesScan scan = selection.scan(metrics, call, range)) {
       Filter filter = selection.filter(scan);
-      List<SelectedSeries> series = selection.select(scan, filter);
+      List<SelectedSeries> series = selection.select(scan);
       ReadStatistics statistics = scan.statistics();
       parts.add("series", statistics.complete(), statistics.warnings());
       return new Selected(

@@ -22,6 +22,7 @@ import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Value;
 import io.heliograph.storage.search.TimeRange;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -114,14 +115,15 @@ record PointExport(String selector, TimeRange stored) implements ItemScan {
       TimeRange window,
       Call call,
       ItemSink sink) {
-    Filter candidates = selection.map(some -> some.filter(scan)).orElse(Filter.ALL);
+    List<String> names =
+        new ArrayList<>(scan.metrics().stream().map(Metric::name).distinct().toList());
+    selection.ifPresent(some -> names.retainAll(Set.copyOf(some.metricNames(scan))));
     try (SeriesScan.Reader reader = scan.reader()) {
-      for (String name : scan.metrics().stream().map(Metric::name).distinct().toList()) {
+      for (String name : names) {
         long reservedBytes = call.budget().reservedBytes();
-        Filter filter =
-            Filter.and(Filter.equal(Field.intrinsic("name"), Value.of(name)), candidates);
+        Filter filter = Filter.equal(Field.intrinsic("name"), Value.of(name));
         for (SelectedSeries series :
-            selection.isPresent() ? selection.get().select(scan, filter) : scan.select(filter)) {
+            selection.isPresent() ? selection.get().select(scan, name) : scan.select(filter)) {
           SeriesPoints points = reader.readWhole(series);
           if (points.size() > 0) {
             sink.add(

@@ -27,7 +27,7 @@ public final class CountedSeries implements SeriesSource {
   /**
    * The filter and series counts of one selector.
    *
-   * @param filter the filter passed to the store
+   * @param filter the metrics and the target that the selector names
    * @param inRange the number of series in the selector's time range
    * @param candidates how many of those the store's indexes do not rule out
    */
@@ -72,7 +72,7 @@ public final class CountedSeries implements SeriesSource {
         shards.stream().flatMap(shard -> shard.metrics.stream()).distinct().sorted().toList();
     Selection selection =
         new Selection(
-            new StoreSelector(matchers).ofNames(names),
+            SelectorFilter.of(matchers, names),
             shards.stream().mapToInt(Counts::inRange).sum(),
             shards.stream().mapToInt(Counts::candidates).sum());
     selections.merge(matchers, selection, Selection::wider);
@@ -82,8 +82,8 @@ public final class CountedSeries implements SeriesSource {
     StoreSelector selector = new StoreSelector(request.matchers);
     try (SeriesScan scan =
         new OwnedSeries(shard, call, SeriesOwners.STORING).scan(shard.metrics(), request.range)) {
-      List<String> names = selector.wanted(scan.metrics());
-      return new Counts(names, scan.count(Filter.ALL), scan.count(selector.ofNames(names)));
+      List<String> names = selector.metricNames(scan);
+      return new Counts(names, scan.count(Filter.ALL), scan.count(selector.series()));
     }
   }
 

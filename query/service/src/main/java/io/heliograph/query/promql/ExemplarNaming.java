@@ -89,9 +89,10 @@ record ExemplarNaming(List<List<LabelMatcher>> selectors, TimeRange range) {
         shard
             .metrics()
             .scanSeries(call.scope(), range.startUnixNanos(), Long.MAX_VALUE, call.budget())) {
-      List<Metric> metrics = scan.metrics();
       return new Filter.Or(
-          selectors.stream().map(matchers -> new StoreSelector(matchers).filter(metrics)).toList());
+          selectors.stream()
+              .map(matchers -> SelectorFilter.of(new StoreSelector(matchers), scan))
+              .toList());
     }
   }
 

@@ -1,6 +1,7 @@
 package io.heliograph.query.promql;
 
 import io.heliograph.query.call.ApiErrors;
+import io.heliograph.storage.budget.SearchBudget;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -11,6 +12,7 @@ final class FirstEntries<T extends Comparable<T>> {
 
   private static final int DEFAULT_LIMIT = 10_000;
   private static final int ENTRIES_MAX = 100_000;
+  private static final int ENTRY_BYTES = 80;
 
   private final int limit;
 
@@ -27,9 +29,26 @@ final class FirstEntries<T extends Comparable<T>> {
     this.limit = ApiErrors.limit("limit", requestedLimit, DEFAULT_LIMIT, ENTRIES_MAX);
   }
 
+  /** Whether adding an entry would change the list. */
+  boolean needs(T entry) {
+    return isAmongFirst(entry) && !first.contains(entry);
+  }
+
+  private boolean isAmongFirst(T entry) {
+    return first.size() <= limit || entry.compareTo(first.last()) < 0;
+  }
+
+  /** Adds an entry, and reserves its memory unless it replaces another one. */
+  void add(T entry, long sizeBytes, SearchBudget budget) {
+    int before = first.size();
+    add(entry);
+    if (first.size() > before) {
+      budget.reserve(ENTRY_BYTES + sizeBytes);
+    }
+  }
+
   void add(T entry) {
-    boolean isAmongFirst = first.size() <= limit || entry.compareTo(first.last()) < 0;
-    if (isAmongFirst && first.add(entry) && first.size() > limit + 1) {
+    if (isAmongFirst(entry) && first.add(entry) && first.size() > limit + 1) {
       first.pollLast();
     }
   }

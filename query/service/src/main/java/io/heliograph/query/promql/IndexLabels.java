@@ -4,12 +4,15 @@ import io.heliograph.metricstore.index.MemoizedTest;
 import io.heliograph.metricstore.index.PartKind;
 import io.heliograph.metricstore.index.SeriesIndex;
 import io.heliograph.metricstore.index.TermLookup;
+import io.heliograph.metricstore.read.ReadSource;
+import io.heliograph.metricstore.read.SeriesScan;
 import io.heliograph.metricstore.series.SeriesParts;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.query.promql.LabelColumn.Layer;
 import io.heliograph.storage.budget.SearchBudget;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.IntPredicate;
 
 /**
@@ -31,6 +34,16 @@ final class IndexLabels implements AutoCloseable {
     this.isNamedMetric =
         new MemoizedTest(metric ->
             PrometheusOrigin.of(SeriesParts.metric(index.part(PartKind.METRIC, metric))).isNamed());
+  }
+
+  /** Visits the indexes of a scan. If the budget runs out, the scan gets a warning. */
+  static void forEach(SeriesScan scan, BiConsumer<ReadSource, IndexLabels> visitor) {
+    scan.forEachSource(source ->
+        source.withIndex(index -> {
+          try (IndexLabels labels = new IndexLabels(index, scan.budget())) {
+            visitor.accept(source, labels);
+          }
+        }));
   }
 
   SeriesIndex index() {

@@ -14,6 +14,8 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
@@ -35,13 +37,23 @@ final class IndexSelection implements SeriesSelector {
   private final List<ValueMatcher> onParts = new ArrayList<>();
 
   IndexSelection(List<LabelMatcher> matchers, Predicate<Metric> isEligible) {
+    this(matchers, isEligible, "");
+  }
+
+  /** Selects among the metrics with one OTLP name, without decoding all the others. */
+  static IndexSelection ofMetric(List<LabelMatcher> matchers, String name) {
+    return new IndexSelection(matchers, metric -> metric.name().equals(name), name);
+  }
+
+  private IndexSelection(
+      List<LabelMatcher> matchers, Predicate<Metric> isEligible, String otlpPrefix) {
     List<ValueMatcher> onName = new ArrayList<>();
     for (LabelMatcher matcher : matchers) {
       List<ValueMatcher> onLabel =
           StoreSelector.PART_LABELS.contains(matcher.name()) ? onParts : onSeries;
       (matcher.name().equals(Labels.METRIC_NAME) ? onName : onLabel).add(ValueMatcher.of(matcher));
     }
-    metrics = new MetricMatcher(onName, isEligible);
+    metrics = new MetricMatcher(onName, isEligible, otlpPrefix);
   }
 
   MetricMatcher metrics() {
@@ -93,11 +105,18 @@ final class IndexSelection implements SeriesSelector {
 
   private static CandidateSeries.Found narrow(List<RequiredParts> required, IndexLabels labels) {
     CandidateSeries candidates = new CandidateSeries(labels.index());
-    required.sort(Comparator.comparingLong(RequiredParts::cost));
-    for (RequiredParts parts : required) {
+    Queue<RequiredParts> byCost =
+        new PriorityQueue<>(Comparator.comparingLong(RequiredParts::cost));
+    byCost.addAll(required);
+    for (RequiredParts next = byCost.poll(); next != null; next = byCost.poll()) {
       long costMax = IndexCost.SERIES * candidates.countMax();
-      if (parts.cost() < costMax) {
-        parts.find(costMax).ifPresent(candidates::require);
+      if (next.cost() >= costMax) {
+        break;
+      }
+      if (next.completeCost(costMax)) {
+        byCost.add(next);
+      } else {
+        candidates.require(next.find());
       }
     }
     labels.reserve(candidates.sizeBytes());

@@ -7,7 +7,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -27,8 +30,8 @@ final class LabelCondition implements RequiredParts {
   /** The terms to look up in each source. A source without an entry has to be scanned. */
   private final Map<LabelSource, List<byte[]>> lookups = new HashMap<>();
 
-  private final long cost;
-  private long postingsLeft;
+  private long cost;
+  private boolean isCostComplete;
 
   LabelCondition(ValueMatcher matcher, IndexLabels labels, Function<String, LabelColumn> columns) {
     this.matcher = matcher;
@@ -60,34 +63,46 @@ final class LabelCondition implements RequiredParts {
   }
 
   @Override
-  public Optional<PartSet> find(long postingsMax) {
-    PartSet found = new PartSet(labels.index());
-    postingsLeft = postingsMax;
+  public boolean completeCost(long costMax) {
+    if (isCostComplete) {
+      return false;
+    }
     for (LabelSource source : column.sources()) {
-      List<byte[]> terms = lookups.get(source);
-      if (terms != null) {
-        TermLookup dictionary = source.index.terms(source.kind);
-        terms.forEach(term -> dictionary.find(term, part -> found.add(source.kind, part)));
-      } else if (!scan(source, found)) {
-        return Optional.empty();
+      if (!lookups.containsKey(source)) {
+        scan(source, parts -> cost += parts.count(), () -> cost >= costMax);
       }
     }
-    return Optional.of(found);
+    isCostComplete = true;
+    return true;
   }
 
-  /** Adds the parts with matching values. Returns false if there are too many. */
-  private boolean scan(LabelSource source, PartSet found) {
-    IntPredicate exceedsLimit =
-        part -> {
-          found.add(source.kind, part);
-          return --postingsLeft < 0;
-        };
-    return !source.anyValue(
-        matcher.prefix(),
-        (value, parts) -> {
-          labels.step();
-          return matcher.mayMatch(value) && parts.anyMatch(exceedsLimit);
-        });
+  @Override
+  public PartSet find() {
+    PartSet found = new PartSet(labels.index());
+    for (LabelSource source : column.sources()) {
+      IntConsumer add = part -> found.add(source.kind, part);
+      List<byte[]> terms = lookups.get(source);
+      if (terms == null) {
+        scan(source, parts -> parts.forEach(add), () -> false);
+      } else {
+        terms.forEach(term -> source.index.terms(source.kind).find(term, add));
+      }
+    }
+    return found;
+  }
+
+  /** Visits the postings of the matching values. */
+  private void scan(LabelSource source, Consumer<TermLookup.Parts> visitor, BooleanSupplier stops) {
+    var _ =
+        source.anyValue(
+            matcher.prefix(),
+            (value, parts) -> {
+              labels.step();
+              if (matcher.mayMatch(value)) {
+                visitor.accept(parts);
+              }
+              return stops.getAsBoolean();
+            });
   }
 
   /** Announces that many tests. */

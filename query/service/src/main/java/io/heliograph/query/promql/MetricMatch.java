@@ -69,10 +69,10 @@ record MetricMatch(Metric metric, Map<String, String> names) {
 
   /** Whether each point is one number. */
   boolean isOfNumbers() {
-    return isOfNumbers(metric);
+    return hasNumbers(metric);
   }
 
-  static boolean isOfNumbers(Metric metric) {
+  static boolean hasNumbers(Metric metric) {
     return metric.type() == MetricType.GAUGE || metric.type() == MetricType.SUM;
   }
 

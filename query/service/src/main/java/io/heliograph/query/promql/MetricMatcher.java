@@ -12,7 +12,6 @@ import io.heliograph.storage.attribute.ValueType;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
@@ -38,7 +37,10 @@ final class MetricMatcher {
   private final Map<OtlpBytes, MetricMatch> matches = new HashMap<>();
   private long matchBytes;
 
-  MetricMatcher(List<ValueMatcher> matchers, Predicate<Metric> isEligible) {
+  /**
+   * @param otlpPrefix the beginning of the OTLP name of every eligible metric
+   */
+  MetricMatcher(List<ValueMatcher> matchers, Predicate<Metric> isEligible, String otlpPrefix) {
     this.matchers = matchers;
     this.isEligible = isEligible;
     this.beginnings =
@@ -47,7 +49,7 @@ final class MetricMatcher {
             .map(names -> names.stream().map(MetricNames::letters).toList())
             .filter(letters -> !letters.contains(""))
             .findFirst()
-            .orElse(List.of(""));
+            .orElse(List.of(MetricNames.letters(otlpPrefix)));
   }
 
   InIndex in(IndexLabels labels) {
@@ -134,10 +136,10 @@ final class MetricMatcher {
     }
 
     @Override
-    public Optional<PartSet> find(long postingsMax) {
+    public PartSet find() {
       PartSet found = new PartSet(index);
       forEach(ordinal -> found.add(PartKind.METRIC, ordinal));
-      return Optional.of(found);
+      return found;
     }
   }
 }

@@ -2,6 +2,7 @@ package io.heliograph.query.promql;
 
 import com.google.common.primitives.Longs;
 import io.heliograph.metricstore.copy.CopyDetail;
+import io.heliograph.metricstore.index.SeriesSelector;
 import io.heliograph.metricstore.read.SelectedSeries;
 import io.heliograph.metricstore.read.SeriesScan;
 import io.heliograph.metricstore.series.Metric;
@@ -22,6 +23,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -45,19 +47,32 @@ final class NewestBoundaries {
   private static final int SERIES_BYTES = 100;
 
   private final OwnedSeries owned;
+  private final Optional<StoreSelector> selector;
   private final SearchBudget budget;
   private final Map<SeriesId, NavigableSet<Double>> ofSeries = new HashMap<>();
   private final Map<Metric, NavigableSet<Double>> ofMetrics = new HashMap<>();
   private final Map<List<Long>, NavigableSet<Double>> shared = new HashMap<>();
 
-  private NewestBoundaries(OwnedSeries owned) {
+  private NewestBoundaries(OwnedSeries owned, Optional<StoreSelector> selector) {
+    this.selector = selector;
     this.owned = owned;
     this.budget = owned.call().budget();
   }
 
   /** Reads the boundaries that histograms and summaries have near the end of a range. */
   static NewestBoundaries read(OwnedSeries owned, Collection<Metric> metrics, TimeRange range) {
-    NewestBoundaries boundaries = new NewestBoundaries(owned);
+    return read(owned, Optional.empty(), metrics, range);
+  }
+
+  /**
+   * @param selector restricts the series that are read
+   */
+  static NewestBoundaries read(
+      OwnedSeries owned,
+      Optional<StoreSelector> selector,
+      Collection<Metric> metrics,
+      TimeRange range) {
+    NewestBoundaries boundaries = new NewestBoundaries(owned, selector);
     boundaries.read(new HashSet<>(metrics), range);
     return boundaries;
   }
@@ -68,7 +83,7 @@ final class NewestBoundaries {
     long end = extent.endUnixNanos();
     for (long lookback = FIRST_LOOKBACK_NANOS; start < end && !missing.isEmpty(); lookback *= 2) {
       long from = Math.max(start, end - lookback);
-      read(filter(missing), new TimeRange(from, end));
+      readWindow(missing, new TimeRange(from, end));
       missing.removeAll(ofMetrics.keySet());
       end = from;
     }
@@ -84,10 +99,15 @@ final class NewestBoundaries {
     return new Filter.In(Field.intrinsic(field), strings.distinct().map(Value::of).toList());
   }
 
-  private void read(Filter filter, TimeRange range) {
+  private void readWindow(Set<Metric> metrics, TimeRange range) {
+    Filter filter = filter(metrics);
+    SeriesSelector wanted =
+        selector.isPresent()
+            ? selector.get().only(metrics::contains).series()
+            : SeriesSelector.of(filter);
     try (SeriesScan scan = owned.survey(owned.open(range, CopyDetail.POINTS, filter), range);
         SeriesScan.Reader reader = scan.reader()) {
-      for (SelectedSeries series : scan.select(filter)) {
+      for (SelectedSeries series : scan.select(wanted)) {
         Metric metric = series.parts().metricMessage();
         reader.read(series, points -> add(series.id(), metric, points));
       }

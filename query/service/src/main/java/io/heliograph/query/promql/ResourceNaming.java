@@ -23,7 +23,7 @@ record ResourceNaming(AttributeNaming attributes, Labels target) {
   static final String INSTANCE = "service.instance.id";
   static final List<String> IDENTIFYING = List.of(SERVICE, NAMESPACE, INSTANCE);
 
-  private static final List<String> TARGET = List.of("job", "instance");
+  static final List<String> TARGET = List.of("job", "instance");
 
   static ResourceNaming of(OtlpBytes bytes) {
     return of(StoredOtlp.parse(Resource.parser(), bytes.array()).getAttributesList());

@@ -38,14 +38,14 @@ record SelectorCopyRequest(SeriesCopyRequest common, List<LabelMatcher> matchers
 
   private void copy(SeriesScan scan, SeriesCopier copier) {
     StoreSelector selector = new StoreSelector(matchers);
-    SeriesSelection selection = new SeriesSelection(selector);
-    selection.select(scan, selection.filter(scan)).forEach(one -> copier.add(one, common.detail()));
+    scan.select(selector.seriesWithExemplars()).forEach(one -> copier.add(one, common.detail()));
     if (common.detail() == CopyDetail.IDENTITY) {
       return;
     }
     selector.warnOfLimits(scan);
     if (selector.wantsTargetInfo()) {
-      copier.addTimesOfResources(scan.select(selector.ofTargets()));
+      copier.addTimesOfResources(
+          scan.select(InfoResources.of(selector, ResourceNaming.TARGET::contains)));
     }
   }
 }

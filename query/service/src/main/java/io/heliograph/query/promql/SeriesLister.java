@@ -2,22 +2,19 @@ package io.heliograph.query.promql;
 
 import io.heliograph.metricstore.copy.CopyDetail;
 import io.heliograph.metricstore.read.SeriesScan;
-import io.heliograph.metricstore.series.Metric;
-import io.heliograph.metricstore.series.OtlpBytes;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.promql.series.SampleRange;
 import io.heliograph.promql.syntax.LabelMatcher;
 import io.heliograph.query.series.OwnedSeries;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
-import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /**
  * Lists the Prometheus series that one shard owns in a time range. It reads only indexes, except
@@ -63,49 +60,98 @@ final class SeriesLister {
     return warnings;
   }
 
-  /**
-   * Visits each series that satisfies all matchers, possibly more than once.
-   *
-   * @param exact the labels among __name__, le and quantile whose values matter; series that differ
-   *     only in the others may be skipped
-   * @param needsAllLabels whether the complete label set matters, rather than single labels
-   */
-  void forEach(
-      List<LabelMatcher> conditions,
-      Set<String> exact,
-      boolean needsAllLabels,
-      Consumer<Listed> sink) {
+  /** Visits each series that satisfies all matchers, possibly more than once. */
+  void forEachSeries(List<LabelMatcher> conditions, Consumer<Labels> sink) {
     StoreSelector selector = new StoreSelector(conditions);
-    boolean withBoundaries =
-        Stream.concat(exact.stream(), conditions.stream().map(LabelMatcher::name))
-            .anyMatch(StoreSelector.PART_LABELS::contains);
     scan(
         selector,
         scan -> {
-          List<Metric> metrics = scan.metrics();
-          Filter filter = selector.filter(metrics);
-          DistinguishingLabels distinguishing =
-              needsAllLabels ? distinguishing(scan, selector, exact) : DistinguishingLabels.NONE;
-          ListedParts parts = new ListedParts(selector, distinguishing, budget, sink);
-          if (withBoundaries) {
-            NewestBoundaries boundaries = boundaries(selector, scan.metricsInRange());
-            scan.select(filter).forEach(series -> parts.show(series, boundaries));
-          } else if (exact.contains(Labels.METRIC_NAME)) {
-            scan.forEachParts(filter, parts::show);
-          } else {
-            scan.forEachParts(filter, parts::showUnlessKnown);
-          }
-          if (selector.wantsTargetInfo()) {
-            emitTargetInfo(scan, selector, sink);
-          }
+          forEachPart(
+              scan,
+              selector,
+              distinguishing(scan, selector, true),
+              one -> sink.accept(one.labels()));
+          targetInfo(selector)
+              .ifPresent(resources ->
+                  resources.forEachInfo(
+                      scan, info -> sink.accept(info.with(Labels.METRIC_NAME, TargetInfo.NAME))));
         });
+  }
+
+  /** Adds the label names of the series that satisfy all matchers. */
+  void addNames(List<LabelMatcher> conditions, FirstEntries<String> into) {
+    StoreSelector selector = new StoreSelector(conditions);
+    scan(
+        selector,
+        scan -> {
+          LabelNames names = new LabelNames(scan, into);
+          // If it is selected, target_info supplies the labels that distinguish resources.
+          DistinguishingLabels distinguishing =
+              (conditions.isEmpty() ? SharedScopes.restrict(selector, scan) : Optional.of(selector))
+                  .map(some -> distinguishing(scan, some, !selector.wantsTargetInfo()))
+                  .orElse(DistinguishingLabels.NONE);
+          if (selectsParts(conditions)) {
+            forEachPart(
+                scan,
+                selector,
+                distinguishing,
+                one -> one.labels().toMap().keySet().forEach(names::add));
+          } else {
+            names.addOfSeries(selector);
+            distinguishing.names().values().forEach(chosen -> chosen.forEach(names::add));
+          }
+          targetInfo(selector).ifPresent(names::addOfTargetInfo);
+        });
+  }
+
+  /** Adds the values of a label in the series that satisfy all matchers. */
+  void addValues(List<LabelMatcher> conditions, String label, FirstEntries<String> into) {
+    StoreSelector selector = new StoreSelector(conditions);
+    scan(
+        selector,
+        scan -> {
+          LabelValues values = new LabelValues(scan, label, into);
+          if (selectsParts(conditions) || StoreSelector.PART_LABELS.contains(label)) {
+            values.addOfSeries(selector.only(MetricMatch::hasNumbers));
+            forEachPart(
+                scan,
+                selector.only(metric -> !MetricMatch.hasNumbers(metric)),
+                DistinguishingLabels.NONE,
+                one -> values.add(one.value(label)));
+          } else {
+            values.addOfSeries(selector);
+          }
+          targetInfo(selector).ifPresent(values::addOfTargetInfo);
+        });
+  }
+
+  private static boolean selectsParts(List<LabelMatcher> conditions) {
+    return conditions.stream()
+        .map(LabelMatcher::name)
+        .anyMatch(StoreSelector.PART_LABELS::contains);
+  }
+
+  private static Optional<InfoResources> targetInfo(StoreSelector selector) {
+    return selector.wantsTargetInfo()
+        ? Optional.of(InfoResources.of(selector, _ -> true))
+        : Optional.empty();
+  }
+
+  /** Decodes each selected series, and expands histograms and summaries. */
+  private void forEachPart(
+      SeriesScan scan,
+      StoreSelector selector,
+      DistinguishingLabels distinguishing,
+      Consumer<Listed> sink) {
+    new ListedParts(selector, distinguishing, budget, sink)
+        .show(
+            scan.select(selector.series()),
+            metrics -> NewestBoundaries.read(owned, Optional.of(selector), metrics, range));
   }
 
   /** Returns none if the budget is exhausted, and adds a warning. */
   private DistinguishingLabels distinguishing(
-      SeriesScan scan, StoreSelector selector, Set<String> exact) {
-    // Where only names of labels matter, target_info supplies the resources' labels.
-    boolean withResources = !exact.isEmpty() || !selector.wantsTargetInfo();
+      SeriesScan scan, StoreSelector selector, boolean withResources) {
     try {
       return DistinguishingLabels.find(scan, selector, withResources, samples(range), budget);
     } catch (SearchBudgetExceededException e) {
@@ -134,42 +180,5 @@ final class SeriesLister {
     } catch (SearchBudgetExceededException e) {
       warnings.add(String.valueOf(e.getMessage()));
     }
-  }
-
-  private NewestBoundaries boundaries(StoreSelector selector, List<Metric> metrics) {
-    List<Metric> wanted =
-        metrics.stream()
-            .filter(metric -> !selector.match(metric).boundaryLabel().isEmpty())
-            .toList();
-    return NewestBoundaries.read(owned, wanted, range);
-  }
-
-  private static void emitTargetInfo(
-      SeriesScan scan, StoreSelector selector, Consumer<Listed> sink) {
-    Labels name = Labels.EMPTY.with(Labels.METRIC_NAME, TargetInfo.NAME);
-    for (OtlpBytes resource : scan.resourcesInRange()) {
-      Labels info = ResourceNaming.of(resource).info();
-      if (!info.equals(Labels.EMPTY)
-          && selector.onSeries().matches(info)
-          && selector.onParts().matches(info)) {
-        sink.accept(new Listed(name, info, info::get));
-      }
-    }
-  }
-
-  /**
-   * Visits the metric names that satisfy matchers on the name alone, without reading any series.
-   */
-  void forEachName(List<LabelMatcher> conditions, Consumer<String> sink) {
-    StoreSelector selector = new StoreSelector(conditions);
-    scan(
-        selector,
-        scan -> {
-          scan.metricsInRange()
-              .forEach(metric -> selector.match(metric).names().values().forEach(sink));
-          if (selector.wantsTargetInfo()) {
-            emitTargetInfo(scan, selector, series -> sink.accept(TargetInfo.NAME));
-          }
-        });
   }
 }

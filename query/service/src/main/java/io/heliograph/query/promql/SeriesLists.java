@@ -19,7 +19,6 @@ import io.heliograph.query.series.OwnedSeries;
 import io.heliograph.query.series.SeriesOwners;
 import io.heliograph.query.shard.ShardCall;
 import java.util.List;
-import java.util.Set;
 
 /** Lists series, label names and label values. Thread-safe. */
 public final class SeriesLists {
@@ -55,6 +54,8 @@ public final class SeriesLists {
           ListLabelValuesResponse.class,
           (shard, call, request) ->
               labelValues(new OwnedSeries(shard, call, SeriesOwners.STORING), request));
+
+  private static final long LABEL_BYTES = 48;
 
   private final Metrics metrics;
 
@@ -113,11 +114,9 @@ public final class SeriesLists {
     SeriesLister lister = lister(owned, request.getRange());
     FirstEntries<Labels> series = new FirstEntries<>(request.getLimit());
     for (List<LabelMatcher> conditions : Expressions.conditions(request.getSelectorsList())) {
-      lister.forEach(
+      lister.forEachSeries(
           conditions,
-          Set.of(Labels.METRIC_NAME, "le", "quantile"),
-          true,
-          listed -> series.add(listed.labels()));
+          labels -> series.add(labels, LABEL_BYTES * labels.size(), owned.call().budget()));
     }
     series.warn(lister.warnings());
     return seriesResponse(series);
@@ -139,11 +138,7 @@ public final class SeriesLists {
     SeriesLister lister = lister(owned, request.getRange());
     FirstEntries<String> names = new FirstEntries<>(request.getLimit());
     for (List<LabelMatcher> conditions : Expressions.conditions(request.getSelectorsList())) {
-      lister.forEach(
-          conditions,
-          Set.of(),
-          true,
-          listed -> listed.labels().toMap().keySet().forEach(names::add));
+      lister.addNames(conditions, names);
     }
     names.warn(lister.warnings());
     return namesResponse(names);
@@ -166,20 +161,7 @@ public final class SeriesLists {
     SeriesLister lister = lister(owned, request.getRange());
     FirstEntries<String> values = new FirstEntries<>(request.getLimit());
     for (List<LabelMatcher> conditions : Expressions.conditions(request.getSelectorsList())) {
-      if (label.equals(Labels.METRIC_NAME) && areOnName(conditions)) {
-        lister.forEachName(conditions, values::add);
-      } else {
-        lister.forEach(
-            conditions,
-            Set.of(label),
-            false,
-            listed -> {
-              String value = listed.value(label);
-              if (!value.isEmpty()) {
-                values.add(value);
-              }
-            });
-      }
+      lister.addValues(conditions, label, values);
     }
     values.warn(lister.warnings());
     return valuesResponse(values);
@@ -191,9 +173,5 @@ public final class SeriesLists {
         .setTruncated(values.isTruncated())
         .addAllWarnings(values.warnings())
         .build();
-  }
-
-  private static boolean areOnName(List<LabelMatcher> conditions) {
-    return conditions.stream().allMatch(condition -> condition.name().equals(Labels.METRIC_NAME));
   }
 }

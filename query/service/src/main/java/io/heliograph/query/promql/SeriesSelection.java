@@ -11,8 +11,6 @@ import io.heliograph.query.series.OwnedSeries;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.syntax.RegexBudget;
-import java.util.ArrayList;
-import java.util.IdentityHashMap;
 import java.util.List;
 
 /**
@@ -44,34 +42,23 @@ public final class SeriesSelection {
     return all.scan(SelectorCopyRequest.open(all, selector, range, CopyDetail.IDENTITY), range);
   }
 
-  /** Matches all selected series of a scan, and possibly a few others. */
+  /** Matches all selected series of a scan, and possibly others. */
   public Filter filter(SeriesScan scan) {
-    return selector.filter(scan.metrics());
+    return SelectorFilter.of(selector, scan);
   }
 
-  /**
-   * Returns the selected series of a scan.
-   *
-   * @param filter the result of {@link #filter}
-   */
-  public List<SelectedSeries> select(SeriesScan scan, Filter filter) {
-    IdentityHashMap<byte[], MetricMatch> metrics = new IdentityHashMap<>();
-    SeriesNames names = new SeriesNames();
-    List<SelectedSeries> selected = new ArrayList<>();
-    for (SelectedSeries series : scan.select(filter)) {
-      MetricMatch metric =
-          metrics.computeIfAbsent(
-              series.parts().metric(),
-              part -> selector.matchExemplars(series.parts().metricMessage()));
-      if (metric.isWanted() && isSelected(metric, names.of(series))) {
-        selected.add(series);
-      }
-    }
-    return selected;
+  /** The OTLP names of the metrics that match by name. */
+  public List<String> metricNames(SeriesScan scan) {
+    return selector.metricNames(scan);
   }
 
-  private boolean isSelected(MetricMatch metric, SeriesNaming naming) {
-    return selector.onSeries().matches(naming::value)
-        && (!metric.isOfNumbers() || selector.onParts().matches(naming::value));
+  /** Returns the selected series of a scan, with those that only carry exemplars. */
+  public List<SelectedSeries> select(SeriesScan scan) {
+    return scan.select(selector.seriesWithExemplars());
+  }
+
+  /** Returns the selected series of the metrics with one OTLP name. */
+  public List<SelectedSeries> select(SeriesScan scan, String metricName) {
+    return scan.select(IndexSelection.ofMetric(selector.matchers(), metricName));
   }
 }

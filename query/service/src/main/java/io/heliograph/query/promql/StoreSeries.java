@@ -117,7 +117,7 @@ final class StoreSeries implements SeriesSource {
   private SeriesGroups groups(SeriesScan scan, StoreSelector selector, SampleRange range) {
     selector.warnOfLimits(scan);
     if (selector.namesMetrics()) {
-      selector.wanted(scan.metrics()).forEach(scan::noteRead);
+      selector.metricNames(scan).forEach(scan::noteRead);
     }
     SeriesGroups groups =
         SeriesGroups.select(scan, selector, selector.series(), LabelRequest.of(range));

@@ -2,7 +2,7 @@ package io.heliograph.query.promql;
 
 import io.heliograph.metricstore.read.SelectedSeries;
 import io.heliograph.metricstore.read.SeriesScan;
-import io.heliograph.metricstore.read.SeriesView;
+import io.heliograph.metricstore.series.OtlpBytes;
 import io.heliograph.metricstore.series.SeriesParts;
 import io.heliograph.promql.series.FloatSamples;
 import io.heliograph.promql.series.HistogramSamples;
@@ -11,17 +11,16 @@ import io.heliograph.promql.series.SampleRange;
 import io.heliograph.promql.series.Staleness;
 import io.heliograph.promql.series.StoredSeries;
 import io.heliograph.query.promql.sample.Succession;
-import io.heliograph.storage.filter.Filter;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
@@ -34,6 +33,8 @@ final class TargetInfo {
 
   static final String NAME = "target_info";
 
+  private static final int ARRAY_BYTES = 56;
+
   private final SeriesScan scan;
   private final StoreSelector selector;
   private final SampleRange range;
@@ -45,34 +46,60 @@ final class TargetInfo {
   }
 
   void forEach(Consumer<StoredSeries> sink) {
-    SeriesView.InRange<List<Sender>> view = scan.view(new Senders());
-    List<Sender> senders = view.inRange().stream().mapToObj(view.value()::get).toList();
-    Set<Labels> targets =
-        senders.stream()
-            .map(Sender::info)
-            .distinct()
-            .filter(selector.onSeries()::matches)
-            .map(ResourceNaming::target)
-            .collect(Collectors.toSet());
-
-    // Series that are exported together share one timestamp array.
+    Set<Labels> targets = selectedTargets();
+    if (targets.isEmpty()) {
+      return;
+    }
     Map<Labels, Map<Labels, Set<long[]>>> times = new TreeMap<>();
+    IdentityHashMap<byte[], Optional<Set<long[]>>> ofResources = new IdentityHashMap<>();
     try (SeriesScan.Reader reader = scan.reader()) {
-      for (Sender sender : senders) {
-        Labels info = sender.info;
-        Labels target = sender.target;
-        if (targets.contains(target)) {
-          reader.times(
-              sender.series,
-              times
-                      .computeIfAbsent(target, absent -> new TreeMap<>())
-                      .computeIfAbsent(
-                          info, absent -> Collections.newSetFromMap(new IdentityHashMap<>()))
-                  ::add);
-        }
+      for (SelectedSeries series : scan.select(resourcesOf(targets))) {
+        ofResources
+            .computeIfAbsent(
+                series.parts().resource(),
+                part -> timesOf(SeriesParts.resource(part), targets, times))
+            .ifPresent(arrays -> reader.times(series, array -> add(array, arrays)));
       }
     }
     times.forEach((target, timesByInfo) -> emit(target, timesByInfo, sink));
+  }
+
+  private Set<Labels> selectedTargets() {
+    InfoResources matching =
+        InfoResources.of(selector, label -> !StoreSelector.PART_LABELS.contains(label));
+    Set<Labels> targets = new HashSet<>();
+    matching.forEachInfo(scan, info -> targets.add(ResourceNaming.target(info)));
+    return targets;
+  }
+
+  /** A resource that does not match can still end the series of one that does. */
+  private static InfoResources resourcesOf(Set<Labels> targets) {
+    return new InfoResources(
+        ResourceNaming.TARGET.stream()
+            .map(label ->
+                ValueMatcher.oneOf(
+                    label, targets.stream().map(one -> one.get(label)).collect(Collectors.toSet())))
+            .toList());
+  }
+
+  /** The set in {@code times} for a resource's timestamps; empty if its target is not selected. */
+  private Optional<Set<long[]>> timesOf(
+      OtlpBytes resource, Set<Labels> targets, Map<Labels, Map<Labels, Set<long[]>>> times) {
+    scan.memory().reserve(SeriesNames.sizeBytes(List.of(resource.array())));
+    Labels info = ResourceNaming.of(resource).info();
+    return Optional.of(ResourceNaming.target(info))
+        .filter(targets::contains)
+        .map(target ->
+            times
+                .computeIfAbsent(target, _ -> new TreeMap<>())
+                .computeIfAbsent(info, _ -> new TreeSet<>(Arrays::compare)));
+  }
+
+  /** Series that are exported together have equal timestamps, which are kept once. */
+  private void add(long[] times, Set<long[]> known) {
+    if (known.add(times)) {
+      scan.memory().reserve(ARRAY_BYTES + (long) Long.BYTES * times.length);
+    }
   }
 
   /** Emits the selected series of one target. */
@@ -107,50 +134,5 @@ final class TargetInfo {
         labels.with(Labels.METRIC_NAME, NAME),
         new FloatSamples(all, values, 0),
         HistogramSamples.NONE);
-  }
-
-  /** A series of a resource that has a {@code target_info}. */
-  private record Sender(SelectedSeries series, Labels info, Labels target) {}
-
-  /** All exporters. Every selector without a metric name needs them, so the store caches them. */
-  private static final class Senders implements SeriesView<List<Sender>> {
-
-    private static final int SENDER_BYTES = 32;
-
-    private final IdentityHashMap<byte[], ResourceLabels> resources = new IdentityHashMap<>();
-
-    private record ResourceLabels(Labels info, Labels target) {}
-
-    @Override
-    public Object key() {
-      return Senders.class;
-    }
-
-    @Override
-    public Built<List<Sender>> build(Function<Filter, List<SelectedSeries>> index) {
-      List<Sender> senders = new ArrayList<>();
-      for (SelectedSeries series : index.apply(Filter.ALL)) {
-        ResourceLabels labels = labels(series.parts());
-        if (!labels.info.equals(Labels.EMPTY)) {
-          senders.add(new Sender(series, labels.info, labels.target));
-        }
-      }
-      long bytes = (long) SENDER_BYTES * senders.size() + SeriesNames.sizeBytes(resources.keySet());
-      return new Built<>(senders.stream().map(Sender::series).toList(), senders, bytes);
-    }
-
-    @Override
-    public boolean isOutdated(List<Sender> senders, SeriesParts added) {
-      return !labels(added).info.equals(Labels.EMPTY);
-    }
-
-    private ResourceLabels labels(SeriesParts parts) {
-      return resources.computeIfAbsent(
-          parts.resource(),
-          _ -> {
-            Labels info = ResourceNaming.of(parts.resourceMessage()).info();
-            return new ResourceLabels(info, ResourceNaming.target(info));
-          });
-    }
   }
 }
