@@ -10,7 +10,6 @@ import io.heliograph.metricstore.compaction.Windows;
 import io.heliograph.metricstore.head.Backfill;
 import io.heliograph.metricstore.head.FrameApplier;
 import io.heliograph.metricstore.head.Generation;
-import io.heliograph.metricstore.head.MetadataPolicy;
 import io.heliograph.metricstore.head.Omissions;
 import io.heliograph.metricstore.manifest.FrameRange;
 import io.heliograph.metricstore.span.SpanSteps;
@@ -110,7 +109,7 @@ final class PointIntake {
             acceptedTimes(tenant.name(), received),
             Windows.begin(Windows.of(time)) - Backfill.AGE_NANOS,
             quotas.limits(tenant, time),
-            MetadataPolicy.SEPARATE,
+            log.metadataPolicy(tenant.name()),
             isRepeated);
     FrameApplier.Records records =
         new FrameApplier.Records(tenant.limited(), log.omissions(), backfill);

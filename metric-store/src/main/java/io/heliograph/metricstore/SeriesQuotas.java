@@ -79,7 +79,7 @@ final class SeriesQuotas {
         ofMetric == SeriesLimits.AUTO && !isUpgraded
             ? SeriesLimits.AUTO_METRIC_LIMIT_MIN
             : ofMetric,
-        RELEASED_PART_BYTES_MAX,
+        isUpgraded ? Long.MAX_VALUE : RELEASED_PART_BYTES_MAX,
         () ->
             SeriesShares.allowance(
                 tenant, catalog.tenants(), seriesLimit(), log.series().reservedAt(unixNanos)));

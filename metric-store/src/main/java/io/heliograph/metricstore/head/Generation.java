@@ -1,5 +1,6 @@
 package io.heliograph.metricstore.head;
 
+import com.google.common.primitives.ImmutableIntArray;
 import io.heliograph.metricstore.block.BlockReader;
 import io.heliograph.metricstore.block.Definitions;
 import io.heliograph.metricstore.index.PartKind;
@@ -153,7 +154,7 @@ public final class Generation implements SeriesIndex {
   /**
    * Adds a new series. Requires the write lock.
    *
-   * @param parts ordinals by kind; the array is not copied
+   * @param parts ordinals by kind
    */
   int define(int[] parts) {
     newDefinitions.addSeries(parts);
@@ -163,6 +164,7 @@ public final class Generation implements SeriesIndex {
 
   /** Gives a series without metadata another variant of its metric. Requires the write lock. */
   void describe(int series, int metric) {
+    newDefinitions.addDescribed(series, metric);
     table.describe(series, metric);
     revision.incrementAndGet();
   }
@@ -262,6 +264,7 @@ public final class Generation implements SeriesIndex {
         skipTo(table.size() + 1);
       }
     }
+    restoreDescribed(definitions.described());
     updateWeight();
     newDefinitions = emptyDefinitions();
   }
@@ -271,6 +274,14 @@ public final class Generation implements SeriesIndex {
     while (table.size() < series) {
       setTimes(table.size(), Long.MAX_VALUE, Long.MIN_VALUE);
       table.skip();
+    }
+  }
+
+  private void restoreDescribed(ImmutableIntArray pairs) {
+    for (int i = 0; i < pairs.length(); i += 2) {
+      if (isDefined(pairs.get(i)) && hasPart(PartKind.METRIC, pairs.get(i + 1))) {
+        table.describe(pairs.get(i), pairs.get(i + 1));
+      }
     }
   }
 

@@ -261,7 +261,7 @@ final class SeriesFinder {
   /** Adds the series and its new parts. */
   private int define() {
     defineParts();
-    return generation.define(ordinals.clone());
+    return generation.define(ordinals);
   }
 
   private void defineParts() {

@@ -113,8 +113,6 @@ public final class SeriesCount {
       }
       // The block is corrupt, or the store has released it and its object may be deleted.
       unread.add(String.valueOf(e.getMessage()));
-    } finally {
-      reader.dropIndex();
     }
     return true;
   }

@@ -98,9 +98,6 @@ final class SeriesDeletion {
       } catch (CorruptFileException e) {
         // Compaction will also find the block and quarantine it.
         count.addUnread(String.valueOf(e.getMessage()));
-      } finally {
-        // The indexes of all blocks together do not fit in memory.
-        block.block().reader().dropIndex();
       }
     }
     return count;
