@@ -55,12 +55,11 @@ final class StatisticsCollector {
       for (Generation.Frozen frozen : view.frozen()) {
         headPoints += frozen.count();
       }
-      for (int i = 0; i < generation.seriesCount(); i++) {
-        if (generation.isDefined(i)) {
-          oldest = Math.min(oldest, generation.leastTime(i));
-          newest = Math.max(newest, generation.greatestTime(i));
-        }
-      }
+      view.buffers()
+          .forEach(points -> {
+            oldest = Math.min(oldest, points.leastTime());
+            newest = Math.max(newest, points.greatestTime());
+          });
     } finally {
       generation.readLock().unlock();
     }

@@ -61,6 +61,8 @@ public final class PointBuffer {
   private int[] exemplarPoints = new int[16];
   private int exemplarPointCount;
   private int count;
+  private long leastTime = Long.MAX_VALUE;
+  private long greatestTime = Long.MIN_VALUE;
 
   /** Start times; the first is 0. The points of a request usually share one, or have none. */
   private long[] starts = new long[16];
@@ -204,6 +206,8 @@ public final class PointBuffer {
     if (at == chunk.points.length) {
       chunk.points = Arrays.copyOf(chunk.points, 2 * at);
     }
+    leastTime = Math.min(leastTime, time);
+    greatestTime = Math.max(greatestTime, time);
     chunk.points[at] = time;
     chunk.points[at + VALUE] = value;
     chunk.points[at + SERIES] = (long) series << Integer.SIZE | lastOfSeries.atOrZero(series);
@@ -248,6 +252,16 @@ public final class PointBuffer {
     exemplarPoints = new int[0];
     exemplarPointCount = 0;
     release();
+  }
+
+  /** The oldest timestamp; the maximum value if there are no points. */
+  public long leastTime() {
+    return leastTime;
+  }
+
+  /** The newest timestamp; the minimum value if there are no points. */
+  public long greatestTime() {
+    return greatestTime;
   }
 
   int count() {
