@@ -21,7 +21,7 @@
 
   <build>
     <plugins>
-      <!-- MemoryPorts serves the tests of the gateway, too. -->
+      <!-- MemoryPorts and TrackingReceiver serve the tests of other modules, too. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
         <executions><execution><goals><goal>test-jar</goal></goals></execution></executions>

@@ -113,3 +113,18 @@ tests:
         exp_samples:
           - {labels: '{alertname="HeliographCheckFailing"}', value: 1}
           - {labels: '{alertname="HeliographHaTableNearLimit"}', value: 1}
+
+  - interval: 1m
+    input_series:
+      - {series: 'heliograph_alerts_failed_total', values: '0 1x9 3+2x10'}
+      - {series: 'heliograph_alerts_waiting', values: '0 1 0x8 1x10'}
+      - {series: 'heliograph_alerts_dropped_total', values: '0x12 1x8'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 4m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 14m
+        exp_samples:
+          - {labels: '{alertname="HeliographNotificationsFailing"}', value: 1}
+          - {labels: '{alertname="HeliographNotificationsDropped"}', value: 1}

@@ -87,3 +87,21 @@ groups:
         annotations:
           summary: Object store tasks of {{ $labels.instance }} fail, or its uploads lag.
           description: A disaster could lose data and undo deletions. Run heliograph servers.
+
+      # A receiver can postpone the next attempt by 5 minutes.
+      - alert: HeliographNotificationsFailing
+        expr: increase(heliograph_alerts_failed_total[6m]) > 0 and heliograph_alerts_waiting > 0
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: Notifications from {{ $labels.instance }} to {{ $labels.receiver }} fail.
+          description: They are retried. Check the receiver's address and secret; Home shows the error.
+
+      - alert: HeliographNotificationsDropped
+        expr: increase(heliograph_alerts_dropped_total[10m]) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.instance }} has dropped notifications to {{ $labels.receiver }}.'
+          description: The receiver may show alerts that have resolved. Close them there.

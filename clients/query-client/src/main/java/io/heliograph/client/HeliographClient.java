@@ -119,6 +119,8 @@ import io.heliograph.api.v1.ListDocumentsRequest;
 import io.heliograph.api.v1.ListDocumentsResponse;
 import io.heliograph.api.v1.ListErrorGroupsRequest;
 import io.heliograph.api.v1.ListErrorGroupsResponse;
+import io.heliograph.api.v1.ListFailingReceiversRequest;
+import io.heliograph.api.v1.ListFailingReceiversResponse;
 import io.heliograph.api.v1.ListHostsRequest;
 import io.heliograph.api.v1.ListHostsResponse;
 import io.heliograph.api.v1.ListIncidentsRequest;
@@ -824,6 +826,11 @@ public final class HeliographClient implements AutoCloseable {
   /** Sends a test notification to an alert receiver. */
   public TestReceiverResponse testReceiver(TestReceiverRequest request) {
     return alertStub().testReceiver(request);
+  }
+
+  /** Lists the alert receivers whose notifications fail. */
+  public ListFailingReceiversResponse listFailingReceivers(ListFailingReceiversRequest request) {
+    return alertStub().listFailingReceivers(request);
   }
 
   /** Returns the caller's identity as the server sees it. Also works without a credential. */

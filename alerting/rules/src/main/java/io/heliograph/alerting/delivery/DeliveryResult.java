@@ -19,8 +19,8 @@ import javax.net.ssl.SSLException;
 /**
  * The outcome of sending a message.
  *
- * @param isRetryable whether delivery should be retried; if {@code isAccepted} is also true, only
- *     for some recipients
+ * @param isRetryable whether the failure is probably temporary; if {@code isAccepted} is also true,
+ *     only for some recipients
  * @param text a description for users and logs; it contains no secret and no text that the receiver
  *     sent
  * @param retryAfter the delay that the receiver requested before a retry
@@ -44,7 +44,7 @@ record DeliveryResult(boolean isAccepted, boolean isRetryable, String text, Dura
     return isAccepted && !isRetryable;
   }
 
-  /** A permanent failure: a retry would be rejected too. */
+  /** A failure that lasts until a user corrects something, such as a secret. */
   static DeliveryResult rejected(String text) {
     return new DeliveryResult(false, false, text, Duration.ZERO);
   }

@@ -5,14 +5,20 @@ package io.heliograph.alerting.delivery;
  *
  * @param receiver its address, without parts that may be secret
  * @param sent the number of messages accepted by the receiver since startup
- * @param dropped the number of messages that failed permanently or were evicted from a full queue
- * @param waiting the number of messages currently queued
+ * @param failed the number of failed attempts
+ * @param dropped the number of messages that were given up
+ * @param waiting the number of messages that are due
  */
-public record DeliveryStatistics(String receiver, long sent, long dropped, int waiting) {
+public record DeliveryStatistics(
+    String receiver, long sent, long failed, long dropped, int waiting) {
 
   /** Adds two statistics of the same receiver. */
   public DeliveryStatistics plus(DeliveryStatistics other) {
     return new DeliveryStatistics(
-        receiver, sent + other.sent, dropped + other.dropped, waiting + other.waiting);
+        receiver,
+        sent + other.sent,
+        failed + other.failed,
+        dropped + other.dropped,
+        waiting + other.waiting);
   }
 }

@@ -12,6 +12,14 @@ public sealed interface Destination {
   /** A unique identifier that is the same on all servers. Contains secret names, not values. */
   String identity();
 
+  /**
+   * Whether messages are text for people. They can get a summary of many groups, while a program
+   * tracks each group by its key.
+   */
+  default boolean isReadByPeople() {
+    return this instanceof Slack || this instanceof Teams || this instanceof Mail;
+  }
+
   /** Receives messages in Alertmanager's webhook format. */
   record Webhook(ReceiverAddress address) implements Destination {
     @Override

@@ -1,44 +1,56 @@
 package io.heliograph.alerting.delivery;
 
+import io.heliograph.alerting.message.NotificationMessage;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The pending messages for one receiver, and the virtual thread that sends them. Thread-safe. */
-public final class Outbox<P extends PendingNotification<P>> implements AutoCloseable {
+/**
+ * The groups of alerts that are due for one receiver, and the virtual thread that sends them. It
+ * holds no messages: a group stays due until its {@link MessageSource} removes it, and each attempt
+ * sends the group's current state. Thread-safe; it calls no source while it holds its lock.
+ */
+public final class Outbox implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(Outbox.class);
 
   /** How long closing waits for a slow receiver. */
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
+  /** How long closing then waits for the aborted request to be recorded. */
+  private static final Duration ABORT_TIMEOUT = Duration.ofSeconds(1);
+
   private final Destination destination;
   private final Channel channel;
+  private final LongSupplier elapsedNanos;
+  private final DeferredMail deferred = new DeferredMail(this);
   private final LongAdder sent = new LongAdder();
+  private final LongAdder failed = new LongAdder();
   private final LongAdder dropped = new LongAdder();
-  private final ReentrantLock lock = new ReentrantLock();
-  private final Condition changed = lock.newCondition();
   private final Thread thread;
+  private volatile int waiting;
 
-  /** This field and the next are guarded by the lock. */
-  private final OutboxQueue<P> queue;
+  /** This field and the next two are guarded by this. */
+  private final OutboxQueue queue;
 
+  private boolean isSending;
   private boolean isClosing;
 
   /** Confined to the thread. */
   private boolean isFailing;
 
   private Outbox(Destination destination, DeliveryPolicy delivery, Optional<SSLContext> tls) {
+    long startNanos = delivery.nanoTime().getAsLong();
+    this.elapsedNanos = () -> delivery.nanoTime().getAsLong() - startNanos;
     this.destination = destination;
     this.channel = Channel.open(destination, delivery.timeout(), tls);
-    this.queue =
-        new OutboxQueue<>(delivery, pendingNotification -> dropped.add(count(pendingNotification)));
+    this.queue = new OutboxQueue(destination, delivery);
     this.thread = Thread.ofVirtual().name("notifier-" + destination.address()).unstarted(this::run);
   }
 
@@ -47,9 +59,9 @@ public final class Outbox<P extends PendingNotification<P>> implements AutoClose
    *
    * @param tls the TLS context; empty for the JVM's default trust store
    */
-  public static <P extends PendingNotification<P>> Outbox<P> start(
+  public static Outbox start(
       Destination destination, DeliveryPolicy delivery, Optional<SSLContext> tls) {
-    Outbox<P> outbox = new Outbox<>(destination, delivery, tls);
+    Outbox outbox = new Outbox(destination, delivery, tls);
     outbox.thread.start();
     return outbox;
   }
@@ -58,45 +70,47 @@ public final class Outbox<P extends PendingNotification<P>> implements AutoClose
     return destination;
   }
 
-  /** Queues a message without blocking. */
-  public void add(P pendingNotification) {
-    change(() -> queue.add(pendingNotification));
+  /**
+   * Marks a group as due.
+   *
+   * @param isUrgent whether it goes before the other groups
+   */
+  public synchronized void put(MessageSource source, String groupId, boolean isUrgent, int alerts) {
+    queue.put(source, groupId, isUrgent, count(alerts));
+    waiting = queue.count();
+    notifyAll();
   }
 
-  private void change(Runnable change) {
-    lock.lock();
-    try {
-      change.run();
-      changed.signal();
-    } finally {
-      lock.unlock();
-    }
+  /** Marks a group as no longer due. */
+  public synchronized void remove(MessageSource source, String groupId) {
+    queue.remove(source, groupId);
+    waiting = queue.count();
   }
 
-  private int count(P pendingNotification) {
-    return destination instanceof Destination.Alertmanager
-        ? pendingNotification.message().alerts().size()
-        : 1;
+  /** Counts a notification that its source has given up. */
+  public void onDropped(int alerts) {
+    dropped.add(count(alerts));
   }
 
+  private int count(int alerts) {
+    return destination instanceof Destination.Alertmanager ? alerts : 1;
+  }
+
+  /** Takes no lock. */
   public DeliveryStatistics statistics() {
-    lock.lock();
-    try {
-      int waiting = queue.notifications().mapToInt(this::count).sum();
-      return new DeliveryStatistics(
-          destination.address().toString(), sent.sum(), dropped.sum(), waiting);
-    } finally {
-      lock.unlock();
-    }
+    return new DeliveryStatistics(
+        destination.address().toString(), sent.sum(), failed.sum(), dropped.sum(), waiting);
   }
 
   private void run() {
     try {
-      for (OutboxQueue.Waiting<P> next = next(); next != null; next = next()) {
-        if (next.pendingNotification().isWanted()) {
-          send(next);
-        } else {
-          next.pendingNotification().onDiscarded();
+      for (OutboxQueue.Batch batch = next(); batch != null; batch = next()) {
+        try {
+          send(batch);
+        } catch (RuntimeException e) {
+          // Outermost loop of the thread: the other groups must still be sent.
+          log.error("building a notification for {} failed; will retry", destination.address(), e);
+          onResult(batch, DeliveryResult.rejected(e.toString()));
         }
       }
     } catch (InterruptedException e) {
@@ -104,58 +118,93 @@ public final class Outbox<P extends PendingNotification<P>> implements AutoClose
     }
   }
 
-  /** Waits for the next message. Returns null once the outbox is closed and empty. */
-  private OutboxQueue.@Nullable Waiting<P> next() throws InterruptedException {
-    lock.lockInterruptibly();
-    try {
-      while (!isClosing && queue.delayNanos(System.nanoTime()) > 0) {
-        var _ = changed.awaitNanos(queue.delayNanos(System.nanoTime()));
+  /** Waits until a message may be sent. Returns null when the thread should end. */
+  private synchronized OutboxQueue.@Nullable Batch next() throws InterruptedException {
+    isSending = false;
+    while (true) {
+      long now = elapsedNanos.getAsLong();
+      long delayNanos = queue.readyAt() - now;
+      if (isClosing && (isFailing || delayNanos > CLOSE_TIMEOUT.toNanos())) {
+        return null;
       }
-      return queue.isEmpty() ? null : queue.next();
-    } finally {
-      lock.unlock();
+      if (delayNanos <= 0) {
+        isSending = true;
+        return queue.next(now);
+      }
+      notifyAll();
+      TimeUnit.NANOSECONDS.timedWait(this, delayNanos);
     }
   }
 
-  private void send(OutboxQueue.Waiting<P> waiting) throws InterruptedException {
-    DeliveryResult result = channel.send(waiting.pendingNotification().message());
-    logResult(result);
-    if (result.isComplete()) {
-      sent.add(count(waiting.pendingNotification()));
-      waiting.pendingNotification().onAccepted();
+  private void send(OutboxQueue.Batch batch) throws InterruptedException {
+    PendingNotification notification = batch.source().compose(batch.groupIds()).orElse(null);
+    if (notification == null) {
+      return;
     }
-    change(() -> {
-      boolean isGivenUp = isClosing && !result.isComplete();
-      queue.onResult(
-          waiting, isGivenUp ? DeliveryResult.rejected("closed") : result, System.nanoTime());
-    });
+    NotificationMessage message = notification.message();
+    DeliveryResult result;
+    try {
+      result = channel.send(message);
+    } catch (InterruptedException e) {
+      notification.onFailed("no response before the server stopped");
+      throw e;
+    }
+    onResult(batch, result);
+    deferred.onResult(message, result, elapsedNanos.getAsLong());
+    (result.isComplete() ? sent : failed).add(count(message.alerts().size()));
+    if (result.isAccepted()) {
+      notification.onAccepted();
+    } else {
+      notification.onFailed(result.text());
+    }
   }
 
-  private void logResult(DeliveryResult result) {
+  private void onResult(OutboxQueue.Batch batch, DeliveryResult result) {
     if (!result.isComplete() && !isFailing) {
       log.warn("notification delivery failed: {}: {}", destination.address(), result.text());
     } else if (result.isComplete() && isFailing) {
       log.info("notification delivery recovered: {}", destination.address());
     }
     isFailing = !result.isComplete();
+    synchronized (this) {
+      queue.onResult(batch, result, elapsedNanos.getAsLong());
+    }
   }
 
-  /** Tries each queued message once, until the close timeout expires. Idempotent. */
+  /** Waits for the requests that the rate limit and the backoff allow now. Must not be closed. */
+  public synchronized void flush() throws InterruptedException {
+    notifyAll();
+    while (isSending || queue.readyAt() <= elapsedNanos.getAsLong()) {
+      wait();
+    }
+  }
+
+  /** Sends the due groups until a request fails or the close timeout expires. Idempotent. */
   @Override
   public void close() {
-    change(() -> isClosing = true);
+    synchronized (this) {
+      isClosing = true;
+      notifyAll();
+    }
+    if (!hasEndedWithin(CLOSE_TIMEOUT)) {
+      thread.interrupt();
+      var _ = hasEndedWithin(ABORT_TIMEOUT);
+    }
+    channel.close();
+    if (waiting > 0) {
+      log.warn(
+          "shutting down with undelivered notifications: receiver={} pending={}",
+          destination.address(),
+          waiting);
+    }
+  }
+
+  private boolean hasEndedWithin(Duration timeout) {
     try {
-      if (!thread.join(CLOSE_TIMEOUT)) {
-        log.warn(
-            "shutting down with undelivered notifications: receiver={} pending={}",
-            destination.address(),
-            statistics().waiting());
-      }
+      return thread.join(timeout);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-    } finally {
-      thread.interrupt();
-      channel.close();
+      return false;
     }
   }
 }

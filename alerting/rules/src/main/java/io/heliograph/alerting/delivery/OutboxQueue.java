@@ -1,139 +1,147 @@
 package io.heliograph.alerting.delivery;
 
-import static java.util.Objects.requireNonNull;
-
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.SequencedMap;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Decides which message is sent to a receiver next, and when. Times come from {@link
- * System#nanoTime}. Confined to one thread at a time.
+ * Decides which of the due groups are sent to a receiver next, and when. Times are non-negative
+ * nanoseconds. Confined to one thread at a time.
  */
-final class OutboxQueue<P extends PendingNotification<P>> {
+final class OutboxQueue {
 
   /*
-   * While the receiver is healthy, messages are sent in arrival order. After a failure, the queued
-   * messages become the backlog, which has one message per key and is retried with backoff. A new
-   * message bypasses the backlog and the backoff, and waits only for the receiver's Retry-After. It
-   * absorbs the backlog's message with the same key, so a key is never in both.
+   * The cause of a failure can be the receiver or the message, so both back off. The receiver's
+   * backoff keeps 1,000 due groups from sending 1,000 requests to a receiver that is down. The
+   * group's backoff lets the others pass a message that is always rejected. A group that became due
+   * after the failed request started waits for neither, but it does wait for a Retry-After.
    */
 
-  /**
-   * @param attempts the number of failed attempts
-   */
-  record Waiting<P>(P pendingNotification, int attempts) {}
+  /** Groups that would wait longer than this for the rate limit share a summary. */
+  private static final Duration QUEUE_TIME_MAX = Duration.ofSeconds(5);
+
+  /** The groups of one message. */
+  record Batch(MessageSource source, List<String> groupIds) {}
+
+  private record Key(MessageSource source, String groupId) {}
+
+  private static final class Due {
+    final Key key;
+    boolean isUrgent;
+    int count;
+    int failures;
+    long retryAt;
+
+    /** The number of batches that had been taken when the group became due or urgent. */
+    long addedAfter;
+
+    Due(Key key, long addedAfter) {
+      this.key = key;
+      this.addedAfter = addedAfter;
+    }
+  }
 
   private final DeliveryPolicy delivery;
-  private final Consumer<P> dropped;
-  private final Deque<P> fresh = new ArrayDeque<>();
+  private final SendRate rate;
+  private final boolean takesSummaries;
 
-  /** The waiting notifications by key, in retry order. */
-  private final SequencedMap<String, Waiting<P>> backlog = new LinkedHashMap<>();
+  /** The due groups, by the time since they were added or last tried. */
+  private final SequencedMap<Key, Due> groups = new LinkedHashMap<>();
 
-  /** The number of fresh messages added since the last dequeue. */
-  private int arrivals;
-
+  private int count;
+  private long batches;
   private int failures;
-  private long failedAt;
-  private Duration retryAfter = Duration.ZERO;
+  private long backoffUntil;
+  private long retryAfterUntil;
+
+  OutboxQueue(Destination destination, DeliveryPolicy delivery) {
+    this.delivery = delivery;
+    this.rate = SendRate.of(destination);
+    this.takesSummaries = destination.isReadByPeople();
+  }
 
   /**
-   * @param dropped called for each message that fails permanently or is evicted
+   * Adds a group, or updates it in its place.
+   *
+   * @param groupCount the group's share of {@link #count}
    */
-  OutboxQueue(DeliveryPolicy delivery, Consumer<P> dropped) {
-    this.delivery = delivery;
-    this.dropped = dropped;
-  }
-
-  /** Adds a message. If the queue is full, drops one from the backlog, or else the oldest. */
-  void add(P pendingNotification) {
-    fresh.addLast(withBacklog(pendingNotification));
-    arrivals++;
-    if (fresh.size() + backlog.size() > delivery.queueLength()) {
-      dropped.accept(
-          backlog.isEmpty()
-              ? fresh.removeFirst()
-              : requireNonNull(backlog.pollLastEntry()).getValue().pendingNotification);
+  void put(MessageSource source, String groupId, boolean isUrgent, int groupCount) {
+    Due due = groups.computeIfAbsent(new Key(source, groupId), key -> new Due(key, batches));
+    if (isUrgent && !due.isUrgent) {
+      due.addedAfter = batches;
+      due.retryAt = 0;
     }
+    due.isUrgent = isUrgent;
+    count += groupCount - due.count;
+    due.count = groupCount;
   }
 
-  private P withBacklog(P pendingNotification) {
-    Waiting<P> earlier = backlog.remove(pendingNotification.key());
-    return earlier == null
-        ? pendingNotification
-        : pendingNotification.after(earlier.pendingNotification);
+  void remove(MessageSource source, String groupId) {
+    Due due = groups.remove(new Key(source, groupId));
+    count -= due == null ? 0 : due.count;
   }
 
-  boolean isEmpty() {
-    return fresh.isEmpty() && backlog.isEmpty();
+  int count() {
+    return count;
   }
 
-  Stream<P> notifications() {
-    return Stream.concat(
-        fresh.stream(), backlog.values().stream().map(Waiting::pendingNotification));
+  /** The earliest time of the next message; {@link Long#MAX_VALUE} if no group is due. */
+  long readyAt() {
+    return groups.values().stream().mapToLong(this::readyAt).min().orElse(Long.MAX_VALUE);
   }
 
-  /** The delay until the next message may be sent; 0 or less if it may be sent now. */
-  long delayNanos(long now) {
-    if (isEmpty()) {
-      return Long.MAX_VALUE;
-    }
-    if (failures == 0) {
-      return 0;
-    }
-    long pause = fresh.isEmpty() ? delivery.pause(failures).toNanos() : 0;
-    return Math.max(pause, retryAfter.toNanos()) - (now - failedAt);
+  private long readyAt(Due due) {
+    long allowedAt = Math.max(rate.allowedAt(due.isUrgent), retryAfterUntil);
+    return Math.max(allowedAt, Math.max(due.retryAt, isNew(due) ? 0 : backoffUntil));
   }
 
-  /** Dequeues the next message. The queue must not be empty. */
-  Waiting<P> next() {
-    arrivals = 0;
-    return fresh.isEmpty()
-        ? requireNonNull(backlog.pollFirstEntry()).getValue()
-        : new Waiting<>(fresh.removeFirst(), 0);
+  private boolean isNew(Due due) {
+    return due.addedAfter == batches;
   }
 
-  /** Records the outcome of the message that was dequeued last. */
-  void onResult(Waiting<P> tried, DeliveryResult result, long now) {
-    if (result.isRetryable()) {
-      failures = Math.min(failures + 1, delivery.attempts());
-      failedAt = now;
-      retryAfter = result.retryAfter();
-      if (result.isAccepted()) {
-        // Only some recipients failed: the other messages must not wait for them.
-        arrivals = fresh.size();
-      }
-      putBack(tried);
-      return;
-    }
-    failures = 0;
-    if (!result.isAccepted()) {
-      dropped.accept(tried.pendingNotification);
-    }
+  /** Selects the next groups, which stay in the queue. {@link #readyAt} must have passed. */
+  Batch next(long now) {
+    List<Due> ready = groups.values().stream().filter(due -> readyAt(due) <= now).toList();
+    Due first = ready.stream().filter(this::goesFirst).findFirst().orElseGet(ready::getFirst);
+    batches++;
+    Stream<Key> keys =
+        takesSummaries && wouldQueue(first, now)
+            ? groups.keySet().stream().filter(key -> key.source.equals(first.key.source))
+            : Stream.of(first.key);
+    return new Batch(first.key.source, keys.map(Key::groupId).toList());
   }
 
-  private void putBack(Waiting<P> tried) {
-    Waiting<P> failed = new Waiting<>(tried.pendingNotification, tried.attempts + 1);
-    if (failed.attempts >= delivery.attempts()) {
-      dropped.accept(failed.pendingNotification);
-    } else if (tried.attempts == 0) {
-      backlog.putFirst(failed.pendingNotification.key(), failed);
-    } else {
-      // This message may be the cause of the failure, so try the others first.
-      backlog.putLast(failed.pendingNotification.key(), failed);
-    }
-    for (int remaining = fresh.size(); remaining > 0; remaining--) {
-      P pendingNotification = withBacklog(fresh.removeFirst());
-      if (remaining > arrivals) {
-        backlog.putFirst(pendingNotification.key(), new Waiting<>(pendingNotification, 0));
-      } else {
-        fresh.addLast(pendingNotification);
+  /** While requests fail, an urgent group that has failed takes turns with the others. */
+  private boolean goesFirst(Due due) {
+    return due.isUrgent && (failures == 0 || due.failures == 0);
+  }
+
+  /** Urgent groups get messages of their own, if that leaves one for a summary of the others. */
+  private boolean wouldQueue(Due first, long now) {
+    long urgent = groups.values().stream().filter(due -> due.isUrgent).count();
+    long messages = first.isUrgent ? Math.min(urgent + 1, groups.size()) : groups.size();
+    return messages > rate.capacity(first.isUrgent, now, QUEUE_TIME_MAX);
+  }
+
+  /** Records the outcome of a request, and moves its groups to the end. */
+  void onResult(Batch batch, DeliveryResult result, long now) {
+    rate.take(now);
+    failures = result.isAccepted() ? 0 : failures + 1;
+    backoffUntil = retryAt(failures, result, now);
+    retryAfterUntil = now + result.retryAfter().toNanos();
+    for (String groupId : batch.groupIds) {
+      Due due = groups.get(new Key(batch.source, groupId));
+      if (due != null) {
+        due.failures = result.isComplete() ? 0 : due.failures + 1;
+        due.retryAt = retryAt(due.failures, result, now);
+        groups.putLast(due.key, due);
       }
     }
+  }
+
+  private long retryAt(int failureCount, DeliveryResult result, long now) {
+    return failureCount == 0 ? 0 : now + delivery.pauseNanos(failureCount, result);
   }
 }

@@ -64,8 +64,8 @@ final class SmtpSender {
   /** The deferred messages by group. A newer message of a group goes to all recipients again. */
   private final Cache<String, Deferred> deferred =
       CacheBuilder.newBuilder()
-          .maximumSize(DeliveryPolicy.DEFAULT.queueLength())
-          .expireAfterWrite(Duration.ofDays(1))
+          .maximumSize(DeferredMail.MESSAGES_MAX)
+          .expireAfterWrite(DeferredMail.RETENTION)
           .build();
 
   SmtpSender(Destination.Mail mail, Duration timeout, Optional<SSLContext> tls) {

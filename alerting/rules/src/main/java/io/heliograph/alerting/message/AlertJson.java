@@ -15,19 +15,28 @@ public final class AlertJson {
 
   private AlertJson() {}
 
-  /** The body of {@code POST /api/v2/alerts}. */
+  /**
+   * The body of {@code POST /api/v2/alerts}.
+   *
+   * <p>Alertmanager identifies an alert by its labels. If an incident escalates and its {@code
+   * warning} alert ends or expires, the receiver of warnings gets an all-clear while the outage
+   * gets worse. So all label sets of an incident fire until it closes.
+   */
   public static byte[] alerts(NotificationMessage message) {
     List<Map<String, Object>> alerts = new ArrayList<>();
     for (NotifiedAlert alert : message.alerts()) {
       long endsAt = alert.isResolved() ? alert.resolvedAt() : message.expiresAt();
-      alerts.add(fields(alert, Instant.ofEpochMilli(endsAt).toString()));
+      for (Map<String, String> labels : alert.labelSets()) {
+        alerts.add(fields(alert, labels, Instant.ofEpochMilli(endsAt).toString()));
+      }
     }
     return PayloadJson.bytes(alerts);
   }
 
-  private static Map<String, Object> fields(NotifiedAlert alert, String endsAt) {
+  private static Map<String, Object> fields(
+      NotifiedAlert alert, Map<String, String> labels, String endsAt) {
     return PayloadJson.object(
-        "labels", alert.labels(),
+        "labels", labels,
         "annotations", alert.annotations(),
         "startsAt", Instant.ofEpochMilli(alert.startsAt()),
         "generatorURL", alert.generatorUrl(),
@@ -56,7 +65,7 @@ public final class AlertJson {
     String endsAt =
         alert.isResolved() ? Instant.ofEpochMilli(alert.resolvedAt()).toString() : NO_TIME;
     Map<String, Object> webhookAlert = PayloadJson.object("status", status(alert.isResolved()));
-    webhookAlert.putAll(fields(alert, endsAt));
+    webhookAlert.putAll(fields(alert, alert.labels(), endsAt));
     webhookAlert.put("fingerprint", alert.fingerprint());
     return webhookAlert;
   }

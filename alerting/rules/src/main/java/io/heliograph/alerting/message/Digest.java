@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
  *
  * @param subject the title of a single incident, or else the alerts' name and the labels that their
  *     group shares; one line
- * @param alerts firing ones before resolved ones, and the newest first
+ * @param alerts firing ones before resolved ones; within those, critical and then newer ones first
  * @param firing how many fire, shown or not
  * @param resolved how many were resolved, shown or not
  */
@@ -71,6 +72,8 @@ record Digest(String subject, List<Item> alerts, int firing, int resolved) {
         message.alerts().stream()
             .sorted(
                 Comparator.comparing(NotifiedAlert::isResolved)
+                    .thenComparing(
+                        alert -> !NotifiedAlert.isCritical(alert.labels().get("severity")))
                     .thenComparing(NotifiedAlert::startsAt, Comparator.reverseOrder()))
             .limit(alertsMax)
             .map(Digest::item)
@@ -80,6 +83,9 @@ record Digest(String subject, List<Item> alerts, int firing, int resolved) {
   }
 
   private static String subject(NotificationMessage message) {
+    if (message.isSummary()) {
+      return line("Summary of " + countsByName(message), SUBJECT_LENGTH_MAX);
+    }
     String names =
         message.alerts().stream().map(Digest::name).distinct().collect(Collectors.joining(", "));
     if (message.alerts().size() == 1 && names.equals(NotifiedAlert.INCIDENT_NAME)) {
@@ -87,6 +93,16 @@ record Digest(String subject, List<Item> alerts, int firing, int resolved) {
     }
     String group = labels(message.groupLabels());
     return line(group.isEmpty() ? names : names + " (" + group + ")", SUBJECT_LENGTH_MAX);
+  }
+
+  /** For example, {@code Down (280), Slow (20)}. */
+  private static String countsByName(NotificationMessage message) {
+    Map<String, Integer> counts = new TreeMap<>();
+    message.alerts().forEach(alert -> counts.merge(name(alert), 1, Integer::sum));
+    return counts.entrySet().stream()
+        .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
+        .map(count -> count.getKey() + " (" + count.getValue() + ")")
+        .collect(Collectors.joining(", "));
   }
 
   private static String name(NotifiedAlert alert) {

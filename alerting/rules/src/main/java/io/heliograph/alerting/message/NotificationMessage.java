@@ -33,6 +33,8 @@ public record NotificationMessage(
     long expiresAt,
     UiLinks pages) {
 
+  private static final String SUMMARY_KEY = "summary";
+
   public NotificationMessage {
     alerts = List.copyOf(alerts);
   }
@@ -51,6 +53,17 @@ public record NotificationMessage(
         false,
         now + Duration.ofSeconds(10).toMillis(),
         pages);
+  }
+
+  /** Creates an empty message that replaces those of several groups of one tenant. */
+  public static NotificationMessage summary(List<NotificationMessage> groups) {
+    String id = groups.stream().map(NotificationMessage::groupId).collect(Collectors.joining("\n"));
+    return new NotificationMessage(
+        id, SUMMARY_KEY, new TreeMap<>(), List.of(), false, 0, groups.getFirst().pages);
+  }
+
+  boolean isSummary() {
+    return groupKey.equals(SUMMARY_KEY);
   }
 
   /** The group key for an alert that does not come from a rule. */

@@ -5,9 +5,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.heliograph.alerting.evaluation.Alert;
 import io.heliograph.alerting.evaluation.Alert.Phase;
 import io.heliograph.alerting.query.RuleExpression;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An alert as it appears in a notification.
@@ -15,13 +19,15 @@ import java.util.TreeMap;
  * @param startsAt when it started firing, in unix milliseconds
  * @param resolvedAt when it was resolved, in unix milliseconds; 0 while it fires
  * @param generatorUrl the page that shows the results of the rule's expression
+ * @param formerLabels the label sets of an incident that the receiver got earlier, oldest first
  */
 public record NotifiedAlert(
     SortedMap<String, String> labels,
     SortedMap<String, String> annotations,
     long startsAt,
     long resolvedAt,
-    String generatorUrl) {
+    String generatorUrl,
+    List<SortedMap<String, String>> formerLabels) {
 
   /** The alert name of incidents from anomaly detection. */
   public static final String INCIDENT_NAME = "Incident";
@@ -32,6 +38,16 @@ public record NotifiedAlert(
   private static final long FNV_BASIS = 0xcbf29ce484222325L;
   private static final long FNV_PRIME = 0x100000001b3L;
   private static final byte[] SEPARATOR = {(byte) 0xff};
+
+  /** Creates an alert whose labels have never changed. */
+  public NotifiedAlert(
+      SortedMap<String, String> labels,
+      SortedMap<String, String> annotations,
+      long startsAt,
+      long resolvedAt,
+      String generatorUrl) {
+    this(labels, annotations, startsAt, resolvedAt, generatorUrl, List.of());
+  }
 
   /** Converts an alert of the rule with the given expression. */
   public static NotifiedAlert of(Alert alert, RuleExpression expression, UiLinks pages) {
@@ -48,9 +64,39 @@ public record NotifiedAlert(
 
   /** Returns a copy with the external labels added. The alert's own labels take precedence. */
   public NotifiedAlert with(SortedMap<String, String> externalLabels) {
-    SortedMap<String, String> all = new TreeMap<>(externalLabels);
-    all.putAll(labels);
-    return new NotifiedAlert(all, annotations, startsAt, resolvedAt, generatorUrl);
+    UnaryOperator<SortedMap<String, String>> extended =
+        own -> {
+          SortedMap<String, String> all = new TreeMap<>(externalLabels);
+          all.putAll(own);
+          return all;
+        };
+    return labelled(extended.apply(labels), formerLabels.stream().map(extended).toList());
+  }
+
+  /** Returns a copy that continues an alert that was sent earlier, perhaps with other labels. */
+  public NotifiedAlert continuing(NotifiedAlert sent) {
+    boolean isUnchanged = sent.labels.isEmpty() || sent.labels.equals(labels);
+    return labelled(labels, isUnchanged ? sent.formerLabels : sent.labelSets());
+  }
+
+  /** Returns a copy with the labels of another alert. */
+  public NotifiedAlert labelledAs(NotifiedAlert other) {
+    return labelled(other.labels, other.formerLabels);
+  }
+
+  private NotifiedAlert labelled(
+      SortedMap<String, String> current, List<SortedMap<String, String>> former) {
+    return new NotifiedAlert(current, annotations, startsAt, resolvedAt, generatorUrl, former);
+  }
+
+  /** The distinct label sets that the alert has had, oldest first. */
+  List<SortedMap<String, String>> labelSets() {
+    return Stream.concat(formerLabels.stream(), Stream.of(labels)).distinct().toList();
+  }
+
+  /** Whether a value of the label {@code severity} puts an alert before the others. */
+  public static boolean isCritical(@Nullable String severity) {
+    return "critical".equalsIgnoreCase(severity);
   }
 
   /** Returns a copy with a root cause, unless it is empty or the rule has its own annotation. */
@@ -59,26 +105,29 @@ public record NotifiedAlert(
     if (!summary.isEmpty()) {
       all.putIfAbsent(ROOT_CAUSE, summary);
     }
-    return new NotifiedAlert(labels, all, startsAt, resolvedAt, generatorUrl);
+    return new NotifiedAlert(labels, all, startsAt, resolvedAt, generatorUrl, formerLabels);
   }
 
   /** The same alert with another start time. */
   public NotifiedAlert startingAt(long unixMillis) {
-    return new NotifiedAlert(labels, annotations, unixMillis, resolvedAt, generatorUrl);
+    return new NotifiedAlert(
+        labels, annotations, unixMillis, resolvedAt, generatorUrl, formerLabels);
   }
 
   /** Returns a copy that is resolved at the given time. */
   public NotifiedAlert resolved(long unixMillis) {
-    return new NotifiedAlert(labels, annotations, startsAt, unixMillis, generatorUrl);
+    return new NotifiedAlert(labels, annotations, startsAt, unixMillis, generatorUrl, formerLabels);
   }
 
   public boolean isResolved() {
     return resolvedAt > 0;
   }
 
-  /** The hash of the labels by which an Alertmanager identifies the alert. */
+  /**
+   * Identifies the alert for a webhook. It is the hash of the first labels, so it never changes.
+   */
   String fingerprint() {
-    return fingerprint(labels);
+    return fingerprint(formerLabels.isEmpty() ? labels : formerLabels.getFirst());
   }
 
   /** The Alertmanager fingerprint of labels that are sorted by name. */

@@ -88,6 +88,12 @@ record AlertSource(
           labels, time, resolvedAt, endNumber, () -> notified.get().startingAt(time), cause);
     }
 
+    /** Notifies with the labels of an earlier message. Silences still see the current ones. */
+    ObservedAlert labelledAs(NotifiedAlert sent) {
+      return new ObservedAlert(
+          labels, startsAt, resolvedAt, endNumber, () -> notified.get().labelledAs(sent), cause);
+    }
+
     ObservedAlert numbered(long number) {
       return new ObservedAlert(labels, startsAt, resolvedAt, number, notified, cause);
     }
@@ -168,10 +174,21 @@ record AlertSource(
 
   /** Creates the source for the rules that cannot be evaluated. They share one notification. */
   static AlertSource ofLimitedRules(List<NotifiedAlert> alerts, long unixMillis) {
+    return ofBuiltIn("limited rules", LimitNotices.ALERT_NAME, "rules", alerts, unixMillis);
+  }
+
+  /** Creates the source for the receivers that fail. They share one notification. */
+  static AlertSource ofFailingReceivers(List<NotifiedAlert> alerts, long unixMillis) {
+    return ofBuiltIn(
+        "failing receivers", ReceiverFailure.ALERT_NAME, "receivers", alerts, unixMillis);
+  }
+
+  private static AlertSource ofBuiltIn(
+      String key, String name, String id, List<NotifiedAlert> alerts, long unixMillis) {
     return new AlertSource(
-        "limited rules",
-        NotificationMessage.groupKey(LimitNotices.ALERT_NAME, "rules"),
-        LimitNotices.ALERT_NAME,
+        key,
+        NotificationMessage.groupKey(name, id),
+        name,
         unixMillis,
         Duration.ofSeconds(1),
         alerts.stream()
@@ -199,6 +216,11 @@ record AlertSource(
 
   AlertSource with(Map<String, ObservedAlert> others) {
     return new AlertSource(key, groupKey, name, unixMillis, interval, others, pending);
+  }
+
+  /** The source without alerts, which resolves those in its receipts at the given time. */
+  AlertSource endedAt(long time) {
+    return new AlertSource(key, groupKey, name, time, interval, Map.of(), Set.of());
   }
 
   boolean isIncident() {

@@ -53,6 +53,9 @@ public record IncidentNotice(
   /** The same label as in span metrics and in the alerts of SLOs. */
   public static final String ENVIRONMENT_LABEL = "deployment_environment_name";
 
+  /** Keeps two incidents of one service apart in an Alertmanager. */
+  public static final String ID_LABEL = "incident_id";
+
   private static final String SEVERITY = "severity";
   private static final String SYMPTOMS = "symptoms";
 
@@ -95,6 +98,8 @@ public record IncidentNotice(
         Map.of(
             Alert.NAME_LABEL,
             ALERT_NAME,
+            ID_LABEL,
+            id,
             "service",
             service,
             "service_namespace",

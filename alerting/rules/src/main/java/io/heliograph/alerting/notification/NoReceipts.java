@@ -1,6 +1,7 @@
 package io.heliograph.alerting.notification;
 
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The receipts for alerts that each server sends by itself, without the lease and the log.
@@ -19,7 +20,7 @@ public final class NoReceipts implements Receipts {
   }
 
   @Override
-  public void put(String name, String json, long epoch) {
+  public void put(String name, Supplier<String> json, long epoch) {
     // No other server continues these alerts.
   }
 }

@@ -1,72 +1,50 @@
 package io.heliograph.alerting.notification;
 
-import io.heliograph.alerting.delivery.PendingNotification;
+import com.google.common.collect.HashBasedTable;
+import com.google.common.collect.Table;
 import io.heliograph.alerting.message.NotificationMessage;
 import io.heliograph.alerting.message.UiLinks;
-import java.util.LinkedHashMap;
+import io.heliograph.alerting.notification.AlertGroup.Member;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A pending message for one receiver, with the receipt entries to record once it is accepted.
- * Immutable.
+ * A message for one receiver, with the receipt entries to record after the attempt. Immutable.
  *
  * @param envelope the message without alerts
- * @param alerts the receipt entries, keyed by the notification log that they update, then by alert
- *     fingerprint
  */
-record Notification(
-    Tenant tenant,
-    long epoch,
-    NotificationMessage envelope,
-    Map<NotificationLog, Map<String, Receipt.Entry>> alerts)
-    implements PendingNotification<Notification> {
+record Notification(NotificationMessage envelope, SortedMap<Member, Receipt.Entry> alerts) {
 
   /** The parts that all messages of a tenant share. */
   record Tenant(UiLinks pages, SortedMap<String, String> externalLabels, Receipts receipts) {}
 
-  @Override
-  public String key() {
-    return epoch + " " + tenant.pages.tenant() + " " + envelope.groupId();
+  /** Returns the only notification, or a summary of several. */
+  static Notification merge(List<Notification> all) {
+    if (all.size() == 1) {
+      return all.getFirst();
+    }
+    SortedMap<Member, Receipt.Entry> alerts = new TreeMap<>(Member.ORDER);
+    all.forEach(each -> alerts.putAll(each.alerts));
+    return new Notification(
+        NotificationMessage.summary(all.stream().map(Notification::envelope).toList()), alerts);
   }
 
   /** Omits alerts whose labels did not fit into a receipt. */
-  @Override
-  public NotificationMessage message() {
+  NotificationMessage message(SortedMap<String, String> externalLabels) {
     return envelope.with(
         alerts.values().stream()
-            .flatMap(notified -> notified.values().stream())
             .map(Receipt.Entry::alert)
             .filter(alert -> !alert.labels().isEmpty())
-            .map(alert -> alert.with(tenant.externalLabels))
+            .map(alert -> alert.with(externalLabels))
             .toList());
   }
 
-  @Override
-  public Notification after(Notification earlier) {
-    Map<NotificationLog, Map<String, Receipt.Entry>> all = new LinkedHashMap<>();
-    for (Notification each : List.of(earlier, this)) {
-      each.alerts.forEach((notificationLog, notified) ->
-          all.computeIfAbsent(notificationLog, _ -> new TreeMap<>()).putAll(notified));
-    }
-    return new Notification(tenant, epoch, envelope, all);
-  }
-
-  /** True until the epoch ends; the next leader then sends the notification. */
-  @Override
-  public boolean isWanted() {
-    return tenant.receipts.epoch() == epoch;
-  }
-
-  @Override
-  public void onDiscarded() {
-    alerts.keySet().forEach(NotificationLog::onDiscarded);
-  }
-
-  @Override
-  public void onAccepted() {
-    alerts.forEach(NotificationLog::onAccepted);
+  /** The entries by source key, and then by fingerprint. */
+  Map<String, Map<String, Receipt.Entry>> bySource() {
+    Table<String, String, Receipt.Entry> table = HashBasedTable.create();
+    alerts.forEach((member, entry) -> table.put(member.sourceKey(), member.fingerprint(), entry));
+    return table.rowMap();
   }
 }

@@ -1,16 +1,20 @@
 package io.heliograph.alerting.notification;
 
-import io.heliograph.alerting.delivery.Destination;
 import io.heliograph.alerting.delivery.Outbox;
 import io.heliograph.promql.series.Labels;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Dispatches notifications about a tenant's rules and incidents to its receivers. Thread-safe. */
 final class NotificationDispatcher {
@@ -32,19 +36,29 @@ final class NotificationDispatcher {
   /**
    * A receiver with its outbox.
    *
+   * @param name its name for users, which is unique within the tenant
    * @param owner the name of its document; empty for a receiver from the settings
    * @param routes returns an alert's route, as in {@link NotificationPolicy}
    */
   record Receiver(
-      String owner, Outbox<Notification> outbox, Function<Labels, Optional<Route>> routes) {}
+      String name, String owner, Outbox outbox, Function<Labels, Optional<Route>> routes) {
+
+    /** Identifies its receipts. */
+    String identity() {
+      return owner + " " + outbox.destination().identity();
+    }
+
+    /** A receiver does not get the alert about its own failure, which would keep that alive. */
+    Optional<Route> route(Labels labels) {
+      return ReceiverFailure.isAlertAbout(name, labels) ? Optional.empty() : routes.apply(labels);
+    }
+  }
 
   private final Notification.Tenant tenant;
   private final BiPredicate<Labels, Long> silences;
 
-  private final Object lock = new Object();
-
-  /** The alert sources by key. This field and all below are guarded by the lock. */
-  private final Map<String, AlertSource> sources = new TreeMap<>();
+  /** Its monitor guards all fields below. */
+  private final AlertSources sources = new AlertSources();
 
   /** The latest evaluations of sources whose alerts are kept firing because data is missing. */
   private final Map<String, AlertSource> postponed = new HashMap<>();
@@ -62,45 +76,104 @@ final class NotificationDispatcher {
 
   /** Replaces the receivers. */
   void use(List<Receiver> receivers) {
-    synchronized (lock) {
+    synchronized (sources) {
       Map<String, Subscription> next = new HashMap<>();
+      Set<String> identities = new HashSet<>();
       for (Receiver receiver : receivers) {
-        Destination destination = receiver.outbox.destination();
-        String name = receiver.owner + " " + destination.identity();
-        Subscription known = subscriptions.get(name);
-        if (known != null && known.outbox().equals(receiver.outbox)) {
-          known.use(receiver.routes);
-          next.put(name, known);
-        } else {
-          NotificationPolicy policy =
-              new NotificationPolicy(destination, receiver.routes, silences, resolutionCount);
-          next.put(name, new Subscription(name, receiver.outbox, policy, tenant));
+        if (identities.add(receiver.identity())) {
+          next.put(receiver.name, subscribe(receiver, subscriptions.get(receiver.name)));
         }
       }
+      subscriptions.forEach((name, earlier) -> {
+        if (!earlier.equals(next.get(name))) {
+          earlier.cancel();
+        }
+      });
       subscriptions = next;
     }
   }
 
+  private Subscription subscribe(Receiver receiver, @Nullable Subscription known) {
+    if (known != null && known.receiver().outbox.equals(receiver.outbox)) {
+      known.use(receiver);
+      return known;
+    }
+    NotificationPolicy policy =
+        new NotificationPolicy(
+            receiver.outbox.destination(), receiver::route, silences, resolutionCount);
+    Subscription subscription = new Subscription(receiver, policy, tenant, sources);
+    if (known != null) {
+      subscription.succeed(known);
+    }
+    return subscription;
+  }
+
   /** Records a source's current state, and sends the notifications that are due for it. */
   void put(AlertSource evaluated) {
-    synchronized (lock) {
-      AlertSource before = sources.get(evaluated.key());
-      Map<String, AlertSource.ObservedAlert> earlier = before == null ? Map.of() : before.alerts();
+    synchronized (sources) {
+      Optional<AlertSource> before = sources.find(evaluated.key());
+      Map<String, AlertSource.ObservedAlert> earlier =
+          before.map(AlertSource::alerts).orElse(Map.of());
       AlertSource source = withResolutions(keptFiring(evaluated, earlier), earlier);
-      sources.put(source.key(), source);
-      long epoch = tenant.receipts().epoch();
-      if (epoch != 0) {
-        subscriptions
-            .values()
-            .forEach(each -> each.sendDue(source, sources.values(), epoch, source.unixMillis()));
+      sources.put(source);
+      ifSending(each -> each.update(source, before.isEmpty()));
+    }
+  }
+
+  private void ifSending(Consumer<Subscription> action) {
+    long epoch = tenant.receipts().epoch();
+    Receipts.Role role = tenant.receipts().role();
+    for (Subscription each : subscriptions.values()) {
+      if (each.lead(epoch, role)) {
+        action.accept(each);
       }
+    }
+  }
+
+  /** The receivers that fail on this server. */
+  List<ReceiverFailure> failures() {
+    synchronized (sources) {
+      return subscriptions.values().stream().flatMap(each -> each.failure().stream()).toList();
+    }
+  }
+
+  /** The sources that have ended without all receivers knowing, as {@link Undelivered.Ended}. */
+  List<AlertSource> unresolved() {
+    synchronized (sources) {
+      Map<String, Long> ends = new TreeMap<>();
+      subscriptions
+          .values()
+          .forEach(each -> each.forEachUnresolved((key, time) -> ends.merge(key, time, Math::max)));
+      List<AlertSource> ended = new ArrayList<>();
+      ends.forEach((key, time) ->
+          sources
+              .find(key)
+              .filter(AlertSource::isOver)
+              .ifPresent(source -> ended.add(source.endedAt(time))));
+      return ended;
+    }
+  }
+
+  /** Continues a team's part of the state that an earlier leader has stored. */
+  void inherit(Undelivered stored, String team, long now) {
+    synchronized (sources) {
+      sources.tick(now);
+      for (Undelivered.Ended ended : stored.ended()) {
+        if (ended.team().equals(team) && sources.find(ended.source().key()).isEmpty()) {
+          put(ended.source());
+        }
+      }
+      ifSending(each ->
+          stored.failures().stream()
+              .filter(one -> one.team().equals(team) && one.receiver().equals(each.receiver().name))
+              .forEach(each::inherit));
     }
   }
 
   /** The labels of the alerts that fire. */
   List<Labels> firing() {
-    synchronized (lock) {
-      return sources.values().stream()
+    synchronized (sources) {
+      return sources.all().stream()
           .flatMap(source -> source.alerts().values().stream())
           .filter(alert -> !alert.isResolved())
           .map(AlertSource.ObservedAlert::labels)
@@ -155,16 +228,14 @@ final class NotificationDispatcher {
 
   /** Sends the messages that became due between evaluations, and forgets finished alerts. */
   void repeat(long now) {
-    synchronized (lock) {
+    synchronized (sources) {
+      sources.tick(now);
       if (!tenant.receipts().isDataMissing()) {
         List.copyOf(postponed.values()).forEach(this::put);
       }
-      long epoch = tenant.receipts().epoch();
-      if (epoch != 0) {
-        subscriptions.values().forEach(each -> each.sweep(sources.values(), epoch, now));
-      }
+      ifSending(Subscription::sweep);
       for (AlertSource expired :
-          sources.values().stream().filter(one -> isForgotten(one, now)).toList()) {
+          sources.all().stream().filter(one -> isForgotten(one, now)).toList()) {
         sources.remove(expired.key());
         subscriptions.values().forEach(each -> each.forget(expired));
       }

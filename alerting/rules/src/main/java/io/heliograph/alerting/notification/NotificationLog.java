@@ -1,55 +1,72 @@
 package io.heliograph.alerting.notification;
 
+import io.heliograph.alerting.message.NotifiedAlert;
 import io.heliograph.alerting.notification.NotificationPolicy.Urgency;
+import io.heliograph.promql.series.Labels;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
+import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The notification log of one receiver for one alert source in one epoch. Confined to one thread at
- * a time, except for {@link #onAccepted} and {@link #onDiscarded}, which the outbox calls.
+ * a time.
  */
 final class NotificationLog {
 
   /** A receipt further in the future than this was written with a wrong clock. */
   private static final Duration AHEAD_MAX = Duration.ofMinutes(5);
 
+  /** A resolution that still fails after this time is dropped. Receipts are kept equally long. */
+  private static final Duration RESOLUTION_RETENTION = Duration.ofDays(7);
+
+  /** Limits the memory for a rule with ever new labels, whose receiver never recovers. */
+  private static final int PENDING_RESOLUTIONS_MAX = 10_000;
+
   /**
    * An alert that is relevant to the receiver.
    *
    * @param group the labels of its group; empty if it is grouped by source
-   * @param isKnown whether the receiver considers it firing
+   * @param known the alert as it was sent, if the receiver may consider it firing
    */
   record AlertStatus(
-      String fingerprint,
       AlertSource.ObservedAlert alert,
       SortedMap<String, String> group,
-      boolean isKnown,
-      Urgency urgency) {}
+      Receipt.@Nullable Entry known,
+      Urgency urgency,
+      Duration groupInterval) {
 
-  private final Consumer<Receipt> receiptWriter;
+    /** The alert as it is sent now. */
+    Receipt.Entry entry(long evaluatedAt) {
+      NotifiedAlert current = alert.notified().get();
+      return new Receipt.Entry(
+          known == null ? current : current.continuing(known.alert()), group, evaluatedAt);
+    }
 
-  /** Resolved alerts that the receiver still considers firing. Notification can be days later. */
+    private AlertStatus notDue() {
+      return urgency == Urgency.DUE || urgency == Urgency.URGENT
+          ? new AlertStatus(alert, group, known, Urgency.EARLY, groupInterval)
+          : this;
+    }
+  }
+
+  private final BiConsumer<Receipt, Receipt> receiptWriter;
+
+  /** Resolutions that the receiver has not confirmed. Notification can be days later. */
   private final Map<String, AlertSource.ObservedAlert> pendingResolutions = new HashMap<>();
 
   /** This server's start times for alerts that an earlier epoch left firing; 0 until it has one. */
   private final Map<String, Long> localStarts = new HashMap<>();
 
-  /** The receiver's state once it has accepted all queued messages. */
-  private Receipt sent;
-
-  /** The state that the receiver has accepted. Written by the outbox's thread. */
-  private volatile Receipt accepted;
-
-  private final AtomicBoolean hasDiscarded = new AtomicBoolean();
+  private Receipt receipt;
 
   /** Firing alerts that this server sent first, as a stand-in: no other server knows of that. */
   private final Set<String> sentAsStandIn = new HashSet<>();
@@ -59,11 +76,10 @@ final class NotificationLog {
 
   /**
    * @param inherited the receipt from earlier epochs
-   * @param receiptWriter persists a receipt
+   * @param receiptWriter persists a change, given the receipts before and after it
    */
-  NotificationLog(Receipt inherited, Consumer<Receipt> receiptWriter) {
-    this.sent = inherited;
-    this.accepted = inherited;
+  NotificationLog(Receipt inherited, BiConsumer<Receipt, Receipt> receiptWriter) {
+    this.receipt = inherited;
     this.inheritedAt = inherited.unixMillis();
     this.receiptWriter = receiptWriter;
     inherited.alerts().keySet().stream()
@@ -71,28 +87,53 @@ final class NotificationLog {
         .forEach(fingerprint -> localStarts.put(fingerprint, 0L));
   }
 
-  /** Compares an alert source with the state that was sent to the receiver. */
-  List<AlertStatus> compare(AlertSource source, NotificationPolicy policy, long now) {
-    if (hasDiscarded.getAndSet(false)) {
-      sent = accepted;
-    }
-    boolean isBehind = isBehind(source, now);
-    List<AlertStatus> all = new ArrayList<>();
-    Set<String> fingerprints = new HashSet<>(sent.alerts().keySet());
-    fingerprints.addAll(source.alerts().keySet());
-    for (String fingerprint : fingerprints) {
-      Receipt.Entry known = sent.firing(fingerprint).orElse(null);
-      AlertSource.ObservedAlert observed = source.alerts().get(fingerprint);
-      if (known != null && (isBehind || (observed == null && isPending(source, fingerprint)))) {
-        AlertSource.ObservedAlert alert = AlertSource.ObservedAlert.of(known.alert());
-        all.add(new AlertStatus(fingerprint, alert, known.group(), true, Urgency.HELD));
-      } else if (known != null) {
-        all.add(ofKnown(source, fingerprint, known, policy, now));
-      } else if (observed != null && !isBehind) {
-        ofUnknown(fingerprint, observed, policy, now).ifPresent(all::add);
-      }
-    }
+  /** A modifiable copy of the fingerprints that need a resolution, now or later. */
+  Set<String> fingerprints() {
+    Set<String> all = new HashSet<>(pendingResolutions.keySet());
+    receipt
+        .alerts()
+        .forEach((fingerprint, entry) -> {
+          if (!entry.alert().isResolved()) {
+            all.add(fingerprint);
+          }
+        });
     return all;
+  }
+
+  /** Whether nothing was ever sent, so that the stored receipt cannot be behind this log. */
+  boolean isUnused() {
+    return receipt.alerts().isEmpty();
+  }
+
+  /** Compares an alert with the receipt. Returns nothing if it does not concern the receiver. */
+  Optional<AlertStatus> compare(
+      AlertSource source,
+      String fingerprint,
+      NotificationPolicy policy,
+      Receipts.Role role,
+      long now) {
+    return compare(source, fingerprint, policy, now)
+        .map(status -> maySend(role, fingerprint, status) ? status : status.notDue());
+  }
+
+  private Optional<AlertStatus> compare(
+      AlertSource source, String fingerprint, NotificationPolicy policy, long now) {
+    boolean isBehind = isBehind(source, now);
+    Receipt.Entry known = receipt.firing(fingerprint).orElse(null);
+    if (known == null) {
+      return isBehind ? Optional.empty() : ofUnknown(source, fingerprint, policy, now);
+    }
+    if (isBehind || (!source.alerts().containsKey(fingerprint) && isPending(source, fingerprint))) {
+      AlertSource.ObservedAlert alert = AlertSource.ObservedAlert.of(known.alert());
+      return Optional.of(new AlertStatus(alert, known.group(), known, Urgency.HELD, Duration.ZERO));
+    }
+    return Optional.of(ofKnown(source, fingerprint, known, policy, now));
+  }
+
+  /** A former stand-in only resolves the alerts that no other server knows to be sent. */
+  private boolean maySend(Receipts.Role role, String fingerprint, AlertStatus status) {
+    return role != Receipts.Role.FORMER_STAND_IN
+        || (status.alert.isResolved() && sentAsStandIn.contains(fingerprint));
   }
 
   private boolean isPending(AlertSource source, String fingerprint) {
@@ -121,13 +162,19 @@ final class NotificationLog {
     AlertSource.ObservedAlert alert =
         withNotifiedStart(fingerprint, currentState(source, fingerprint, known), known);
     Optional<Route> route = policy.routes().apply(alert.labels());
-    Urgency urgency =
-        alert.isResolved()
-            ? policy.urgencyOfChange(alert, route.orElse(Route.EVERYTHING), now)
-            : route
-                .map(one -> policy.urgencyOfRepeat(source, alert, one, known, now))
-                .orElse(Urgency.HELD);
-    return new AlertStatus(fingerprint, alert, known.group(), true, urgency);
+    if (route.isEmpty() && source.isIncident() && !known.alert().labels().isEmpty()) {
+      // A route for warnings keeps an incident that has become critical, as a warning.
+      route = policy.routes().apply(Labels.of(known.alert().labels()));
+      alert = alert.labelledAs(known.alert());
+    }
+    Route timing = route.orElse(Route.EVERYTHING);
+    Urgency urgency = Urgency.HELD;
+    if (alert.isResolved()) {
+      urgency = policy.urgencyOfChange(alert, timing, now);
+    } else if (route.isPresent()) {
+      urgency = policy.urgencyOfRepeat(source, alert, timing, known, now);
+    }
+    return new AlertStatus(alert, known.group(), known, urgency, policy.groupInterval(timing));
   }
 
   /** Replicas can disagree on when an alert started: the receiver keeps the time it was sent. */
@@ -158,57 +205,106 @@ final class NotificationLog {
   }
 
   private Optional<AlertStatus> ofUnknown(
-      String fingerprint, AlertSource.ObservedAlert alert, NotificationPolicy policy, long now) {
-    if (alert.isResolved()
-        && sent.hasSentResolution(fingerprint, alert.startsAt(), alert.resolvedAt())) {
+      AlertSource source, String fingerprint, NotificationPolicy policy, long now) {
+    AlertSource.ObservedAlert missed = pendingResolutions.remove(fingerprint);
+    AlertSource.ObservedAlert alert = source.alerts().getOrDefault(fingerprint, missed);
+    if (alert == null
+        || (alert.isResolved()
+            && receipt.hasSentResolution(fingerprint, alert.startsAt(), alert.resolvedAt()))) {
       return Optional.empty();
     }
-    return policy
-        .routes()
-        .apply(alert.labels())
-        .filter(route -> !alert.isResolved() || policy.hasMissed(alert, route))
-        .map(route ->
-            new AlertStatus(
-                fingerprint,
-                alert,
-                route.group(alert.labels()),
-                false,
-                policy.urgencyOfChange(alert, route, now)));
-  }
-
-  /** Records alerts that have been queued in messages. */
-  void onSent(Map<String, Receipt.Entry> alerts, Receipts.Role role) {
-    if (role != Receipts.Role.HOLDER) {
-      alerts.keySet().stream()
-          .filter(fingerprint -> sent.firing(fingerprint).isEmpty())
-          .forEach(sentAsStandIn::add);
+    Route route = policy.routes().apply(alert.labels()).orElse(null);
+    if (route == null || (alert.isResolved() && !policy.hasMissed(alert, route))) {
+      return Optional.empty();
     }
-    sent = sent.with(alerts);
-    sentAsStandIn.removeIf(fingerprint -> sent.firing(fingerprint).isEmpty());
-    pendingResolutions.keySet().removeAll(alerts.keySet());
-    localStarts.keySet().removeIf(fingerprint -> sent.firing(fingerprint).isEmpty());
+    Urgency urgency = policy.urgencyOfChange(alert, route, now);
+    if (alert.isResolved() && urgency == Urgency.DUE) {
+      pendingResolutions.put(fingerprint, alert);
+    }
+    return Optional.of(
+        new AlertStatus(
+            alert, route.group(alert.labels()), null, urgency, policy.groupInterval(route)));
   }
 
-  /** Whether an alert has resolved, and only this server knows that it was sent. */
-  boolean needsResolutionFromThisServer(AlertStatus status) {
-    return status.alert().isResolved() && sentAsStandIn.contains(status.fingerprint());
+  /** Records alerts that the receiver has accepted. */
+  void onAccepted(Map<String, Receipt.Entry> alerts, Receipts.Role role) {
+    noteSender(alerts.keySet(), role);
+    store(receipt.with(alerts));
+    alerts.forEach((fingerprint, entry) -> {
+      if (entry.alert().isResolved()) {
+        sentAsStandIn.remove(fingerprint);
+        pendingResolutions.remove(fingerprint);
+        localStarts.remove(fingerprint);
+      }
+    });
   }
 
   /**
-   * Notes that a message was discarded while the lease was not held. The lease can return in the
-   * same epoch, and the message is then due again.
+   * Records alerts that the receiver has not confirmed, which stay due.
+   *
+   * @param onDropped gets the number of resolutions that are given up, if there are any
    */
-  void onDiscarded() {
-    hasDiscarded.set(true);
+  void onFailed(
+      Map<String, Receipt.Entry> alerts, Receipts.Role role, long now, IntConsumer onDropped) {
+    noteSender(alerts.keySet(), role);
+    store(receipt.withUnconfirmed(alerts));
+    // The oldest resolutions are most likely those of alerts that the receiver did get.
+    int excess = pendingResolutions.size() - PENDING_RESOLUTIONS_MAX;
+    Map<String, Receipt.Entry> dropped = new HashMap<>();
+    alerts.entrySet().stream()
+        .filter(each -> each.getValue().alert().isResolved())
+        .sorted(Comparator.comparingLong(each -> -each.getValue().alert().startsAt()))
+        .forEachOrdered(each -> {
+          long ageMillis = now - each.getValue().alert().resolvedAt();
+          if (dropped.size() < excess || ageMillis > RESOLUTION_RETENTION.toMillis()) {
+            dropped.put(each.getKey(), each.getValue());
+          }
+        });
+    if (!dropped.isEmpty()) {
+      onAccepted(dropped, role);
+      onDropped.accept(dropped.size());
+    }
   }
 
-  boolean hasDiscarded() {
-    return hasDiscarded.get();
+  private void noteSender(Set<String> fingerprints, Receipts.Role role) {
+    if (role != Receipts.Role.HOLDER) {
+      fingerprints.stream()
+          .filter(one -> receipt.firing(one).isEmpty())
+          .forEach(sentAsStandIn::add);
+    }
   }
 
-  /** Records alerts that the receiver has accepted, and persists the receipt. */
-  void onAccepted(Map<String, Receipt.Entry> alerts) {
-    accepted = accepted.with(alerts);
-    receiptWriter.accept(accepted);
+  /** Makes the resolutions due that another log's receiver has not confirmed. */
+  void adoptResolutions(NotificationLog other) {
+    Map<String, Receipt.Entry> alerts = new HashMap<>();
+    other
+        .pendingResolutions
+        .keySet()
+        .forEach(fingerprint ->
+            other
+                .receipt
+                .firing(fingerprint)
+                .ifPresent(entry -> alerts.put(fingerprint, entry.unconfirmed())));
+    pendingResolutions.putAll(other.pendingResolutions);
+    store(receipt.withUnconfirmed(alerts));
+  }
+
+  /**
+   * The time of the last resolution that the receiver has not confirmed. It is later than the
+   * receipt, so that a source with this time is not {@linkplain #isBehind behind}.
+   */
+  OptionalLong lastPendingResolution() {
+    return pendingResolutions.isEmpty()
+        ? OptionalLong.empty()
+        : pendingResolutions.values().stream()
+            .mapToLong(alert -> Math.max(alert.resolvedAt(), receipt.unixMillis() + 1))
+            .max();
+  }
+
+  private void store(Receipt next) {
+    if (!next.equals(receipt)) {
+      receiptWriter.accept(receipt, next);
+      receipt = next;
+    }
   }
 }

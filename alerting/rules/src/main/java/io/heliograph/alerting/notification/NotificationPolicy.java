@@ -33,9 +33,14 @@ record NotificationPolicy(
    */
   private static final Duration UPDATE_INTERVAL = Duration.ofMinutes(1);
 
+  /** The group interval of chats and email, unless the route sets one. Programs have none. */
+  private static final Duration DEFAULT_GROUP_INTERVAL = Duration.ofMinutes(1);
+
   /** An alert's effect on the next message of its group. */
   enum Urgency {
-    /** The message is sent now. */
+    /** The first message of a critical alert. It skips the group interval and the other groups. */
+    URGENT,
+    /** The message is sent once the group interval has passed. */
     DUE,
     /**
      * The change waits for the group wait or its root cause, but joins any message that is sent
@@ -61,8 +66,20 @@ record NotificationPolicy(
     // The start time may come from a clock that was ahead.
     long age = Math.abs(now - Math.max(alert.startsAt(), alert.resolvedAt()));
     return route.groupWait().isZero() || age >= route.groupWait().toMillis()
-        ? Urgency.DUE
+        ? urgencyOfNews(alert)
         : Urgency.EARLY;
+  }
+
+  private static Urgency urgencyOfNews(AlertSource.ObservedAlert alert) {
+    return !alert.isResolved() && NotifiedAlert.isCritical(alert.labels().get("severity"))
+        ? Urgency.URGENT
+        : Urgency.DUE;
+  }
+
+  Duration groupInterval(Route route) {
+    return route
+        .groupInterval()
+        .orElse(destination.isReadByPeople() ? DEFAULT_GROUP_INTERVAL : Duration.ZERO);
   }
 
   /**
@@ -79,19 +96,17 @@ record NotificationPolicy(
     if (isHeld(alert, route, now)) {
       return Urgency.HELD;
     }
+    // Only an incident changes while it fires.
+    NotifiedAlert current = source.isIncident() ? alert.notified().get() : sent.alert();
+    if (sent.notifiedAt() == Receipt.Entry.UNCONFIRMED
+        || IncidentNotice.hasNewSeverity(sent.alert(), current)) {
+      return urgencyOfNews(alert);
+    }
     long ageMillis = Math.abs(source.unixMillis() - sent.notifiedAt());
-    return sent.notifiedAt() == Receipt.Entry.DUE_NOW
-            || isRepeated(source, route, ageMillis)
-            || (source.isIncident()
-                && hasEscalated(sent.alert(), alert.notified().get(), ageMillis))
-        ? Urgency.DUE
-        : Urgency.KNOWN;
-  }
-
-  private static boolean hasEscalated(NotifiedAlert sent, NotifiedAlert current, long ageMillis) {
-    return IncidentNotice.hasNewSeverity(sent, current)
-        || (ageMillis >= UPDATE_INTERVAL.toMillis()
-            && IncidentNotice.hasNewSymptoms(sent, current));
+    boolean hasSpread =
+        ageMillis >= UPDATE_INTERVAL.toMillis()
+            && IncidentNotice.hasNewSymptoms(sent.alert(), current);
+    return hasSpread || isRepeated(source, route, ageMillis) ? Urgency.DUE : Urgency.KNOWN;
   }
 
   private boolean isHeld(AlertSource.ObservedAlert alert, Route route, long now) {

@@ -3,16 +3,20 @@ package io.heliograph.alerting.notification;
 import io.heliograph.alerting.delivery.DeliveryStatistics;
 import io.heliograph.alerting.delivery.Destination;
 import io.heliograph.alerting.delivery.Outbox;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The receivers from the settings, which all tenants share. Thread-safe. */
 public final class Notifier implements AutoCloseable {
 
   private final NotifierConfig config;
-  private final List<Outbox<Notification>> outboxes;
+  private final List<Outbox> outboxes;
 
-  private Notifier(NotifierConfig config, List<Outbox<Notification>> outboxes) {
+  private Notifier(NotifierConfig config, List<Outbox> outboxes) {
     this.config = config;
     this.outboxes = outboxes;
   }
@@ -31,8 +35,25 @@ public final class Notifier implements AutoCloseable {
     return config;
   }
 
-  List<Outbox<Notification>> outboxes() {
+  List<Outbox> outboxes() {
     return outboxes;
+  }
+
+  /** The receivers, named by their settings because tenants must not see their addresses. */
+  List<NotificationDispatcher.Receiver> receivers() {
+    Map<String, Integer> counts = new HashMap<>();
+    List<NotificationDispatcher.Receiver> receivers = new ArrayList<>();
+    for (Outbox outbox : outboxes) {
+      String setting =
+          outbox.destination() instanceof Destination.Alertmanager
+              ? "alerts.alertmanagers"
+              : "alerts.webhooks";
+      String name = setting + "[" + (counts.merge(setting, 1, Integer::sum) - 1) + "]";
+      receivers.add(
+          new NotificationDispatcher.Receiver(
+              name, "", outbox, _ -> Optional.of(Route.EVERYTHING)));
+    }
+    return receivers;
   }
 
   /** The URLs of the Alertmanagers, without parts that may be secret. */

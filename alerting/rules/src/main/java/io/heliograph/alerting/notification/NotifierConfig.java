@@ -31,7 +31,7 @@ public record NotifierConfig(
   }
 
   /** Starts the outbox, and its thread, for a receiver. */
-  Outbox<Notification> outbox(Destination destination) {
+  Outbox outbox(Destination destination) {
     return Outbox.start(destination, delivery, tls);
   }
 }

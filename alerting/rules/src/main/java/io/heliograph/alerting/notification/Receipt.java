@@ -5,7 +5,10 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * The alerts of one {@link AlertSource} that one receiver was notified of. Immutable.
@@ -30,8 +33,15 @@ record Receipt(long unixMillis, Map<String, Entry> alerts) {
    */
   record Entry(NotifiedAlert alert, SortedMap<String, String> group, long notifiedAt) {
 
-    /** A value for {@code notifiedAt} that makes the alert due again immediately. */
-    static final long DUE_NOW = -1;
+    /**
+     * A value for {@code notifiedAt}: the receiver may or may not consider the alert firing. The
+     * alert is due, whether it fires or has resolved.
+     */
+    static final long UNCONFIRMED = -1;
+
+    Entry unconfirmed() {
+      return new Entry(alert.resolved(0), group, UNCONFIRMED);
+    }
   }
 
   Receipt {
@@ -48,6 +58,45 @@ record Receipt(long unixMillis, Map<String, Entry> alerts) {
             each.alert.isResolved() && each.notifiedAt < latest - RESOLVED_RETENTION.toMillis());
     after.putAll(notified);
     return new Receipt(Math.max(unixMillis, latest), after);
+  }
+
+  /**
+   * Returns a copy that includes the alerts of a failed request. For example, a receiver opens a
+   * ticket and its response times out. The alert's resolution must then be sent, although the alert
+   * was never confirmed. Retries return an equal receipt.
+   */
+  Receipt withUnconfirmed(Map<String, Entry> attempted) {
+    Map<String, Entry> after = new HashMap<>(alerts);
+    long latest = unixMillis;
+    for (Map.Entry<String, Entry> each : attempted.entrySet()) {
+      Entry entry = each.getValue();
+      Entry known = alerts.get(each.getKey());
+      if (known == null
+          || known.notifiedAt != Entry.UNCONFIRMED
+          || !known.alert.labels().equals(entry.alert.labels())) {
+        after.put(each.getKey(), entry.unconfirmed());
+        // A new leader waits for a later evaluation than this time, and a deleted rule has none.
+        latest = entry.alert.isResolved() ? latest : Math.max(latest, entry.notifiedAt);
+      }
+    }
+    return new Receipt(latest, after);
+  }
+
+  /** Returns a copy in which some of the firing alerts are due again. */
+  Receipt unconfirming(Predicate<Entry> isDue) {
+    Map<String, Entry> after = new HashMap<>(alerts);
+    after.replaceAll(
+        (_, each) -> !each.alert.isResolved() && isDue.test(each) ? each.unconfirmed() : each);
+    return new Receipt(unixMillis, after);
+  }
+
+  /** The current labels of the firing alerts. */
+  Set<Map<String, String>> firingLabels() {
+    return alerts.values().stream()
+        .map(Entry::alert)
+        .filter(alert -> !alert.isResolved())
+        .map(NotifiedAlert::labels)
+        .collect(Collectors.toSet());
   }
 
   /** Returns the alert if the receiver considers it firing. */

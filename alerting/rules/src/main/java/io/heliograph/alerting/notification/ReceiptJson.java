@@ -10,7 +10,9 @@ import io.heliograph.alerting.message.NotifiedAlert;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -23,11 +25,16 @@ final class ReceiptJson {
 
   private static final int VERSION = 1;
 
-  /** Alerts beyond this size are written without labels, annotations and links. */
+  /** Alerts beyond this size are written without annotations and links. */
   private static final int TEXT_BYTES_MAX = 256 << 10;
 
   /** Alerts beyond this size are omitted, because a document is limited to 1 MiB. */
   private static final int BYTES_MAX = 1000 << 10;
+
+  /**
+   * The maximum size of an alert with only its times. Labels must leave this for each later one.
+   */
+  private static final int BARE_ALERT_BYTES = 100;
 
   /** The maximum JSON bytes per character. */
   private static final int ESCAPE_BYTES = 6;
@@ -41,14 +48,21 @@ final class ReceiptJson {
       out.writeNumberField("version", VERSION);
       out.writeNumberField("unixMillis", receipt.unixMillis());
       out.writeObjectFieldStart("alerts");
+      long reserved = (long) BARE_ALERT_BYTES * receipt.alerts().size();
       for (Map.Entry<String, Receipt.Entry> each : new TreeMap<>(receipt.alerts()).entrySet()) {
         int written = bytes.size() + out.getOutputBuffered();
         if (written < BYTES_MAX) {
           Receipt.Entry notified = each.getValue();
           out.writeFieldName(each.getKey());
-          boolean hasTexts =
-              !notified.alert().isResolved() && written + textBytesMax(notified) < TEXT_BYTES_MAX;
-          write(notified, receipt.unixMillis(), hasTexts, out);
+          long end = written + textBytesMax(notified);
+          reserved -= BARE_ALERT_BYTES;
+          out.writeStartObject();
+          writeTimes(notified, receipt.unixMillis(), out);
+          if (!notified.alert().isResolved()
+              && (end < TEXT_BYTES_MAX || end + reserved < BYTES_MAX)) {
+            writeTexts(notified, end < TEXT_BYTES_MAX, out);
+          }
+          out.writeEndObject();
         }
       }
       out.writeEndObject();
@@ -62,37 +76,53 @@ final class ReceiptJson {
   private static long textBytesMax(Receipt.Entry notified) {
     NotifiedAlert alert = notified.alert();
     long pairs =
-        Stream.of(alert.labels(), alert.annotations(), notified.group())
+        Stream.concat(
+                Stream.of(alert.labels(), alert.annotations(), notified.group()),
+                alert.formerLabels().stream())
             .flatMap(texts -> texts.entrySet().stream())
             .mapToLong(text -> text.getKey().length() + text.getValue().length() + 1L)
             .sum();
     return ESCAPE_BYTES * (pairs + alert.generatorUrl().length());
   }
 
-  private static void write(
-      Receipt.Entry notified, long unixMillis, boolean hasTexts, JsonGenerator out)
+  private static void writeTimes(Receipt.Entry notified, long unixMillis, JsonGenerator out)
       throws IOException {
     NotifiedAlert alert = notified.alert();
-    out.writeStartObject();
     out.writeNumberField("startsAt", alert.startsAt());
     out.writeNumberField("resolvedAt", alert.resolvedAt());
     if (notified.notifiedAt() != unixMillis) {
       out.writeNumberField("toldAt", notified.notifiedAt());
     }
-    if (hasTexts && !notified.group().isEmpty()) {
+  }
+
+  private static void writeTexts(Receipt.Entry notified, boolean hasAnnotations, JsonGenerator out)
+      throws IOException {
+    NotifiedAlert alert = notified.alert();
+    if (!notified.group().isEmpty()) {
       write("group", notified.group(), out);
     }
-    if (hasTexts) {
-      write("labels", alert.labels(), out);
+    write("labels", alert.labels(), out);
+    if (!alert.formerLabels().isEmpty()) {
+      out.writeArrayFieldStart("formerLabels");
+      for (Map<String, String> labels : alert.formerLabels()) {
+        write(labels, out);
+      }
+      out.writeEndArray();
+    }
+    if (hasAnnotations) {
       write("annotations", alert.annotations(), out);
       out.writeStringField("generatorUrl", alert.generatorUrl());
     }
-    out.writeEndObject();
   }
 
   private static void write(String name, Map<String, String> texts, JsonGenerator out)
       throws IOException {
-    out.writeObjectFieldStart(name);
+    out.writeFieldName(name);
+    write(texts, out);
+  }
+
+  private static void write(Map<String, String> texts, JsonGenerator out) throws IOException {
+    out.writeStartObject();
     for (Map.Entry<String, String> text : texts.entrySet()) {
       out.writeStringField(text.getKey(), text.getValue());
     }
@@ -130,7 +160,7 @@ final class ReceiptJson {
   }
 
   /** Advances to the value of an object's next field, if there is one. */
-  private static boolean nextField(JsonParser in) throws IOException {
+  static boolean nextField(JsonParser in) throws IOException {
     return in.nextToken() == JsonToken.FIELD_NAME && in.nextToken() != null;
   }
 
@@ -145,6 +175,7 @@ final class ReceiptJson {
     SortedMap<String, String> labels = new TreeMap<>();
     SortedMap<String, String> annotations = new TreeMap<>();
     SortedMap<String, String> group = new TreeMap<>();
+    List<SortedMap<String, String>> formerLabels = List.of();
     long notifiedAt = 0;
     long startsAt = 0;
     long resolvedAt = 0;
@@ -156,15 +187,26 @@ final class ReceiptJson {
         case "toldAt" -> notifiedAt = in.getLongValue();
         case "group" -> readTexts(in, group);
         case "labels" -> readTexts(in, labels);
+        case "formerLabels" -> formerLabels = readObjects(in);
         case "annotations" -> readTexts(in, annotations);
         case "generatorUrl" -> generatorUrl = in.getText();
         default -> in.skipChildren();
       }
     }
     return new Receipt.Entry(
-        new NotifiedAlert(labels, annotations, startsAt, resolvedAt, generatorUrl),
+        new NotifiedAlert(labels, annotations, startsAt, resolvedAt, generatorUrl, formerLabels),
         group,
         notifiedAt);
+  }
+
+  /** Reads an array of flat objects, with their values as strings. */
+  static List<SortedMap<String, String>> readObjects(JsonParser in) throws IOException {
+    List<SortedMap<String, String>> objects = new ArrayList<>();
+    while (in.nextToken() == JsonToken.START_OBJECT) {
+      objects.add(new TreeMap<>());
+      readTexts(in, objects.getLast());
+    }
+    return objects;
   }
 
   private static void readTexts(JsonParser in, Map<String, String> texts) throws IOException {

@@ -1,6 +1,7 @@
 package io.heliograph.alerting.notification;
 
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * A tenant's notification state that all servers of a cluster share: which server may send, and the
@@ -36,6 +37,15 @@ public interface Receipts {
   /** Returns the receipt with the given name, if any. */
   Optional<String> find(String name);
 
-  /** Stores a receipt asynchronously, unless its epoch has ended by then. */
-  void put(String name, String json, long epoch);
+  /**
+   * Stores a receipt asynchronously, unless its epoch has ended by then.
+   *
+   * @param json not called if a newer version replaces this one first
+   */
+  void put(String name, Supplier<String> json, long epoch);
+
+  /** Whether a stored document is needed for a later resolution, or reports a failure. */
+  static boolean isInUse(String json) {
+    return ReceiptJson.read(json).hasFiring() || !Undelivered.read(json).equals(Undelivered.NONE);
+  }
 }

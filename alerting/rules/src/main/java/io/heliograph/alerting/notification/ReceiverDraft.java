@@ -33,7 +33,10 @@ public record ReceiverDraft(Destination destination, List<Route> routes, boolean
   }
 
   private static boolean isGroupedOrRepeated(Route route) {
-    return !route.groupBy().isEmpty() || !route.groupWait().isZero() || !route.repeat().isZero();
+    return !route.groupBy().isEmpty()
+        || !route.groupWait().isZero()
+        || route.groupInterval().isPresent()
+        || !route.repeat().isZero();
   }
 
   /** Returns an alert's route; empty if the receiver does not get the alert. */

@@ -6,6 +6,7 @@ import io.heliograph.promql.syntax.Durations;
 import io.heliograph.promql.syntax.LabelMatcher;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -16,6 +17,7 @@ import java.util.TreeMap;
  * @param isSelective whether the matcher has a condition
  * @param groupBy labels whose values the alerts of a message share; empty for one message per rule
  * @param groupWait how long a change waits for other changes in its group
+ * @param groupInterval the minimum time between the messages of a group; empty for the default
  * @param repeat the interval at which firing alerts are resent; zero for the default
  */
 public record Route(
@@ -23,6 +25,7 @@ public record Route(
     boolean isSelective,
     List<String> groupBy,
     Duration groupWait,
+    Optional<Duration> groupInterval,
     Duration repeat,
     List<QuietHours> quietHours) {
 
@@ -31,6 +34,8 @@ public record Route(
 
   /** Must be less than the retention of resolved alerts. */
   private static final Duration WAIT_MAX = Duration.ofMinutes(10);
+
+  private static final Duration INTERVAL_MAX = Duration.ofHours(1);
 
   private static final Duration REPEAT_MIN = Duration.ofMinutes(1);
 
@@ -71,13 +76,30 @@ public record Route(
         !matchers.isEmpty(),
         List.copyOf(groupBy),
         groupWait,
+        Optional.empty(),
         repeat,
         List.copyOf(quietHours));
   }
 
+  /**
+   * The same route with a group interval of its own.
+   *
+   * @throws IllegalArgumentException if it is too long
+   */
+  public Route withGroupInterval(Duration interval) {
+    if (interval.compareTo(INTERVAL_MAX) > 0) {
+      throw new IllegalArgumentException(
+          "group_interval_nanos: "
+              + Durations.text(interval.toMillis())
+              + " (expected: at most 1 hour)");
+    }
+    return new Route(
+        matcher, isSelective, groupBy, groupWait, Optional.of(interval), repeat, quietHours);
+  }
+
   /** The same route with one message per alert source. */
   Route ungrouped() {
-    return new Route(matcher, isSelective, List.of(), groupWait, repeat, quietHours);
+    return new Route(matcher, isSelective, List.of(), groupWait, groupInterval, repeat, quietHours);
   }
 
   boolean isQuiet(long unixMillis) {

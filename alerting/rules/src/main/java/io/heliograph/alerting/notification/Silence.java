@@ -38,10 +38,7 @@ public record Silence(
     return new Silence(name, matcher, startUnixMillis, endUnixMillis, owner);
   }
 
-  boolean covers(Labels labels, long unixMillis) {
-    return startUnixMillis <= unixMillis
-        && unixMillis < endUnixMillis
-        && (team.isEmpty() || team.equals(labels.get(TeamLabel.NAME)))
-        && matcher.matches(labels);
+  boolean matches(Labels labels) {
+    return (team.isEmpty() || team.equals(labels.get(TeamLabel.NAME))) && matcher.matches(labels);
   }
 }

@@ -1,181 +1,272 @@
 package io.heliograph.alerting.notification;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import com.google.common.hash.Hashing;
-import io.heliograph.alerting.delivery.Destination;
-import io.heliograph.alerting.delivery.Outbox;
-import io.heliograph.alerting.notification.NotificationLog.AlertStatus;
-import io.heliograph.alerting.notification.NotificationPolicy.Urgency;
-import io.heliograph.promql.series.Labels;
-import java.util.Collection;
+import io.heliograph.alerting.delivery.MessageSource;
+import io.heliograph.alerting.delivery.PendingNotification;
+import io.heliograph.alerting.message.NotificationMessage;
+import io.heliograph.alerting.notification.AlertGroup.Member;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.Function;
+import java.util.function.BiConsumer;
 
 /**
- * One receiver of a tenant, with its notification state in the current epoch. Confined to one
- * thread at a time.
+ * Reconciles one receiver with a tenant's alerts: a group is due for as long as it differs from the
+ * state that the receiver has confirmed. Guarded by the monitor of the sources, which the calls
+ * from the outbox's thread take themselves.
  */
-final class Subscription {
+final class Subscription implements MessageSource {
 
-  private final String name;
-  private final Outbox<Notification> outbox;
   private final Notification.Tenant tenant;
+  private final AlertSources sources;
+  private final ReceiverReceipts receipts;
+  private final AlertGroups groups;
 
-  /** The notification logs by alert source. */
+  /** The notification logs by source key. A source without alerts or a receipt has none. */
   private final Map<String, NotificationLog> logs = new HashMap<>();
 
-  /** Sources with alerts that may become due between evaluations. */
-  private final Set<String> waiting = new HashSet<>();
-
+  private NotificationDispatcher.Receiver receiver;
   private NotificationPolicy policy;
+  private ReceiverHealth health = new ReceiverHealth();
+
+  /** The epoch of the logs and the health. */
   private long epoch;
 
-  /** The epoch in which all sources were checked against the current routes. */
-  private long sweptEpoch;
+  private Receipts.Role role = Receipts.Role.HOLDER;
 
-  /**
-   * @param name identifies the receiver within the tenant; the same on all servers
-   */
+  /** Whether the groups have followed all changes of the sources and routes. */
+  private boolean isCurrent;
+
+  private boolean isCancelled;
+
   Subscription(
-      String name,
-      Outbox<Notification> outbox,
+      NotificationDispatcher.Receiver receiver,
       NotificationPolicy policy,
-      Notification.Tenant tenant) {
-    this.name = name;
-    this.outbox = outbox;
+      Notification.Tenant tenant,
+      AlertSources sources) {
+    this.receiver = receiver;
     this.policy = policy;
     this.tenant = tenant;
+    this.sources = sources;
+    this.receipts =
+        new ReceiverReceipts(receiver.identity(), policy.destination(), tenant.receipts());
+    this.groups = new AlertGroups(receiver.outbox(), this);
   }
 
-  Outbox<Notification> outbox() {
-    return outbox;
+  NotificationDispatcher.Receiver receiver() {
+    return receiver;
   }
 
-  /** Replaces the routes. */
-  void use(Function<Labels, Optional<Route>> routes) {
+  /** Replaces the routes. The receiver must have the same outbox. */
+  void use(NotificationDispatcher.Receiver changed) {
+    receiver = changed;
     policy =
         new NotificationPolicy(
-            policy.destination(), routes, policy.silences(), policy.endsBefore());
-    sweptEpoch = 0;
-  }
-
-  /** Sends notifications that became due between evaluations. A new epoch checks all sources. */
-  void sweep(Collection<AlertSource> all, long currentEpoch, long now) {
-    boolean isNew = sweptEpoch != currentEpoch;
-    sweptEpoch = currentEpoch;
-    for (AlertSource source : all) {
-      NotificationLog notificationLog = logs.get(source.key());
-      if (isNew
-          || waiting.contains(source.key())
-          || (notificationLog != null && notificationLog.hasDiscarded())) {
-        sendDue(source, all, currentEpoch, now);
-      }
-    }
-  }
-
-  /** Sends a message for each group in which an alert of a source is due. */
-  void sendDue(AlertSource source, Collection<AlertSource> all, long currentEpoch, long now) {
-    if (epoch != currentEpoch) {
-      epoch = currentEpoch;
-      logs.clear();
-    }
-    Map<String, GroupMessage> due = new TreeMap<>();
-    boolean spansSources = false;
-    waiting.remove(source.key());
-    boolean isResolvingOnly = tenant.receipts().role() == Receipts.Role.FORMER_STAND_IN;
-    for (AlertStatus alert : notificationLog(source).compare(source, policy, now)) {
-      if (alert.urgency() == Urgency.DUE
-          && (!isResolvingOnly || notificationLog(source).needsResolutionFromThisServer(alert))) {
-        due.computeIfAbsent(GroupMessage.id(source, alert), _ -> new GroupMessage(source, alert));
-        spansSources |= !alert.group().isEmpty();
-      } else if (alert.urgency() != Urgency.KNOWN) {
-        waiting.add(source.key());
-      }
-    }
-    if (!due.isEmpty()) {
-      send(due, spansSources ? all : List.of(source), now);
-    }
-  }
-
-  private void send(Map<String, GroupMessage> due, Collection<AlertSource> sources, long now) {
-    for (AlertSource source : sources) {
-      for (AlertStatus alert : notificationLog(source).compare(source, policy, now)) {
-        GroupMessage message = due.get(GroupMessage.id(source, alert));
-        if (message != null) {
-          message.add(source, notificationLog(source), alert);
-        }
-      }
-    }
-    Map<NotificationLog, Map<String, Receipt.Entry>> sent = new HashMap<>();
-    for (GroupMessage message : due.values()) {
-      Notification notification = message.finish(tenant, epoch);
-      notification
-          .alerts()
-          .forEach((each, notified) ->
-              sent.computeIfAbsent(each, _ -> new HashMap<>()).putAll(notified));
-      outbox.add(notification);
-    }
-    sent.forEach(
-        (notificationLog, alerts) -> notificationLog.onSent(alerts, tenant.receipts().role()));
-  }
-
-  private NotificationLog notificationLog(AlertSource source) {
-    return logs.computeIfAbsent(source.key(), this::inherit);
-  }
-
-  private NotificationLog inherit(String key) {
-    if (policy.destination() instanceof Destination.Alertmanager) {
-      return new NotificationLog(Receipt.NONE, _ -> {});
-    }
-    long inEpoch = epoch;
-    return new NotificationLog(
-        policy.destination() instanceof Destination.PagerDuty
-            ? dueAgain(storedReceipt(key))
-            : storedReceipt(key),
-        receipt -> tenant.receipts().put(receiptName(key), ReceiptJson.write(receipt), inEpoch));
+            policy.destination(), changed::route, policy.silences(), policy.endsBefore());
+    List.copyOf(logs.keySet())
+        .forEach(key -> sources.find(key).filter(_ -> isCurrent).ifPresent(this::compare));
   }
 
   /**
-   * A group may have been resolved before this server had evaluated all its rules. So its alerts
-   * are triggered once more, which changes nothing if it is still open.
+   * Takes over the undelivered resolutions of the receiver's previous address. A corrected URL or a
+   * new secret has other receipts, but usually leads to the same channel.
    */
-  private static Receipt dueAgain(Receipt storedReceipt) {
-    Map<String, Receipt.Entry> alerts = new HashMap<>(storedReceipt.alerts());
-    alerts.replaceAll((_, notified) ->
-        notified.group().isEmpty()
-            ? notified
-            : new Receipt.Entry(notified.alert(), notified.group(), Receipt.Entry.DUE_NOW));
-    return new Receipt(storedReceipt.unixMillis(), alerts);
+  void succeed(Subscription previous) {
+    if (previous.failure().isPresent() && lead() && previous.epoch == epoch) {
+      previous.logs.forEach((key, log) ->
+          sources
+              .find(key)
+              .ifPresent(source -> {
+                log(source).adoptResolutions(log);
+                compare(source);
+              }));
+    }
   }
 
-  private Receipt storedReceipt(String key) {
-    return tenant.receipts().find(receiptName(key)).map(ReceiptJson::read).orElse(Receipt.NONE);
+  /** Stops sending for good. */
+  void cancel() {
+    isCancelled = true;
+    groups.clear();
   }
 
-  private String receiptName(String key) {
-    return Hashing.sha256().hashString(name + '\n' + key, UTF_8).toString().substring(0, 32);
+  private boolean lead() {
+    return lead(tenant.receipts().epoch(), tenant.receipts().role());
   }
 
-  /** Whether a source has notifications that are deferred. */
+  /**
+   * Follows the lease, and compares all sources if this server has just started to send. The lease
+   * can return in the same epoch, so the logs outlast its loss.
+   *
+   * @return whether this server sends
+   */
+  boolean lead(long currentEpoch, Receipts.Role currentRole) {
+    role = currentRole;
+    if (currentEpoch == 0 || isCancelled) {
+      groups.clear();
+      isCurrent = false;
+      return false;
+    }
+    if (currentEpoch != epoch) {
+      epoch = currentEpoch;
+      logs.clear();
+      health = new ReceiverHealth();
+      isCurrent = false;
+    }
+    if (!isCurrent) {
+      sources.all().forEach(this::compare);
+      groups.schedule(sources.now());
+      isCurrent = true;
+    }
+    return true;
+  }
+
+  /**
+   * Follows an evaluation.
+   *
+   * @param isFirst whether the source is new on this server, so that its receipt is unread
+   */
+  void update(AlertSource source, boolean isFirst) {
+    if (isFirst || !source.alerts().isEmpty() || logs.containsKey(source.key())) {
+      compare(source);
+      groups.schedule(sources.now());
+    }
+  }
+
+  /** Finds the groups that became due between evaluations. */
+  void sweep() {
+    refresh(groups.waiting());
+  }
+
+  private void refresh(List<String> groupIds) {
+    groups.refresh(groupIds, member -> compare(source(member), member.fingerprint()));
+    groups.schedule(sources.now());
+  }
+
+  private void compare(AlertSource source) {
+    Set<String> fingerprints = log(source).fingerprints();
+    fingerprints.addAll(source.alerts().keySet());
+    fingerprints.addAll(groups.fingerprints(source.key()));
+    fingerprints.forEach(fingerprint -> compare(source, fingerprint));
+    if (fingerprints.isEmpty() && log(source).isUnused()) {
+      logs.remove(source.key());
+    }
+  }
+
+  private void compare(AlertSource source, String fingerprint) {
+    log(source)
+        .compare(source, fingerprint, policy, role, sources.now())
+        .ifPresentOrElse(
+            status -> groups.put(source, fingerprint, status),
+            () -> groups.remove(source.key(), fingerprint));
+  }
+
+  private AlertSource source(Member member) {
+    return sources.find(member.sourceKey()).orElseThrow();
+  }
+
+  private NotificationLog log(AlertSource source) {
+    return logs.computeIfAbsent(source.key(), _ -> receipts.open(source, epoch));
+  }
+
+  @Override
+  public Optional<PendingNotification> compose(List<String> groupIds) {
+    synchronized (sources) {
+      if (lead()) {
+        refresh(groupIds);
+      }
+      List<Notification> due =
+          groupIds.stream()
+              .flatMap(id -> groups.due(id).stream())
+              .map(group -> group.notification(this::source, tenant.pages()))
+              .toList();
+      return due.isEmpty()
+          ? Optional.empty()
+          : Optional.of(new Attempt(groupIds, Notification.merge(due)));
+    }
+  }
+
+  private final class Attempt implements PendingNotification {
+    private final List<String> groupIds;
+    private final Notification notification;
+    private final Receipts.Role sentAs = role;
+
+    Attempt(List<String> groupIds, Notification notification) {
+      this.groupIds = groupIds;
+      this.notification = notification;
+    }
+
+    @Override
+    public NotificationMessage message() {
+      return notification.message(tenant.externalLabels());
+    }
+
+    @Override
+    public void onAccepted() {
+      synchronized (sources) {
+        health.onAccepted(groupIds);
+        record((log, alerts) -> log.onAccepted(alerts, sentAs));
+      }
+    }
+
+    @Override
+    public void onFailed(String error) {
+      synchronized (sources) {
+        long now = sources.now();
+        health.onFailed(groupIds, new ReceiverFailure(receiver.name(), "", now, error), now);
+        record((log, alerts) -> log.onFailed(alerts, sentAs, now, receiver.outbox()::onDropped));
+      }
+    }
+
+    private void record(BiConsumer<NotificationLog, Map<String, Receipt.Entry>> outcome) {
+      if (isCancelled) {
+        return;
+      }
+      notification
+          .bySource()
+          .forEach((key, alerts) ->
+              sources
+                  .find(key)
+                  .ifPresent(source -> {
+                    outcome.accept(log(source), alerts);
+                    // An alert may have left its group during the request.
+                    alerts.keySet().forEach(fingerprint -> compare(source, fingerprint));
+                  }));
+      refresh(groupIds);
+    }
+  }
+
+  Optional<ReceiverFailure> failure() {
+    return health.failure(id -> groups.due(id).isPresent(), sources.now());
+  }
+
+  /** Continues a failure that an earlier leader has stored. */
+  void inherit(ReceiverFailure failure) {
+    health.inherit(failure, sources.now());
+  }
+
+  /** Passes the key of each source with undelivered resolutions, and the time of its last one. */
+  void forEachUnresolved(BiConsumer<String, Long> action) {
+    logs.forEach(
+        (key, log) -> log.lastPendingResolution().ifPresent(time -> action.accept(key, time)));
+  }
+
+  /** Whether a source without firing alerts has notifications that are due or deferred. */
   boolean holds(AlertSource source) {
-    return epoch == tenant.receipts().epoch() && waiting.contains(source.key());
+    return !groups.fingerprints(source.key()).isEmpty();
   }
 
   /** Whether the stored receipt, from any server, still lists a firing alert of the source. */
   boolean awaitsEnd(AlertSource source) {
-    return storedReceipt(source.key()).hasFiring();
+    return receipts.hasFiring(source);
   }
 
   /** Drops the state of a removed source. */
   void forget(AlertSource source) {
     logs.remove(source.key());
-    waiting.remove(source.key());
+    groups
+        .fingerprints(source.key())
+        .forEach(fingerprint -> groups.remove(source.key(), fingerprint));
+    groups.schedule(sources.now());
   }
 }

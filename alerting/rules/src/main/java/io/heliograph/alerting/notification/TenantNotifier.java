@@ -2,6 +2,7 @@ package io.heliograph.alerting.notification;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.collect.Iterables;
 import io.heliograph.alerting.delivery.DeliveryStatistics;
 import io.heliograph.alerting.delivery.Outbox;
 import io.heliograph.alerting.evaluation.Alert;
@@ -21,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
@@ -53,12 +55,14 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
 
   private final LimitNotices limitNotices = new LimitNotices();
 
-  private volatile List<Silence> silences = List.of();
+  private final DeliveryWatch watch;
+
+  private volatile Silences silences = new Silences(List.of());
 
   private volatile CauseLookup causes = CauseLookup.NONE;
 
   /** The outboxes, keyed by document name. */
-  private volatile Map<String, Outbox<Notification>> outboxes = Map.of();
+  private volatile Map<String, Outbox> outboxes = Map.of();
 
   /**
    * @param common the receivers from the settings; not closed with this notifier
@@ -74,7 +78,7 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
     this.receipts = receipts;
     this.links = links;
     BiPredicate<Labels, Long> isSilenced =
-        (labels, unixMillis) -> covering(labels, unixMillis).isPresent();
+        (labels, unixMillis) -> silences.covering(labels, unixMillis).isPresent();
     this.dispatcher =
         new NotificationDispatcher(
             new Notification.Tenant(pages, common.config().externalLabels(), receipts), isSilenced);
@@ -82,7 +86,14 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
         new NotificationDispatcher(
             new Notification.Tenant(pages, common.config().externalLabels(), new NoReceipts()),
             isSilenced);
-    subscribe(configuredReceivers());
+    this.watch = new DeliveryWatch(receipts, pages, this::dispatchers, local);
+    subscribe(common.receivers());
+  }
+
+  private Map<String, NotificationDispatcher> dispatchers() {
+    Map<String, NotificationDispatcher> all = new TreeMap<>(Map.of("", dispatcher));
+    teams.forEach((name, team) -> all.put(name, team.dispatcher));
+    return all;
   }
 
   private void subscribe(List<NotificationDispatcher.Receiver> receivers) {
@@ -94,17 +105,11 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
             .filter(receiver -> !receiver.owner().isEmpty() || pages.tenant().isEmpty())
             .map(receiver ->
                 new NotificationDispatcher.Receiver(
+                    receiver.name(),
                     receiver.owner(),
                     receiver.outbox(),
                     receiver.routes().andThen(route -> route.map(Route::ungrouped))))
             .toList());
-  }
-
-  private List<NotificationDispatcher.Receiver> configuredReceivers() {
-    return common.outboxes().stream()
-        .map(outbox ->
-            new NotificationDispatcher.Receiver("", outbox, _ -> Optional.of(Route.EVERYTHING)))
-        .toList();
   }
 
   /**
@@ -131,7 +136,7 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
 
   /** Replaces the silences. */
   public void silence(List<Silence> all) {
-    silences = List.copyOf(all);
+    silences = new Silences(all);
   }
 
   /**
@@ -140,20 +145,21 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
    * @param drafts the receivers, keyed by document name
    */
   public synchronized void use(Map<String, ReceiverDraft> drafts) {
-    Map<String, Outbox<Notification>> earlier = new HashMap<>(outboxes);
-    Map<String, Outbox<Notification>> next = new HashMap<>();
-    List<NotificationDispatcher.Receiver> receivers = new ArrayList<>(configuredReceivers());
+    Map<String, Outbox> earlier = new HashMap<>(outboxes);
+    Map<String, Outbox> next = new HashMap<>();
+    List<NotificationDispatcher.Receiver> receivers = new ArrayList<>(common.receivers());
     List<ReceiverDraft> all = List.copyOf(drafts.values());
     drafts.forEach((name, draft) -> {
-      Outbox<Notification> known = earlier.get(name);
+      Outbox known = earlier.get(name);
       boolean isSame = known != null && known.destination().equals(draft.destination());
-      Outbox<Notification> outbox =
+      Outbox outbox =
           isSame
               ? requireNonNull(earlier.remove(name))
               : common.config().outbox(draft.destination());
       next.put(name, outbox);
       receivers.add(
-          new NotificationDispatcher.Receiver(name, outbox, labels -> draft.route(labels, all)));
+          new NotificationDispatcher.Receiver(
+              name, name, outbox, labels -> draft.route(labels, all)));
     });
     outboxes = Map.copyOf(next);
     subscribe(receivers);
@@ -249,17 +255,37 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
 
   /** Sends the notifications that became due between evaluations. Must be called every second. */
   public void repeat(long unixMillis) {
+    watch.update(unixMillis);
+    sendDue(unixMillis);
+    teams.values().forEach(team -> team.sendDue(unixMillis));
+  }
+
+  private void sendDue(long unixMillis) {
     for (String id : followed.keySet()) {
       followed.computeIfPresent(id, (_, incident) -> stillOpen(incident, unixMillis));
     }
     dispatcher.repeat(unixMillis);
     local.repeat(unixMillis);
-    teams.values().forEach(team -> team.repeat(unixMillis));
+  }
+
+  /** The receivers of the tenant and its teams that the leader reports as failing. */
+  public List<ReceiverFailure> failures() {
+    return watch.read().failures();
+  }
+
+  /** As {@link Outbox#flush}, for all receivers. */
+  void flush() throws InterruptedException {
+    for (Outbox outbox : Iterables.concat(common.outboxes(), outboxes.values())) {
+      outbox.flush();
+    }
+    for (TenantNotifier team : teams.values()) {
+      team.flush();
+    }
   }
 
   /** Returns the name of a silence that matches the labels; empty if they are not silenced. */
   public Optional<String> silence(Map<String, String> labels, long unixMillis) {
-    return covering(Labels.of(labels), unixMillis);
+    return silences.covering(Labels.of(labels), unixMillis);
   }
 
   /**
@@ -268,20 +294,8 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
    * @param others the labels of further alerts
    */
   public Stream<String> mutingSilences(List<Labels> others, long unixMillis) {
-    List<Labels> all = Stream.concat(dispatcher.firing().stream(), others.stream()).toList();
-    return silences.stream()
-        .filter(silence -> {
-          long time = Math.max(unixMillis, silence.startUnixMillis());
-          return all.stream().anyMatch(labels -> silence.covers(labels, time));
-        })
-        .map(Silence::name);
-  }
-
-  private Optional<String> covering(Labels labels, long unixMillis) {
-    return silences.stream()
-        .filter(silence -> silence.covers(labels, unixMillis))
-        .map(Silence::name)
-        .findFirst();
+    return silences.muting(
+        Stream.concat(dispatcher.firing().stream(), others.stream()), unixMillis);
   }
 
   /** Delivery statistics for the user-created receivers. */
@@ -297,5 +311,6 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
   public void close() {
     outboxes.values().forEach(Outbox::close);
     teams.values().forEach(TenantNotifier::close);
+    watch.onClose();
   }
 }

@@ -49,16 +49,18 @@ class SmtpSenderTest {
   }
 
   private static SmtpSender sender(Mailboxes server, String password, String... to) {
+    return new SmtpSender(mail(server, password, to), TIMEOUT, Optional.of(AUTHORITY.context()));
+  }
+
+  private static Destination.Mail mail(Mailboxes server, String password, String... to) {
     UnaryOperator<String> secrets = text -> text.replace("${secret:p}", password);
-    Destination.Mail mail =
-        new Destination.Mail(
-            ReceiverAddress.of(server.url(), ReceiverAddress.Protocol.SMTP, secrets),
-            "alerts@shop.example",
-            List.of(to),
-            "user",
-            new Secret("${secret:p}", secrets),
-            Optional.empty());
-    return new SmtpSender(mail, TIMEOUT, Optional.of(AUTHORITY.context()));
+    return new Destination.Mail(
+        ReceiverAddress.of(server.url(), ReceiverAddress.Protocol.SMTP, secrets),
+        "alerts@shop.example",
+        List.of(to),
+        "user",
+        new Secret("${secret:p}", secrets),
+        Optional.empty());
   }
 
   @Test
@@ -143,6 +145,45 @@ class SmtpSenderTest {
           .containsExactly(
               "RCPT TO:<a@x>", "RCPT TO:<full@x>", "RCPT TO:<gone@x>", "RCPT TO:<full@x>");
     }
+  }
+
+  @Test
+  void outbox_confirmsAPartlyDeliveredMail_andRetriesItForTheOthers() throws Exception {
+    DeliveryPolicy policy = new DeliveryPolicy(TIMEOUT, Duration.ZERO, () -> 0);
+    try (Mailboxes server = new Mailboxes(SERVER, Mailboxes.Tls.FIRST, 2);
+        Outbox outbox =
+            Outbox.start(
+                mail(server, "S3CRET", "a@x", "full@x"),
+                policy,
+                Optional.of(AUTHORITY.context()))) {
+      outbox.put(new OneMessage(outbox), "id", false, 1);
+      outbox.flush();
+      assertThat(server.commands())
+          .filteredOn(command -> command.startsWith("RCPT"))
+          .containsExactly("RCPT TO:<a@x>", "RCPT TO:<full@x>", "RCPT TO:<full@x>");
+      assertThat(outbox.statistics())
+          .matches(counts -> counts.sent() == 1 && counts.waiting() == 0);
+    }
+  }
+
+  private record OneMessage(Outbox outbox) implements MessageSource, PendingNotification {
+    @Override
+    public Optional<PendingNotification> compose(List<String> groupIds) {
+      return Optional.of(this);
+    }
+
+    @Override
+    public NotificationMessage message() {
+      return MESSAGE;
+    }
+
+    @Override
+    public void onAccepted() {
+      outbox.remove(this, "id");
+    }
+
+    @Override
+    public void onFailed(String error) {}
   }
 
   private static SmtpSender sender(ReceiverAddress server, Optional<OAuth2Client> client) {

@@ -19,6 +19,6 @@ class IncidentNoticeTest {
   void environment_isALabelOnlyIfTheIncidentHasOne() {
     assertThat(labels("staging")).containsEntry("deployment_environment_name", "staging");
     assertThat(labels(""))
-        .containsOnlyKeys("alertname", "service", "service_namespace", "severity");
+        .containsOnlyKeys("alertname", "incident_id", "service", "service_namespace", "severity");
   }
 }

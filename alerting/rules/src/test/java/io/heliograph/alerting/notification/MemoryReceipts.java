@@ -3,24 +3,30 @@ package io.heliograph.alerting.notification;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 
 /** The receipts of a single server. They survive a restart of the notifier. */
 final class MemoryReceipts implements Receipts {
 
-  private final Map<String, String> kept = new ConcurrentHashMap<>();
+  private final Map<String, Supplier<String>> kept = new ConcurrentHashMap<>();
+
+  final AtomicInteger reads = new AtomicInteger();
+  volatile long epoch = 1;
 
   @Override
   public long epoch() {
-    return 1;
+    return epoch;
   }
 
   @Override
   public Optional<String> find(String name) {
-    return Optional.ofNullable(kept.get(name));
+    reads.incrementAndGet();
+    return Optional.ofNullable(kept.get(name)).map(Supplier::get);
   }
 
   @Override
-  public void put(String name, String json, long epoch) {
+  public void put(String name, Supplier<String> json, long inEpoch) {
     kept.put(name, json);
   }
 }

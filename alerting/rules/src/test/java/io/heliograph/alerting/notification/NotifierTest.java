@@ -33,7 +33,7 @@ class NotifierTest {
       """;
 
   private static final DeliveryPolicy QUICK =
-      new DeliveryPolicy(Duration.ofSeconds(30), Duration.ofMillis(1), 3, 100);
+      new DeliveryPolicy(Duration.ofSeconds(30), Duration.ofMillis(1), System::nanoTime);
 
   /** The rule's notifications after each minute that has any. */
   private static List<RuleAlerts> evaluateAlerts(int minutes, String... series) {
@@ -101,8 +101,12 @@ class NotifierTest {
   void webhook_getsOneMessagePerRule_whenAlertsChange() throws Exception {
     try (AlertRequests requests = new AlertRequests();
         Notifier notifier = open(new Destination.Webhook(address(requests.address("/hook"))))) {
-      evaluateAlerts(4, "up{job=\"a\"} 0 0 0 0 1", "up{job=\"b\"} 1 1 0 1 1")
-          .forEach(tenant(notifier, "shop")::onAlerts);
+      TenantNotifier tenant = tenant(notifier, "shop");
+      for (RuleAlerts alerts :
+          evaluateAlerts(4, "up{job=\"a\"} 0 0 0 0 1", "up{job=\"b\"} 1 1 0 1 1")) {
+        tenant.onAlerts(alerts);
+        tenant.flush();
+      }
 
       String first = requests.next().body();
       assertThat(first)

@@ -8,8 +8,10 @@ import io.heliograph.alerting.delivery.Destination;
 import io.heliograph.alerting.delivery.JsonTree;
 import io.heliograph.alerting.delivery.ReceiverAddress;
 import io.heliograph.alerting.delivery.Secret;
+import io.heliograph.alerting.evaluation.AlertListener;
 import io.heliograph.alerting.evaluation.GroupEvaluation;
 import io.heliograph.alerting.evaluation.MemoryPorts;
+import io.heliograph.alerting.evaluation.RuleAlerts;
 import io.heliograph.alerting.evaluation.RulePorts;
 import io.heliograph.alerting.message.UiLinks;
 import io.heliograph.promql.syntax.LabelMatcher;
@@ -17,11 +19,14 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -45,7 +50,7 @@ class RouteTest {
           List.of(),
           new TreeMap<>(),
           URI.create("http://here"),
-          new DeliveryPolicy(Duration.ofSeconds(30), Duration.ZERO, 1, 100),
+          new DeliveryPolicy(Duration.ofSeconds(30), Duration.ZERO, System::nanoTime),
           Optional.empty());
 
   /** Covers minutes 2 to 5 of the tests, which begin on a Thursday at 09:00 in Tokyo. */
@@ -54,6 +59,7 @@ class RouteTest {
 
   private final MemoryPorts memory = new MemoryPorts();
   private final MemoryReceipts receipts = new MemoryReceipts();
+  private final Deque<RuleAlerts> evaluated = new ArrayDeque<>();
   private AlertRequests requests;
   private TenantNotifier notifier;
   private GroupEvaluation group;
@@ -70,7 +76,21 @@ class RouteTest {
     notifier = new TenantNotifier(Notifier.open(CONFIG), pages, receipts, (_, alert) -> alert);
     RulePorts ports =
         new RulePorts(
-            memory.ports().series(), memory, memory.ports().watermark(), notifier, memory.clock);
+            memory.ports().series(),
+            memory,
+            memory.ports().watermark(),
+            new AlertListener() {
+              @Override
+              public void onAlerts(RuleAlerts alerts) {
+                evaluated.add(alerts);
+              }
+
+              @Override
+              public void onQuiet(RuleAlerts none) {
+                evaluated.add(none);
+              }
+            },
+            memory.clock);
     group =
         new GroupEvaluation(
             MemoryPorts.groups(RULES).getFirst(), ports, MemoryPorts.SETTINGS, true);
@@ -109,10 +129,15 @@ class RouteTest {
         List.of());
   }
 
-  private void evaluate(int... minutes) {
+  private void evaluate(int... minutes) throws InterruptedException {
     for (int minute : minutes) {
       group.evaluate(minute * MINUTE);
+      while (!evaluated.isEmpty()) {
+        notifier.onAlerts(evaluated.remove());
+        notifier.flush();
+      }
       notifier.repeat(minute * MINUTE);
+      notifier.flush();
     }
   }
 
@@ -198,6 +223,7 @@ class RouteTest {
     notifier.use(Map.of("r", webhook("/", of(".*", weekend))));
     long day = Duration.ofDays(1).toMillis();
     notifier.follow(new IncidentNotice("i", "s", "warning", "", "", "", MINUTE, 0, "", ""), MINUTE);
+    notifier.flush();
     notifier.follow(new IncidentNotice("i", "s", "warning", "", "", "", MINUTE, day, "", ""), day);
     List.of(2, 3, 4).forEach(days -> notifier.repeat(days * day));
     assertThat(awaitNotifications(2)).containsExactly("/ [+Incident:]", "/ [-Incident:]");
@@ -280,9 +306,10 @@ class RouteTest {
   void afterAnOutage_aNewAlertIsSentFirst_andTheBacklogFollowsInOneMessagePerGroup()
       throws Exception {
     requests.close();
-    requests = new AlertRequests(503, 503);
+    requests = new AlertRequests(503);
+    AtomicLong nanos = new AtomicLong();
     DeliveryPolicy patient =
-        new DeliveryPolicy(Duration.ofSeconds(30), Duration.ofHours(1), 9, 100);
+        new DeliveryPolicy(Duration.ofSeconds(30), Duration.ofHours(1), nanos::get);
     NotifierConfig config =
         new NotifierConfig(
             List.of(), new TreeMap<>(), CONFIG.externalUrl(), patient, Optional.empty());
@@ -293,13 +320,15 @@ class RouteTest {
     notifier.follow(
         new IncidentNotice("old", "old", "warning", "", "", "", MINUTE, 0, "", ""), MINUTE);
     requests.next();
+    notifier.flush();
     notifier.follow(
         new IncidentNotice("old", "old", "warning", "", "", "", MINUTE, 2 * MINUTE, "", ""),
         2 * MINUTE);
-    requests.next();
     notifier.follow(
         new IncidentNotice("new", "new", "warning", "", "", "", MINUTE, 0, "", ""), 3 * MINUTE);
     assertThat(requests.next().body()).contains("\"service\":\"new\"");
+    nanos.set(Duration.ofHours(1).toNanos());
+    notifier.flush();
     assertThat(alerts(JsonTree.read(requests.next().body()))).containsExactly("-Incident:");
     assertThat(awaitNotifications(0)).isEmpty();
   }

@@ -27,6 +27,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -47,7 +48,7 @@ class SharedNotifierTest {
           List.of(),
           new TreeMap<>(Map.of("site", "x")),
           URI.create("http://here"),
-          new DeliveryPolicy(Duration.ofSeconds(5), Duration.ZERO, 3, 100),
+          new DeliveryPolicy(Duration.ofSeconds(5), Duration.ZERO, System::nanoTime),
           Optional.empty());
 
   private static final UiLinks PAGES = new UiLinks(CONFIG.externalUrl(), "");
@@ -108,8 +109,11 @@ class SharedNotifierTest {
     }
 
     @Override
-    public void put(String name, String json, long inEpoch) {
-      kept.put(name, json);
+    public void put(String name, Supplier<String> json, long inEpoch) {
+      if (name.equals("undelivered")) {
+        return;
+      }
+      kept.put(name, json.get());
       receipts.release();
     }
   }
@@ -141,9 +145,12 @@ class SharedNotifierTest {
     holder.notifier.repeat(minute * MINUTE);
   }
 
-  private void evaluate(int... minutes) {
+  private void evaluate(int... minutes) throws InterruptedException {
     for (int minute : minutes) {
-      servers.forEach(server -> server.group.evaluate(minute * MINUTE));
+      for (Server server : servers) {
+        server.group.evaluate(minute * MINUTE);
+        server.notifier.flush();
+      }
     }
   }
 

@@ -47,7 +47,7 @@ class TenantNotifierTest {
           List.of(),
           new TreeMap<>(),
           URI.create("http://here"),
-          new DeliveryPolicy(Duration.ofSeconds(5), Duration.ZERO, 1, 100),
+          new DeliveryPolicy(Duration.ofSeconds(5), Duration.ZERO, System::nanoTime),
           Optional.empty());
 
   private static final UiLinks PAGES = new UiLinks(CONFIG.externalUrl(), "");
@@ -92,9 +92,10 @@ class TenantNotifierTest {
     return Silence.of("night", List.of(matcher), from * MINUTE, to * MINUTE);
   }
 
-  private void evaluate(int... minutes) {
+  private void evaluate(int... minutes) throws InterruptedException {
     for (int minute : minutes) {
       group.evaluate(minute * MINUTE);
+      notifier.flush();
     }
   }
 
@@ -201,10 +202,12 @@ class TenantNotifierTest {
     assertThat(message()).contains("\"status\":\"resolved\",\"receiver\"");
   }
 
-  private void followIncident(String severity, String summary, String symptoms, long now) {
+  private void followIncident(String severity, String summary, String symptoms, long now)
+      throws InterruptedException {
     notifier.follow(
         new IncidentNotice("i-1", "ledger", severity, summary, "", symptoms, MINUTE, 0, "", ""),
         now);
+    notifier.flush();
   }
 
   @Test
@@ -270,6 +273,7 @@ class TenantNotifierTest {
     for (int minute : new int[] {1, 2, 600}) {
       notifier.notifyError(
           new ErrorNotice("a1", true, labels, "Regression", MINUTE, 0), minute * MINUTE);
+      notifier.flush();
     }
     notifier.notifyError(
         new ErrorNotice("a1", true, labels, "Regression", MINUTE, 601 * MINUTE), 601 * MINUTE);

@@ -148,6 +148,7 @@ public final class DetectionQueries implements Detection {
       labels.put("alertname", rule.getName());
     } else {
       labels.put("alertname", IncidentNotice.ALERT_NAME);
+      labels.put(IncidentNotice.ID_LABEL, incident.getId());
       labels.put("severity", IncidentMessages.severity(incident));
       labels.put(IncidentNotice.ENVIRONMENT_LABEL, incident.getEnvironment());
       if (incident.getFindingsCount() > 0) {

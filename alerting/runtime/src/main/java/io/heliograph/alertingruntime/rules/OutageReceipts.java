@@ -5,6 +5,7 @@ import io.heliograph.cluster.Lease;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * A tenant's receipts in a cluster. They stay in memory while the lease is not held, and are stored
@@ -12,7 +13,7 @@ import java.util.Optional;
  */
 final class OutageReceipts implements Receipts {
 
-  private record Unstored(String json, long epoch) {}
+  private record Unstored(Supplier<String> json, long epoch) {}
 
   private final Receipts stored;
   private final Lease lease;
@@ -48,7 +49,7 @@ final class OutageReceipts implements Receipts {
   }
 
   @Override
-  public synchronized void put(String name, String json, long epoch) {
+  public synchronized void put(String name, Supplier<String> json, long epoch) {
     unstored.put(name, new Unstored(json, epoch));
     flush();
   }

@@ -24,6 +24,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,7 +47,7 @@ public final class ReceiptDocuments implements AutoCloseable {
   /** Longer than the longest rule interval, which is one day. */
   private static final Duration RETENTION = Duration.ofDays(7);
 
-  /** A fifth of a tenant's document limit. */
+  /** A fifth of a tenant's document limit. Receipts of firing alerts can exceed it. */
   private static final int RECEIPTS_MAX = 2_000;
 
   private final DocumentStore documents;
@@ -65,7 +66,7 @@ public final class ReceiptDocuments implements AutoCloseable {
 
   private record Name(String tenant, DocumentKey key) {}
 
-  private record Waiting(String json, long epoch) {}
+  private record Waiting(Supplier<String> json, long epoch) {}
 
   private ReceiptDocuments(
       DocumentStore documents, DocumentChanges changes, Lease lease, InstantSource clock) {
@@ -106,7 +107,7 @@ public final class ReceiptDocuments implements AutoCloseable {
       }
 
       @Override
-      public void put(String name, String json, long epoch) {
+      public void put(String name, Supplier<String> json, long epoch) {
         waiting.put(new Name(tenant, new DocumentKey(KIND, name, "")), new Waiting(json, epoch));
         work.release();
       }
@@ -130,7 +131,7 @@ public final class ReceiptDocuments implements AutoCloseable {
     try {
       for (Map.Entry<Name, Waiting> each : Map.copyOf(waiting).entrySet()) {
         if (each.getValue().epoch == lease.epoch()) {
-          write(each.getKey(), each.getValue().json);
+          write(each.getKey(), each.getValue().json.get());
         }
         waiting.remove(each.getKey(), each.getValue());
       }
@@ -176,11 +177,15 @@ public final class ReceiptDocuments implements AutoCloseable {
             .toList();
     for (int i = 0; i < newestFirst.size(); i++) {
       DocumentVersion receipt = newestFirst.get(i);
-      if (i >= RECEIPTS_MAX
+      if ((i >= RECEIPTS_MAX && !isInUse(tenant, receipt))
           || Instant.EPOCH.plusNanos(receipt.changedUnixNanos()).isBefore(before)) {
         write(new Name(tenant, receipt.key()), null);
       }
     }
+  }
+
+  private boolean isInUse(String tenant, DocumentVersion receipt) {
+    return of(tenant).find(receipt.key().name()).filter(Receipts::isInUse).isPresent();
   }
 
   /** Writes pending receipts and stops the thread. Idempotent. */

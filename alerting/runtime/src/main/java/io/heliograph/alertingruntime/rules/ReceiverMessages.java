@@ -142,12 +142,17 @@ final class ReceiverMessages {
   }
 
   private static Route route(AlertRoute route) {
-    return Route.of(
-        route.getMatchersList().stream().map(AlertMessages::matcher).toList(),
-        route.getGroupByList(),
-        AlertMessages.duration("group_wait_nanos", route.getGroupWaitNanos()),
-        AlertMessages.duration("repeat_nanos", route.getRepeatNanos()),
-        route.getQuietHoursList().stream().map(ReceiverMessages::quietHours).toList());
+    Route converted =
+        Route.of(
+            route.getMatchersList().stream().map(AlertMessages::matcher).toList(),
+            route.getGroupByList(),
+            AlertMessages.duration("group_wait_nanos", route.getGroupWaitNanos()),
+            AlertMessages.duration("repeat_nanos", route.getRepeatNanos()),
+            route.getQuietHoursList().stream().map(ReceiverMessages::quietHours).toList());
+    return route.hasGroupIntervalNanos()
+        ? converted.withGroupInterval(
+            AlertMessages.duration("group_interval_nanos", route.getGroupIntervalNanos()))
+        : converted;
   }
 
   private static QuietHours quietHours(AlertQuietHours hours) {

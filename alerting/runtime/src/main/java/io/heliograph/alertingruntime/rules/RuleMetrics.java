@@ -60,6 +60,11 @@ final class RuleMetrics {
         "{alert}",
         measurement -> record(measurement, notifier.get(), DeliveryStatistics::sent));
     metrics.counter(
+        "heliograph.alerts.failed",
+        "Notifications (alerts, for an Alertmanager) in failed delivery attempts",
+        "{alert}",
+        measurement -> record(measurement, notifier.get(), DeliveryStatistics::failed));
+    metrics.counter(
         "heliograph.alerts.dropped",
         "Notifications (alerts, for an Alertmanager) dropped without delivery",
         "{alert}",

@@ -6,6 +6,7 @@ import io.heliograph.alerting.document.UserRule;
 import io.heliograph.alerting.message.NotificationMessage;
 import io.heliograph.alerting.notification.NotifierConfig;
 import io.heliograph.alerting.notification.ReceiverDraft;
+import io.heliograph.alerting.notification.ReceiverFailure;
 import io.heliograph.alerting.query.Language;
 import io.heliograph.alerting.query.RuleExpression;
 import io.heliograph.alerting.rulefile.TeamLabel;
@@ -13,6 +14,7 @@ import io.heliograph.analysis.clock.ClockOffsets;
 import io.heliograph.analysis.slo.objective.Objective;
 import io.heliograph.api.v1.AlertReceiver;
 import io.heliograph.api.v1.AlertRule;
+import io.heliograph.api.v1.FailingReceiver;
 import io.heliograph.api.v1.PreviewRuleResponse;
 import io.heliograph.api.v1.TestReceiverResponse;
 import io.heliograph.base.tenant.TenantScope;
@@ -27,7 +29,9 @@ import io.heliograph.query.traceql.Queries;
 import io.heliograph.storage.search.TimeRange;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -41,6 +45,7 @@ public final class RuleTrials implements AlertTester {
   private final NotifierConfig notifier;
   private final TenantReceivers receivers;
   private final Function<TenantScope, Set<String>> mutingSilences;
+  private final Function<TenantScope, List<ReceiverFailure>> failures;
   private final InstantSource clock;
 
   /**
@@ -52,11 +57,13 @@ public final class RuleTrials implements AlertTester {
       NotifierConfig notifier,
       TenantReceivers receivers,
       Function<TenantScope, Set<String>> mutingSilences,
+      Function<TenantScope, List<ReceiverFailure>> failures,
       InstantSource clock) {
     this.previews = new RulePreviews(queries, clocks);
     this.notifier = notifier;
     this.receivers = receivers;
     this.mutingSilences = mutingSilences;
+    this.failures = failures;
     this.clock = clock;
   }
 
@@ -111,6 +118,19 @@ public final class RuleTrials implements AlertTester {
   @Override
   public Set<String> mutingSilences(TenantScope scope) {
     return mutingSilences.apply(scope);
+  }
+
+  @Override
+  public List<FailingReceiver> failingReceivers(TenantScope scope) {
+    return failures.apply(scope).stream()
+        .map(failure ->
+            FailingReceiver.newBuilder()
+                .setName(failure.receiver())
+                .setTeam(failure.team())
+                .setSinceUnixNano(TimeUnit.MILLISECONDS.toNanos(failure.sinceUnixMillis()))
+                .setError(failure.error())
+                .build())
+        .toList();
   }
 
   @Override

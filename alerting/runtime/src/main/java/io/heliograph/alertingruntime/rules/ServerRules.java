@@ -18,6 +18,7 @@ import io.heliograph.alerting.notification.IncidentNotice;
 import io.heliograph.alerting.notification.Notifier;
 import io.heliograph.alerting.notification.NotifierConfig;
 import io.heliograph.alerting.notification.OutageNotice;
+import io.heliograph.alerting.notification.ReceiverFailure;
 import io.heliograph.alerting.notification.TenantNotifier;
 import io.heliograph.alerting.query.Language;
 import io.heliograph.alerting.rulefile.RuleFileException;
@@ -127,6 +128,7 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
         settings.notifier(),
         dependencies.receivers,
         this::mutingSilences,
+        this::failures,
         dependencies.clock);
   }
 
@@ -289,8 +291,10 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
     }
     builtIn.check(conditions(), this::isSender, now).forEach(outage -> notifyOutage(outage, now));
     for (TenantRules tenant : tenants.values()) {
-      tenant.notifier().notifyLimited(tenant.service().limitedGroups(), now);
-      tenant.notifier().repeat(now);
+      run(
+          List.of(
+              () -> tenant.notifier().notifyLimited(tenant.service().limitedGroups(), now),
+              () -> tenant.notifier().repeat(now)));
     }
     run(lateWrites);
   }
@@ -381,6 +385,11 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
     return teams.areUsedBy(tenant)
         ? all.stream().map(group -> ScopedRules.withMissingTeams(group, teams, tenant)).toList()
         : all;
+  }
+
+  private List<ReceiverFailure> failures(TenantScope scope) {
+    TenantRules rules = tenants.get(scope.tenant());
+    return rules == null ? List.of() : rules.teams().failures(scope.services());
   }
 
   private Set<String> mutingSilences(TenantScope scope) {

@@ -6,6 +6,7 @@ import io.heliograph.alerting.notification.CauseLookup;
 import io.heliograph.alerting.notification.ErrorNotice;
 import io.heliograph.alerting.notification.IncidentNotice;
 import io.heliograph.alerting.notification.ReceiverDraft;
+import io.heliograph.alerting.notification.ReceiverFailure;
 import io.heliograph.alerting.notification.Silence;
 import io.heliograph.alerting.notification.TenantNotifier;
 import io.heliograph.alerting.rulefile.TeamLabel;
@@ -77,6 +78,13 @@ final class TeamNotifications {
           ServiceScope loaded = scopes.get(name);
           return loaded != null && loaded.hasSeriesOwner(scope.details().seriesOwner(name));
         })
+        .toList();
+  }
+
+  /** The failing receivers of a scope's teams, or all of them for an unrestricted scope. */
+  List<ReceiverFailure> failures(ServiceScope scope) {
+    return tenant.failures().stream()
+        .filter(failure -> scope.isAll() || inUse(scope).contains(failure.team()))
         .toList();
   }
 

@@ -148,7 +148,7 @@ class FastAlertsTest {
         List.of(new Destination.Webhook(ReceiverAddress.of(webhook, UnaryOperator.identity()))),
         new TreeMap<>(),
         URI.create("http://localhost"),
-        new DeliveryPolicy(Duration.ofSeconds(30), Duration.ZERO, 1, 100),
+        new DeliveryPolicy(Duration.ofSeconds(30), Duration.ZERO, System::nanoTime),
         Optional.empty());
   }
 }

@@ -18,7 +18,9 @@ import io.heliograph.alerting.notification.IncidentNotice;
 import io.heliograph.alerting.notification.NoReceipts;
 import io.heliograph.alerting.notification.Notifier;
 import io.heliograph.alerting.notification.NotifierConfig;
+import io.heliograph.alerting.notification.Receipts;
 import io.heliograph.alerting.notification.ReceiverDraft;
+import io.heliograph.alerting.notification.ReceiverFailure;
 import io.heliograph.alerting.notification.Silence;
 import io.heliograph.alerting.notification.TenantNotifier;
 import io.heliograph.alerting.query.RuleExpression;
@@ -39,6 +41,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -57,7 +60,7 @@ class TeamNotificationsTest {
           List.of(),
           new TreeMap<>(),
           URI.create("http://localhost"),
-          new DeliveryPolicy(Duration.ofSeconds(30), Duration.ZERO, 1, 100),
+          new DeliveryPolicy(Duration.ofSeconds(30), Duration.ZERO, System::nanoTime),
           Optional.empty());
 
   private final TenantNotifier tenant =
@@ -165,5 +168,38 @@ class TeamNotificationsTest {
             Stream.of(SHOP, risk, ServiceScope.ALL)
                 .map(scope -> teams.silence(scope, Map.of("service", "cart"), 1).orElse("")))
         .containsExactly("quiet", "", "");
+  }
+
+  @Test
+  void member_sees_only_the_failing_receivers_of_its_team() {
+    Receipts stored =
+        new Receipts() {
+          @Override
+          public long epoch() {
+            return 0;
+          }
+
+          @Override
+          public Optional<String> find(String name) {
+            return Optional.of(
+                """
+                {"failures": [{"receiver": "all", "since": 1}, {"receiver": "ours", "team": "shop", "since": 1},
+                              {"receiver": "theirs", "team": "risk", "since": 1}]}
+                """);
+          }
+
+          @Override
+          public void put(String name, Supplier<String> json, long epoch) {}
+        };
+    UiLinks pages = new UiLinks(CONFIG.externalUrl(), "");
+    TeamNotifications follower =
+        new TeamNotifications(
+            new TenantNotifier(Notifier.open(CONFIG), pages, stored, (_, alert) -> alert),
+            _ -> CauseLookup.NONE,
+            () -> NAMES);
+    follower.use(Map.of("shop", SHOP), ImmutableTable.of(), ImmutableListMultimap.of());
+
+    assertThat(follower.failures(SHOP)).map(ReceiverFailure::receiver).containsExactly("ours");
+    assertThat(follower.failures(ServiceScope.ALL)).hasSize(3);
   }
 }

@@ -5,15 +5,20 @@ import io.grpc.ServerServiceDefinition;
 import io.heliograph.api.team.OwnerPermissions;
 import io.heliograph.api.v1.AlertReceiver;
 import io.heliograph.api.v1.AlertServiceGrpc;
+import io.heliograph.api.v1.FailingReceiver;
+import io.heliograph.api.v1.ListFailingReceiversResponse;
 import io.heliograph.api.v1.PreviewRuleRequest;
 import io.heliograph.api.v1.PreviewRuleResponse;
 import io.heliograph.api.v1.TestReceiverRequest;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.documentstore.DocumentKey;
 import io.heliograph.documentstore.DocumentStore;
+import io.heliograph.documentstore.DocumentVersion;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.CallRunner;
+import io.heliograph.query.call.CallScope;
 import io.heliograph.query.call.Rpcs;
 import io.heliograph.query.team.DocumentOwners;
 import io.heliograph.query.team.TeamSecrets;
@@ -47,7 +52,25 @@ public final class AlertApi implements BindableService {
         .awaited(
             AlertServiceGrpc.getTestReceiverMethod(),
             (tenant, request) -> tester.test(tenant, receiver(tenant, request)))
+        .light(
+            AlertServiceGrpc.getListFailingReceiversMethod(),
+            (_, _) -> failingReceivers(CallScope.current()))
         .build();
+  }
+
+  private ListFailingReceiversResponse failingReceivers(TenantScope scope) {
+    ListFailingReceiversResponse.Builder response = ListFailingReceiversResponse.newBuilder();
+    for (FailingReceiver receiver : tester.failingReceivers(scope)) {
+      String title =
+          documents
+              .newest(
+                  scope.tenant(), new DocumentKey(AlertDocuments.RECEIVER, receiver.getName(), ""))
+              .filter(newest -> owners.isVisible(scope, newest))
+              .map(DocumentVersion::title)
+              .orElse("");
+      response.addReceivers(receiver.toBuilder().setTitle(title));
+    }
+    return response.build();
   }
 
   private PreviewRuleResponse preview(Call call, PreviewRuleRequest request) {

@@ -2,12 +2,14 @@ package io.heliograph.query.alert;
 
 import io.heliograph.api.v1.AlertReceiver;
 import io.heliograph.api.v1.AlertRule;
+import io.heliograph.api.v1.FailingReceiver;
 import io.heliograph.api.v1.PreviewRuleResponse;
 import io.heliograph.api.v1.TestReceiverResponse;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.documentstore.DocumentKey;
 import io.heliograph.query.call.Call;
 import io.heliograph.storage.search.TimeRange;
+import java.util.List;
 import java.util.Set;
 
 /** Previews rules and tests receivers. Implemented by the server. Thread-safe. */
@@ -48,6 +50,11 @@ public interface AlertTester {
   /** The names of the current and future silences that match an alert of the scope's teams. */
   default Set<String> mutingSilences(TenantScope scope) {
     return Set.of();
+  }
+
+  /** The failing receivers that a scope may see, without their titles. */
+  default List<FailingReceiver> failingReceivers(TenantScope scope) {
+    return List.of();
   }
 
   /**

@@ -1,0 +1,56 @@
+package io.heliograph.alerting.notification;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.hash.Hashing;
+import io.heliograph.alerting.delivery.Destination;
+
+/**
+ * Reads and writes the stored receipts of one receiver. Thread-safe.
+ *
+ * @param name identifies the receiver within the tenant; the same on all servers
+ */
+record ReceiverReceipts(String name, Destination destination, Receipts receipts) {
+
+  /** Starts the log of a source from the receipt of earlier epochs. */
+  NotificationLog open(AlertSource source, long epoch) {
+    boolean isAlertmanager = destination instanceof Destination.Alertmanager;
+    if (isAlertmanager && !source.isIncident()) {
+      return new NotificationLog(Receipt.NONE, (_, _) -> {});
+    }
+    String document = documentName(source);
+    return new NotificationLog(
+        read(document).unconfirming(this::isSentAgain),
+        (before, after) -> {
+          // An Alertmanager gets each alert every minute. Its receipt only keeps the label sets.
+          if (!isAlertmanager || !before.firingLabels().equals(after.firingLabels())) {
+            receipts.put(document, () -> ReceiptJson.write(after), epoch);
+          }
+        });
+  }
+
+  /**
+   * A new leader may resolve a PagerDuty group before it has evaluated all its rules. So the
+   * group's alerts are triggered once more, which changes nothing if it is still open.
+   */
+  private boolean isSentAgain(Receipt.Entry entry) {
+    return destination instanceof Destination.Alertmanager
+        || (destination instanceof Destination.PagerDuty && !entry.group().isEmpty());
+  }
+
+  /** Whether the stored receipt, from any server, still lists a firing alert of the source. */
+  boolean hasFiring(AlertSource source) {
+    return read(documentName(source)).hasFiring();
+  }
+
+  private Receipt read(String document) {
+    return receipts.find(document).map(ReceiptJson::read).orElse(Receipt.NONE);
+  }
+
+  private String documentName(AlertSource source) {
+    return Hashing.sha256()
+        .hashString(name + '\n' + source.key(), UTF_8)
+        .toString()
+        .substring(0, 32);
+  }
+}

@@ -1,0 +1,120 @@
+package io.heliograph.alerting.notification;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The part of a tenant's delivery state that only the leader sees, and that other servers need. See
+ * docs/format/alert-receipts.md. Immutable.
+ */
+record Undelivered(List<ReceiverFailure> failures, List<Ended> ended) {
+
+  static final Undelivered NONE = new Undelivered(List.of(), List.of());
+
+  private static final JsonFactory JSON = new JsonFactory();
+
+  /** Later items are omitted, because a document is limited to 1 MiB. */
+  private static final int BYTES_MAX = 800 << 10;
+
+  /**
+   * A source with an undelivered resolution and no firing alert. Nothing reports a closed incident
+   * or a deleted rule after a restart, so their receipts would never be read again.
+   *
+   * @param team the team whose receivers wait for it; empty for the tenant's
+   * @param source has no alerts, and the time of its last resolution
+   */
+  record Ended(String team, AlertSource source) {}
+
+  String toJson() {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (JsonGenerator out = JSON.createGenerator(bytes)) {
+      out.writeStartObject();
+      out.writeArrayFieldStart("failures");
+      for (ReceiverFailure failure : failures) {
+        write(failure, out);
+      }
+      out.writeEndArray();
+      out.writeArrayFieldStart("ended");
+      for (int i = 0; i < ended.size() && bytes.size() < BYTES_MAX; i++) {
+        write(ended.get(i), out);
+      }
+      out.writeEndArray();
+      out.writeEndObject();
+    } catch (IOException e) {
+      throw new UncheckedIOException("writing JSON to memory failed", e);
+    }
+    return bytes.toString(UTF_8);
+  }
+
+  private static void write(ReceiverFailure failure, JsonGenerator out) throws IOException {
+    out.writeStartObject();
+    out.writeStringField("receiver", failure.receiver());
+    out.writeStringField("team", failure.team());
+    out.writeNumberField("since", failure.sinceUnixMillis());
+    out.writeStringField("error", failure.error());
+    out.writeEndObject();
+  }
+
+  private static void write(Ended one, JsonGenerator out) throws IOException {
+    out.writeStartObject();
+    out.writeStringField("team", one.team);
+    out.writeStringField("key", one.source.key());
+    out.writeStringField("groupKey", one.source.groupKey());
+    out.writeStringField("name", one.source.name());
+    out.writeNumberField("resolvedAt", one.source.unixMillis());
+    out.writeNumberField("intervalMillis", one.source.interval().toMillis());
+    out.writeEndObject();
+  }
+
+  /** Returns {@link #NONE} for invalid JSON. The next attempts find the failures again. */
+  static Undelivered read(String json) {
+    List<ReceiverFailure> failures = new ArrayList<>();
+    List<Ended> ended = new ArrayList<>();
+    try (JsonParser in = JSON.createParser(json)) {
+      in.nextToken();
+      while (ReceiptJson.nextField(in)) {
+        switch (in.currentName()) {
+          case "failures" ->
+              ReceiptJson.readObjects(in).forEach(fields -> failures.add(failure(fields)));
+          case "ended" -> ReceiptJson.readObjects(in).forEach(fields -> ended.add(ended(fields)));
+          default -> in.skipChildren();
+        }
+      }
+      return new Undelivered(failures, ended);
+    } catch (IOException | NumberFormatException e) {
+      return NONE;
+    }
+  }
+
+  private static ReceiverFailure failure(Map<String, String> fields) {
+    return new ReceiverFailure(
+        fields.getOrDefault("receiver", ""),
+        fields.getOrDefault("team", ""),
+        Long.parseLong(fields.getOrDefault("since", "")),
+        fields.getOrDefault("error", ""));
+  }
+
+  private static Ended ended(Map<String, String> fields) {
+    return new Ended(
+        fields.getOrDefault("team", ""),
+        new AlertSource(
+            fields.getOrDefault("key", ""),
+            fields.getOrDefault("groupKey", ""),
+            fields.getOrDefault("name", ""),
+            Long.parseLong(fields.getOrDefault("resolvedAt", "")),
+            Duration.ofMillis(Long.parseLong(fields.getOrDefault("intervalMillis", ""))),
+            Map.of(),
+            Set.of()));
+  }
+}
