@@ -1,5 +1,5 @@
-import { afterAll, beforeAll, describe, test } from "vitest";
-import { hasChromium, openBrowser, type OpenBrowser } from "./support/browser";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { hasChromium, openBrowser, screenshot, settle, type OpenBrowser } from "./support/browser";
 import { expectNotification } from "./support/notification";
 import { hasServer, NO_HOOK_TIMEOUT, startServer, type Program } from "./support/programs";
 import { startReceivers, type MockReceivers } from "./support/receivers";
@@ -43,4 +43,41 @@ describe.skipIf(!hasChromium || !hasServer)("receivers on a real server", () => 
       await expectNotification(page, server.url, receivers, { type, fields: fields(), to, format });
     },
   );
+
+  test("Home warns of a receiver that fails, and links to the receivers", async () => {
+    const save = (key: string, json: object) =>
+      fetch(`${server.url}/api/heliograph/v1/documents/${key}`, {
+        method: "PUT",
+        headers: { "If-None-Match": "*", "Content-Type": "application/json" },
+        body: JSON.stringify(json),
+      });
+    const routes = [{ groupIntervalNanos: "300000000000" }];
+    await save("alert-receiver/duty", {
+      title: "On call",
+      type: "TYPE_WEBHOOK",
+      url: `${receivers.url}/forbidden`,
+      routes,
+    });
+    await save("alert-rule/always", {
+      title: "Always",
+      expression: "vector(1)",
+      intervalNanos: "1000000000",
+    });
+    // The second retry follows the rule's first results, without which Home only shows how to send data.
+    await expect.poll(() => receivers.sentTo("/forbidden").length).toBeGreaterThan(2);
+
+    const page = await browser.blankTab();
+    await page.goto(server.url);
+    await page.getByText("On call (status 403, since").waitFor();
+    for (const colorScheme of ["dark", "light"] as const) {
+      await page.emulateMedia({ colorScheme });
+      await settle(page);
+      await screenshot(page, `failing-receiver-${colorScheme}`);
+    }
+    await page.getByRole("link", { name: "Check the receivers" }).click();
+    await page.getByRole("button", { name: "Edit" }).click();
+    await page.getByText("On call (status 403, since").waitFor();
+    expect(await page.getByLabel("Group interval").inputValue()).toBe("300000000000");
+    await screenshot(page, "failing-receiver-form");
+  });
 });

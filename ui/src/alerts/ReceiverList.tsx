@@ -12,6 +12,7 @@ import { GuardedButton } from "../controls/GuardedButton";
 import { OwnerNote } from "../controls/Owner";
 import { plainText } from "../controls/plainText";
 import { ErrorMessage, Failure, LoadingBar } from "../controls/states";
+import { FailingReceivers } from "./FailingReceivers";
 import { kindOf, KINDS, routesText } from "./receiverDraft";
 import { ReceiverForm } from "./ReceiverForm";
 import { TestResponse } from "./TestResponse";
@@ -31,6 +32,7 @@ export function ReceiverList() {
   }
   return (
     <div className={css.page} tabIndex={0} role="region" aria-label="Receivers">
+      <FailingReceivers />
       <p>
         Receivers are notified, according to their routes, when an incident opens, an alert fires,
         or either resolves. All alerts also go to the receivers in the server settings{" "}

@@ -9,7 +9,7 @@ import type { RouteDraft } from "./receiverDraft";
 import { TextField } from "./TextField";
 import css from "./receivers.module.css";
 
-type Lengths = readonly (readonly [name: string, nanos: number])[];
+type Lengths = readonly (readonly [name: string, nanos: number | ""])[];
 
 const WAITS: Lengths = [
   ["none", 0],
@@ -17,6 +17,13 @@ const WAITS: Lengths = [
   ["30 seconds", 30 * SECOND],
   ["1 minute", MINUTE],
   ["5 minutes", 5 * MINUTE],
+];
+const INTERVALS: Lengths = [
+  ["default", ""],
+  ["none", 0],
+  ["1 minute", MINUTE],
+  ["5 minutes", 5 * MINUTE],
+  ["15 minutes", 15 * MINUTE],
 ];
 const REPEATS: Lengths = [
   ["default (4 hours)", 0],
@@ -77,6 +84,12 @@ export function RouteFields({ route, number, isGrouped, change }: RouteFieldsPro
               lengths={WAITS}
               nanos={route.waitNanos}
               change={(waitNanos) => change({ ...route, waitNanos })}
+            />
+            <LengthField
+              label="Group interval"
+              lengths={INTERVALS}
+              nanos={route.intervalNanos}
+              change={(intervalNanos) => change({ ...route, intervalNanos })}
             />
             <LengthField
               label="Repeat interval"

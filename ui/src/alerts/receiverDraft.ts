@@ -25,6 +25,8 @@ export interface RouteDraft {
   readonly matchers: string;
   readonly groupBy: string;
   readonly waitNanos: string;
+  /** Empty for the default of the receiver's type. */
+  readonly intervalNanos: string;
   readonly repeatNanos: string;
   readonly quietHours: readonly AlertQuietHoursJson[];
 }
@@ -56,6 +58,7 @@ export function routeDraftOf({
   matchers = [],
   groupBy = [],
   groupWaitNanos = "0",
+  groupIntervalNanos = "",
   repeatNanos = "0",
   quietHours = [],
 }: AlertRouteJson): RouteDraft {
@@ -63,6 +66,7 @@ export function routeDraftOf({
     matchers: matchersText(matchers),
     groupBy: groupBy.join(", "),
     waitNanos: String(groupWaitNanos),
+    intervalNanos: String(groupIntervalNanos),
     repeatNanos: String(repeatNanos),
     quietHours,
   };
@@ -138,6 +142,7 @@ function routeOf(route: RouteDraft, kind: ReceiverKind): AlertRouteJson {
     ...(kind !== "TYPE_ALERTMANAGER" && {
       groupBy: listOf(route.groupBy),
       groupWaitNanos: route.waitNanos,
+      ...(route.intervalNanos !== "" && { groupIntervalNanos: route.intervalNanos }),
       repeatNanos: route.repeatNanos,
     }),
   };

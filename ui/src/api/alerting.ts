@@ -16,15 +16,17 @@ import type {
 } from "./generated/heliograph/v1/alert_pb";
 import type { SloJson } from "./generated/heliograph/v1/slo_pb";
 import {
+  readListFailingReceiversResponse,
   readPreviewRuleResponse,
   readTestReceiverResponse,
+  type FailingReceiver,
   type PreviewRuleResponse as RulePreview,
   type TestReceiverResponse as ReceiverResponse,
 } from "./generated/readers/alert";
 import type { HttpClient, RequestOf } from "./http";
 import { timeRangeJson } from "./traces";
 
-export type { ReceiverResponse, RulePreview };
+export type { FailingReceiver, ReceiverResponse, RulePreview };
 
 /* User-created rules, receivers, silences and SLOs are stored as documents in protobuf JSON. */
 
@@ -127,6 +129,14 @@ export async function testReceiver(
   request: RequestOf<"AlertService/TestReceiver">,
 ): Promise<ReceiverResponse> {
   return readTestReceiverResponse(await http.call("AlertService/TestReceiver", request));
+}
+
+export async function listFailingReceivers(
+  http: HttpClient,
+  signal: AbortSignal,
+): Promise<readonly FailingReceiver[]> {
+  const response = await http.call("AlertService/ListFailingReceivers", {}, signal);
+  return readListFailingReceiversResponse(response).receivers;
 }
 
 /** A silence of alerts and incidents with these labels, from now on. */

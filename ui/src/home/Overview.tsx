@@ -1,5 +1,6 @@
 import { Link, useSearch } from "@tanstack/react-router";
 import { CircleAlert, CircleCheck, CircleDashed, TriangleAlert } from "lucide-react";
+import { FailingReceivers } from "../alerts/FailingReceivers";
 import { BasedOn } from "../app/pageStatus";
 import { Accuracy, SERVICE_PERCENTILE_ERROR } from "../controls/Accuracy";
 import { useHealth } from "../services/useHealth";
@@ -71,6 +72,11 @@ export function Overview({ status, fetchedMillis }: OverviewProps) {
           </Link>
         </Strip>
       )}
+      <FailingReceivers shownMax={3}>
+        <Link to="/alerts" search={{ ...shared, view: "receivers" }} className="strong">
+          Check the receivers
+        </Link>
+      </FailingReceivers>
       <div className={css.page}>
         {/* A problem is reported as soon as it is known; health only after all queries. */}
         <StateLine summary={isLoading && summary.tone !== "error" ? undefined : summary} />

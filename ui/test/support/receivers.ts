@@ -15,13 +15,14 @@ const PASSWORD = "password";
 
 export type MockReceivers = Awaited<ReturnType<typeof startReceivers>>;
 
-/** An HTTP server and a mail server on loopback, which accept and record all notifications. */
+/** An HTTP server and a mail server on loopback, which record all notifications. Only the path /forbidden rejects them. */
 export async function startReceivers() {
   const directory = mkdtempSync(join(tmpdir(), "heliograph-receivers-"));
   const { keyStore, caFile } = await createCertificate(directory);
   const received: { readonly to: string; readonly body: string }[] = [];
   const http = createServer(async (request, response) => {
     received.push({ to: request.url ?? "", body: await text(request) });
+    response.statusCode = request.url === "/forbidden" ? 403 : 200;
     response.end();
   });
   const mail = createTlsServer({ pfx: readFileSync(keyStore), passphrase: PASSWORD }, (socket) =>
