@@ -81,6 +81,9 @@ final class Deployment implements AutoCloseable {
     production.set(
         "auth.admin-token-file",
         Files.writeString(directory.resolve("admin.token"), ADMIN_TOKEN).toString());
+    production.set(
+        "secrets.key-file",
+        Files.writeString(directory.resolve("secrets.key"), "5".repeat(64)).toString());
     // Each page gets a sample, and a request that allows an estimate reads it.
     production.set("storage.sample-rows", "1");
     production.set("query.estimate-after", "0s");

@@ -70,6 +70,12 @@ final class Generator {
       operations.add(
           generator.choices.get(generator.random.nextInt(generator.choices.size())).get());
     }
+    // This waits for real timeouts, so only some seeds have it, and only once.
+    if (generator.percent(10)) {
+      operations.add(
+          generator.random.nextInt(2, STEPS),
+          new ReceiversFail(generator.random.nextInt(4), generator.percent(50)));
+    }
     return operations;
   }
 

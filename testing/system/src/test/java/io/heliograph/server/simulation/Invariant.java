@@ -14,6 +14,8 @@ enum Invariant {
   ONE_WRITER,
   /** An alert on a metric is notified, even while the indexing of another signal lags. */
   ALERT_NOTIFIED,
+  /** A failing receiver is reported. Once it recovers, it knows exactly the alerts that fire. */
+  RECEIVERS_AGREE,
   /**
    * A valid operation succeeds, so that the other invariants cannot hold by rejecting everything.
    */
