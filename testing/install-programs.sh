@@ -1,5 +1,5 @@
 #!/bin/sh
-# Builds versitygw, Prometheus, promtool and a Collector from the Go module proxy, and downloads node_exporter.
+# Builds versitygw, Prometheus, promtool and a Collector from the Go module proxy, and downloads node_exporter and Alertmanager.
 # Tests run these programs when they are on the PATH. The first build takes several minutes; Go caches it.
 #
 # usage: testing/install-programs.sh DIRECTORY
@@ -22,10 +22,12 @@ go install -tags remove_all_sd -ldflags '-X github.com/prometheus/common/version
 
 (cd "$(dirname -- "$0")/otelcol" && go install .)
 
-# Debian's package, unpacked without installing it. Elsewhere, put node_exporter on the PATH yourself.
+# Debian's packages, unpacked without installing them. Elsewhere, put node_exporter and alertmanager on the PATH yourself.
 if command -v apt-get >/dev/null; then
   package=$(mktemp -d)
   (cd "$package" && apt-get -qq download prometheus-node-exporter && dpkg -x ./*.deb .)
   cp "$package/usr/bin/prometheus-node-exporter" "$GOBIN/node_exporter"
   rm -r "$package"
+  "$(dirname -- "$0")/install-alertmanager.sh" "$GOBIN" ||
+    echo "could not install alertmanager; run testing/install-alertmanager.sh once as root" >&2
 fi
