@@ -141,6 +141,24 @@ class RemoteWriteIT {
   }
 
   @Test
+  void late_metadata_describes_the_existing_series() throws Exception {
+    byte[] sample = RemoteWrite.version1(List.of(series(Map.of("__name__", "late_total"), 1)));
+    write("application/x-protobuf", sample);
+    assertThat(result("late_total")).isEqualTo(vector("\"__name__\":\"late_total\"", 1));
+
+    write(
+        "application/x-protobuf",
+        RemoteWrite.metadata("late_total", new Metadata(COUNTER, "Late.", "")));
+    write("application/x-protobuf", sample);
+
+    assertThat(result("late_total")).isEqualTo(vector("\"__name__\":\"late_total\"", 1));
+    assertThat(client.get("/prometheus/api/v1/metadata?metric=late_total").body())
+        .contains("[{\"type\":\"counter\",\"unit\":\"\",\"help\":\"Late.\"}]");
+    assertThat(client.get("/prometheus/api/v1/status/tsdb?limit=100").body())
+        .contains("{\"name\":\"late_total\",\"value\":1}");
+  }
+
+  @Test
   void stale_marker_ends_the_series() throws Exception {
     assertThat(result("gone")).isEqualTo("[]");
   }

@@ -52,7 +52,7 @@ public enum ConfigKey {
       "ingest-log.compression",
       Kind.SWITCH,
       "true",
-      "Compress traces and logs in the ingest log. Disabling saves about 10% CPU but writes two to five times as many bytes"),
+      "Compress traces, logs and remote write in the ingest log. Disabling saves about 10% CPU but writes two to twenty times as many bytes"),
   INGEST_LOG_LANES("ingest-log.lanes", Kind.TEXT, "auto", "Number of indexing workers, 1 to 64"),
   INGEST_LOG_BUSY_TENANT_SIZE(
       "ingest-log.busy-tenant-size",
