@@ -16,20 +16,20 @@ import io.heliograph.testkit.Rounds;
 import io.heliograph.testkit.Seeds;
 import io.heliograph.testkit.otlp.OtlpTruth;
 import io.heliograph.testkit.otlp.OtlpValues;
+import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Base64;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntFunction;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -50,11 +50,11 @@ class ConcurrentResponsesIT {
       List.of(
           "/api/heliograph/v1/traces/$trace",
           "/api/heliograph/v1/traces/$trace/skeleton",
-          "/tempo/api/v2/traces/$trace",
+          "/tempo/api/traces/$trace",
           "/jaeger/api/traces/$trace",
           "/zipkin/api/v2/trace/$trace",
           "/loki/loki/api/v1/label/service_name/values?start=$from&end=$to",
-          "/prometheus/api/v1/query_range?query=sum(%7B__name__=~%22.%2B%22%7D)&start=$from&end=$to&step=15");
+          "/prometheus/api/v1/query_range?query=max(%7B__name__=~%22.%2B%22%7D)&start=$from&end=$to&step=15");
 
   /** A request, which returns the decoded response. */
   private record Query(String name, Callable<Object> call) {}
@@ -66,7 +66,11 @@ class ConcurrentResponsesIT {
 
   @BeforeEach
   void start(@TempDir Path directory) {
-    server = open.add(RunningServer.start(directory, Map.of("query.max-wait", "5m")));
+    // Span metrics would add series during the test.
+    server =
+        open.add(
+            RunningServer.start(
+                directory, Map.of("query.max-wait", "5m", "metrics.span-metrics", "false")));
     connections = open.add(ClientFactory.builder().build());
   }
 
@@ -97,7 +101,7 @@ class ConcurrentResponsesIT {
         queries.addAll(http(tenant, withValues(path, trace), "identity"));
       }
     }
-    compare(queries, Rounds.of(1_000, 50_000));
+    compare(serial(queries), Rounds.of(1_000, 50_000));
   }
 
   private String withValues(String path, ByteString trace) {
@@ -117,45 +121,59 @@ class ConcurrentResponsesIT {
   void responsesThatOutgrowTheEncodersBuffer_equalTheSerialOnes() throws Exception {
     List<Query> queries = new ArrayList<>();
     for (String tenant : TENANTS) {
-      for (int capacity : List.of(256, 512, 640, 1_024, 2_048, 4_096)) {
-        queries.addAll(http(tenant, pathWithSize(tenant, capacity + GZIP_END_BYTES / 2), "gzip"));
+      ServerClient client = open.add(ServerClient.of(server, tenant));
+      for (int capacity : List.of(640, 1_024, 4_096)) {
+        queries.addAll(http(tenant, pathAbove(client, tenant, capacity), "gzip"));
       }
     }
-    compare(queries, Rounds.of(3_000, 50_000));
+    Map<Query, Object> serial = serial(queries);
+    int requests = Rounds.of(600, 20_000);
+    try (SlowBufferGrowth growth = SlowBufferGrowth.install()) {
+      compare(serial, requests);
+      assertThat(growth.pauses()).as("buffers that grew").isGreaterThan(requests);
+    }
   }
 
-  /** Returns a PromQL query for a random string, whose compressed response has about this size. */
-  private String pathWithSize(String tenant, int compressedBytes) {
-    byte[] random = new byte[compressedBytes];
-    Seeds.random(tenant + compressedBytes).nextBytes(random);
-    String text = Base64.getUrlEncoder().encodeToString(random);
-    IntFunction<String> path =
-        length ->
-            "/prometheus/api/v1/query?time=1&query=%22"
-                + "a".repeat(1_024)
-                + text.substring(0, length)
-                + "%22";
-    int low = 0;
-    int high = text.length();
-    while (low < high) {
-      int length = (low + high) / 2;
-      if (get("h2c", tenant, path.apply(length), "gzip").content().length() < compressedBytes) {
-        low = length + 1;
-      } else {
-        high = length;
+  /** Stores a span with a random name, and returns a path whose response just exceeds a size. */
+  private String pathAbove(ServerClient client, String tenant, int compressedBytes) {
+    SplittableRandom random = Seeds.random(tenant + compressedBytes);
+    int length = compressedBytes / 2;
+    while (true) {
+      ByteString trace = bytes(random, 16);
+      ExportTraceServiceRequest.Builder request = ExportTraceServiceRequest.newBuilder();
+      request
+          .addResourceSpansBuilder()
+          .addScopeSpansBuilder()
+          .addSpansBuilder()
+          .setTraceId(trace)
+          .setSpanId(bytes(random, 8))
+          .setName(OtlpValues.hex(bytes(random, length)))
+          .setStartTimeUnixNano(startUnixNanos)
+          .setEndTimeUnixNano(startUnixNanos + 1);
+      var _ = client.send(request.build());
+      assertThat(client.trace(trace)).isNotEmpty();
+      String path = withValues("/tempo/api/traces/$trace", trace);
+      AggregatedHttpResponse response = get("h2c", tenant, path, "gzip");
+      assertThat(response.headers().get("content-encoding")).isEqualTo("gzip");
+      int excess = response.content().length() - compressedBytes;
+      if (excess > 0 && excess <= GZIP_END_BYTES) {
+        return path;
       }
+      length -= excess - GZIP_END_BYTES / 2;
     }
-    assertThat(get("h2c", tenant, path.apply(low), "gzip").content().length())
-        .isBetween(compressedBytes, compressedBytes + GZIP_END_BYTES / 2);
-    return path.apply(low);
+  }
+
+  private static ByteString bytes(SplittableRandom random, int length) {
+    byte[] bytes = new byte[length];
+    random.nextBytes(bytes);
+    return ByteString.copyFrom(bytes);
   }
 
   private List<Query> http(String tenant, String path, String encoding) {
     return PROTOCOLS.stream()
         .map(protocol ->
             new Query(
-                "%s %s of %s: %.50s (%d characters)"
-                    .formatted(protocol, encoding, tenant, path, path.length()),
+                "%s %s of %s: %s".formatted(protocol, encoding, tenant, path),
                 () -> decoded(get(protocol, tenant, path, encoding))))
         .toList();
   }
@@ -190,11 +208,16 @@ class ConcurrentResponsesIT {
     }
   }
 
-  private static void compare(List<Query> queries, int requests) throws Exception {
-    Map<Query, Object> serial = new HashMap<>();
+  private static Map<Query, Object> serial(List<Query> queries) throws Exception {
+    Map<Query, Object> responses = new LinkedHashMap<>();
     for (Query query : queries) {
-      serial.put(query, query.call.call());
+      responses.put(query, query.call.call());
     }
+    return responses;
+  }
+
+  private static void compare(Map<Query, Object> serial, int requests) throws InterruptedException {
+    List<Query> queries = List.copyOf(serial.keySet());
     List<Query> order =
         Seeds.random("ConcurrentResponsesIT")
             .ints(requests, 0, queries.size())
