@@ -2,6 +2,7 @@ package io.heliograph.server;
 
 import com.google.common.base.Suppliers;
 import io.heliograph.alerting.notification.OutageNotice;
+import io.heliograph.base.file.DiskSpace;
 import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.base.time.ServerClock;
 import io.heliograph.cluster.Capability;
@@ -62,6 +63,7 @@ import java.util.function.UnaryOperator;
  * Thread-safe.
  *
  * @param shard the number of the shard whose log the stores consume
+ * @param publishedDisk the free space, at most a second old
  * @param isShared whether other servers may share the log
  * @param sharding empty for a single server and for a shard server
  */
@@ -70,6 +72,7 @@ record Backend(
     Role role,
     int shard,
     Storage storage,
+    DiskSpace publishedDisk,
     Mode.Running running,
     boolean isShared,
     SelfTelemetry telemetry,
@@ -149,6 +152,7 @@ record Backend(
             role,
             Role.shardOf(settings),
             storage,
+            host.publishedDisk(),
             running,
             mode.isShared(),
             telemetry,

@@ -1,6 +1,5 @@
 package io.heliograph.server;
 
-import com.google.common.base.Suppliers;
 import com.google.common.base.Throwables;
 import io.grpc.BindableService;
 import io.grpc.Channel;
@@ -304,11 +303,7 @@ public final class HeliographServer implements WarmUp.ScratchServer {
     Shards shards = shards(settings, backend, status, open);
     QueryService.Stores stores = new QueryService.Stores(shards, storage.documents());
     Secrets secrets = secrets(settings, backend);
-    backend
-        .problems()
-        .add(
-            OutageNotice.Kind.SECRETS_KEY,
-            Suppliers.memoizeWithExpiration(secrets::keyProblem, Duration.ofSeconds(5)));
+    backend.problems().addSlow(OutageNotice.Kind.SECRETS_KEY, secrets::keyProblem);
     Alerting alerting =
         Alerting.open(settings, dependencies(backend, shards, secrets), backend.meter(), open);
     backend.problems().add(OutageNotice.Kind.CHECK_FAILING, alerting.health()::problem);

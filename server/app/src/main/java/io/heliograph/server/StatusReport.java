@@ -82,7 +82,7 @@ final class StatusReport implements ServerStatus, Readiness {
     this.sharding = backend.sharding();
     this.clock = backend.clock();
     this.role = backend.role();
-    this.disk = backend.storage().guard().disk();
+    this.disk = backend.publishedDisk();
     this.isShared = backend.isShared();
     this.problems = backend.problems();
     this.owners = new DocumentOwners(stores.documents());

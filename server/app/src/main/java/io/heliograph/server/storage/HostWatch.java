@@ -32,6 +32,7 @@ public final class HostWatch implements AutoCloseable {
   private final Thread thread = Thread.ofVirtual().name("host-watch").unstarted(this::run);
   private volatile Supplier<List<Long>> peerClocks = List::of;
   private volatile ColumnCache columnCache = ColumnCache.NONE;
+  private volatile long freeBytes;
 
   /** Reads the last known time, and frees the reserved disk space if the disk is full. */
   public HostWatch(Settings settings, Path root, ServerClock serverClock) throws IOException {
@@ -45,6 +46,7 @@ public final class HostWatch implements AutoCloseable {
     if (disk.isExhausted()) {
       reserve.step();
     }
+    freeBytes = disk.freeBytes();
   }
 
   public GuardedClock clock() {
@@ -53,6 +55,11 @@ public final class HostWatch implements AutoCloseable {
 
   public DiskSpace disk() {
     return disk;
+  }
+
+  /** The free space as of the last check, for callers that must not wait for the file system. */
+  public DiskSpace publishedDisk() {
+    return new DiskSpace(() -> freeBytes, disk.minFreeBytes());
   }
 
   /** Starts the thread. Call this before the stores receive frames. */
@@ -75,6 +82,7 @@ public final class HostWatch implements AutoCloseable {
       clock.peers(peerClocks.get());
       clockWatch.step();
       reserve.step();
+      freeBytes = disk.freeBytes();
       if (++seconds % CACHE_EXPIRY_INTERVAL.toSeconds() == 0) {
         columnCache.expire(CACHE_EXPIRY_INTERVAL);
       }

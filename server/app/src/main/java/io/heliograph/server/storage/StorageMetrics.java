@@ -21,7 +21,7 @@ public final class StorageMetrics {
   private StorageMetrics() {}
 
   public static void register(Meter meter, Settings settings, Storage storage, HostWatch host) {
-    DiskSpace disk = host.disk();
+    DiskSpace disk = host.publishedDisk();
     bytes(meter, "heliograph.disk.free", "Free space of the data directory's file system")
         .buildWithCallback(measurement -> measurement.record(disk.freeBytes()));
     bytes(meter, "heliograph.disk.min_free", "Free space below which export requests are rejected")
