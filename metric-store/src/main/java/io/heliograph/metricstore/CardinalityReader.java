@@ -3,6 +3,7 @@ package io.heliograph.metricstore;
 import io.heliograph.metricstore.index.AttributeCounts;
 import io.heliograph.metricstore.index.PartKind;
 import io.heliograph.metricstore.index.SeriesIndex;
+import io.heliograph.metricstore.index.SeriesTotals;
 import io.heliograph.metricstore.read.ReadSession;
 import io.heliograph.metricstore.read.ReadSource;
 import io.heliograph.metricstore.series.OtlpBytes;
@@ -49,7 +50,7 @@ final class CardinalityReader {
         source,
         (_, series) -> add(source, series),
         (index, seriesOfPart) -> {
-          addMetrics(index, seriesOfPart[PartKind.METRIC.index()]);
+          addMetrics(index, seriesOfPart.get(PartKind.METRIC.index()));
           attributes.add(index, seriesOfPart);
         });
     budget.reserve(attributes.sizeBytes() - before);
@@ -61,11 +62,11 @@ final class CardinalityReader {
     maxTime = Math.max(maxTime, source.lastTime(series));
   }
 
-  private void addMetrics(SeriesIndex index, int[] seriesOfMetric) {
-    for (int metric = 0; metric < seriesOfMetric.length; metric++) {
-      if (seriesOfMetric[metric] > 0) {
+  private void addMetrics(SeriesIndex index, SeriesTotals seriesOfMetric) {
+    for (int metric = 0; metric < index.partCount(PartKind.METRIC); metric++) {
+      if (seriesOfMetric.of(metric) > 0) {
         OtlpBytes part = new OtlpBytes(index.part(PartKind.METRIC, metric));
-        metrics.merge(part, (long) seriesOfMetric[metric], Long::sum);
+        metrics.merge(part, (long) seriesOfMetric.of(metric), Long::sum);
       }
     }
   }

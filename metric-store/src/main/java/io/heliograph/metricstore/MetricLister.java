@@ -2,8 +2,9 @@ package io.heliograph.metricstore;
 
 import io.heliograph.metricstore.index.ListedSeries;
 import io.heliograph.metricstore.index.PartKind;
-import io.heliograph.metricstore.index.SeriesSelector;
+import io.heliograph.metricstore.index.SeriesFilter;
 import io.heliograph.metricstore.index.SeriesTerm;
+import io.heliograph.metricstore.index.SeriesTotals;
 import io.heliograph.metricstore.index.TermLookup;
 import io.heliograph.metricstore.read.ReadSession;
 import io.heliograph.metricstore.read.ReadSource;
@@ -81,8 +82,8 @@ final class MetricLister {
           tally.lastTime = Math.max(tally.lastTime, source.lastTime(series));
         },
         (_, seriesOfPart) ->
-            byOrdinal.forEach(
-                (metric, tally) -> tally.series += seriesOfPart[PartKind.METRIC.index()][metric]));
+            byOrdinal.forEach((metric, tally) ->
+                tally.series += seriesOfPart.get(PartKind.METRIC.index()).of(metric)));
   }
 
   private void forEachSource(Consumer<ReadSource> visitor) {
@@ -97,7 +98,10 @@ final class MetricLister {
               filter.equals(Filter.ALL)
                   ? ListedSeries.all(index, source::isInRange, session.budget())
                   : ListedSeries.of(
-                      index, SeriesSelector.of(filter), source::isInRange, session.budget())) {
+                      index,
+                      SeriesFilter.of(filter, index)::forEach,
+                      source::isInRange,
+                      session.budget())) {
             KINDS.forEach((level, kind) ->
                 addKeys(
                     listed.terms(kind),
@@ -135,7 +139,8 @@ final class MetricLister {
           parts.count(
               source,
               (_, _) -> {},
-              (index, series) -> addValues(index.terms(kind), key, series[kind.index()], counts)));
+              (index, series) ->
+                  addValues(index.terms(kind), key, series.get(kind.index()), counts)));
     }
     List<AttributeValueList.Entry> entries = new ArrayList<>();
     counts.forEach((value, count) -> entries.add(new AttributeValueList.Entry(value, count)));
@@ -148,11 +153,11 @@ final class MetricLister {
   }
 
   private void addValues(
-      TermLookup terms, String key, int[] seriesOfPart, Map<OtlpBytes, Long> counts) {
+      TermLookup terms, String key, SeriesTotals seriesOfPart, Map<OtlpBytes, Long> counts) {
     terms.scan(
         SeriesTerm.attributePrefix(key),
         (array, offset, length, parts) -> {
-          long series = parts.sum(seriesOfPart);
+          long series = seriesOfPart.of(parts);
           if (series > 0) {
             byte[] value = SeriesTerm.anyValue(Arrays.copyOfRange(array, offset, offset + length));
             if (counts.merge(new OtlpBytes(value), series, Long::sum) == series) {

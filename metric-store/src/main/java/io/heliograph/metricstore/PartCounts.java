@@ -2,6 +2,7 @@ package io.heliograph.metricstore;
 
 import io.heliograph.metricstore.index.PartKind;
 import io.heliograph.metricstore.index.SeriesIndex;
+import io.heliograph.metricstore.index.SeriesTotals;
 import io.heliograph.metricstore.read.DistinctSeries;
 import io.heliograph.metricstore.read.ReadSession;
 import io.heliograph.metricstore.read.ReadSource;
@@ -9,6 +10,7 @@ import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
 import java.util.List;
 import java.util.function.ObjIntConsumer;
+import java.util.stream.Stream;
 
 /** Counts the distinct series of a read by their parts. Confined to the query thread. */
 final class PartCounts {
@@ -18,9 +20,9 @@ final class PartCounts {
   interface Visitor {
 
     /**
-     * @param seriesOfPart by kind and ordinal, without the series of earlier indexes
+     * @param seriesOfPart by kind, without the series of earlier indexes
      */
-    void counted(SeriesIndex index, int[][] seriesOfPart);
+    void counted(SeriesIndex index, List<SeriesTotals> seriesOfPart);
   }
 
   private final ReadSession session;
@@ -64,7 +66,7 @@ final class PartCounts {
                 }
               }
             });
-        visitor.counted(index, counts);
+        visitor.counted(index, Stream.of(counts).map(SeriesTotals::new).toList());
       });
     }
   }

@@ -104,11 +104,20 @@ final class BlockTerms implements TermLookup {
       return terms.decoding(() -> Math.toIntExact(fromStart().varint() >>> 1));
     }
 
-    // Not within decoding(): it would report a bug in the visitor as corruption.
     @Override
     public void forEach(IntConsumer visitor) {
+      forEachRun((from, to) -> {
+        for (int part = from; part < to; part++) {
+          visitor.accept(part);
+        }
+      });
+    }
+
+    // Not within decoding(): it would report a bug in the visitor as corruption.
+    @Override
+    public void forEachRun(RunVisitor visitor) {
       try {
-        Postings.forEach(runs(), partCount, visitor);
+        Postings.forEachRun(runs(), partCount, visitor);
       } catch (CorruptBytesException e) {
         throw terms.corrupt(e);
       }

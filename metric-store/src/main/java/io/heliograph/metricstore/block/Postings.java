@@ -3,6 +3,7 @@ package io.heliograph.metricstore.block;
 import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.base.encoding.CorruptBytesException;
+import io.heliograph.metricstore.index.TermLookup;
 import java.util.function.IntConsumer;
 import java.util.function.IntPredicate;
 
@@ -61,13 +62,23 @@ final class Postings {
 
   /** Visits encoded ordinals, which must be below {@code partCount}. */
   static void forEach(ByteInput runs, int partCount, IntConsumer visitor) {
+    forEachRun(
+        runs,
+        partCount,
+        (from, to) -> {
+          for (int part = from; part < to; part++) {
+            visitor.accept(part);
+          }
+        });
+  }
+
+  static void forEachRun(ByteInput runs, int partCount, TermLookup.RunVisitor visitor) {
     int ordinal = 0;
     while (runs.remaining() > 0) {
       long head = runs.varint();
-      ordinal = start(head, ordinal, partCount);
-      for (int end = end(head, runs, ordinal, partCount); ordinal < end; ordinal++) {
-        visitor.accept(ordinal);
-      }
+      int start = start(head, ordinal, partCount);
+      ordinal = end(head, runs, start, partCount);
+      visitor.run(start, ordinal);
     }
   }
 

@@ -66,18 +66,18 @@ public final class AttributeCounts {
   /**
    * Adds the series of an index.
    *
-   * @param seriesOfPart the number of series that have each part, by kind and ordinal
+   * @param seriesOfPart the number of series that have each part, by kind
    */
-  public void add(SeriesIndex index, int[][] seriesOfPart) {
+  public void add(SeriesIndex index, List<SeriesTotals> seriesOfPart) {
     byte[] attributes = {SeriesTerm.ATTRIBUTE};
     for (PartKind kind : KINDS) {
-      int[] counts = seriesOfPart[kind.index()];
+      SeriesTotals counts = seriesOfPart.get(kind.index());
       index
           .terms(kind)
           .scan(
               attributes,
               (array, offset, length, parts) -> {
-                int sum = parts.sum(counts);
+                int sum = counts.of(parts);
                 if (sum > 0) {
                   add(kind, array, offset, length, sum);
                 }
@@ -165,12 +165,26 @@ public final class AttributeCounts {
   /** All keys, in no order. */
   public Collection<OfKey> keys() {
     Map<Key, OfKey> keys = new HashMap<>();
-    for (int number = 0; number < series.size(); number++) {
-      byte[] term = term(number);
-      Key key = key(number, term);
-      int valueBytes = term.length - SeriesTerm.prefixLength(term) - 1;
-      keys.merge(key, new OfKey(key, 1, valueBytes, series.value(number)), OfKey::plus);
+    // The terms of a key are mostly adjacent, so it is decoded once for each such run.
+    for (int first = 0, end = 0; first < series.size(); first = end) {
+      byte[] term = term(first);
+      int keyLength = 1 + SeriesTerm.prefixLength(term);
+      long valueBytes = 0;
+      int count = 0;
+      for (; end < series.size() && startEqually(first, end, keyLength); end++) {
+        valueBytes += series.length(end) - keyLength - 1;
+        count += series.value(end);
+      }
+      Key key = key(first, term);
+      keys.merge(key, new OfKey(key, end - first, valueBytes, count), OfKey::plus);
     }
     return keys.values();
+  }
+
+  private boolean startEqually(int first, int second, int length) {
+    int a = series.offset(first);
+    int b = series.offset(second);
+    return series.length(second) >= length
+        && Arrays.equals(series.array(first), a, a + length, series.array(second), b, b + length);
   }
 }

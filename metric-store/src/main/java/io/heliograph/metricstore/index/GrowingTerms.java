@@ -169,31 +169,4 @@ public final class GrowingTerms implements TermLookup {
     }
     return false;
   }
-
-  /** Encodes the terms in the format of {@link SortedTerms}. */
-  public byte[] toSortedTerms() {
-    Integer[] order = new Integer[terms.size()];
-    Arrays.setAll(order, number -> number);
-    Arrays.sort(order, this::compare);
-    SortedTerms.Builder builder = new SortedTerms.Builder();
-    for (int number : order) {
-      int offset = terms.offset(number);
-      byte[] term = Arrays.copyOfRange(terms.array(number), offset, offset + terms.length(number));
-      int value = terms.value(number);
-      builder.add(term, value < 0 ? lists.get(~value) : PartList.of(value));
-    }
-    return builder.build();
-  }
-
-  private int compare(int a, int b) {
-    int startA = terms.offset(a);
-    int startB = terms.offset(b);
-    return Arrays.compareUnsigned(
-        terms.array(a),
-        startA,
-        startA + terms.length(a),
-        terms.array(b),
-        startB,
-        startB + terms.length(b));
-  }
 }

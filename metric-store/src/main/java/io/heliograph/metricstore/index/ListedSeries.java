@@ -4,7 +4,9 @@ import io.heliograph.storage.budget.Reservation;
 import io.heliograph.storage.budget.SearchBudget;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 import java.util.function.IntPredicate;
 
 /**
@@ -41,16 +43,16 @@ public final class ListedSeries implements AutoCloseable {
 
   /** The selected series that pass a test. Visits each of them. */
   public static ListedSeries of(
-      SeriesIndex index, SeriesSelector selector, IntPredicate test, SearchBudget budget) {
+      SeriesIndex index,
+      Consumer<IntConsumer> forEachSelected,
+      IntPredicate test,
+      SearchBudget budget) {
     PartSet parts = new PartSet(index);
-    selector.forEach(
-        index,
-        budget,
-        series -> {
-          if (test.test(series)) {
-            parts.addPartsOf(series);
-          }
-        });
+    forEachSelected.accept(series -> {
+      if (test.test(series)) {
+        parts.addPartsOf(series);
+      }
+    });
     return new ListedSeries(
         index, budget, Optional.of(parts), kind -> part -> parts.contains(kind, part));
   }

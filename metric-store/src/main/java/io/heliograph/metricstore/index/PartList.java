@@ -3,7 +3,6 @@ package io.heliograph.metricstore.index;
 import java.util.Arrays;
 import java.util.function.IntConsumer;
 import java.util.function.IntPredicate;
-import org.roaringbitmap.RoaringBitmap;
 
 /**
  * An append-only list of ascending part ordinals. A target's series arrive together, so most lists
@@ -22,10 +21,6 @@ final class PartList implements TermLookup.Parts {
     list.entries[list.length++] = part;
     list.count = 1;
     return list;
-  }
-
-  int size() {
-    return count;
   }
 
   /** Appends an ordinal, unless it repeats the last one. */
@@ -75,13 +70,14 @@ final class PartList implements TermLookup.Parts {
   }
 
   @Override
-  public int count() {
-    return count;
+  public void forEachRun(TermLookup.RunVisitor visitor) {
+    for (int entry = 0; entry < length; entry++) {
+      visitor.run(first(entry), last(entry) + 1);
+    }
   }
 
-  RoaringBitmap toBitmap() {
-    RoaringBitmap bitmap = new RoaringBitmap();
-    forEach(bitmap::add);
-    return bitmap;
+  @Override
+  public int count() {
+    return count;
   }
 }

@@ -66,7 +66,7 @@ public final class PartSet {
   }
 
   /** Whether a series has one of the parts. */
-  boolean hasPartOf(int series) {
+  public boolean hasPartOf(int series) {
     return hasPartOf(series, PartKind.COUNT);
   }
 

@@ -6,6 +6,7 @@ import io.heliograph.storage.attribute.ValueType;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.PageFilter;
+import java.util.List;
 import java.util.function.IntConsumer;
 
 /**
@@ -56,6 +57,14 @@ public final class SeriesFilter {
 
   /** Visits the matching series in ascending order of number. */
   public void forEach(IntConsumer visitor) {
+    if (condition.equals(SeriesCondition.allOf(List.of()))) {
+      for (int series = 0, count = index.seriesCount(); series < count; series++) {
+        if (index.isDefined(series)) {
+          visitor.accept(series);
+        }
+      }
+      return;
+    }
     condition
         .candidates(index)
         .forEach(series -> {

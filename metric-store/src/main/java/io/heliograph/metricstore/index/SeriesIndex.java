@@ -22,24 +22,13 @@ public interface SeriesIndex {
   int seriesCount();
 
   /** The number of series that have a part. It plans queries, and may include undefined series. */
-  default int seriesCount(PartKind kind, int ordinal) {
-    int[] count = {0};
-    var _ = anySeries(kind, ordinal, _ -> ++count[0] < 0);
-    return count[0];
-  }
+  int seriesCount(PartKind kind, int ordinal);
 
   /**
    * Tests the defined series that have a part, in any order, until one passes. The test may use the
    * index.
    */
-  default boolean anySeries(PartKind kind, int ordinal, IntPredicate test) {
-    for (int series = 0; series < seriesCount(); series++) {
-      if (isDefined(series) && ordinal(kind, series) == ordinal && test.test(series)) {
-        return true;
-      }
-    }
-    return false;
-  }
+  boolean anySeries(PartKind kind, int ordinal, IntPredicate test);
 
   /** Whether series are sorted by the ordinals of their parts, metric first. */
   boolean isSorted();

@@ -18,19 +18,6 @@ public final class SeriesOfParts {
   /** By kind and series: the previous series with the same part. */
   private final int[][] previous = new int[PartKind.COUNT][0];
 
-  /** The postings of all defined series of an index. */
-  public static SeriesOfParts of(SeriesIndex index) {
-    SeriesOfParts postings = new SeriesOfParts();
-    for (int series = 0; series < index.seriesCount(); series++) {
-      if (index.isDefined(series)) {
-        for (PartKind kind : PartKind.all()) {
-          postings.add(kind.index(), index.ordinal(kind, series), series);
-        }
-      }
-    }
-    return postings;
-  }
-
   /**
    * Adds a new series.
    *

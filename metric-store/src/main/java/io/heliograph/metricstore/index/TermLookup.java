@@ -1,9 +1,6 @@
 package io.heliograph.metricstore.index;
 
-import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.IntConsumer;
 import java.util.function.IntPredicate;
 
@@ -14,11 +11,7 @@ public interface TermLookup {
   void find(byte[] term, IntConsumer parts);
 
   /** The number of parts that have exactly this term. Should not decode their ordinals. */
-  default int count(byte[] term) {
-    int[] count = {0};
-    find(term, _ -> count[0]++);
-    return count[0];
-  }
+  int count(byte[] term);
 
   /**
    * Visits the terms that start with {@code prefix}, which has a whole key or ends before the key.
@@ -27,31 +20,13 @@ public interface TermLookup {
   void scan(byte[] prefix, TermVisitor visitor);
 
   /** As {@link #scan}, but stops at the first term that passes. */
-  default boolean anyTerm(byte[] prefix, TermPredicate test) {
-    boolean[] found = {false};
-    scan(
-        prefix,
-        (array, offset, length, parts) ->
-            found[0] = found[0] || test.term(array, offset, length, parts));
-    return found[0];
-  }
+  boolean anyTerm(byte[] prefix, TermPredicate test);
 
   /** The distinct attribute keys, in no particular order. Should not visit their terms. */
-  default List<String> keys() {
-    Set<String> keys = new TreeSet<>();
-    scan(
-        new byte[] {SeriesTerm.ATTRIBUTE},
-        (array, offset, length, _) ->
-            keys.add(SeriesTerm.key(Arrays.copyOfRange(array, offset, offset + length))));
-    return List.copyOf(keys);
-  }
+  List<String> keys();
 
   /** The number of terms of an attribute key; 0 if no part has it. Should not visit them. */
-  default int valueCount(String key) {
-    int[] count = {0};
-    scan(SeriesTerm.attributePrefix(key), (_, _, _, _) -> count[0]++);
-    return count[0];
-  }
+  int valueCount(String key);
 
   /** Receives terms. */
   @FunctionalInterface
@@ -70,6 +45,12 @@ public interface TermLookup {
     boolean term(byte[] array, int offset, int length, Parts parts);
   }
 
+  /** Receives the ordinals {@code [from, to)}. */
+  @FunctionalInterface
+  interface RunVisitor {
+    void run(int from, int to);
+  }
+
   /** The parts that have a term. A visitor makes at most one call for each term. */
   @FunctionalInterface
   interface Parts {
@@ -84,11 +65,9 @@ public interface TermLookup {
       return found[0];
     }
 
-    /** Adds the numbers at the parts' ordinals. */
-    default int sum(int[] byOrdinal) {
-      int[] sum = {0};
-      forEach(part -> sum[0] += byOrdinal[part]);
-      return sum[0];
+    /** Visits ranges of consecutive ordinals, in ascending order. */
+    default void forEachRun(RunVisitor visitor) {
+      forEach(part -> visitor.run(part, part + 1));
     }
 
     /** The number of parts. Should not decode their ordinals. */

@@ -47,6 +47,9 @@ final class GenerationReadSource implements ReadSource {
   private final List<Frozen> inMemory;
   private final PointReader reader = new PointReader();
 
+  /** The depth of {@link #withIndex}. Locking again for each of a million series is slow. */
+  private int indexHolds;
+
   private GenerationReadSource(
       ReadSession session,
       Generation generation,
@@ -84,22 +87,16 @@ final class GenerationReadSource implements ReadSource {
 
   @Override
   public long firstTime(int series) {
-    generation.readLock().lock();
-    try {
-      return generation.leastTime(series);
-    } finally {
-      generation.readLock().unlock();
-    }
+    return indexHolds > 0
+        ? generation.leastTime(series)
+        : generation.whileLocked(() -> generation.leastTime(series));
   }
 
   @Override
   public long lastTime(int series) {
-    generation.readLock().lock();
-    try {
-      return generation.greatestTime(series);
-    } finally {
-      generation.readLock().unlock();
-    }
+    return indexHolds > 0
+        ? generation.greatestTime(series)
+        : generation.whileLocked(() -> generation.greatestTime(series));
   }
 
   @Override
@@ -315,9 +312,11 @@ final class GenerationReadSource implements ReadSource {
   @Override
   public void withIndex(Consumer<SeriesIndex> action) {
     generation.readLock().lock();
+    indexHolds++;
     try {
       action.accept(session.masked(generation));
     } finally {
+      indexHolds--;
       generation.readLock().unlock();
     }
   }

@@ -121,7 +121,11 @@ final class AttributeSource extends LabelSource {
           prefix,
           (array, offset, length, postings) -> {
             int id = values.id(TermTexts.text(array, offset, length, prefix.length));
-            postings.forEach(part -> ids[part] = ids[part] == ABSENT ? id : SEVERAL);
+            postings.forEachRun((from, to) -> {
+              for (int part = from; part < to; part++) {
+                ids[part] = ids[part] == ABSENT ? id : SEVERAL;
+              }
+            });
           });
     }
     return ids;

@@ -22,6 +22,8 @@ import java.util.function.IntPredicate;
  */
 final class IndexLabels implements AutoCloseable {
 
+  private static final int STEPS_PER_CHECK = 4_096;
+
   private final SeriesIndex index;
   private final SearchBudget budget;
   private final IntPredicate isNamedMetric;
@@ -50,12 +52,8 @@ final class IndexLabels implements AutoCloseable {
     return index;
   }
 
-  /**
-   * A label of the series. Its sources are the target, the point, the scope and the resource.
-   *
-   * @param expectedSeries how many series' values will probably be read
-   */
-  LabelColumn column(String label, int expectedSeries) {
+  /** A label of the series. Its sources are the target, the point, the scope and the resource. */
+  LabelColumn column(String label) {
     ValueIds values = new ValueIds(this::reserve);
     List<Layer> layers = ofTarget(label, values);
     List<String> keys = keys(index.terms(PartKind.ATTRIBUTES), label);
@@ -71,9 +69,7 @@ final class IndexLabels implements AutoCloseable {
     }
     List<String> ofResources = keys(index.terms(PartKind.RESOURCE), label);
     add(layers, source(PartKind.RESOURCE, ofResources, values), _ -> true);
-    LabelColumn column = new LabelColumn(layers, values);
-    column.expect(expectedSeries);
-    return column;
+    return new LabelColumn(layers, values);
   }
 
   /** A label of {@code target_info}, as in {@link ResourceNaming#info}. */
@@ -127,12 +123,8 @@ final class IndexLabels implements AutoCloseable {
   }
 
   /** Whether a series came from Prometheus, so that the keys of its points are not translated. */
-  boolean isNamed(int series) {
-    return isNamedMetric(index.ordinal(PartKind.METRIC, series));
-  }
-
-  boolean isNamedMetric(int ordinal) {
-    return isNamedMetric.test(ordinal);
+  private boolean isNamed(int series) {
+    return isNamedMetric.test(index.ordinal(PartKind.METRIC, series));
   }
 
   /** Reserves memory until {@link #close}. */
@@ -144,7 +136,14 @@ final class IndexLabels implements AutoCloseable {
 
   /** Counts one step of a loop, and checks the time limit at intervals. */
   void step() {
-    if (++steps % 1024 == 0) {
+    step("");
+  }
+
+  /** Counts the test of a value. A regular expression takes long on a long one. */
+  void step(String value) {
+    steps += 1 + value.length();
+    if (steps >= STEPS_PER_CHECK) {
+      steps = 0;
       budget.checkTime();
     }
   }

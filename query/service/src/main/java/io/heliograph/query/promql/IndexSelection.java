@@ -90,8 +90,7 @@ final class IndexSelection implements SeriesSelector {
 
   private static LabelCondition[] resolve(List<ValueMatcher> matchers, IndexLabels labels) {
     Map<String, LabelColumn> columns = new HashMap<>();
-    Function<String, LabelColumn> shared =
-        label -> columns.computeIfAbsent(label, _ -> labels.column(label, 0));
+    Function<String, LabelColumn> shared = label -> columns.computeIfAbsent(label, labels::column);
     return matchers.stream()
         .map(matcher -> new LabelCondition(matcher, labels, shared))
         .toArray(LabelCondition[]::new);

@@ -39,7 +39,11 @@ final class LabelCondition implements RequiredParts {
     this.column = columns.apply(matcher.label());
     this.namespace =
         matcher.namespaceLabel().isEmpty() ? null : columns.apply(matcher.namespaceLabel());
-    this.isAccepted = new MemoizedTest(id -> matcher.test().test(column.text(id)));
+    this.isAccepted =
+        new MemoizedTest(id -> {
+          labels.step(column.text(id));
+          return matcher.test().test(column.text(id));
+        });
     // No term leads to the series that lack a label.
     this.cost =
         matcher.mayMatch("")
@@ -97,7 +101,7 @@ final class LabelCondition implements RequiredParts {
         source.anyValue(
             matcher.prefix(),
             (value, parts) -> {
-              labels.step();
+              labels.step(value);
               if (matcher.mayMatch(value)) {
                 visitor.accept(parts);
               }

@@ -3,14 +3,18 @@ package io.heliograph.query.promql;
 import io.heliograph.metricstore.index.ListedSeries;
 import io.heliograph.metricstore.index.MemoizedTest;
 import io.heliograph.metricstore.index.PartKind;
+import io.heliograph.metricstore.index.PartSet;
 import io.heliograph.metricstore.index.SeriesIndex;
 import io.heliograph.metricstore.index.TermLookup;
+import io.heliograph.metricstore.read.ReadSource;
 import io.heliograph.metricstore.read.SeriesScan;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.storage.budget.SearchBudget;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -38,35 +42,44 @@ final class LabelNames {
     names.add(name, name.length(), scan.budget());
   }
 
-  /** The keys of points are translated unless they came from Prometheus, so it makes two passes. */
-  void addOfSeries(StoreSelector selector) {
-    for (boolean areNamed : List.of(true, false)) {
-      IndexSelection selection =
-          selector.only(metric -> PrometheusOrigin.of(metric).isNamed() == areNamed).series();
-      IndexLabels.forEach(
-          scan,
-          (source, labels) -> {
-            MetricMatcher.InIndex metrics = selection.metrics().in(labels);
-            SeriesIndex index = labels.index();
-            IntPredicate isListed =
-                series -> metrics.ofSeries(series).isWanted() && source.isInRange(series);
-            try (ListedSeries listed =
-                selector.matchers().isEmpty() && hasManySeries(metrics, index)
-                    ? ListedSeries.all(index, isListed, scan.budget())
-                    : ListedSeries.of(index, selection, isListed, scan.budget())) {
-              addOfMetrics(metrics, listed.has(PartKind.METRIC));
-              addOfTargets(labels, listed);
-              addOfPoints(labels, listed, areNamed);
-            }
-          });
-    }
+  /**
+   * @param isAll whether the selection has no matchers
+   */
+  void addOfSeries(IndexSelection selection, boolean isAll) {
+    IndexLabels.forEach(scan, (source, labels) -> addOfIndex(selection, isAll, source, labels));
   }
 
-  /** Searching all series for the few that rules have recorded takes longer than visiting those. */
-  private static boolean hasManySeries(MetricMatcher.InIndex metrics, SeriesIndex index) {
-    long[] series = {0};
-    metrics.forEach(metric -> series[0] += index.seriesCount(PartKind.METRIC, metric));
-    return series[0] > index.seriesCount() / 4;
+  /** The keys of points are translated unless they came from Prometheus, so it makes two passes. */
+  private void addOfIndex(
+      IndexSelection selection, boolean isAll, ReadSource source, IndexLabels labels) {
+    SeriesIndex index = labels.index();
+    MetricMatcher.InIndex metrics = selection.metrics().in(labels);
+    PartSet named = new PartSet(index);
+    PartSet translated = new PartSet(index);
+    metrics.forEach(metric ->
+        (PrometheusOrigin.of(metrics.get(metric).metric()).isNamed() ? named : translated)
+            .add(PartKind.METRIC, metric));
+    for (PartSet group : List.of(named, translated)) {
+      int count = group.seriesCount(Integer.MAX_VALUE);
+      IntPredicate isListed = series -> group.hasPartOf(series) && source.isInRange(series);
+      Consumer<IntConsumer> ofGroup =
+          isAll || count == 0
+              ? group::forEachSeries
+              : visitor -> selection.forEach(index, scan.budget(), visitor);
+      // Searching all postings for the few series of rules takes longer than visiting those series.
+      try (ListedSeries listed =
+          isAll && count > index.seriesCount() / 4
+              ? ListedSeries.all(index, isListed, scan.budget())
+              : ListedSeries.of(index, ofGroup, isListed, scan.budget())) {
+        addOfMetrics(
+            metrics,
+            metric ->
+                group.contains(PartKind.METRIC, metric)
+                    && listed.has(PartKind.METRIC).test(metric));
+        addOfTargets(labels, listed);
+        addOfPoints(labels, listed, group.equals(named));
+      }
+    }
   }
 
   private void addOfMetrics(MetricMatcher.InIndex metrics, IntPredicate isListed) {

@@ -65,7 +65,7 @@ final class LabelValues {
             addTerms(
                 labels, series -> source.isInRange(series) && metrics.ofSeries(series).isWanted());
           } else {
-            LabelColumn column = labels.column(label, 0);
+            LabelColumn column = labels.column(label);
             forEachDistinct(selection, source, labels, column::id, id -> add(column.text(id)));
           }
         });
@@ -102,7 +102,7 @@ final class LabelValues {
   }
 
   private void addTerms(IndexLabels labels, IntPredicate isListed) {
-    LabelColumn column = labels.column(label, 0);
+    LabelColumn column = labels.column(label);
     for (LabelSource source : column.sources()) {
       IntPredicate hasValue = series -> isListed.test(series) && column.reaches(source, series);
       IntPredicate hasSeries = part -> labels.index().anySeries(source.kind, part, hasValue);
@@ -128,11 +128,14 @@ final class LabelValues {
           if (isName ? !needs(TargetInfo.NAME) : column.sources().isEmpty()) {
             return;
           }
+          BitSet done = new BitSet();
           for (int resource : resources.find(labels).stream().toArray()) {
-            String value = isName ? TargetInfo.NAME : column.text(column.idOfResource(resource));
-            if (needs(value)
-                && !InfoResources.visibleInfo(source, labels.index(), resource)
-                    .equals(Labels.EMPTY)) {
+            int id = column.idOfResource(resource);
+            String value = isName ? TargetInfo.NAME : column.text(id);
+            if (done.get(id) || !needs(value)) {
+              done.set(id);
+            } else if (!InfoResources.visibleInfo(source, labels.index(), resource)
+                .equals(Labels.EMPTY)) {
               add(value);
             }
           }

@@ -29,9 +29,13 @@ record MetricMatch(Metric metric, Map<String, String> names) {
    * from Prometheus has a single part, with its original name.
    */
   static MetricMatch of(Metric metric, Predicate<String> names) {
-    String translated = prometheusName(metric);
+    if (PrometheusOrigin.of(metric).isNamed()) {
+      return new MetricMatch(
+          metric, names.test(metric.name()) ? Map.of("", metric.name()) : Map.of());
+    }
+    String translated = translated(metric);
     Map<String, String> found = new TreeMap<>();
-    for (String suffix : suffixes(metric)) {
+    for (String suffix : SeriesPart.suffixes(metric.type())) {
       if (names.test(translated + suffix)) {
         found.put(suffix, translated + suffix);
       } else if (names.test(metric.name() + suffix)) {
@@ -43,20 +47,16 @@ record MetricMatch(Metric metric, Map<String, String> names) {
 
   /** The names under which a selector can match parts of a metric. */
   static List<String> allNames(Metric metric) {
-    return suffixes(metric).stream()
-        .flatMap(suffix -> Stream.of(prometheusName(metric) + suffix, metric.name() + suffix))
-        .toList();
-  }
-
-  private static String prometheusName(Metric metric) {
     return PrometheusOrigin.of(metric).isNamed()
-        ? metric.name()
-        : MetricNames.of(
-            metric.name(), metric.unit(), metric.monotonic(), metric.type() == MetricType.GAUGE);
+        ? List.of(metric.name())
+        : SeriesPart.suffixes(metric.type()).stream()
+            .flatMap(suffix -> Stream.of(translated(metric) + suffix, metric.name() + suffix))
+            .toList();
   }
 
-  private static List<String> suffixes(Metric metric) {
-    return PrometheusOrigin.of(metric).isNamed() ? List.of("") : SeriesPart.suffixes(metric.type());
+  private static String translated(Metric metric) {
+    return MetricNames.of(
+        metric.name(), metric.unit(), metric.monotonic(), metric.type() == MetricType.GAUGE);
   }
 
   boolean isWanted() {

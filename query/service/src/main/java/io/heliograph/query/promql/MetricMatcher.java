@@ -5,11 +5,14 @@ import io.heliograph.metricstore.index.PartKind;
 import io.heliograph.metricstore.index.PartSet;
 import io.heliograph.metricstore.index.SeriesIndex;
 import io.heliograph.metricstore.index.SeriesTerm;
+import io.heliograph.metricstore.read.SeriesScan;
 import io.heliograph.metricstore.series.Metric;
 import io.heliograph.metricstore.series.OtlpBytes;
 import io.heliograph.metricstore.series.SeriesParts;
 import io.heliograph.storage.attribute.ValueType;
+import java.util.BitSet;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -28,20 +31,27 @@ final class MetricMatcher {
   private static final byte[] NAME_TERMS =
       SeriesTerm.of(SeriesTerm.fieldPrefix("name"), ValueType.STRING, new byte[0]);
 
-  private final List<ValueMatcher> matchers;
+  private final Predicate<String> isWantedName;
   private final Predicate<Metric> isEligible;
 
   /** Every matching name begins with one of these {@link MetricNames#letters}. */
   private final List<String> beginnings;
 
   private final Map<OtlpBytes, MetricMatch> matches = new HashMap<>();
+  private final IdentityHashMap<SeriesIndex, Wanted> wanted = new IdentityHashMap<>();
   private long matchBytes;
+
+  /** The matching ordinals of an index, which are valid until it gets another metric. */
+  private record Wanted(int metricCount, BitSet ordinals) {}
 
   /**
    * @param otlpPrefix the beginning of the OTLP name of every eligible metric
    */
   MetricMatcher(List<ValueMatcher> matchers, Predicate<Metric> isEligible, String otlpPrefix) {
-    this.matchers = matchers;
+    this.isWantedName =
+        matchers.isEmpty()
+            ? _ -> true
+            : name -> matchers.stream().allMatch(one -> one.test().test(name));
     this.isEligible = isEligible;
     this.beginnings =
         matchers.stream()
@@ -57,9 +67,19 @@ final class MetricMatcher {
     return new InIndex(labels);
   }
 
+  /** Records the matching metrics as read, even if none of their series is selected. */
+  void noteRead(SeriesScan scan) {
+    IndexLabels.forEach(
+        scan,
+        (_, labels) -> {
+          InIndex metrics = in(labels);
+          metrics.forEach(ordinal -> scan.noteRead(metrics.get(ordinal).metric().name()));
+        });
+  }
+
   private MetricMatch match(Metric metric) {
     return isEligible.test(metric)
-        ? MetricMatch.of(metric, name -> matchers.stream().allMatch(one -> one.test().test(name)))
+        ? MetricMatch.of(metric, isWantedName)
         : new MetricMatch(metric, Map.of());
   }
 
@@ -111,6 +131,16 @@ final class MetricMatcher {
      * Visits the ordinals of the matching metrics, even if the caller sees none of their series.
      */
     void forEach(IntConsumer visitor) {
+      Wanted known = wanted.get(index);
+      if (known == null || known.metricCount != byOrdinal.length) {
+        known = new Wanted(byOrdinal.length, new BitSet());
+        scanNames(known.ordinals::set);
+        wanted.put(index, known);
+      }
+      known.ordinals.stream().forEach(visitor);
+    }
+
+    private void scanNames(IntConsumer visitor) {
       IntConsumer visitIfWanted =
           ordinal -> {
             if (get(ordinal).isWanted()) {

@@ -58,8 +58,7 @@ public final class MetricNames {
       Splitter.on(CharMatcher.forPredicate(letter -> !isOfWord(letter))).omitEmptyStrings();
 
   /** The words that {@link #of} moves to the end of a name. */
-  private static final List<byte[]> MOVED =
-      List.of("total".getBytes(UTF_8), "ratio".getBytes(UTF_8));
+  private static final byte[][] MOVED = {"total".getBytes(UTF_8), "ratio".getBytes(UTF_8)};
 
   private MetricNames() {}
 

@@ -1,11 +1,15 @@
 package io.heliograph.query.promql;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.heliograph.metricstore.series.Metric;
 import io.heliograph.query.call.GatewayApi;
-import io.heliograph.query.call.StoredOtlp;
+import io.heliograph.wire.AnyValueType;
+import io.heliograph.wire.AttributesView;
+import io.heliograph.wire.KeyValueView;
+import io.heliograph.wire.Slice;
 import io.heliograph.wire.metric.PrometheusMetadata;
 import io.opentelemetry.proto.common.v1.KeyValue;
-import io.opentelemetry.proto.common.v1.KeyValueList;
 import java.util.List;
 
 /**
@@ -17,6 +21,9 @@ import java.util.List;
  */
 @GatewayApi
 public record PrometheusOrigin(String series, String type) {
+
+  private static final byte[] SERIES_KEY = PrometheusMetadata.SERIES.getBytes(UTF_8);
+  private static final byte[] TYPE_KEY = PrometheusMetadata.TYPE.getBytes(UTF_8);
 
   public static PrometheusOrigin of(List<KeyValue> metadata) {
     String series = "";
@@ -32,7 +39,20 @@ public record PrometheusOrigin(String series, String type) {
   }
 
   public static PrometheusOrigin of(Metric metric) {
-    return of(StoredOtlp.parse(KeyValueList.parser(), metric.metadata().array()).getValuesList());
+    byte[] list = metric.metadata().array();
+    AttributesView metadata =
+        new AttributesView().wrapValues(new Slice().wrap(list, 0, list.length));
+    return new PrometheusOrigin(last(metadata, SERIES_KEY), last(metadata, TYPE_KEY));
+  }
+
+  private static String last(AttributesView metadata, byte[] key) {
+    for (int i = metadata.size() - 1; i >= 0; i--) {
+      KeyValueView entry = metadata.at(i);
+      if (entry.key().contentEquals(key)) {
+        return entry.value().type() == AnyValueType.STRING ? entry.value().content().utf8() : "";
+      }
+    }
+    return "";
   }
 
   /** Whether the metric name and attribute names came from Prometheus. */

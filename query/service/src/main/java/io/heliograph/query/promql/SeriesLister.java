@@ -84,10 +84,13 @@ final class SeriesLister {
     scan(
         selector,
         scan -> {
+          IndexSelection selection = selector.series();
           LabelNames names = new LabelNames(scan, into);
           // If it is selected, target_info supplies the labels that distinguish resources.
           DistinguishingLabels distinguishing =
-              (conditions.isEmpty() ? SharedScopes.restrict(selector, scan) : Optional.of(selector))
+              (conditions.isEmpty()
+                      ? SharedScopes.restrict(selector, selection.metrics(), scan)
+                      : Optional.of(selector))
                   .map(some -> distinguishing(scan, some, !selector.wantsTargetInfo()))
                   .orElse(DistinguishingLabels.NONE);
           if (selectsParts(conditions)) {
@@ -97,7 +100,7 @@ final class SeriesLister {
                 distinguishing,
                 one -> one.labels().toMap().keySet().forEach(names::add));
           } else {
-            names.addOfSeries(selector);
+            names.addOfSeries(selection, conditions.isEmpty());
             distinguishing.names().values().forEach(chosen -> chosen.forEach(names::add));
           }
           targetInfo(selector).ifPresent(names::addOfTargetInfo);

@@ -22,8 +22,8 @@ final class SharedScopes {
   private SharedScopes() {}
 
   /** Restricts a selector to such metrics; empty if there are none. */
-  static Optional<StoreSelector> restrict(StoreSelector selector, SeriesScan scan) {
-    MetricMatcher matcher = selector.series().metrics();
+  static Optional<StoreSelector> restrict(
+      StoreSelector selector, MetricMatcher matcher, SeriesScan scan) {
     SetMultimap<Map<String, String>, OtlpBytes> scopes = HashMultimap.create();
     IndexLabels.forEach(scan, (_, labels) -> addScopes(labels.index(), matcher.in(labels), scopes));
     return scopes.size() == scopes.keySet().size()

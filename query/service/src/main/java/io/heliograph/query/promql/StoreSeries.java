@@ -116,11 +116,11 @@ final class StoreSeries implements SeriesSource {
   /** The selector's metrics count as read even if no series matches. */
   private SeriesGroups groups(SeriesScan scan, StoreSelector selector, SampleRange range) {
     selector.warnOfLimits(scan);
+    IndexSelection selection = selector.series();
     if (selector.namesMetrics()) {
-      selector.metricNames(scan).forEach(scan::noteRead);
+      selection.metrics().noteRead(scan);
     }
-    SeriesGroups groups =
-        SeriesGroups.select(scan, selector, selector.series(), LabelRequest.of(range));
+    SeriesGroups groups = SeriesGroups.select(scan, selector, selection, LabelRequest.of(range));
     return groups.splitBy(
         decisions
             .labels(selector.matchers())

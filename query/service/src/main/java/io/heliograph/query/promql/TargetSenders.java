@@ -1,13 +1,14 @@
 package io.heliograph.query.promql;
 
 import io.heliograph.base.encoding.ByteHash;
+import io.heliograph.metricstore.index.PartKind;
 import io.heliograph.metricstore.read.SeriesScan;
 import io.heliograph.metricstore.series.SeriesParts;
-import io.heliograph.storage.filter.Filter;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /**
  * The resource and scope that send a selector's series for each target, as hashes. While a metric
@@ -77,18 +78,33 @@ final class TargetSenders {
         selector.series(),
         origin -> {
           long sender = ByteHash.hash(hashes.part(origin.resource()), hashes.part(origin.scope()));
-          long owner = ByteHash.hash(hashes.metric(origin), hashes.target(origin));
+          long owner = ByteHash.hash(hashes.metric(origin), hashes.target(origin.resource()));
           hasSharedMetric |= ofMetrics.computeIfAbsent(owner, _ -> sender) != sender;
         });
     if (selector.wantsTargetInfo()) {
-      scan.forEachOrigin(
-          Filter.ALL,
-          origin -> {
-            long resource = hashes.part(origin.resource());
+      forEachResource(
+          scan,
+          selector,
+          part -> {
+            long resource = hashes.part(part);
             hasSharedTarget |=
-                ofTargets.computeIfAbsent(hashes.target(origin), _ -> resource) != resource;
+                ofTargets.computeIfAbsent(hashes.target(part), _ -> resource) != resource;
           });
     }
+  }
+
+  /** Visits each resource that may have a {@code target_info} of a selected target. */
+  private static void forEachResource(
+      SeriesScan scan, StoreSelector selector, Consumer<byte[]> visitor) {
+    InfoResources resources = InfoResources.of(selector, ResourceNaming.TARGET::contains);
+    IndexLabels.forEach(
+        scan,
+        (source, labels) ->
+            resources.find(labels).stream()
+                .filter(
+                    part -> labels.index().anySeries(PartKind.RESOURCE, part, source::isInRange))
+                .mapToObj(part -> labels.index().part(PartKind.RESOURCE, part))
+                .forEach(visitor));
   }
 
   /** Whether some metric has several exporters with one target. */
@@ -128,10 +144,10 @@ final class TargetSenders {
           origin.metric(), _ -> (long) selector.match(origin.metricMessage()).names().hashCode());
     }
 
-    long target(SeriesParts origin) {
+    long target(byte[] resource) {
       return targets.computeIfAbsent(
-          part(origin.resource()),
-          _ -> ResourceNaming.of(origin.resourceMessage()).target().stableHash());
+          part(resource),
+          _ -> ResourceNaming.of(SeriesParts.resource(resource)).target().stableHash());
     }
 
     private static long hash(byte[] bytes) {
