@@ -290,6 +290,7 @@ public final class ReadSession implements AutoCloseable {
   @Override
   public void close() {
     maskedIndexes.values().forEach(MaskedIndex::release);
+    rows.release();
     blocks.release();
   }
 }

@@ -7,6 +7,7 @@ import io.heliograph.metricstore.series.PointShape;
 import io.heliograph.metricstore.series.PointSummary;
 import io.heliograph.metricstore.series.SeriesPoints;
 import io.heliograph.metricstore.series.TimeWindows;
+import io.heliograph.storage.budget.Reservation;
 import io.heliograph.storage.budget.SearchBudget;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +25,8 @@ final class RowReader {
   /** Numbers are charged to the budget in batches of this size, because threads share it. */
   private static final int UNCHARGED_NUMBERS_MAX = 1 << 14;
 
+  private static final long BUFFER_STEP_BYTES = 1 << 14;
+
   private final long startUnixNanos;
   private final long endUnixNanos;
   private final SearchBudget budget;
@@ -33,6 +36,10 @@ final class RowReader {
   /** Holds the numbers of one row while they are summarized. */
   private final NumberBuffer summarized = new NumberBuffer(Double.NaN, TimeWindows.ALL);
 
+  /** The pages and timestamps that the scans hold. */
+  private final Reservation buffers;
+
+  private long bufferBytes;
   private boolean withLists = true;
   private int unchargedNumbers;
   private long pointsRead;
@@ -43,6 +50,7 @@ final class RowReader {
     this.startUnixNanos = startUnixNanos;
     this.endUnixNanos = endUnixNanos;
     this.budget = budget;
+    this.buffers = new Reservation(budget);
     this.warnings = warnings;
   }
 
@@ -79,6 +87,7 @@ final class RowReader {
     // This is readPages without a lambda, which would be allocated for each series and block.
     int before = into.size();
     long pages = scan.pagesRead();
+    bufferBytes -= scan.sizeBytes();
     try {
       if (!warnings.isUnreachable(scan.block())
           && scan.index().overlaps(row, startUnixNanos, endUnixNanos)) {
@@ -178,6 +187,7 @@ final class RowReader {
 
   private void readPages(PointScan scan, Runnable reading) {
     long pages = scan.pagesRead();
+    bufferBytes -= scan.sizeBytes();
     try {
       if (!warnings.isUnreachable(scan.block())) {
         reading.run();
@@ -189,8 +199,12 @@ final class RowReader {
   }
 
   private void countPages(PointScan scan, long pagesBefore) {
+    bufferBytes += scan.sizeBytes();
+    buffers.growTo(bufferBytes & -BUFFER_STEP_BYTES);
     if (scan.pagesRead() > pagesBefore) {
       budget.pageDecoded();
+      // One series may be in hundreds of blocks in an object store.
+      budget.checkTime();
     }
   }
 
@@ -221,6 +235,10 @@ final class RowReader {
     pointsRead += other.pointsRead;
     joinedPages += other.pagesRead();
     joinedBytes += other.bytesRead();
+  }
+
+  void release() {
+    buffers.release();
   }
 
   long pointsRead() {

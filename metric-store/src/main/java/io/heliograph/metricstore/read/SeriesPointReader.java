@@ -25,6 +25,8 @@ final class SeriesPointReader {
   /** The metric parts that are already recorded as read. */
   private final Set<byte[]> recordedMetrics = Collections.newSetFromMap(new IdentityHashMap<>(4));
 
+  private byte[] lastMetric = new byte[0];
+
   SeriesPointReader(ReadSession session) {
     this.session = session;
   }
@@ -122,10 +124,12 @@ final class SeriesPointReader {
     }
   }
 
+  @SuppressWarnings("ReferenceEquality") // A selection has one array for each part.
   private void recordMetric(SelectedSeries series) {
     byte[] metric = series.part(PartKind.METRIC);
-    if (recordedMetrics.add(metric)) {
+    if (metric != lastMetric && recordedMetrics.add(metric)) {
       session.note(SeriesParts.metric(metric).name());
     }
+    lastMetric = metric;
   }
 }

@@ -34,6 +34,9 @@ public record TimeWindows(long startUnixMillis, long periodMillis, long lengthMi
   }
 
   private long start(long unixNanos) {
+    if (lengthMillis == Long.MAX_VALUE) {
+      return 0;
+    }
     long millis = unixNanos / NANOS_PER_MILLI;
     long phase = Math.floorMod(millis - startUnixMillis, periodMillis);
     return LongMath.saturatedAdd(millis - phase, phase < lengthMillis ? 0 : periodMillis);

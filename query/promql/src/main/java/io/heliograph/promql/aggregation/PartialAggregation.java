@@ -6,6 +6,7 @@ import io.heliograph.promql.evaluation.SeriesValues;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.promql.series.SeriesBatch;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,20 +43,20 @@ final class PartialAggregation implements SeriesSink {
   @Override
   public void accept(SeriesValues series) {
     int sizeBefore = groups.size();
-    addTo(groups, series);
+    groupOf(groups, series.labels()).add(series);
     if (groups.size() > sizeBefore) {
       reserveGroup.accept(grouping.apply(series.labels()));
     }
   }
 
-  private void addTo(Map<Labels, Reduction<Mergeable>> target, SeriesValues series) {
-    Labels labels = grouping.apply(series.labels());
+  private Reduction<Mergeable> groupOf(Map<Labels, Reduction<Mergeable>> target, Labels ofSeries) {
+    Labels labels = grouping.apply(ofSeries);
     Reduction<Mergeable> group = target.get(labels);
     if (group == null) {
       group = new Reduction<>(labels, accumulators.get());
       target.put(labels, group);
     }
-    group.add(series);
+    return group;
   }
 
   @Override
@@ -89,13 +90,16 @@ final class PartialAggregation implements SeriesSink {
 
     private final Map<Labels, Reduction<Mergeable>> partials = new LinkedHashMap<>();
 
+    /** A source that omits labels gives the series of a group the same ones. */
+    private final Map<Labels, Reduction<Mergeable>> byInput = new HashMap<>();
+
     /** The first series with histograms and all later ones. Histogram sums depend on the order. */
     private final List<SeriesValues> deferred = new ArrayList<>();
 
     @Override
     public void add(SeriesValues series) {
       if (deferred.isEmpty() && !series.values().hasHistograms()) {
-        addTo(partials, series);
+        byInput.computeIfAbsent(series.labels(), labels -> groupOf(partials, labels)).add(series);
       } else {
         deferred.add(series);
       }
