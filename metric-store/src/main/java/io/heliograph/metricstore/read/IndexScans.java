@@ -5,22 +5,21 @@ import io.heliograph.metricstore.index.PartKind;
 import io.heliograph.metricstore.index.SeriesIndex;
 import io.heliograph.metricstore.index.SeriesSelector;
 import io.heliograph.metricstore.series.SeriesParts;
+import io.heliograph.storage.budget.Reservation;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.List;
+import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
 
 /** Counts and lists series from the indexes alone, without building a {@link Selection}. */
 public final class IndexScans {
 
-  /** The memory of an origin in a set. */
-  private static final long ORIGIN_BYTES = 64;
+  /** The memory of an origin in a map. */
+  private static final long ORIGIN_BYTES = 112;
 
   private IndexScans() {}
 
@@ -28,33 +27,37 @@ public final class IndexScans {
   static void forEachOrigin(
       ReadSession session, SeriesSelector selector, Consumer<SeriesParts> visitor) {
     session.forEachSource(source -> {
-      Set<SeriesOrigin> origins = new HashSet<>();
-      List<SeriesParts> parts = new ArrayList<>();
-      ByPart<byte[]> metrics = new ByPart<>(PartKind.METRIC, part -> part);
-      ByPart<byte[]> resources = new ByPart<>(PartKind.RESOURCE, part -> part);
-      ByPart<byte[]> scopes = new ByPart<>(PartKind.SCOPE, part -> part);
-      byte[] noAttributes = new byte[0];
-      source.withIndex(index ->
-          selector.forEach(
-              index,
-              session.budget(),
-              row -> {
-                SeriesOrigin origin = SeriesOrigin.of(index, row);
-                if (!origins.contains(origin) && source.isInRange(row)) {
-                  origins.add(origin);
-                  parts.add(
-                      new SeriesParts(
-                          metrics.of(index, row),
-                          resources.of(index, row),
-                          scopes.of(index, row),
-                          noAttributes));
-                }
-              }));
       try (SearchBudget memory = session.budget().branch()) {
-        memory.reserve(ORIGIN_BYTES * parts.size());
-        parts.forEach(visitor);
+        int[] rows = SelectedRows.find(source, selector, session.budget(), memory);
+        origins(source, rows, new Reservation(memory)).forEach(visitor);
       }
     });
+  }
+
+  private static Collection<SeriesParts> origins(
+      ReadSource source, int[] rows, Reservation memory) {
+    Map<SeriesOrigin, SeriesParts> origins = new LinkedHashMap<>();
+    ByPart<byte[]> metrics = new ByPart<>(PartKind.METRIC, part -> part);
+    ByPart<byte[]> resources = new ByPart<>(PartKind.RESOURCE, part -> part);
+    ByPart<byte[]> scopes = new ByPart<>(PartKind.SCOPE, part -> part);
+    byte[] noAttributes = new byte[0];
+    source.inSlices(
+        rows.length,
+        (index, from, to) -> {
+          for (int i = from; i < to; i++) {
+            int row = rows[i];
+            origins.computeIfAbsent(
+                SeriesOrigin.of(index, row),
+                _ ->
+                    new SeriesParts(
+                        metrics.of(index, row),
+                        resources.of(index, row),
+                        scopes.of(index, row),
+                        noAttributes));
+          }
+          memory.growTo(ORIGIN_BYTES * origins.size());
+        });
+    return origins.values();
   }
 
   /** The number of series that match. */

@@ -1,12 +1,14 @@
 package io.heliograph.query.promql;
 
 import io.heliograph.metricstore.read.SeriesScan;
+import io.heliograph.metricstore.series.SeriesPoints;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.promql.series.SeriesMatcher;
 import io.heliograph.query.promql.sample.SampleCollector;
 import io.heliograph.query.promql.sample.SeriesPart;
 import io.heliograph.query.promql.sample.Succession;
 import io.heliograph.storage.budget.Reservation;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,8 +20,6 @@ import java.util.TreeMap;
  * parts, and merges the series that get the same labels. Confined to one thread.
  */
 final class GroupParts {
-
-  private record PartKey(String suffix, String labelValue) {}
 
   private final SeriesGroups groups;
   private final SeriesMatcher onParts;
@@ -45,28 +45,47 @@ final class GroupParts {
   /** Returns the samples of each Prometheus series, ordered by labels. */
   Map<Labels, SampleCollector> read(SeriesScan.Reader reader, Reservation memory) {
     for (int position : groups.order().members(group)) {
-      MetricMatch metric = groups.series().metric(position);
-      Map<PartKey, Optional<SampleCollector>> collectors = new HashMap<>();
+      List<SeriesPoints> runs = new ArrayList<>();
       reader.read(
           groups.series().selection().get(position),
           points -> {
-            for (SeriesPart part : SeriesPart.of(metric.metric(), points, metric.suffixes())) {
-              collectors
-                  .computeIfAbsent(
-                      new PartKey(part.suffix(), part.labelValue()), _ -> collector(position, part))
-                  .ifPresent(samples -> {
-                    sizeBytes -= samples.sizeBytes();
-                    samples.add(part, points, position);
-                    sizeBytes += samples.sizeBytes();
-                    memory.growTo(sizeBytes);
-                  });
-            }
+            runs.add(points);
+            sizeBytes += points.sizeBytes();
+            memory.growTo(sizeBytes);
           });
+      joined(runs).forEach(points -> add(position, points, memory));
     }
     successors.values().stream()
         .filter(ofPart -> ofPart.size() > 1)
         .forEach(ofPart -> endReplaced(List.copyOf(ofPart.values())));
     return found;
+  }
+
+  /**
+   * An increment may have a single point of a series, and finding a run's parts costs more than
+   * reading that. Overlapping runs stay separate, because they may belong to different counters.
+   */
+  private static List<SeriesPoints> joined(List<SeriesPoints> runs) {
+    for (int i = 1; i < runs.size(); i++) {
+      SeriesPoints before = runs.get(i - 1);
+      if (runs.get(i).timeUnixNanos(0) <= before.timeUnixNanos(before.size() - 1)) {
+        return runs;
+      }
+    }
+    return runs.size() < 2 ? runs : List.of(SeriesPoints.join(runs.getFirst().shape(), runs));
+  }
+
+  private void add(int position, SeriesPoints points, Reservation memory) {
+    MetricMatch metric = groups.series().metric(position);
+    for (SeriesPart part : SeriesPart.of(metric.metric(), points, metric.suffixes())) {
+      collector(position, part)
+          .ifPresent(samples -> {
+            sizeBytes -= samples.sizeBytes();
+            samples.add(part, points, position);
+            sizeBytes += samples.sizeBytes();
+            memory.growTo(sizeBytes);
+          });
+    }
   }
 
   /** Empty if the part does not match. The index has already tested gauges and sums. */

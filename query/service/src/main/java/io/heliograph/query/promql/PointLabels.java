@@ -36,6 +36,7 @@ final class PointLabels {
   /** The treatment of one attribute key. */
   private final class Key {
     final String name;
+    final byte[] utf8;
     final String label;
     final long hash;
     final boolean isKept;
@@ -45,8 +46,12 @@ final class PointLabels {
     /** The number of the last list that had the label. The keys of one label share it. */
     final int[] lastList;
 
+    /** The key that last followed this one. Most lists have the same keys as the previous one. */
+    Key successor = this;
+
     Key(String name) {
       this.name = name;
+      utf8 = name.getBytes(UTF_8);
       label = areLabels ? name : AttributeNaming.label(name);
       hash = LabelHash.ofName(label);
       isKept = request.kept().contains(label);
@@ -56,6 +61,13 @@ final class PointLabels {
               && request.kept().contains(name);
       isReserved = RESERVED.contains(label);
       lastList = lastListOfLabel.computeIfAbsent(label, _ -> new int[1]);
+    }
+
+    Key next(Slice key) {
+      if (!key.contentEquals(successor.utf8)) {
+        successor = keys.of(key);
+      }
+      return successor;
     }
 
     boolean isRequested() {
@@ -71,6 +83,7 @@ final class PointLabels {
   private final WireCursor cursor = new WireCursor();
   private final KeyValueView attribute = new KeyValueView();
   private final List<String> pairs = new ArrayList<>();
+  private final Key beforeFirst;
   private int listCount;
 
   /**
@@ -79,6 +92,7 @@ final class PointLabels {
   PointLabels(LabelRequest request, boolean areLabels) {
     this.request = request;
     this.areLabels = areLabels;
+    this.beforeFirst = new Key("");
   }
 
   /** Decodes an OTLP KeyValueList. */
@@ -86,9 +100,10 @@ final class PointLabels {
     listCount++;
     pairs.clear();
     long hash = 0;
+    Key key = beforeFirst;
     for (cursor.reset(list, 0, list.length); cursor.nextField(); ) {
       attribute.wrap(list, cursor.offset(), cursor.length());
-      Key key = keys.of(attribute.key());
+      key = key.next(attribute.key());
       Slice value = text();
       if (key.isReserved
           || key.lastList[0] == listCount
