@@ -46,11 +46,7 @@ func remoteWrite(ctx context.Context, c remoteWriteConfig) error {
 	if c.hosts < 1 || c.samples < 1 || c.batch < 1 {
 		return errors.New("remote-write: -hosts, -samples and -batch must be at least 1")
 	}
-	target, err := url.Parse(c.url)
-	if err != nil || target.Port() == "" {
-		return fmt.Errorf("remote-write: -url %q must look like http://127.0.0.1:9090/api/v1/write", c.url)
-	}
-	if err := loopbackOnly(target.Host); err != nil {
+	if err := checkWriteURL(c.url); err != nil {
 		return err
 	}
 	random := rand.New(rand.NewSource(c.seed))
@@ -64,12 +60,24 @@ func remoteWrite(ctx context.Context, c remoteWriteConfig) error {
 			part := all[from:min(from+seriesPerWrite, len(all))]
 			firstSecond := c.end - int64(c.samples-1-first)*scrapeSeconds
 			encodeWrite(&request, part, firstSecond, min(c.batch, c.samples-first))
-			if err := postWrite(ctx, c.url, snappy.Encode(nil, request.b)); err != nil {
+			if err := postWrite(ctx, c.url, remoteWriteHeader(), snappy.Encode(nil, request.b)); err != nil {
 				return err
 			}
 		}
 	}
 	return nil
+}
+
+func checkWriteURL(address string) error {
+	target, err := url.Parse(address)
+	if err != nil || target.Port() == "" {
+		return fmt.Errorf("-url %q must look like http://127.0.0.1:9090/api/v1/write", address)
+	}
+	return loopbackOnly(target.Host)
+}
+
+func remoteWriteHeader() http.Header {
+	return http.Header{"Content-Type": {"application/x-protobuf"}, "Content-Encoding": {"snappy"}, "X-Prometheus-Remote-Write-Version": {"0.1.0"}}
 }
 
 // encodeWrite fills request with a WriteRequest of the next count samples of each series.
@@ -95,15 +103,13 @@ func encodeWrite(request *enc, part []fleetSeries, firstSecond int64, count int)
 }
 
 // postWrite sends one request, and retries it while the server applies backpressure.
-func postWrite(ctx context.Context, target string, body []byte) error {
+func postWrite(ctx context.Context, target string, header http.Header, body []byte) error {
 	for attempt := 1; ; attempt++ {
 		request, err := http.NewRequestWithContext(ctx, http.MethodPost, target, bytes.NewReader(body))
 		if err != nil {
 			return err
 		}
-		request.Header.Set("Content-Type", "application/x-protobuf")
-		request.Header.Set("Content-Encoding", "snappy")
-		request.Header.Set("X-Prometheus-Remote-Write-Version", "0.1.0")
+		request.Header = header
 		response, err := http.DefaultClient.Do(request)
 		if err != nil {
 			return err
