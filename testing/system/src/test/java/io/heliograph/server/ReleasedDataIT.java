@@ -105,7 +105,8 @@ class ReleasedDataIT {
     "77075f8, CLEAN",
     "f3fa060, CLEAN",
     "f3fa060-retention, CLEAN",
-    "080d914, CLEAN"
+    "080d914, CLEAN",
+    "064b7a6, CLEAN"
   })
   void archive_restores_to_the_same_responses(String name, Ending ending) throws Exception {
     Path release = RELEASES.resolve(name);
