@@ -23,7 +23,9 @@ final class Subscription implements MessageSource {
   private final ReceiverReceipts receipts;
   private final AlertGroups groups;
 
-  /** The notification logs by source key. A source without alerts or a receipt has none. */
+  /**
+   * The notification logs by source key. Only sources with a routed alert or a receipt have one.
+   */
   private final Map<String, NotificationLog> logs = new HashMap<>();
 
   private NotificationDispatcher.Receiver receiver;
@@ -64,8 +66,9 @@ final class Subscription implements MessageSource {
     policy =
         new NotificationPolicy(
             policy.destination(), changed::route, policy.silences(), policy.endsBefore());
-    List.copyOf(logs.keySet())
-        .forEach(key -> sources.find(key).filter(_ -> isCurrent).ifPresent(this::compare));
+    if (isCurrent) {
+      sources.all().stream().filter(this::isRelevant).forEach(this::compare);
+    }
   }
 
   /**
@@ -127,10 +130,19 @@ final class Subscription implements MessageSource {
    * @param isFirst whether the source is new on this server, so that its receipt is unread
    */
   void update(AlertSource source, boolean isFirst) {
-    if (isFirst || !source.alerts().isEmpty() || logs.containsKey(source.key())) {
+    if (isFirst || isRelevant(source)) {
       compare(source);
       groups.schedule(sources.now());
     }
+  }
+
+  private boolean isRelevant(AlertSource source) {
+    for (AlertSource.ObservedAlert alert : source.alerts().values()) {
+      if (receiver.route(alert.labels()).isPresent()) {
+        return true;
+      }
+    }
+    return logs.containsKey(source.key());
   }
 
   /** Finds the groups that became due between evaluations. */
@@ -148,7 +160,7 @@ final class Subscription implements MessageSource {
     fingerprints.addAll(source.alerts().keySet());
     fingerprints.addAll(groups.fingerprints(source.key()));
     fingerprints.forEach(fingerprint -> compare(source, fingerprint));
-    if (fingerprints.isEmpty() && log(source).isUnused()) {
+    if (!holds(source) && log(source).isUnused()) {
       logs.remove(source.key());
     }
   }
@@ -251,7 +263,7 @@ final class Subscription implements MessageSource {
         (key, log) -> log.lastPendingResolution().ifPresent(time -> action.accept(key, time)));
   }
 
-  /** Whether a source without firing alerts has notifications that are due or deferred. */
+  /** Whether a source has an alert that fires for this receiver, or an undelivered resolution. */
   boolean holds(AlertSource source) {
     return !groups.fingerprints(source.key()).isEmpty();
   }
