@@ -1,5 +1,7 @@
 package io.heliograph.metricstore.block;
 
+import io.heliograph.metricstore.codec.Effort;
+
 /**
  * The layout of a block file: header, pages, index, exemplar index, footer.
  *
@@ -37,7 +39,7 @@ final class BlockLayout {
   /** The Zstandard level of short-lived data. */
   static final int FAST_LEVEL = 1;
 
-  static final int FULL_LEVEL = 6;
+  private static final int FULL_LEVEL = 6;
 
   static final int SECTION_COUNT = 5;
 
@@ -55,6 +57,11 @@ final class BlockLayout {
   static final int FOOTER_BYTES = FOOTER_MAGIC + 4;
 
   private BlockLayout() {}
+
+  /** The Zstandard level for an effort. */
+  static int level(Effort effort) {
+    return effort == Effort.FAST ? FAST_LEVEL : FULL_LEVEL;
+  }
 
   /** The offsets in the footer. Unused ones are 0. */
   enum Section {

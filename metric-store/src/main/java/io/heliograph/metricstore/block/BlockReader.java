@@ -289,7 +289,7 @@ public final class BlockReader implements FrameSource {
   }
 
   /** Drops the indexes; the next read loads them again. */
-  public void dropIndex() {
+  void dropIndex() {
     index.clear();
     exemplarIndex.clear();
     BlockIndex shared = lastIndex.get();

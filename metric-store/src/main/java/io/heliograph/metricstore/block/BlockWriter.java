@@ -58,12 +58,12 @@ public final class BlockWriter implements AutoCloseable {
     this.sequence = sequence;
     this.file = file;
     Effort effort = kind == BlockKind.INCREMENT ? Effort.FAST : Effort.FULL;
-    this.level = kind == BlockKind.INCREMENT ? BlockLayout.FAST_LEVEL : BlockLayout.FULL_LEVEL;
+    this.level = BlockLayout.level(effort);
     this.indexSpill = Spill.beside(target, "index");
     this.timeSpill = Spill.beside(target, "times");
     this.times = new TimeColumnWriter(effort, timeSpill);
     this.chunks = new ChunkEncoder(effort, times);
-    this.index = new IndexWriter(indexSpill, level);
+    this.index = new IndexWriter(indexSpill, effort);
     this.pages = index.table(Numbers.PAGES);
     this.sealedSeries = new SealedSeriesWriter(indexSpill);
   }

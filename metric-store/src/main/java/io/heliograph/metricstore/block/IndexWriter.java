@@ -26,8 +26,9 @@ final class IndexWriter {
   private final int[] partCounts = new int[PartKind.COUNT];
   private int numberCount;
 
-  IndexWriter(Spill spill, int level) {
-    VectorEncoder encoder = new VectorEncoder(Effort.FULL);
+  IndexWriter(Spill spill, Effort effort) {
+    int level = BlockLayout.level(effort);
+    VectorEncoder encoder = new VectorEncoder(effort);
     for (Numbers table : Numbers.values()) {
       numbers.put(
           table,

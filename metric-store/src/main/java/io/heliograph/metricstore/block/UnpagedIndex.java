@@ -4,6 +4,7 @@ import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.CorruptBytesException;
 import io.heliograph.metricstore.block.BlockLayout.Section;
 import io.heliograph.metricstore.block.IndexLayout.Numbers;
+import io.heliograph.metricstore.codec.Effort;
 import io.heliograph.metricstore.codec.VectorColumns;
 import io.heliograph.metricstore.codec.VectorDecoder;
 import io.heliograph.metricstore.index.PartKind;
@@ -32,7 +33,7 @@ final class UnpagedIndex {
   private final VectorDecoder decoder = new VectorDecoder();
 
   private UnpagedIndex(Spill spill) {
-    index = new IndexWriter(spill, BlockLayout.FAST_LEVEL);
+    index = new IndexWriter(spill, Effort.FAST);
   }
 
   static IndexTables convert(BlockReader block, PageCache cache) {
