@@ -9,13 +9,11 @@ import io.heliograph.ingestlog.Outcomes;
 import io.heliograph.metricstore.deletion.RuleCompiler;
 import io.heliograph.metricstore.manifest.TenantRetention;
 import io.heliograph.metricstore.paged.PageCache;
-import io.heliograph.metricstore.read.IndexCache;
 import io.heliograph.metricstore.read.ReadSession;
 import io.heliograph.metricstore.read.SelectionCache;
 import io.heliograph.metricstore.read.SeriesOwnership;
 import io.heliograph.metricstore.state.BlockCatalog;
 import io.heliograph.metricstore.state.GenerationView;
-import io.heliograph.metricstore.state.OpenBlock;
 import io.heliograph.metricstore.state.SealedBlocks;
 import io.heliograph.metricstore.state.Tenant;
 import io.heliograph.metricstore.write.DeletedSeries;
@@ -29,7 +27,6 @@ import io.heliograph.storage.remote.SealedStore;
 import io.heliograph.storage.search.TimeRange;
 import java.nio.file.Path;
 import java.time.InstantSource;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,7 +52,6 @@ public final class MetricStore extends StoredMetrics implements AutoCloseable {
 
   private final @Nullable ExecutorService ownedBackground;
   private final BlockCatalog catalog;
-  private final IndexCache indexes;
   private final PointIngest ingest;
   private final Consumer<CorruptFileException> corruption;
 
@@ -65,12 +61,12 @@ public final class MetricStore extends StoredMetrics implements AutoCloseable {
       BlockCatalog catalog,
       PointIngest ingest) {
     Consumer<CorruptFileException> corruption = quarantineHandler(ingest);
-    IndexCache indexes = new IndexCache(config.indexCacheBytes());
+
     super(
         catalog::tenant,
         ingest.log()::omissions,
         new ReadSession.Environment(
-            indexes,
+            catalog.cache(),
             new SelectionCache(config.indexCacheBytes() / 4),
             corruption,
             ingest.log()::gapWarnings,
@@ -80,7 +76,6 @@ public final class MetricStore extends StoredMetrics implements AutoCloseable {
         new ConcurrentHashMap<>());
     this.ownedBackground = ownedBackground;
     this.catalog = catalog;
-    this.indexes = indexes;
     this.ingest = ingest;
     this.corruption = corruption;
   }
@@ -190,14 +185,7 @@ public final class MetricStore extends StoredMetrics implements AutoCloseable {
    * @return the memory of these indexes
    */
   public long loadNewestIndexes(long bytesMax) {
-    return indexes.load(
-        catalog.tenants().stream()
-            .flatMap(tenant -> tenant.view().blocks())
-            .filter(block -> !block.isEvicted())
-            .sorted(Comparator.comparingLong(block -> -block.entry().greatestTimeUnixNanos()))
-            .map(OpenBlock::reader)
-            .toList(),
-        bytesMax);
+    return NewestIndexes.load(catalog, bytesMax);
   }
 
   /** The sealed blocks, for upload to an object store. */

@@ -6,6 +6,7 @@ import io.heliograph.metricstore.block.PointScan;
 import io.heliograph.metricstore.deletion.DeletedPoints;
 import io.heliograph.metricstore.head.PointBuffer;
 import io.heliograph.metricstore.manifest.BlockEntry;
+import io.heliograph.metricstore.paged.PageCache;
 import io.heliograph.metricstore.state.BlockSeries;
 import io.heliograph.metricstore.state.GenerationView;
 import io.heliograph.metricstore.state.OpenBlock;
@@ -25,18 +26,18 @@ import java.util.Optional;
 final class HeldBlocks {
 
   private final ReadSession session;
-  private final IndexCache cache;
+  private final PageCache cache;
   private final List<BlockReader> held = new ArrayList<>();
   private final List<PointBuffer> heldBuffers = new ArrayList<>();
   private int count;
 
-  /** Memory of the block indexes that this read holds. */
+  /** Memory of the block indexes that this read holds, without their pages. */
   private long indexBytes;
 
   /** The index memory that exceeds the index cache and therefore counts as query memory. */
   private final Reservation uncachedIndexes;
 
-  HeldBlocks(ReadSession session, IndexCache cache, SearchBudget budget) {
+  HeldBlocks(ReadSession session, PageCache cache, SearchBudget budget) {
     this.session = session;
     this.cache = cache;
     this.uncachedIndexes = new Reservation(budget);

@@ -5,6 +5,7 @@ import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.metricstore.copy.SeriesCopies;
 import io.heliograph.metricstore.index.SeriesIndex;
 import io.heliograph.metricstore.index.SeriesSelector;
+import io.heliograph.metricstore.paged.PageCache;
 import io.heliograph.metricstore.series.SeriesParts;
 import io.heliograph.metricstore.series.SeriesPoints;
 import io.heliograph.metricstore.state.Tenant;
@@ -35,7 +36,7 @@ public final class ReadSession implements AutoCloseable {
    * @param condition further restricts the store's own series
    */
   public record Environment(
-      IndexCache cache,
+      PageCache cache,
       SelectionCache selections,
       Consumer<CorruptFileException> corruption,
       GapWarnings gapWarnings,
