@@ -131,11 +131,14 @@ final class SeriesFinder {
   /** The part whose canonical bytes or alias equal the start of the array, or NONE. */
   private int ordinal(PartKind kind, byte[] array, int length) {
     PartDictionary dictionary = generation.dictionary(kind);
-    if (generation.isDefined(expected)) {
-      int ordinal = generation.ordinal(kind, expected);
-      byte[] part = dictionary.part(ordinal);
-      if (Arrays.equals(part, 0, part.length, array, 0, length)) {
-        return ordinal;
+    // The last series comes second: a batch or a backfill has several of its points in a row.
+    for (int series = expected; series >= Math.max(0, expected - 1); series--) {
+      if (generation.isDefined(series)) {
+        int ordinal = generation.ordinal(kind, series);
+        byte[] part = dictionary.part(ordinal);
+        if (Arrays.equals(part, 0, part.length, array, 0, length)) {
+          return ordinal;
+        }
       }
     }
     return dictionary.find(ByteKeys.hash(array, 0, length), array, 0, length);
