@@ -1,18 +1,15 @@
 package io.heliograph.alerting.evaluation;
 
 import com.google.common.collect.Lists;
+import io.heliograph.alerting.query.PromqlExpression;
 import io.heliograph.alerting.query.SeriesAccess;
 import io.heliograph.alerting.query.StoreExpression;
 import io.heliograph.alerting.query.StoreQuery;
 import io.heliograph.alerting.rulefile.Rule;
-import io.heliograph.promql.evaluation.EvaluationBudget;
 import io.heliograph.promql.series.Labels;
-import io.heliograph.promql.series.SampleRange;
-import io.heliograph.promql.series.SeriesBatch;
 import io.heliograph.promql.series.SeriesMatcher;
-import io.heliograph.promql.series.SeriesSource;
-import io.heliograph.promql.series.StoredSeries;
 import io.heliograph.promql.syntax.Durations;
+import io.heliograph.promql.syntax.Expr;
 import io.heliograph.promql.syntax.LabelMatcher;
 import java.time.Duration;
 import java.util.HashMap;
@@ -24,7 +21,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /**
  * Buffers the results of one group evaluation, and gives the group's rules access to series.
@@ -35,6 +31,10 @@ final class GroupOutput implements SeriesAccess {
 
   private static final int BATCH_SAMPLES = 10_000;
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+  /** The function {@code info} selects this metric without naming it. */
+  private static final List<LabelMatcher> TARGET_INFO =
+      List.of(new LabelMatcher(LabelMatcher.METRIC_NAME, LabelMatcher.Kind.EQUAL, "target_info"));
 
   private final RulePorts ports;
 
@@ -127,49 +127,24 @@ final class GroupOutput implements SeriesAccess {
 
   @Override
   public Reading begin() {
-    Reading reading = ports.series().begin();
-    return new Reading() {
-      @Override
-      public SeriesSource series() {
-        return awaitingEarlierResults(reading.series());
-      }
-
-      @Override
-      public EvaluationBudget budget() {
-        return reading.budget();
-      }
-
-      @Override
-      public Set<String> warnings() {
-        return reading.warnings();
-      }
-
-      @Override
-      public void close() {
-        reading.close();
-      }
-    };
+    return ports.series().begin();
   }
 
-  private SeriesSource awaitingEarlierResults(SeriesSource source) {
-    return new SeriesSource() {
-      @Override
-      public void select(
-          List<LabelMatcher> matchers, long from, long to, Consumer<StoredSeries> sink) {
-        awaitEarlierResults(matchers);
-        source.select(matchers, from, to, sink);
-      }
+  /** Waits before the query begins, so that the wait takes no query slot. */
+  @Override
+  public Reading begin(PromqlExpression expression) {
+    awaitInputs(expression.tree());
+    return ports.series().begin(expression);
+  }
 
-      @Override
-      public void evaluate(
-          List<LabelMatcher> matchers,
-          SampleRange range,
-          int steps,
-          Supplier<SeriesBatch<StoredSeries>> batches) {
-        awaitEarlierResults(matchers);
-        source.evaluate(matchers, range, steps, batches);
-      }
-    };
+  private void awaitInputs(Expr expression) {
+    switch (expression) {
+      case Expr.VectorSelector selector -> awaitEarlierResults(selector.matchers());
+      case Expr.Call call when call.function().name().equals("info") ->
+          awaitEarlierResults(TARGET_INFO);
+      default -> {}
+    }
+    expression.parts().forEach(this::awaitInputs);
   }
 
   /** Waits until earlier rules' results are visible, if the matchers could select them. */

@@ -39,7 +39,7 @@ public final class InstantQueries {
    *     clause named them
    */
   public QueryResult query(PromqlExpression expression, long unixMillis, Set<String> labels) {
-    try (SeriesAccess.Reading reading = access.begin()) {
+    try (SeriesAccess.Reading reading = access.begin(expression)) {
       PromqlQuery query =
           new PromqlQuery(
               expression.text(),

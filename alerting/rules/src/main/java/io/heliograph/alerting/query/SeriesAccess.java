@@ -12,6 +12,11 @@ public interface SeriesAccess {
   /** Begins one evaluation. The caller must close the result. May wait for a query slot. */
   Reading begin();
 
+  /** As {@link #begin()}, once the series that an expression selects are ready. */
+  default Reading begin(PromqlExpression expression) {
+    return begin();
+  }
+
   /** The series of a team's services. */
   default SeriesAccess ofTeam(String team) {
     throw new UnsupportedOperationException("these series have no teams");
