@@ -6,7 +6,6 @@ import com.google.common.collect.Maps;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.heliograph.alerting.evaluation.DataWatermark;
 import io.heliograph.alerting.evaluation.GroupEvaluation;
-import io.heliograph.alerting.evaluation.GroupStatus;
 import io.heliograph.alerting.evaluation.RulePorts;
 import io.heliograph.alerting.evaluation.RuleStatus;
 import io.heliograph.alerting.query.Language;
@@ -18,7 +17,6 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,7 +54,7 @@ final class GroupAgent implements AutoCloseable {
   private final Schedule schedule;
   private final RulePorts ports;
   private final RuleCounts counts;
-  private final Supplier<List<GroupStatus>> groups;
+  private final LimitedGroups limited;
   private final CountDownLatch closing = new CountDownLatch(1);
   private final Queue<Due> queue = new ArrayDeque<>();
   private final Thread thread;
@@ -74,9 +72,9 @@ final class GroupAgent implements AutoCloseable {
       GroupEvaluation evaluation,
       RulePorts ports,
       RuleCounts counts,
-      Supplier<List<GroupStatus>> groups,
+      LimitedGroups limited,
       boolean isEager) {
-    this.groups = groups;
+    this.limited = limited;
     this.evaluation = evaluation;
     this.schedule = Schedule.of(evaluation.group());
     this.ports = ports;
@@ -89,7 +87,7 @@ final class GroupAgent implements AutoCloseable {
   /**
    * Starts the thread.
    *
-   * @param groups returns the groups of the tenant that a query limit affects
+   * @param limited shared by the tenant's groups
    * @param isEager whether to run the first evaluation immediately, because a user is waiting for
    *     it
    */
@@ -97,9 +95,9 @@ final class GroupAgent implements AutoCloseable {
       GroupEvaluation evaluation,
       RulePorts ports,
       RuleCounts counts,
-      Supplier<List<GroupStatus>> groups,
+      LimitedGroups limited,
       boolean isEager) {
-    GroupAgent agent = new GroupAgent(evaluation, ports, counts, groups, isEager);
+    GroupAgent agent = new GroupAgent(evaluation, ports, counts, limited, isEager);
     agent.thread.start();
     return agent;
   }
@@ -151,7 +149,8 @@ final class GroupAgent implements AutoCloseable {
     }
     if (lagging.isEmpty() || !lagging.containsAll(evaluation.group().languages())) {
       long start = ports.clock().millis();
-      evaluation.evaluate(due.unixMillis, lagging, groups.get());
+      evaluation.evaluate(due.unixMillis, lagging, limited.list());
+      limited.update(evaluation.status());
       if (ports.clock().millis() - start > schedule.interval()) {
         // A group that is slower than its schedule would fall further behind with each of these.
         counts.addMissed(queue.size());

@@ -40,6 +40,7 @@ public final class RuleService implements AutoCloseable {
   private final RuleConfig config;
   private final RulePorts ports;
   private final RuleCounts counts = new RuleCounts();
+  private final LimitedGroups limited = new LimitedGroups();
   private final CountDownLatch closing = new CountDownLatch(1);
   private final Thread watcher;
 
@@ -94,10 +95,7 @@ public final class RuleService implements AutoCloseable {
 
   /** The groups with a rule whose last evaluation a query limit has prevented. */
   public List<GroupStatus> limitedGroups() {
-    return agents.values().stream()
-        .map(agent -> agent.evaluation().status())
-        .filter(group -> group.rules().stream().anyMatch(rule -> rule.limited().isPresent()))
-        .toList();
+    return limited.list();
   }
 
   /** The default evaluation interval of groups. */
@@ -183,6 +181,7 @@ public final class RuleService implements AutoCloseable {
       }
     }
     close(earlier.values());
+    earlier.values().forEach(agent -> limited.remove(agent.evaluation().group()));
     for (GroupEvaluation evaluation : changed) {
       String key = evaluation.group().key();
       GroupAgent replaced = earlier.remove(key);
@@ -190,9 +189,7 @@ public final class RuleService implements AutoCloseable {
         evaluation.takeOver(replaced.evaluation());
       }
       next.put(
-          key,
-          GroupAgent.start(
-              evaluation, ports, counts, this::limitedGroups, userRuleKeys.contains(key)));
+          key, GroupAgent.start(evaluation, ports, counts, limited, userRuleKeys.contains(key)));
     }
     earlier.values().forEach(this::abandon);
     agents = next;

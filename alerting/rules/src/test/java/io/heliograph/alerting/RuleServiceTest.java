@@ -7,6 +7,8 @@ import io.heliograph.alerting.evaluation.DataWatermark;
 import io.heliograph.alerting.evaluation.GroupStatus;
 import io.heliograph.alerting.evaluation.MemoryPorts;
 import io.heliograph.alerting.evaluation.RulePorts;
+import io.heliograph.alerting.query.PromqlExpression;
+import io.heliograph.alerting.query.SeriesAccess;
 import io.heliograph.alerting.rulefile.RuleFileException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -224,6 +227,55 @@ class RuleServiceTest {
       GroupStatus status = service.groups().getFirst();
       assertThat(status.rules().getFirst().health()).isEqualTo("unknown");
       assertThat(status.rules().getFirst().state()).isEqualTo("unknown");
+    }
+  }
+
+  @Test
+  void limitedGroups_followEvaluationsAndRemovals() throws Exception {
+    write("a.yml", ALERT.formatted("a"));
+    LimitedSeries series = new LimitedSeries();
+    RulePorts ports =
+        new RulePorts(series, memory, () -> _ -> true, _ -> {}, InstantSource.system());
+    try (RuleService service = open(ports, Duration.ofMillis(10))) {
+      for (boolean isLimited : List.of(true, false, true)) {
+        series.awaitEvaluation(isLimited);
+        assertThat(service.limitedGroups()).hasSize(isLimited ? 1 : 0);
+      }
+
+      Files.delete(directory.resolve("a.yml"));
+      service.reload();
+      assertThat(service.limitedGroups()).isEmpty();
+    }
+  }
+
+  private final class LimitedSeries implements SeriesAccess {
+    private final Semaphore queries = new Semaphore(0);
+    private volatile boolean isLimited;
+
+    /** An evaluation has ended when the next one begins. */
+    void awaitEvaluation(boolean isLimitedNow) throws InterruptedException {
+      isLimited = isLimitedNow;
+      queries.drainPermits();
+      assertThat(queries.tryAcquire(2, 30, TimeUnit.SECONDS)).isTrue();
+    }
+
+    @Override
+    public Reading begin() {
+      return memory.ports().series().begin();
+    }
+
+    @Override
+    public Reading begin(PromqlExpression expression) {
+      queries.release();
+      if (isLimited) {
+        throw new IllegalStateException("query limit");
+      }
+      return begin();
+    }
+
+    @Override
+    public boolean isLimit(RuntimeException failure) {
+      return true;
     }
   }
 }
