@@ -8,9 +8,10 @@ import io.heliograph.metricstore.read.ReadSession;
 import io.heliograph.metricstore.read.ReadSource;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.page.RowSet;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.ObjIntConsumer;
-import java.util.stream.Stream;
 
 /** Counts the distinct series of a read by their parts. Confined to the query thread. */
 final class PartCounts {
@@ -41,33 +42,48 @@ final class PartCounts {
   }
 
   /**
-   * Counts the next source.
+   * Counts the next source. The visitor is called only if it has new series.
    *
    * @param rows is called for each matching series, even if an earlier source had it
    */
   void count(ReadSource source, ObjIntConsumer<SeriesIndex> rows, Visitor visitor) {
     boolean areUnique = session.hasUniqueSeries();
-    PartKind[] counted = kinds.toArray(PartKind[]::new);
     try (SearchBudget memory = session.budget().branch()) {
       source.withIndex(index -> {
-        int[][] counts = new int[PartKind.COUNT][0];
-        for (PartKind kind : counted) {
-          memory.reserve((long) Integer.BYTES * index.partCount(kind));
-          counts[kind.index()] = new int[index.partCount(kind)];
-        }
+        memory.reserve(index.seriesCount() / Byte.SIZE);
+        RowSet counted = RowSet.none(index.seriesCount());
         source.forEachSeries(
             filter,
             index,
             series -> {
               rows.accept(index, series);
               if (areUnique || distinct.add(index, series)) {
-                for (PartKind kind : counted) {
-                  counts[kind.index()][index.ordinal(kind, series)]++;
-                }
+                counted.add(series);
               }
             });
-        visitor.counted(index, Stream.of(counts).map(SeriesTotals::new).toList());
+        if (!counted.isEmpty()) {
+          visitor.counted(
+              index,
+              PartKind.all().stream().map(kind -> totals(index, kind, counted, memory)).toList());
+        }
       });
     }
+  }
+
+  private SeriesTotals totals(
+      SeriesIndex index, PartKind kind, RowSet counted, SearchBudget memory) {
+    if (!kinds.contains(kind)) {
+      return new SeriesTotals(new int[0]);
+    }
+    memory.reserve((long) Integer.BYTES * index.partCount(kind));
+    int[] counts = new int[index.partCount(kind)];
+    if (counted.isFull()) {
+      Arrays.setAll(counts, part -> index.seriesCount(kind, part));
+    } else {
+      for (int series = counted.next(0); series >= 0; series = counted.next(series + 1)) {
+        counts[index.ordinal(kind, series)]++;
+      }
+    }
+    return new SeriesTotals(counts);
   }
 }

@@ -21,7 +21,7 @@ public interface SeriesIndex {
 
   int seriesCount();
 
-  /** The number of series that have a part. It plans queries, and may include undefined series. */
+  /** The number of series that have a part. It may include undefined series. */
   int seriesCount(PartKind kind, int ordinal);
 
   /**
