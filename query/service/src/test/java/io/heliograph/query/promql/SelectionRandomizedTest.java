@@ -109,6 +109,10 @@ class SelectionRandomizedTest {
     }
     delete(Filter.equal(Field.anyAttribute("a-b"), Value.of("y")));
     examples = new Case(ServiceScope.ALL, new TimeRange(0, start(ROUNDS))).visible;
+    assertThat(examples)
+        .extracting(series -> series.naming().value("a-b"))
+        .contains("x")
+        .doesNotContain("y");
   }
 
   private static long start(int round) {
