@@ -1,7 +1,6 @@
 package io.heliograph.query.promql;
 
 import io.heliograph.metricstore.read.SelectedSeries;
-import io.heliograph.metricstore.series.Metric;
 import io.heliograph.metricstore.series.SeriesParts;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.query.promql.SeriesLister.Listed;
@@ -12,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /**
  * Converts OTLP series to the Prometheus series that a selector matches. Confined to one thread.
@@ -45,20 +43,8 @@ final class ListedParts {
     this.sink = sink;
   }
 
-  /**
-   * Emits the Prometheus series of the selected OTLP series.
-   *
-   * @param reader reads the boundaries of some metrics
-   */
-  void show(List<SelectedSeries> selected, Function<List<Metric>, NewestBoundaries> reader) {
-    NewestBoundaries boundaries =
-        reader.apply(
-            selected.stream()
-                .map(series -> metric(series.parts()))
-                .filter(metric -> !metric.boundaryLabel().isEmpty())
-                .map(MetricMatch::metric)
-                .distinct()
-                .toList());
+  /** Emits the Prometheus series of the selected OTLP series. */
+  void show(List<SelectedSeries> selected, NewestBoundaries boundaries) {
     for (SelectedSeries series : selected) {
       MetricMatch metric = metric(series.parts());
       show(series.parts(), metric, boundaries.of(series.id(), metric.metric()));

@@ -8,6 +8,7 @@ import io.heliograph.metricstore.read.SeriesScan;
 import io.heliograph.metricstore.series.Metric;
 import io.heliograph.metricstore.series.MetricType;
 import io.heliograph.metricstore.series.SeriesId;
+import io.heliograph.metricstore.series.SeriesParts;
 import io.heliograph.metricstore.series.SeriesPoints;
 import io.heliograph.query.series.OwnedSeries;
 import io.heliograph.storage.budget.SearchBudget;
@@ -20,12 +21,13 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -47,32 +49,19 @@ final class NewestBoundaries {
   private static final int SERIES_BYTES = 100;
 
   private final OwnedSeries owned;
-  private final Optional<StoreSelector> selector;
   private final SearchBudget budget;
   private final Map<SeriesId, NavigableSet<Double>> ofSeries = new HashMap<>();
   private final Map<Metric, NavigableSet<Double>> ofMetrics = new HashMap<>();
   private final Map<List<Long>, NavigableSet<Double>> shared = new HashMap<>();
 
-  private NewestBoundaries(OwnedSeries owned, Optional<StoreSelector> selector) {
-    this.selector = selector;
+  private NewestBoundaries(OwnedSeries owned) {
     this.owned = owned;
     this.budget = owned.call().budget();
   }
 
   /** Reads the boundaries that histograms and summaries have near the end of a range. */
   static NewestBoundaries read(OwnedSeries owned, Collection<Metric> metrics, TimeRange range) {
-    return read(owned, Optional.empty(), metrics, range);
-  }
-
-  /**
-   * @param selector restricts the series that are read
-   */
-  static NewestBoundaries read(
-      OwnedSeries owned,
-      Optional<StoreSelector> selector,
-      Collection<Metric> metrics,
-      TimeRange range) {
-    NewestBoundaries boundaries = new NewestBoundaries(owned, selector);
+    NewestBoundaries boundaries = new NewestBoundaries(owned);
     boundaries.read(new HashSet<>(metrics), range);
     return boundaries;
   }
@@ -83,10 +72,46 @@ final class NewestBoundaries {
     long end = extent.endUnixNanos();
     for (long lookback = FIRST_LOOKBACK_NANOS; start < end && !missing.isEmpty(); lookback *= 2) {
       long from = Math.max(start, end - lookback);
-      readWindow(missing, new TimeRange(from, end));
+      Filter filter = filter(missing);
+      readWindow(filter, SeriesSelector.of(filter), new TimeRange(from, end));
       missing.removeAll(ofMetrics.keySet());
       end = from;
     }
+  }
+
+  /**
+   * Reads the boundaries of selected series. The other series of their metrics are read only if one
+   * of them has no recent point.
+   */
+  static NewestBoundaries ofSelected(
+      OwnedSeries owned, StoreSelector selector, List<SelectedSeries> selected, TimeRange range) {
+    IdentityHashMap<byte[], MetricMatch> matches = new IdentityHashMap<>();
+    Predicate<SelectedSeries> hasBoundaries =
+        series ->
+            !matches
+                .computeIfAbsent(
+                    series.parts().metric(), part -> selector.match(SeriesParts.metric(part)))
+                .boundaryLabel()
+                .isEmpty();
+    Set<Metric> metrics = new HashSet<>();
+    selected.stream()
+        .filter(hasBoundaries)
+        .forEach(series -> metrics.add(series.parts().metricMessage()));
+    NewestBoundaries recent = new NewestBoundaries(owned);
+    if (metrics.isEmpty()) {
+      return recent;
+    }
+    TimeRange extent = owned.extent(range);
+    long end = extent.endUnixNanos();
+    TimeRange window =
+        new TimeRange(Math.max(extent.startUnixNanos(), end - FIRST_LOOKBACK_NANOS), end);
+    recent.readWindow(filter(metrics), selector.only(metrics::contains).series(), window);
+    return selected.stream()
+            .filter(hasBoundaries)
+            .map(SelectedSeries::id)
+            .allMatch(recent::hasPoint)
+        ? recent
+        : read(owned, metrics, range);
   }
 
   private static Filter filter(Set<Metric> metrics) {
@@ -99,13 +124,8 @@ final class NewestBoundaries {
     return new Filter.In(Field.intrinsic(field), strings.distinct().map(Value::of).toList());
   }
 
-  private void readWindow(Set<Metric> metrics, TimeRange range) {
-    Filter filter = filter(metrics);
-    SeriesSelector wanted =
-        selector.isPresent()
-            ? selector.get().only(metrics::contains).series()
-            : SeriesSelector.of(filter);
-    try (SeriesScan scan = owned.survey(owned.open(range, CopyDetail.POINTS, filter), range);
+  private void readWindow(Filter copied, SeriesSelector wanted, TimeRange range) {
+    try (SeriesScan scan = owned.survey(owned.open(range, CopyDetail.POINTS, copied), range);
         SeriesScan.Reader reader = scan.reader()) {
       for (SelectedSeries series : scan.select(wanted)) {
         Metric metric = series.parts().metricMessage();

@@ -1,6 +1,7 @@
 package io.heliograph.query.promql;
 
 import io.heliograph.metricstore.copy.CopyDetail;
+import io.heliograph.metricstore.read.SelectedSeries;
 import io.heliograph.metricstore.read.SeriesScan;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.promql.series.SampleRange;
@@ -146,10 +147,9 @@ final class SeriesLister {
       StoreSelector selector,
       DistinguishingLabels distinguishing,
       Consumer<Listed> sink) {
+    List<SelectedSeries> selected = scan.select(selector.series());
     new ListedParts(selector, distinguishing, budget, sink)
-        .show(
-            scan.select(selector.series()),
-            metrics -> NewestBoundaries.read(owned, Optional.of(selector), metrics, range));
+        .show(selected, NewestBoundaries.ofSelected(owned, selector, selected, range));
   }
 
   /** Returns none if the budget is exhausted, and adds a warning. */
