@@ -49,6 +49,7 @@ import io.heliograph.server.storage.ConsumerAgents;
 import io.heliograph.server.storage.DataDirectory;
 import io.heliograph.server.storage.HeapShares;
 import io.heliograph.server.storage.Storage;
+import io.heliograph.server.telemetry.Published;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.opentelemetry.api.metrics.Meter;
 import java.time.Duration;
@@ -185,7 +186,10 @@ record Alerting(
             ? Optional.of(
                 open.add(detection(dependencies, leaderIncidents, notifier, clusterRole, health)))
             : Optional.empty();
-    detection.ifPresent(running -> running.register(meter));
+    detection.ifPresent(running ->
+        running.register(
+            meter,
+            open.add(Published.start("incidents", Duration.ofSeconds(5), running::openIncidents))));
     DetectionQueries queries = new DetectionQueries(incidents, notifier, clock, () -> detection);
     if (detection.isPresent()) {
       WorkStates states =

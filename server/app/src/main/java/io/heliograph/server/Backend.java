@@ -11,6 +11,7 @@ import io.heliograph.cluster.ServerDetails;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.LogConsumer;
+import io.heliograph.ingestlog.LogStatistics;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.ingestlog.TimeFrames;
 import io.heliograph.objectstore.ObjectStore;
@@ -41,6 +42,7 @@ import io.heliograph.server.storage.Storage;
 import io.heliograph.server.storage.StorageMetrics;
 import io.heliograph.server.storage.StorageThreads;
 import io.heliograph.server.storage.ThinningThread;
+import io.heliograph.server.telemetry.Published;
 import io.heliograph.server.telemetry.SelfTelemetry;
 import io.heliograph.storage.budget.TenantBuckets;
 import io.heliograph.storage.remote.RemoteObjects;
@@ -64,6 +66,7 @@ import java.util.function.UnaryOperator;
  *
  * @param shard the number of the shard whose log the stores consume
  * @param publishedDisk the free space, at most a second old
+ * @param publishedLog the log's statistics, likewise
  * @param isShared whether other servers may share the log
  * @param sharding empty for a single server and for a shard server
  */
@@ -73,6 +76,7 @@ record Backend(
     int shard,
     Storage storage,
     DiskSpace publishedDisk,
+    Supplier<LogStatistics> publishedLog,
     Mode.Running running,
     boolean isShared,
     SelfTelemetry telemetry,
@@ -153,6 +157,7 @@ record Backend(
             Role.shardOf(settings),
             storage,
             host.publishedDisk(),
+            open.add(Published.start("ingest-log", Duration.ofSeconds(1), log::statistics)),
             running,
             mode.isShared(),
             telemetry,

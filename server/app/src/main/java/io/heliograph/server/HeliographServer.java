@@ -56,6 +56,7 @@ import io.heliograph.server.storage.Closeables;
 import io.heliograph.server.storage.LoggedChanges;
 import io.heliograph.server.storage.Storage;
 import io.heliograph.server.storage.StoreConfigs;
+import io.heliograph.server.telemetry.Published;
 import io.heliograph.server.warmup.RealServer;
 import io.heliograph.server.warmup.WarmUp;
 import io.heliograph.storage.page.ColumnCache;
@@ -261,7 +262,8 @@ public final class HeliographServer implements WarmUp.ScratchServer {
         new TenantIngestUsage(settings, UnixNanos.of(startTime), policy, System::nanoTime);
     IngestFeedRing feed = new IngestFeedRing();
     IngestMetrics metrics =
-        IngestMetrics.register(backend.telemetry().api(), storage, backend.agents());
+        IngestMetrics.register(
+            backend.telemetry().api(), storage, backend.publishedLog(), backend.agents());
     StoredElections elections =
         new StoredElections(storage.documents(), backend.documents(), backend::areDocumentsReady);
     Optional<Membership> cluster = backend.running().sharedLog().map(Mode.SharedLog::membership);
@@ -303,7 +305,11 @@ public final class HeliographServer implements WarmUp.ScratchServer {
     Shards shards = shards(settings, backend, status, open);
     QueryService.Stores stores = new QueryService.Stores(shards, storage.documents());
     Secrets secrets = secrets(settings, backend);
-    backend.problems().addSlow(OutageNotice.Kind.SECRETS_KEY, secrets::keyProblem);
+    backend
+        .problems()
+        .add(
+            OutageNotice.Kind.SECRETS_KEY,
+            open.add(Published.start("secrets-key", Duration.ofSeconds(5), secrets::keyProblem)));
     Alerting alerting =
         Alerting.open(settings, dependencies(backend, shards, secrets), backend.meter(), open);
     backend.problems().add(OutageNotice.Kind.CHECK_FAILING, alerting.health()::problem);
@@ -385,7 +391,8 @@ public final class HeliographServer implements WarmUp.ScratchServer {
   private static QueryPort openShardPort(
       Settings settings, Backend backend, Access access, StatusReport status, Closeables open)
       throws IOException {
-    IngestMetrics.registerStores(backend.meter(), backend.storage(), backend.agents());
+    IngestMetrics.registerStores(
+        backend.meter(), backend.storage(), backend.publishedLog(), backend.agents());
     SeriesMetrics.register(backend.meter(), backend.storage().metrics());
     LoggedChanges deletions =
         new LoggedChanges(backend.ingestLog(), backend.storage(), backend.clock());

@@ -1,14 +1,10 @@
 package io.heliograph.server;
 
-import com.google.common.cache.CacheBuilder;
-import com.google.common.cache.CacheLoader;
-import com.google.common.cache.LoadingCache;
 import io.heliograph.alerting.notification.OutageNotice.Kind;
 import io.heliograph.api.v1.ServerProblem;
 import io.heliograph.base.blocker.Blocker;
 import io.heliograph.cluster.Member;
 import io.heliograph.server.mode.Mode;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,7 +23,6 @@ import org.slf4j.LoggerFactory;
  */
 final class ServerProblems {
   private static final Logger LOG = LoggerFactory.getLogger(ServerProblems.class);
-  private static final Duration SLOW_CHECK_INTERVAL = Duration.ofSeconds(2);
 
   private final int shard;
   private final Mode.Running running;
@@ -45,19 +40,6 @@ final class ServerProblems {
    */
   void add(Kind kind, Supplier<Optional<Blocker>> check) {
     checks.put(kind, check);
-  }
-
-  /** Adds a check that reads files. Callers get its last result, while another thread renews it. */
-  void addSlow(Kind kind, Supplier<Optional<Blocker>> check) {
-    LoadingCache<Kind, Optional<Blocker>> result =
-        CacheBuilder.newBuilder()
-            .refreshAfterWrite(SLOW_CHECK_INTERVAL)
-            .build(
-                CacheLoader.asyncReloading(
-                    CacheLoader.from(check::get),
-                    task -> Thread.ofVirtual().name("problem-check").start(task)));
-    result.put(kind, check.get());
-    add(kind, () -> result.getUnchecked(kind));
   }
 
   /** The messages of this server's problems, by alert name. */

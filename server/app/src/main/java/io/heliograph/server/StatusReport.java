@@ -51,6 +51,7 @@ final class StatusReport implements ServerStatus, Readiness {
   private final Settings settings;
   private final long startUnixNanos;
   private final IngestLog ingestLog;
+  private final Supplier<LogStatistics> publishedLog;
   private final QueryService.Stores stores;
   private final Mode.Running mode;
   private final Optional<ArchiveReport> archive;
@@ -74,6 +75,7 @@ final class StatusReport implements ServerStatus, Readiness {
     this.settings = settings;
     this.startUnixNanos = startUnixNanos;
     this.ingestLog = backend.ingestLog();
+    this.publishedLog = backend.publishedLog();
     this.stores = backend.storage().stores();
     this.mode = backend.running();
     this.archive = backend.archive();
@@ -110,7 +112,7 @@ final class StatusReport implements ServerStatus, Readiness {
         .or(() -> failure(ingestLog.statistics()))
         .ifPresent(failure -> errors.put("ingest log", failure));
     if (isShared && disk.isExhausted()) {
-      errors.put("disk", diskFull());
+      errors.put("disk", diskFull(disk.freeBytes()));
     }
     sharding.map(Sharding::exportErrors).ifPresent(errors::putAll);
     return lines(errors);
@@ -183,7 +185,7 @@ final class StatusReport implements ServerStatus, Readiness {
 
   private Optional<Blocker> failure(LogStatistics log) {
     if (log.isDiskFull()) {
-      return Optional.of(diskFull());
+      return Optional.of(diskFull(log.freeBytes()));
     }
     if (log.isFailing()) {
       return Optional.of(
@@ -203,16 +205,16 @@ final class StatusReport implements ServerStatus, Readiness {
   }
 
   Optional<Blocker> diskProblem() {
-    return disk.isExhausted() || ingestLog.statistics().isDiskFull()
-        ? Optional.of(diskFull())
+    return disk.isExhausted() || publishedLog.get().isDiskFull()
+        ? Optional.of(diskFull(disk.freeBytes()))
         : Optional.empty();
   }
 
-  private Blocker diskFull() {
+  private Blocker diskFull(long freeBytes) {
     return new Blocker(
         "disk is full: %s free, %s is %s"
             .formatted(
-                HumanUnits.size(disk.freeBytes()),
+                HumanUnits.size(freeBytes),
                 ConfigKey.INGEST_LOG_MIN_FREE_SPACE.key(),
                 HumanUnits.size(disk.minFreeBytes())),
         Remedy.FREE_DISK);
@@ -220,7 +222,7 @@ final class StatusReport implements ServerStatus, Readiness {
 
   @Override
   public GetStatusResponse of(String tenant) {
-    LogStatistics log = ingestLog.statistics();
+    LogStatistics log = publishedLog.get();
     GetStatusResponse.Builder status = GetStatusResponse.newBuilder();
     mode.cluster().ifPresent(status::setCluster);
     archive.ifPresent(report -> status.setArchive(report.of(tenant)));

@@ -1,10 +1,11 @@
 package io.heliograph.alertingruntime.detection;
 
 import io.heliograph.alertingruntime.detection.step.SpanMetricSteps;
-import io.heliograph.alertingruntime.incident.Incidents;
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.metrics.Meter;
+import java.util.Map;
+import java.util.function.Supplier;
 
 /** The metrics of anomaly detection. Thread-safe. */
 final class DetectionMetrics {
@@ -15,7 +16,10 @@ final class DetectionMetrics {
   private DetectionMetrics() {}
 
   static void register(
-      Meter meter, ServerDetection detection, SpanMetricSteps spans, Incidents incidents) {
+      Meter meter,
+      ServerDetection detection,
+      SpanMetricSteps spans,
+      Supplier<Map<String, Long>> openIncidents) {
     meter
         .counterBuilder("heliograph.detection.time")
         .ofDoubles()
@@ -53,14 +57,9 @@ final class DetectionMetrics {
         .setDescription("Open incidents")
         .setUnit("{incident}")
         .buildWithCallback(measurement ->
-            detection
-                .tenants()
-                .keySet()
-                .forEach(tenant ->
-                    measurement.record(
-                        incidents.stream(tenant)
-                            .filter(incident -> incident.getClosedUnixNano() == 0)
-                            .count(),
-                        Attributes.of(TENANT, tenant))));
+            openIncidents
+                .get()
+                .forEach(
+                    (tenant, count) -> measurement.record(count, Attributes.of(TENANT, tenant))));
   }
 }

@@ -1,5 +1,6 @@
 package io.heliograph.alertingruntime.detection;
 
+import com.google.common.collect.Maps;
 import io.heliograph.alertingruntime.detection.decision.CalendarDocuments;
 import io.heliograph.alertingruntime.detection.decision.Decisions;
 import io.heliograph.alertingruntime.detection.decision.ModelDocuments;
@@ -39,6 +40,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -203,9 +205,23 @@ public final class ServerDetection implements AutoCloseable {
         .collect(Collectors.toSet());
   }
 
-  /** Registers its metrics. */
-  public void register(Meter meter) {
-    DetectionMetrics.register(meter, this, dependencies.spans, dependencies.incidents);
+  /** Counts the open incidents of each tenant. May read documents from the disk. */
+  public Map<String, Long> openIncidents() {
+    return Maps.toMap(
+        tenants.keySet(),
+        tenant ->
+            dependencies.incidents.stream(tenant)
+                .filter(one -> one.getClosedUnixNano() == 0)
+                .count());
+  }
+
+  /**
+   * Registers its metrics.
+   *
+   * @param openIncidents a recent result of {@link #openIncidents}
+   */
+  public void register(Meter meter, Supplier<Map<String, Long>> openIncidents) {
+    DetectionMetrics.register(meter, this, dependencies.spans, openIncidents);
   }
 
   /** Empty if the tenant has no spans yet. */

@@ -7,19 +7,23 @@ import io.heliograph.api.v1.ShippedLogStatus;
 import io.heliograph.archive.Archive;
 import io.heliograph.archive.ArchiveProgress;
 import io.heliograph.archive.Timelines;
+import io.heliograph.archive.log.LocalLogShipper;
 import io.heliograph.archive.log.LogShipper;
 import io.heliograph.base.blocker.Blocker;
 import io.heliograph.base.blocker.Remedy;
 import io.heliograph.base.time.UnixNanos;
 import io.heliograph.cluster.ArchiveHealth;
 import io.heliograph.objectstore.RequestCounts;
+import io.heliograph.server.storage.Closeables;
 import io.heliograph.server.storage.DataSnapshots;
+import io.heliograph.server.telemetry.Published;
 import io.opentelemetry.api.metrics.Meter;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
@@ -42,6 +46,7 @@ public final class ArchiveReport {
   private final boolean hidesNames;
   private final InstantSource clock;
   private final long startUnixNanos;
+  private final Supplier<OptionalLong> oldestUnshipped;
   private volatile Count baseline;
 
   /**
@@ -54,13 +59,43 @@ public final class ArchiveReport {
    * @param hidesNames whether to hide error details, whose object keys may reveal other tenants
    */
   ArchiveReport(
-      ArchiveSource source, Optional<Archive> archive, boolean hidesNames, InstantSource clock) {
+      ArchiveSource source,
+      Optional<Archive> archive,
+      boolean hidesNames,
+      InstantSource clock,
+      Closeables open) {
     this.source = source;
     this.archive = archive;
     this.hidesNames = hidesNames;
     this.clock = clock;
     this.startUnixNanos = UnixNanos.of(clock.instant());
     this.baseline = count(false);
+    this.oldestUnshipped =
+        archive.flatMap(Archive::shipper).orElse(null) instanceof LocalLogShipper local
+            ? published(local, clock, open)
+            : () ->
+                archive
+                    .flatMap(Archive::shipper)
+                    .map(LogShipper::oldestWaitingUnixNanos)
+                    .orElse(OptionalLong.empty());
+  }
+
+  /**
+   * A local log has this time only on its disk. A frame that the last read missed is later than
+   * that read.
+   */
+  private static Supplier<OptionalLong> published(
+      LocalLogShipper shipper, InstantSource clock, Closeables open) {
+    Supplier<OptionalLong> lastRead =
+        open.add(
+            Published.start(
+                "unshipped",
+                Duration.ofSeconds(1),
+                () -> {
+                  long before = UnixNanos.of(clock.instant());
+                  return OptionalLong.of(shipper.oldestWaitingUnixNanos().orElse(before));
+                }));
+    return () -> shipper.waitingBytes() == 0 ? OptionalLong.empty() : lastRead.get();
   }
 
   private Count count(boolean isSettled) {
@@ -93,7 +128,7 @@ public final class ArchiveReport {
     for (String signal : archive.isPresent() ? SIGNALS : List.<String>of()) {
       status.addSignals(signal(signal, units.getOrDefault(signal, ArchiveProgress.Units.NONE)));
     }
-    archive.flatMap(Archive::shipper).map(ArchiveReport::log).ifPresent(status::setLog);
+    archive.flatMap(Archive::shipper).map(this::log).ifPresent(status::setLog);
     return status.addAllTroubles(errors(progress)).build();
   }
 
@@ -168,7 +203,7 @@ public final class ArchiveReport {
   private long logUnixNanos() {
     return archive
         .flatMap(Archive::shipper)
-        .map(shipper -> shipper.oldestWaitingUnixNanos().orElse(UnixNanos.of(clock.instant())))
+        .map(_ -> oldestUnshipped.get().orElse(UnixNanos.of(clock.instant())))
         .orElse(0L);
   }
 
@@ -202,10 +237,10 @@ public final class ArchiveReport {
         .build();
   }
 
-  private static ShippedLogStatus log(LogShipper shipper) {
+  private ShippedLogStatus log(LogShipper shipper) {
     return ShippedLogStatus.newBuilder()
         .setWaitingBytes(shipper.waitingBytes())
-        .setOldestWaitingUnixNano(shipper.oldestWaitingUnixNanos().orElse(0))
+        .setOldestWaitingUnixNano(oldestUnshipped.get().orElse(0))
         .build();
   }
 
@@ -245,12 +280,12 @@ public final class ArchiveReport {
         () -> progress().newestSnapshot().map(UnixNanos::of));
     archive
         .flatMap(Archive::shipper)
-        .ifPresent(shipper ->
+        .ifPresent(_ ->
             age(
                 meter,
                 "heliograph.archive.unshipped.age",
                 "Age of the oldest frame that has not been uploaded",
-                () -> Optional.of(shipper.oldestWaitingUnixNanos().orElse(Long.MAX_VALUE))));
+                () -> Optional.of(oldestUnshipped.get().orElse(Long.MAX_VALUE))));
   }
 
   private void age(

@@ -170,7 +170,7 @@ public final class Archiving {
    */
   public ArchiveReport start(Mode.Running running, ServerClock clock, Closeables open) {
     ArchiveReport report =
-        new ArchiveReport(source, archive, settings.enabled(ConfigKey.AUTH_ENABLED), clock);
+        new ArchiveReport(source, archive, settings.enabled(ConfigKey.AUTH_ENABLED), clock, open);
     if (archive.isPresent()) {
       RestoreGap.read(storage.root()).ifPresent(_ -> commitRestoreGap(running, clock));
       Snapshots snapshots =

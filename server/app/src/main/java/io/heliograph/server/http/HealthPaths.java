@@ -3,9 +3,14 @@ package io.heliograph.server.http;
 import com.linecorp.armeria.common.HttpResponse;
 import com.linecorp.armeria.common.HttpStatus;
 import com.linecorp.armeria.common.MediaType;
+import com.linecorp.armeria.server.ServerBuilder;
+import com.linecorp.armeria.server.ServerListener;
 import com.linecorp.armeria.server.ServiceBindingBuilder;
 import io.heliograph.gateway.Gateway;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 
 /**
@@ -29,9 +34,19 @@ final class HealthPaths {
     this.readiness = readiness;
   }
 
-  void install(Supplier<ServiceBindingBuilder> routes) {
+  void install(ServerBuilder builder, Supplier<ServiceBindingBuilder> routes) {
+    // This check asks the file system for its free space. Its thread starts from an urgent event
+    // loop, and inherits that priority.
+    ExecutorService thread =
+        Executors.newSingleThreadExecutor(Thread.ofPlatform().name("readiness").daemon().factory());
+    builder.serverListener(ServerListener.builder().whenStopped(_ -> thread.shutdown()).build());
+    routes
+        .get()
+        .path("/readyz")
+        .build((_, _) ->
+            HttpResponse.of(
+                CompletableFuture.supplyAsync(() -> readyz(readiness.errors(), ""), thread)));
     routes.get().path("/livez").build((_, _) -> live());
-    routes.get().path("/readyz").build((_, _) -> readyz(readiness.errors(), ""));
     routes.get().path("/readyz/current").build((_, _) -> readyz(readiness.currentErrors(), ""));
     routes.get().path("/readyz/queries").build((_, _) -> queries());
   }

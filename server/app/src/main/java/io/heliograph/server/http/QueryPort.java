@@ -95,7 +95,7 @@ public final class QueryPort implements AutoCloseable {
     Supplier<ServiceBindingBuilder> urgent = startLoops(builder);
     api.install(builder, urgent);
     HealthPaths health = new HealthPaths(readiness);
-    health.install(urgent);
+    health.install(builder, urgent);
     health.installAliases(urgent);
     installMetrics(builder, metrics);
     UiFiles.install(builder, ui, base);
@@ -123,7 +123,7 @@ public final class QueryPort implements AutoCloseable {
     ServerBuilder builder = builder(address, guard, base, requestTimeout, drainTimeout);
     Supplier<ServiceBindingBuilder> urgent = startLoops(builder);
     routes.install(builder, urgent);
-    new HealthPaths(readiness).install(urgent);
+    new HealthPaths(readiness).install(builder, urgent);
     installMetrics(builder, metrics);
     builder.serviceUnder(
         "/",

@@ -1,7 +1,7 @@
 package io.heliograph.server.ingest;
 
-import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.LogConsumer;
+import io.heliograph.ingestlog.LogStatistics;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.query.call.ReadWatermark;
 import io.heliograph.receiver.ingest.IngestEvent;
@@ -17,6 +17,7 @@ import io.opentelemetry.api.metrics.Meter;
 import io.opentelemetry.api.metrics.ObservableLongMeasurement;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** The ingestion metrics: requests, their outcomes, and the stores' progress. Thread-safe. */
 public final class IngestMetrics implements IngestListener {
@@ -60,28 +61,31 @@ public final class IngestMetrics implements IngestListener {
   }
 
   public static IngestMetrics register(
-      OpenTelemetry telemetry, Storage storage, ConsumerAgents agents) {
+      OpenTelemetry telemetry,
+      Storage storage,
+      Supplier<LogStatistics> log,
+      ConsumerAgents agents) {
     Meter meter = telemetry.getMeter("io.heliograph.server");
-    registerStores(meter, storage, agents);
+    registerStores(meter, storage, log, agents);
     return new IngestMetrics(meter);
   }
 
   /** Registers only the metrics of the log and the stores, for a server that receives nothing. */
-  public static void registerStores(Meter meter, Storage storage, ConsumerAgents agents) {
-    IngestLog log = storage.ingestLog();
+  public static void registerStores(
+      Meter meter, Storage storage, Supplier<LogStatistics> log, ConsumerAgents agents) {
     List<LogConsumer> stores = storage.consumers();
     meter
         .gaugeBuilder("heliograph.ingest_log.size")
         .ofLongs()
         .setDescription("Disk space used by the ingest log")
         .setUnit("By")
-        .buildWithCallback(measurement -> measurement.record(log.statistics().bytes()));
+        .buildWithCallback(measurement -> measurement.record(log.get().bytes()));
     meter
         .gaugeBuilder("heliograph.ingest_log.force.p99")
         .ofLongs()
         .setDescription("99th percentile of group commit latency")
         .setUnit("ns")
-        .buildWithCallback(measurement -> measurement.record(log.statistics().forceNanosP99()));
+        .buildWithCallback(measurement -> measurement.record(log.get().forceNanosP99()));
     meter
         .gaugeBuilder("heliograph.store.lag")
         .ofLongs()

@@ -28,7 +28,10 @@ final class ClusterTenants {
   private static final DocumentKey KEY = new DocumentKey("tenant-list", "current", "");
   private static final ObjectMapper JSON = new ObjectMapper();
 
+  private record Parsed(long version, JsonNode tenants) {}
+
   private final DocumentStore documents;
+  private volatile Parsed parsed = new Parsed(0, JSON.createObjectNode());
 
   ClusterTenants(DocumentStore documents) {
     this.documents = documents;
@@ -60,7 +63,17 @@ final class ClusterTenants {
     return documents.newest(ShardMap.TENANT, KEY).map(DocumentVersion::version).orElse(0L);
   }
 
+  /** Event loops call this for each request of a rejected tenant, so a version is read once. */
   private JsonNode read(long version) {
+    Parsed known = parsed;
+    if (known.version != version) {
+      known = new Parsed(version, parse(version));
+      parsed = known;
+    }
+    return known.tenants;
+  }
+
+  private JsonNode parse(long version) {
     try {
       return JSON.readTree(
           documents.read(ShardMap.TENANT, KEY, version).map(Document::json).orElse("{}"));
