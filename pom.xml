@@ -86,7 +86,7 @@
       during class loading. Huge pages are used where Linux offers them. Servers that tests start as processes
       still verify bytecode.
     -->
-    <test.jvm.options>-ea -Xms1g -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=512m -XX:ReservedCodeCacheSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm.options>
+    <test.jvm.options>-ea -Xms1g -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=512m -XX:ReservedCodeCacheSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:+EnableDynamicAgentLoading</test.jvm.options>
     <!-- Test JVMs per module. Each loads and compiles the same classes, so only modules with long tests set 2. -->
     <test.forks>1</test.forks>
     <!-- JUnit tag expressions for unit tests and for *IT classes. Without the profile fast or slow, all tests run. -->

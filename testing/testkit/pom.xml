@@ -10,6 +10,9 @@
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId></dependency>
     <!-- For tests of modules that have commands. -->
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><optional>true</optional></dependency>
+    <!-- For tests of modules that use Netty. -->
+    <dependency><groupId>io.netty</groupId><artifactId>netty-buffer</artifactId><optional>true</optional></dependency>
+    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId><optional>true</optional></dependency>
     <!-- Only to skip a test; JUnit brings it wherever tests run. -->
     <dependency><groupId>org.opentest4j</groupId><artifactId>opentest4j</artifactId><version>1.3.0</version><optional>true</optional></dependency>
   </dependencies>
