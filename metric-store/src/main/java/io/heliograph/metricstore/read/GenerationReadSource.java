@@ -237,10 +237,18 @@ final class GenerationReadSource implements ReadSource {
 
   @Override
   public void summaries(int series, SummaryRequest request, Consumer<PointSummary> sink) {
-    read(
-        series,
-        false,
-        points -> PointSummary.between(points, request.cutsUnixNanos()).forEach(sink));
+    long[] cuts = request.cutsUnixNanos();
+    Consumer<SeriesPoints> summarizing = points -> PointSummary.between(points, cuts).forEach(sink);
+    SeriesPoints recent = inMemory(series);
+    for (Increment increment : increments) {
+      int row = session.rows().rowOf(increment.scan, series);
+      if (row >= 0 && increment.deleted.isEmpty()) {
+        session.rows().summarize(increment.scan, row, 0, Long.MAX_VALUE, cuts, sink);
+      } else if (row >= 0) {
+        read(increment, series, false, summarizing);
+      }
+    }
+    session.rows().showInRange(recent, summarizing);
   }
 
   @Override

@@ -126,12 +126,13 @@ final class RowReader {
       Consumer<PointSummary> sink) {
     long from = Math.max(subrangeStartUnixNanos, startUnixNanos);
     long to = Math.min(subrangeEndUnixNanos, endUnixNanos);
-    if (from >= to || !scan.index().overlaps(row, from, to)) {
-      return;
-    }
+
     readPages(
         scan,
         () -> {
+          if (from >= to || !scan.index().overlaps(row, from, to)) {
+            return;
+          }
           summarized.clear();
           if (scan.readPlainNumbers(row, from, to, summarized)) {
             unchargedNumbers += summarized.size();

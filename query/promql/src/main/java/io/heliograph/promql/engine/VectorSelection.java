@@ -88,7 +88,7 @@ final class VectorSelection {
         windows = new SampleWindows(samples, steps, reference, lookback);
       }
       StepValues values = new StepValues(steps.count());
-      for (int step = 0; step < steps.count(); step++) {
+      for (int step = windows.active().from(); step < windows.active().to(); step++) {
         if (windows.count(step) > 0) {
           // A staleness marker doubles as the "no value" sentinel.
           values.set(step, samples.value(windows.end(step) - 1));

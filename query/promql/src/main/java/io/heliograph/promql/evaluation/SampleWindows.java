@@ -2,6 +2,7 @@ package io.heliograph.promql.evaluation;
 
 import io.heliograph.promql.series.FloatSamples;
 import io.heliograph.promql.series.SampleCursor;
+import java.util.Arrays;
 
 /**
  * The float samples in the range of each step. They depend only on the sample times, so series with
@@ -12,6 +13,7 @@ public final class SampleWindows {
   private final FloatSamples samples;
   private final int[] firsts;
   private final int[] counts;
+  private final ActiveSteps active;
 
   /**
    * @param reference the time at which the ranges end, inclusive
@@ -22,9 +24,15 @@ public final class SampleWindows {
     this.samples = samples;
     this.firsts = new int[steps.count()];
     this.counts = new int[steps.count()];
+    this.active =
+        samples.size() == 0
+            ? ActiveSteps.NONE
+            : ActiveSteps.of(
+                samples.time(0), samples.time(samples.size() - 1), steps, reference, rangeMillis);
+    Arrays.fill(firsts, active.to(), firsts.length, samples.size());
     SampleCursor starts = samples.cursor();
     SampleCursor ends = samples.cursor();
-    for (int step = 0; step < firsts.length; step++) {
+    for (int step = active.from(); step < active.to(); step++) {
       long end = reference.of(steps.time(step));
       firsts[step] = starts.firstAfter(end - rangeMillis);
       counts[step] = ends.firstAfter(end) - firsts[step];
@@ -34,6 +42,11 @@ public final class SampleWindows {
   /** Whether these windows also apply to other samples. */
   public boolean fit(FloatSamples others) {
     return samples.hasTimesOf(others);
+  }
+
+  /** All other steps have no samples. */
+  public ActiveSteps active() {
+    return active;
   }
 
   public int steps() {

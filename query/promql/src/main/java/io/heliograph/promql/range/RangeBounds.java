@@ -1,9 +1,12 @@
 package io.heliograph.promql.range;
 
+import io.heliograph.promql.evaluation.ActiveSteps;
 import io.heliograph.promql.evaluation.EvaluationSteps;
+import io.heliograph.promql.evaluation.RangeSeries;
 import io.heliograph.promql.evaluation.ReferenceTime;
 import io.heliograph.promql.syntax.Expr.RangeEnds;
 import java.time.Duration;
+import java.util.LongSummaryStatistics;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
@@ -43,5 +46,24 @@ public record RangeBounds(ReferenceTime reference, long range, RangeEnds ends, l
         .sorted()
         .distinct()
         .toArray();
+  }
+
+  /** The steps at which a series can have samples or summaries in view. */
+  ActiveSteps activeSteps(RangeSeries series, EvaluationSteps steps) {
+    LongSummaryStatistics times = new LongSummaryStatistics();
+    if (series.floats().size() > 0) {
+      times.accept(series.floats().time(0));
+      times.accept(series.floats().time(series.floats().size() - 1));
+    }
+    if (series.histograms().size() > 0) {
+      times.accept(series.histograms().time(0));
+      times.accept(series.histograms().time(series.histograms().size() - 1));
+    }
+    if (!series.summaries().isEmpty()) {
+      times.accept(series.summaries().getFirst().firstTime());
+      times.accept(series.summaries().getLast().lastTime());
+    }
+    return ActiveSteps.of(
+        times.getMin() - after(), times.getMax() + before(), steps, reference, range);
   }
 }

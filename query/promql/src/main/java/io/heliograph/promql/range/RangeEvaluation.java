@@ -1,6 +1,7 @@
 package io.heliograph.promql.range;
 
 import io.heliograph.promql.aggregation.Sum;
+import io.heliograph.promql.evaluation.ActiveSteps;
 import io.heliograph.promql.evaluation.AnnotationReporter;
 import io.heliograph.promql.evaluation.EvaluationSteps;
 import io.heliograph.promql.evaluation.QueryContext;
@@ -136,7 +137,8 @@ public final class RangeEvaluation {
     boolean isSummarized = !series.summaries().isEmpty();
     SummaryRanges summaries =
         new SummaryRanges(series.summaries(), isCounterFunction() && !series.areDeltas());
-    for (int step = 0; step < samples.length; step++) {
+    ActiveSteps active = bounds.activeSteps(series, steps);
+    for (int step = active.from(); step < active.to(); step++) {
       boolean hasSamples = window.moveTo(step);
       if (isSummarized) {
         samples[step] = applyToSummaries(window, summaries);

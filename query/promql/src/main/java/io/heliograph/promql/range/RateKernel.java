@@ -53,7 +53,7 @@ final class RateKernel implements RangeKernel {
     }
     boolean hasResets = isCounter && samples.firstFall(1) < samples.size();
     ResetPositions resets = hasResets ? ResetPositions.of(samples) : null;
-    for (int step = 0; step < factors.length; step++) {
+    for (int step = windows.active().from(); step < windows.active().to(); step++) {
       if (windows.count(step) > 1) {
         int first = windows.first(step);
         int end = windows.end(step);
@@ -78,7 +78,7 @@ final class RateKernel implements RangeKernel {
   }
 
   private void prepare(FloatSamples samples, SampleWindows windows) {
-    for (int step = 0; step < factors.length; step++) {
+    for (int step = windows.active().from(); step < windows.active().to(); step++) {
       if (windows.count(step) > 1) {
         long first = samples.time(windows.first(step));
         long last = samples.time(windows.end(step) - 1);
