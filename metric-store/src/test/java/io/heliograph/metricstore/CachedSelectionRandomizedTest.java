@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.metricstore.index.SeriesSelector;
+import io.heliograph.metricstore.read.KeyedSelector;
 import io.heliograph.metricstore.read.SelectedSeries;
 import io.heliograph.metricstore.read.SeriesScan;
 import io.heliograph.metricstore.series.MetricType;
@@ -76,7 +77,7 @@ class CachedSelectionRandomizedTest {
       views++;
       List<SelectedSeries> cached =
           scan.select(
-              SeriesSelector.of(Filter.ALL),
+              new KeyedSelector("all", SeriesSelector.of(Filter.ALL)),
               "all",
               (selection, _) -> {
                 builds++;

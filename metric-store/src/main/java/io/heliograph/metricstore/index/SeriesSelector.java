@@ -16,6 +16,18 @@ public interface SeriesSelector {
    */
   void forEach(SeriesIndex index, SearchBudget budget, IntConsumer visitor);
 
+  /** As {@link #forEach}, for the series from a number on, which are expected to be few. */
+  default void forEachFrom(int first, SeriesIndex index, SearchBudget budget, IntConsumer visitor) {
+    forEach(
+        index,
+        budget,
+        series -> {
+          if (series >= first) {
+            visitor.accept(series);
+          }
+        });
+  }
+
   /** Selects the series that match a filter. */
   static SeriesSelector of(Filter filter) {
     return (index, _, visitor) -> SeriesFilter.of(filter, index).forEach(visitor);

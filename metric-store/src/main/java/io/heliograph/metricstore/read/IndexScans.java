@@ -28,7 +28,7 @@ public final class IndexScans {
       ReadSession session, SeriesSelector selector, Consumer<SeriesParts> visitor) {
     session.forEachSource(source -> {
       try (SearchBudget memory = session.budget().branch()) {
-        int[] rows = SelectedRows.find(source, selector, session.budget(), memory);
+        int[] rows = SelectedRows.find(session, source, selector, memory);
         origins(source, rows, new Reservation(memory)).forEach(visitor);
       }
     });
@@ -83,7 +83,7 @@ public final class IndexScans {
     session.forEachSource(source -> {
       boolean areUnique = session.hasUniqueSeries();
       try (SearchBudget memory = session.budget().branch()) {
-        int[] rows = SelectedRows.find(source, selector, session.budget(), memory);
+        int[] rows = SelectedRows.find(session, source, selector, memory);
         source.inSlices(
             rows.length,
             (index, from, to) -> {

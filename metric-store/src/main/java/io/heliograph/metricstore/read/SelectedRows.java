@@ -3,12 +3,9 @@ package io.heliograph.metricstore.read;
 import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.metricstore.index.ResourceFilters;
 import io.heliograph.metricstore.index.SeriesSelector;
-import io.heliograph.storage.budget.Reservation;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
-import java.util.Arrays;
 import java.util.List;
-import java.util.function.IntConsumer;
 
 /**
  * The rows that match a selector in each source of a read. The time range, the scope, deletions and
@@ -35,7 +32,7 @@ public final class SelectedRows {
     int[] next = {0};
     session.forEachSource(source -> {
       int number = next[0]++;
-      selected.rows[number] = find(source, selector, session.budget(), selected.memory);
+      selected.rows[number] = find(session, source, selector, selected.memory);
     });
     return selected;
   }
@@ -46,9 +43,13 @@ public final class SelectedRows {
    * @param memory is charged with the result
    */
   static int[] find(
-      ReadSource source, SeriesSelector selector, SearchBudget budget, SearchBudget memory) {
+      ReadSession session, ReadSource source, SeriesSelector selector, SearchBudget memory) {
     RowList found = new RowList(memory);
-    source.withIndex(index -> selector.forEach(index, budget, found));
+    if (selector instanceof KeyedSelector keyed && !(source instanceof CopiedSource)) {
+      session.selections().matches().find(session, source, keyed, found);
+    } else {
+      source.withIndex(index -> selector.forEach(index, session.budget(), found));
+    }
     return found.inRange(source);
   }
 
@@ -107,41 +108,5 @@ public final class SelectedRows {
 
   void release() {
     memory.close();
-  }
-
-  /** A growing array of rows. */
-  private static final class RowList implements IntConsumer {
-    private final Reservation memory;
-    private int[] rows = new int[0];
-    private int size;
-
-    RowList(SearchBudget budget) {
-      memory = new Reservation(budget);
-    }
-
-    @Override
-    public void accept(int row) {
-      if (size == rows.length) {
-        int capacity = Math.max(8, 2 * size);
-        memory.growTo((long) Integer.BYTES * capacity);
-        rows = Arrays.copyOf(rows, capacity);
-      }
-      rows[size++] = row;
-    }
-
-    int[] inRange(ReadSource source) {
-      int count = size;
-      size = 0;
-      source.inSlices(
-          count,
-          (_, from, to) -> {
-            for (int i = from; i < to; i++) {
-              if (source.isInRange(rows[i])) {
-                rows[size++] = rows[i];
-              }
-            }
-          });
-      return Arrays.copyOf(rows, size);
-    }
   }
 }

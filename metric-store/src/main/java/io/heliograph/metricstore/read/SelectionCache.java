@@ -4,7 +4,6 @@ import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.primitives.Ints;
 import io.heliograph.storage.budget.SearchBudget;
-import java.lang.ref.WeakReference;
 import java.nio.IntBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,22 +30,29 @@ public final class SelectionCache {
 
   private record Key(Object derivation, List<SourceKey> sources) {}
 
-  private record SourceKey(int number, Identity index, int revision, IntBuffer rows) {}
+  private record SourceKey(int number, IndexVersion index, IntBuffer rows) {}
 
   private record Entry(Object value, long valueBytes) {}
 
   private final Cache<Key, Entry> entries;
+  private final MatchCache matches;
 
   public SelectionCache(long limitBytes) {
+    long matchBytes = limitBytes / 4;
+    this.matches = new MatchCache(matchBytes);
     // Use one segment, because the limit is divided among segments.
     this.entries =
         CacheBuilder.newBuilder()
             .concurrencyLevel(1)
-            .maximumWeight(limitBytes)
+            .maximumWeight(limitBytes - matchBytes)
             .weigher(SelectionCache::sizeBytes)
             .softValues()
             .expireAfterAccess(IDLE_TIME)
             .build();
+  }
+
+  MatchCache matches() {
+    return matches;
   }
 
   private static int sizeBytes(Key key, Entry entry) {
@@ -92,32 +98,9 @@ public final class SelectionCache {
       int[] rows = selected.bySource()[number];
       if (rows.length > 0) {
         ReadSource source = sources.get(number);
-        keys.add(
-            new SourceKey(
-                number, new Identity(source.identity()), source.revision(), IntBuffer.wrap(rows)));
+        keys.add(new SourceKey(number, IndexVersion.of(source), IntBuffer.wrap(rows)));
       }
     }
     return new Key(derivation, keys);
-  }
-
-  /** Compares by identity, because a block that is rewritten or evicted may have other rows. */
-  private static final class Identity extends WeakReference<Object> {
-
-    private final int hash;
-
-    Identity(Object owner) {
-      super(owner);
-      this.hash = System.identityHashCode(owner);
-    }
-
-    @Override
-    public boolean equals(Object other) {
-      return other instanceof Identity that && hash == that.hash && refersTo(that.get());
-    }
-
-    @Override
-    public int hashCode() {
-      return hash;
-    }
   }
 }

@@ -62,6 +62,11 @@ final class IndexSelection implements SeriesSelector {
 
   @Override
   public void forEach(SeriesIndex index, SearchBudget budget, IntConsumer visitor) {
+    forEachFrom(0, index, budget, visitor);
+  }
+
+  @Override
+  public void forEachFrom(int first, SeriesIndex index, SearchBudget budget, IntConsumer visitor) {
     try (IndexLabels labels = new IndexLabels(index, budget)) {
       MetricMatcher.InIndex names = metrics.in(labels);
       LabelCondition[] ofSeries = resolve(onSeries, labels);
@@ -72,7 +77,8 @@ final class IndexSelection implements SeriesSelector {
       if (ofNumbers.length > 0 && areAllNumbers(names)) {
         Collections.addAll(required, ofNumbers);
       }
-      CandidateSeries.Found candidates = narrow(required, labels);
+      CandidateSeries.Found candidates =
+          first == 0 ? narrow(required, labels) : allFrom(first, index);
       Stream.of(ofSeries).forEach(condition -> condition.expect(candidates.count()));
       candidates
           .series()
@@ -86,6 +92,12 @@ final class IndexSelection implements SeriesSelector {
             }
           });
     }
+  }
+
+  private static CandidateSeries.Found allFrom(int first, SeriesIndex index) {
+    return new CandidateSeries.Found(
+        index.seriesCount() - first,
+        IntStream.range(first, index.seriesCount()).filter(index::isDefined));
   }
 
   private static LabelCondition[] resolve(List<ValueMatcher> matchers, IndexLabels labels) {
@@ -107,6 +119,7 @@ final class IndexSelection implements SeriesSelector {
     Queue<RequiredParts> byCost =
         new PriorityQueue<>(Comparator.comparingLong(RequiredParts::cost));
     byCost.addAll(required);
+    int sets = 0;
     for (RequiredParts next = byCost.poll(); next != null; next = byCost.poll()) {
       long costMax = IndexCost.SERIES * candidates.countMax();
       if (next.cost() >= costMax) {
@@ -114,9 +127,17 @@ final class IndexSelection implements SeriesSelector {
       }
       if (next.completeCost(costMax)) {
         byCost.add(next);
-      } else {
-        candidates.require(next.find());
+        continue;
       }
+      // The bound is the size of the smallest set, but their intersection may be far smaller.
+      if (sets++ >= 2 && 4 * next.cost() > costMax) {
+        CandidateSeries.Found found = candidates.find();
+        if (next.cost() >= IndexCost.SERIES * found.count()) {
+          labels.reserve(candidates.sizeBytes());
+          return found;
+        }
+      }
+      candidates.require(next.find());
     }
     labels.reserve(candidates.sizeBytes());
     return candidates.find();

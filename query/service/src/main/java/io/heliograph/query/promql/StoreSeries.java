@@ -3,6 +3,7 @@ package io.heliograph.query.promql;
 import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.metricstore.StoredMetrics;
 import io.heliograph.metricstore.copy.CopyDetail;
+import io.heliograph.metricstore.read.KeyedSelector;
 import io.heliograph.metricstore.read.SeriesScan;
 import io.heliograph.promql.series.SampleRange;
 import io.heliograph.promql.series.SeriesBatch;
@@ -120,7 +121,12 @@ final class StoreSeries implements SeriesSource {
     if (selector.namesMetrics()) {
       selection.metrics().noteRead(scan);
     }
-    SeriesGroups groups = SeriesGroups.select(scan, selector, selection, LabelRequest.of(range));
+    SeriesGroups groups =
+        SeriesGroups.select(
+            scan,
+            selector,
+            new KeyedSelector(selector.matchers(), selection),
+            LabelRequest.of(range));
     return groups.splitBy(
         decisions
             .labels(selector.matchers())
