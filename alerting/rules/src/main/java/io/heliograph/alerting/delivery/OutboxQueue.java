@@ -56,6 +56,13 @@ final class OutboxQueue {
   private long backoffUntil;
   private long retryAfterUntil;
 
+  /**
+   * The most groups in the next summary. If a mail filter rejects one alert's text, a summary of
+   * all 100 due groups never arrives. So the next ones have 50, 25 and so on, until one is
+   * accepted.
+   */
+  private int summaryGroupsMax = Integer.MAX_VALUE;
+
   OutboxQueue(Destination destination, DeliveryPolicy delivery) {
     this.delivery = delivery;
     this.rate = SendRate.of(destination);
@@ -106,10 +113,11 @@ final class OutboxQueue {
     List<Due> ready = groups.values().stream().filter(due -> readyAt(due) <= now).toList();
     Due first = ready.stream().filter(this::goesFirst).findFirst().orElseGet(ready::getFirst);
     batches++;
-    Stream<Key> keys =
-        takesSummaries && wouldQueue(first, now)
-            ? groups.keySet().stream().filter(key -> key.source.equals(first.key.source))
-            : Stream.of(first.key);
+    int groupsMax = takesSummaries && wouldQueue(first, now) ? summaryGroupsMax : 1;
+    Stream<Key> others =
+        groups.keySet().stream()
+            .filter(key -> key.source.equals(first.key.source) && !key.equals(first.key));
+    Stream<Key> keys = Stream.concat(Stream.of(first.key), others).limit(groupsMax);
     return new Batch(first.key.source, keys.map(Key::groupId).toList());
   }
 
@@ -131,6 +139,10 @@ final class OutboxQueue {
     failures = result.isAccepted() ? 0 : failures + 1;
     backoffUntil = retryAt(failures, result, now);
     retryAfterUntil = now + result.retryAfter().toNanos();
+    summaryGroupsMax =
+        result.isAccepted() || result.isRetryable()
+            ? Integer.MAX_VALUE
+            : Math.ceilDiv(batch.groupIds.size(), 2);
     for (String groupId : batch.groupIds) {
       Due due = groups.get(new Key(batch.source, groupId));
       if (due != null) {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -137,7 +138,7 @@ class OutboxQueueTest {
     add("d");
     assertThat(queue.readyAt()).isEqualTo(15 * SECOND);
     add("x!");
-    assertThat(rest()).containsExactly("d+x! at 0");
+    assertThat(rest()).containsExactly("x!+d at 0");
   }
 
   @ParameterizedTest
@@ -153,5 +154,31 @@ class OutboxQueueTest {
         assertThat(now - times[i - limit]).isBetween(seconds * SECOND, seconds * SECOND * 13 / 10);
       }
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"slack, p", "teams, p", "teams, p!", "mail, p!"})
+  void groupThatIsAlwaysRejected_doesNotBlockTheRestOfASummary(String type, String rejected) {
+    queue = queue(type);
+    add(rejected);
+    IntStream.range(0, 100).forEach(i -> add("g" + i));
+    for (int request = 0; request < 60; request++) {
+      now = Math.max(now, queue.readyAt());
+      OutboxQueue.Batch next = queue.next(now);
+      boolean isRejected = next.groupIds().contains(rejected);
+      queue.onResult(next, isRejected ? REJECTED : ACCEPTED, now);
+      if (!isRejected) {
+        next.groupIds().forEach(id -> queue.remove(source, id));
+      }
+    }
+    assertThat(queue.count()).isOne();
+  }
+
+  @Test
+  void receiverThatRejectedEverything_getsOneGroupAndASummary() {
+    queue = queue("slack");
+    IntStream.range(0, 100).forEach(i -> add("g" + i));
+    IntStream.range(0, 20).forEach(_ -> respond(REJECTED));
+    assertThat(rest()).hasSize(2);
   }
 }
