@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
@@ -248,22 +249,30 @@ final class NotificationLog {
       Map<String, Receipt.Entry> alerts, Receipts.Role role, long now, IntConsumer onDropped) {
     noteSender(alerts.keySet(), role);
     store(receipt.withUnconfirmed(alerts));
-    // The oldest resolutions are most likely those of alerts that the receiver did get.
-    int excess = pendingResolutions.size() - PENDING_RESOLUTIONS_MAX;
-    Map<String, Receipt.Entry> dropped = new HashMap<>();
-    alerts.entrySet().stream()
-        .filter(each -> each.getValue().alert().isResolved())
-        .sorted(Comparator.comparingLong(each -> -each.getValue().alert().startsAt()))
-        .forEachOrdered(each -> {
-          long ageMillis = now - each.getValue().alert().resolvedAt();
-          if (dropped.size() < excess || ageMillis > RESOLUTION_RETENTION.toMillis()) {
-            dropped.put(each.getKey(), each.getValue());
-          }
-        });
+    long evaluatedAt =
+        alerts.values().stream().mapToLong(Receipt.Entry::notifiedAt).max().orElse(now);
+    Map<String, Receipt.Entry> dropped = expiredResolutions(evaluatedAt, now);
     if (!dropped.isEmpty()) {
       onAccepted(dropped, role);
       onDropped.accept(dropped.size());
     }
+  }
+
+  /** Includes the groups that were not tried, because they can appear faster than requests fail. */
+  private Map<String, Receipt.Entry> expiredResolutions(long evaluatedAt, long now) {
+    // The oldest resolutions are most likely those of alerts that the receiver did get.
+    int excess = pendingResolutions.size() - PENDING_RESOLUTIONS_MAX;
+    Map<String, Receipt.Entry> expired = new HashMap<>();
+    pendingResolutions.entrySet().stream()
+        .sorted(Comparator.comparingLong(each -> -each.getValue().startsAt()))
+        .forEachOrdered(each -> {
+          long ageMillis = now - each.getValue().resolvedAt();
+          if (expired.size() < excess || ageMillis > RESOLUTION_RETENTION.toMillis()) {
+            NotifiedAlert alert = each.getValue().notified().get();
+            expired.put(each.getKey(), new Receipt.Entry(alert, new TreeMap<>(), evaluatedAt));
+          }
+        });
+    return expired;
   }
 
   private void noteSender(Set<String> fingerprints, Receipts.Role role) {
