@@ -18,7 +18,10 @@ final class DeliveryWatch {
 
   private static final String DOCUMENT = "undelivered";
 
-  /** The time between writes while resolutions drain, and the age from which one is stored. */
+  /** Most resolutions are delivered within this time, and need no write. */
+  private static final Duration RESOLUTION_AGE_MIN = Duration.ofSeconds(1);
+
+  /** The time between writes while resolutions drain. A new one does not wait for it. */
   private static final Duration WRITE_INTERVAL = Duration.ofSeconds(10);
 
   /** Unchanged documents expire, so a lasting state is written again. */
@@ -63,16 +66,20 @@ final class DeliveryWatch {
     }
     List<ReceiverFailure> lasting = currentFailures().filter(one -> one.isLasting(now)).toList();
     dispatchers.get().forEach((team, dispatcher) -> dispatcher.put(alerts(lasting, team, now)));
-    long ageMillis = Math.abs(now - storedAt);
-    if (ageMillis >= WRITE_INTERVAL.toMillis() || !lasting.equals(stored.failures())) {
-      Undelivered current = new Undelivered(lasting, ended(now - WRITE_INTERVAL.toMillis()));
-      boolean isExpiring =
-          ageMillis >= REWRITE_INTERVAL.toMillis() && !current.equals(Undelivered.NONE);
-      if (isExpiring || !current.equals(stored)) {
-        store(current);
-        storedAt = now;
-      }
+    Undelivered current = new Undelivered(lasting, ended(now - RESOLUTION_AGE_MIN.toMillis()));
+    if (isWriteDue(current, Math.abs(now - storedAt))) {
+      store(current);
+      storedAt = now;
     }
+  }
+
+  private boolean isWriteDue(Undelivered current, long ageMillis) {
+    if (current.equals(stored)) {
+      return ageMillis >= REWRITE_INTERVAL.toMillis() && !current.equals(Undelivered.NONE);
+    }
+    return ageMillis >= WRITE_INTERVAL.toMillis()
+        || !current.failures().equals(stored.failures())
+        || !stored.endedKeys().containsAll(current.endedKeys());
   }
 
   /** Stores even the newest undelivered resolutions, because the server stops. */

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The part of a tenant's delivery state that only the leader sees, and that other servers need. See
@@ -35,6 +36,13 @@ record Undelivered(List<ReceiverFailure> failures, List<Ended> ended) {
    * @param source has no alerts, and the time of its last resolution
    */
   record Ended(String team, AlertSource source) {}
+
+  /** The team and key of each ended source. */
+  Set<List<String>> endedKeys() {
+    return ended.stream()
+        .map(one -> List.of(one.team, one.source.key()))
+        .collect(Collectors.toSet());
+  }
 
   String toJson() {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();

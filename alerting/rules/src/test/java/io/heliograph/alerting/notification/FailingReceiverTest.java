@@ -61,6 +61,24 @@ class FailingReceiverTest {
   }
 
   @Test
+  void resolutionsThatFailJustBeforeAKill_areSentByTheNextLeader() throws Exception {
+    TrackingReceiver webhook = server.receiver("r", ReceiverType.WEBHOOK);
+    server.open(1, "warning");
+    server.open(2, "warning");
+    server.pass(1);
+    webhook.behave(Behavior.FAIL);
+    server.resolve(1);
+    server.pass(1);
+    server.resolve(2);
+    server.pass(1);
+    server.failOver();
+    webhook.behave(Behavior.ACCEPT);
+    server.pass(1);
+
+    assertThat(webhook.firing()).isEmpty();
+  }
+
+  @Test
   void correctedAddress_getsTheUndeliveredResolutions() throws Exception {
     TrackingReceiver wrong = server.receiver("r", ReceiverType.PAGERDUTY);
     server.open(1, "critical");
