@@ -1,6 +1,7 @@
 package io.heliograph.alerting.notification;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import com.google.common.hash.Hashing;
 import io.heliograph.alerting.delivery.Destination;
@@ -22,11 +23,19 @@ record ReceiverReceipts(String name, Destination destination, Receipts receipts)
     return new NotificationLog(
         read(document).unconfirming(this::isSentAgain),
         (before, after) -> {
-          // An Alertmanager gets each alert every minute. Its receipt only keeps the label sets.
-          if (!isAlertmanager || !before.firingLabels().equals(after.firingLabels())) {
+          if (!isAlertmanager || isStoredForAlertmanager(before, after)) {
             receipts.put(document, () -> ReceiptJson.write(after), epoch);
           }
         });
+  }
+
+  /**
+   * An Alertmanager gets each alert every minute, and its receipt only keeps the label sets. But an
+   * unchanged document expires after a week, so it is also written once a day.
+   */
+  private static boolean isStoredForAlertmanager(Receipt before, Receipt after) {
+    return !before.firingLabels().equals(after.firingLabels())
+        || MILLISECONDS.toDays(before.unixMillis()) != MILLISECONDS.toDays(after.unixMillis());
   }
 
   /**

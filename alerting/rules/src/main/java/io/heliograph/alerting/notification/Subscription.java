@@ -1,5 +1,6 @@
 package io.heliograph.alerting.notification;
 
+import io.heliograph.alerting.delivery.Destination;
 import io.heliograph.alerting.delivery.MessageSource;
 import io.heliograph.alerting.delivery.PendingNotification;
 import io.heliograph.alerting.message.NotificationMessage;
@@ -166,8 +167,12 @@ final class Subscription implements MessageSource {
   }
 
   private void compare(AlertSource source, String fingerprint) {
+    boolean needsOldLabels =
+        source.isIncident() && policy.destination() instanceof Destination.Alertmanager;
     log(source)
         .compare(source, fingerprint, policy, role, sources.now())
+        .map(status ->
+            needsOldLabels ? ReleasedIncidents.continued(status, sources.epochStartedAt()) : status)
         .ifPresentOrElse(
             status -> groups.put(source, fingerprint, status),
             () -> groups.remove(source.key(), fingerprint));

@@ -8,6 +8,7 @@ import io.heliograph.alerting.delivery.TrackingReceiver;
 import io.heliograph.alerting.delivery.TrackingReceiver.Request;
 import io.heliograph.alerting.message.NotifiedAlert;
 import io.heliograph.alerting.notification.NotifierFixture.ReceiverType;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -87,5 +88,34 @@ class EscalationTest {
         .singleElement()
         .asString()
         .contains("resolved", NotifiedAlert.fingerprint(new TreeMap<>(sent)));
+  }
+
+  @Test
+  void incidentThatAReleaseSentToAnAlertmanager_keepsItsOldAlertUntilItCloses() throws Exception {
+    TrackingReceiver alertmanager = server.receiver("r", ReceiverType.ALERTMANAGER);
+    server.receipts.epoch = 0; // A server of the release leads, and writes no receipt.
+    server.open(1, "warning");
+    server.pass(60);
+    server.receipts.epoch = 2;
+    server.pass(1);
+    server.failOver();
+    server.pass(300);
+
+    assertThat(alertmanager.firing()).hasSize(2);
+    assertThat(alertmanager.requests().getLast().body()).containsOnlyOnce(IncidentNotice.ID_LABEL);
+    server.resolve(1);
+    server.open(2, "warning");
+    server.pass(1);
+    assertThat(alertmanager.firing()).containsExactly("alert-2");
+  }
+
+  @Test
+  void alertmanagersReceipt_isWrittenDaily_soThatItDoesNotExpire() throws Exception {
+    server.receiver("r", ReceiverType.ALERTMANAGER);
+    server.open(1, "warning");
+    for (int i = 0; i < 8; i++) {
+      server.skip(Duration.ofHours(6));
+    }
+    assertThat(server.receipts.writes).hasValue(3);
   }
 }

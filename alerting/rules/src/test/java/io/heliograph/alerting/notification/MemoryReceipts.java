@@ -12,6 +12,7 @@ final class MemoryReceipts implements Receipts {
   private final Map<String, Supplier<String>> kept = new ConcurrentHashMap<>();
 
   final AtomicInteger reads = new AtomicInteger();
+  final AtomicInteger writes = new AtomicInteger();
   volatile long epoch = 1;
 
   @Override
@@ -27,6 +28,7 @@ final class MemoryReceipts implements Receipts {
 
   @Override
   public void put(String name, Supplier<String> json, long inEpoch) {
+    writes.incrementAndGet();
     kept.put(name, json);
   }
 }

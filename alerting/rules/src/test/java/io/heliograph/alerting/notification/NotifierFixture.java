@@ -48,7 +48,7 @@ final class NotifierFixture implements AutoCloseable {
 
   final MemoryReceipts receipts = new MemoryReceipts();
   private final AtomicLong clock;
-  private final long start;
+  private final Map<Integer, Long> openedAt = new TreeMap<>();
   private final List<TrackingReceiver> mocks = new ArrayList<>();
   private final Table<String, String, ReceiverDraft> receivers = HashBasedTable.create();
 
@@ -62,8 +62,7 @@ final class NotifierFixture implements AutoCloseable {
   }
 
   NotifierFixture(Instant startTime) {
-    start = startTime.toEpochMilli();
-    clock = new AtomicLong(start);
+    clock = new AtomicLong(startTime.toEpochMilli());
     notifier = start();
   }
 
@@ -121,6 +120,7 @@ final class NotifierFixture implements AutoCloseable {
   }
 
   IncidentNotice incident(int number, String severity) {
+    long start = openedAt.computeIfAbsent(number, _ -> now());
     return new IncidentNotice(
         "i" + number, "shop", severity, "alert-" + number, "", "", start, 0, "", "");
   }
