@@ -42,6 +42,7 @@ final class SeriesDeletion {
   private final Map<Generation, BitSet> affected = new HashMap<>();
 
   private long readableSeries;
+  private boolean hasFoundCorruption;
 
   /**
    * @param readableSeries how many series of sealed blocks to read; further blocks are deferred
@@ -55,7 +56,8 @@ final class SeriesDeletion {
   /**
    * Publishes the deletion, unless it is known to match nothing. Later reads do not see the points.
    * Evicted blocks, a long history and exemplars are too slow to read while frames may be waiting
-   * for this thread, so the deletion is assumed to match them.
+   * for this thread, so the deletion is assumed to match them. The same holds for a block with a
+   * corrupt page, because queries can still read its other pages.
    *
    * @param log the log state to commit with the deletion
    * @return the count, which the caller must finish or abandon
@@ -75,6 +77,7 @@ final class SeriesDeletion {
   private void publish(SeriesCount found, BlockCatalog catalog, LogState log) {
     boolean isUncertain =
         !found.isDone()
+            || hasFoundCorruption
             || (deletion.selectsExemplars()
                 && tenant.view().series().stream()
                     .anyMatch(it -> it.block().reader().summary().exemplarCount() > 0));
@@ -97,6 +100,7 @@ final class SeriesDeletion {
         find(block, view, count);
       } catch (CorruptFileException e) {
         // Compaction will also find the block and quarantine it.
+        hasFoundCorruption = true;
         count.addUnread(String.valueOf(e.getMessage()));
       }
     }
@@ -132,26 +136,33 @@ final class SeriesDeletion {
   /** Shrinks the series' time ranges, so that they are not listed for times without points. */
   private boolean retime(TenantView view) {
     affected.forEach((generation, series) -> {
-      long[] minTimes = new long[series.length()];
-      long[] maxTimes = new long[series.length()];
-      Arrays.fill(minTimes, Long.MAX_VALUE);
-      Arrays.fill(maxTimes, Long.MIN_VALUE);
-      for (BlockSeries block : view.series()) {
-        if (block.generation().filter(generation::equals).isPresent()) {
-          widen(
-              series, block, block.deletedBy(view.deletionsOf(block.block())), minTimes, maxTimes);
-        }
+      try {
+        retime(view, generation, series);
+      } catch (CorruptFileException e) {
+        // A range that is too wide loses no points, whereas a failure would stop all checkpoints.
       }
-      generation.retime(
-          series,
-          minTimes,
-          maxTimes,
-          () ->
-              tenant.view().generations().stream()
-                  .filter(each -> each.generation() == generation)
-                  .flatMap(GenerationView::buffers));
     });
     return true;
+  }
+
+  private void retime(TenantView view, Generation generation, BitSet series) {
+    long[] minTimes = new long[series.length()];
+    long[] maxTimes = new long[series.length()];
+    Arrays.fill(minTimes, Long.MAX_VALUE);
+    Arrays.fill(maxTimes, Long.MIN_VALUE);
+    for (BlockSeries block : view.series()) {
+      if (block.generation().filter(generation::equals).isPresent()) {
+        widen(series, block, block.deletedBy(view.deletionsOf(block.block())), minTimes, maxTimes);
+      }
+    }
+    generation.retime(
+        series,
+        minTimes,
+        maxTimes,
+        () ->
+            tenant.view().generations().stream()
+                .filter(each -> each.generation() == generation)
+                .flatMap(GenerationView::buffers));
   }
 
   private static void widen(
