@@ -109,6 +109,16 @@ class LateMetadataTest {
   }
 
   @Test
+  void deletedDescription_doesNotReturn_withTheSamplesOfACorrectedExporter() {
+    send("shop", 0, "secret");
+    Filter withSecret = Filter.equal(Field.intrinsic("description"), Value.of("secret"));
+    harness.requestDeletion("a", withSecret, 0, Long.MAX_VALUE).join();
+    send("shop", 0, "help");
+
+    assertThat(stored(Filter.ALL)).containsExactly("SUM help 1");
+  }
+
+  @Test
   void otlpMetrics_withOneName_staySeparate() {
     NumberDataPoint point = Points.point(harness.clock.unixNanos(), 1);
     harness.send("a", Points.gauge("shop", "requests", point));

@@ -4,7 +4,10 @@ package io.heliograph.metricstore.head;
 public enum MetadataPolicy {
   /** It starts a second series, as in release 064b7a6. */
   SEPARATE,
-  /** It joins the series, which keeps its metadata. */
+  /**
+   * It joins the series, which keeps its metadata. If both have metadata, it starts a second series
+   * instead, because it could otherwise make a deleted description visible again.
+   */
   JOIN,
   /** It joins the series, which takes the sample's metadata if it had none. */
   JOIN_AND_DESCRIBE

@@ -256,9 +256,18 @@ final class SeriesFinder {
       return NONE;
     }
     int series = table.find(ordinals, group);
-    return series == NONE || policy != MetadataPolicy.SEPARATE || table.consistsOf(series, ordinals)
-        ? series
-        : NONE;
+    return series == NONE || table.consistsOf(series, ordinals) || mayJoin(series) ? series : NONE;
+  }
+
+  /** Whether the current point may go to a series that has another variant of its metric. */
+  private boolean mayJoin(int series) {
+    return switch (policy) {
+      case SEPARATE -> false;
+      case JOIN ->
+          !hasMetadata
+              || !generation.metrics().hasMetadata(generation.ordinal(PartKind.METRIC, series));
+      case JOIN_AND_DESCRIBE -> true;
+    };
   }
 
   /** Adds the series and its new parts. */
