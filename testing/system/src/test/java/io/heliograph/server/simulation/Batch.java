@@ -11,6 +11,8 @@ import io.opentelemetry.proto.collector.metrics.v1.ExportMetricsServiceRequest;
 import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.logs.v1.SeverityNumber;
+import io.opentelemetry.proto.metrics.v1.Metric;
+import io.opentelemetry.proto.metrics.v1.ScopeMetrics;
 import io.opentelemetry.proto.resource.v1.Resource;
 import io.opentelemetry.proto.trace.v1.Span;
 import io.opentelemetry.proto.trace.v1.Status;
@@ -128,7 +130,32 @@ record Batch(int number, String tenant, Category category, Instant time) {
         .setTraceId(traceId())
         .setSpanId(spanId())
         .addAllFilteredAttributes(attributes());
+    if (hasLateMetadata()) {
+      addLateMetadata(request.getResourceMetricsBuilder(0).getScopeMetricsBuilder(0));
+    }
     return request.build();
+  }
+
+  /**
+   * Whether the data point is a Prometheus sample that arrives twice, first without metadata. It is
+   * returned once only if both are in one series. A later window may keep other metadata, so this
+   * point is neither retried nor corrected.
+   */
+  boolean hasLateMetadata() {
+    return number % 4 == 2;
+  }
+
+  private static void addLateMetadata(ScopeMetrics.Builder scope) {
+    Metric.Builder untyped =
+        scope.getMetricsBuilder(0).addMetadata(attribute("prometheus.series", "samples"));
+    Metric described =
+        untyped
+            .clone()
+            .setDescription("The depth of the queue")
+            .addMetadata(attribute("prometheus.type", "gauge"))
+            .build();
+    untyped.addMetadata(attribute("prometheus.type", "unknown"));
+    scope.addMetrics(described);
   }
 
   String message() {

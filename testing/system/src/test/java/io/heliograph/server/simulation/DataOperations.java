@@ -77,7 +77,8 @@ final class DataOperations {
       Instant now = world.now();
       Instant earliest = Comparators.max(now.minus(RETRY_WINDOW), world.model.deduplicatedSince);
       for (Item item : world.model.itemsOf(batch)) {
-        if (item.received.isAfter(earliest)) {
+        boolean hasLateMetadata = item.signal == Signal.METRICS && item.batch.hasLateMetadata();
+        if (item.received.isAfter(earliest) && !hasLateMetadata) {
           world.client(item.tenant()).send(item.request());
           if (item.state == Item.State.LOST) {
             item.storedAgain(now);
@@ -94,7 +95,7 @@ final class DataOperations {
       world
           .model
           .stored(batch, Signal.METRICS)
-          .filter(point -> point.value != value)
+          .filter(point -> point.value != value && !point.batch.hasLateMetadata())
           .ifPresent(point -> {
             point.value = value;
             point.storedAgain(world.now());
