@@ -46,6 +46,21 @@ final class ReadWarnings {
     }
   }
 
+  /** Reports a failed read of a source's index. */
+  void corrupt(ReadSource source, CorruptFileException e) {
+    if (source.identity() instanceof BlockReader block) {
+      corrupt(block, e);
+    } else {
+      corrupt(e);
+    }
+  }
+
+  boolean isUnreachable(ReadSource source) {
+    return !unreachable.isEmpty()
+        && source.identity() instanceof BlockReader block
+        && isUnreachable(block);
+  }
+
   boolean isUnreachable(BlockReader block) {
     return block.remote().isPresent() && unreachable.contains(block);
   }

@@ -60,10 +60,13 @@ final class SeriesPointReader {
     }
     recordMetric(series);
     for (int place = 0; place < series.placeCount(); place++) {
+      ReadSource source = session.sources().get(series.sourceAt(place));
       try {
-        session.sources().get(series.sourceAt(place)).readNumbers(series.rowAt(place), into);
+        if (!session.warnings().isUnreachable(source)) {
+          source.readNumbers(series.rowAt(place), into);
+        }
       } catch (CorruptFileException e) {
-        session.warnings().corrupt(e);
+        session.warnings().corrupt(source, e);
       }
     }
   }
@@ -116,10 +119,13 @@ final class SeriesPointReader {
 
   private void forEachSource(SelectedSeries series, ObjIntConsumer<ReadSource> visitor) {
     for (int place = 0; place < series.placeCount(); place++) {
+      ReadSource source = session.sources().get(series.sourceAt(place));
       try {
-        visitor.accept(session.sources().get(series.sourceAt(place)), series.rowAt(place));
+        if (!session.warnings().isUnreachable(source)) {
+          visitor.accept(source, series.rowAt(place));
+        }
       } catch (CorruptFileException e) {
-        session.warnings().corrupt(e);
+        session.warnings().corrupt(source, e);
       }
     }
   }

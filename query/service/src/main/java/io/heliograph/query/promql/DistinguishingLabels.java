@@ -105,11 +105,6 @@ record DistinguishingLabels(Map<Owner, List<String>> names) {
     return names.isEmpty();
   }
 
-  /** Whether any series of a metric has distinguishing labels. */
-  boolean areOf(MetricMatch metric) {
-    return names.keySet().stream().anyMatch(owner -> owner.metric.equals(metric.names()));
-  }
-
   /** Returns a series' labels, including the distinguishing ones but not the metric name. */
   Labels shown(MetricMatch metric, SeriesNaming naming) {
     Labels shown = naming.shown();

@@ -5,6 +5,7 @@ import io.heliograph.metricstore.series.SeriesParts;
 import io.heliograph.query.promql.SeriesNaming.PointNaming;
 import java.util.Collection;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -43,7 +44,7 @@ final class SeriesNames {
   }
 
   private <T> T counted(byte[] part, T labels) {
-    sizeBytes += 256 + 8L * part.length;
+    sizeBytes += sizeBytes(List.of(part));
     return labels;
   }
 
