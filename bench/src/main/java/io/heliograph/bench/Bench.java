@@ -24,6 +24,7 @@ import picocli.CommandLine.Command;
       GrowthCommand.class,
       HostileCommand.class,
       QueriesCommand.class,
+      KubernetesCommand.class,
       YearCommand.class,
       FullLoadCommand.class,
       DashboardCommand.class,

@@ -86,6 +86,12 @@ public enum PeerProgram {
     return Programs.isOnPath(program);
   }
 
+  public void requireInstalled() throws IOException {
+    if (!isInstalled()) {
+      throw new IOException("cannot compare: `" + program + "` is not on the PATH");
+    }
+  }
+
   public String program() {
     return program;
   }

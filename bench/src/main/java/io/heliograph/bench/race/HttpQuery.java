@@ -11,6 +11,8 @@ import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.time.Duration;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * A query as an HTTP request. It is sent on the calling thread over a connection that stays open,
@@ -24,6 +26,9 @@ public record HttpQuery(String url, String json, boolean bypassesCache) {
 
   private static final int TIMEOUT_MILLIS = (int) Duration.ofMinutes(2).toMillis();
   private static final int ERROR_CHARACTERS = 200;
+
+  /** Grafana's syntax for the values of a variable: a selector and a label name. */
+  private static final Pattern LABEL_VALUES = Pattern.compile("label_values\\((.+), (\\w+)\\)");
 
   /** A query to Heliograph's Prometheus, Loki or Tempo API. */
   static HttpQuery ofHeliograph(String root, Signal signal, RaceQuery query, SecondRange range) {
@@ -58,6 +63,12 @@ public record HttpQuery(String url, String json, boolean bypassesCache) {
   }
 
   private static HttpQuery ofPrometheus(String root, RaceQuery query, SecondRange range) {
+    Matcher variable = LABEL_VALUES.matcher(query.text());
+    if (variable.matches()) {
+      return get(
+          "%s/api/v1/label/%s/values?%s&match%%5B%%5D=%s"
+              .formatted(root, variable.group(2), between(range), encoded(variable.group(1))));
+    }
     return get(root + "/api/v1/" + endpoint(query, range) + "&query=" + encoded(query.text()));
   }
 

@@ -40,7 +40,11 @@ record ResultDifference(int common, int unmatched, double largest) {
 
   private static Map<Key, Double> values(byte[] response) throws IOException {
     Map<Key, Double> values = new HashMap<>();
-    for (JsonNode series : JSON.readTree(response).path("data").path("result")) {
+    JsonNode data = JSON.readTree(response).path("data");
+    if (data.isArray()) {
+      data.forEach(labelValue -> values.put(new Key(Map.of("", labelValue.asText()), 0), 0.0));
+    }
+    for (JsonNode series : data.path("result")) {
       Map<String, String> labels = new TreeMap<>();
       series
           .path("metric")

@@ -4,7 +4,6 @@ import com.google.common.io.Closer;
 import io.heliograph.bench.ingest.PeerProgram;
 import io.heliograph.bench.process.DirectoryTree;
 import io.heliograph.bench.process.ServerCommandLine;
-import io.heliograph.bench.result.Figure;
 import io.heliograph.bench.result.Section;
 import io.heliograph.bench.server.ServerUnderTest;
 import io.heliograph.ingestlog.Signal;
@@ -14,7 +13,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
@@ -108,9 +106,7 @@ public final class YearRace {
    * @param directory for the servers' data; servers that an earlier run filled are not filled again
    */
   public List<Section> run(Path directory) throws IOException, InterruptedException {
-    if (!PEER.isInstalled()) {
-      throw new IOException("cannot compare: `" + PEER.program() + "` is not on the PATH");
-    }
+    PEER.requireInstalled();
     long end =
         QueryRace.end(
             directory, Instant.now().truncatedTo(ChronoUnit.DAYS).minus(3, ChronoUnit.DAYS));
@@ -158,8 +154,7 @@ public final class YearRace {
     }
   }
 
-  private List<Section> measure(List<Competitor> servers, long end)
-      throws IOException, InterruptedException {
+  private List<Section> measure(List<Competitor> servers, long end) throws InterruptedException {
     List<Panel> panels =
         panels().stream().filter(panel -> panel.query().name().contains(options.only())).toList();
     Section first = race(panels, servers, end, false);
@@ -197,26 +192,9 @@ public final class YearRace {
     return new SecondRange(last - (long) days * DAY, last);
   }
 
-  private Section values(List<Panel> panels, List<Competitor> servers, long end)
-      throws IOException {
-    List<Figure> figures = new ArrayList<>();
-    List<String> notes = new ArrayList<>();
-    for (Panel panel : panels) {
-      List<byte[]> responses = new ArrayList<>();
-      for (Competitor server : servers) {
-        responses.add(
-            server.request(Signal.METRICS, panel.query(), range(panel, end)).withoutCache().send());
-      }
-      ResultDifference difference = ResultDifference.of(responses.getFirst(), responses.getLast());
-      String name = panel.query().name();
-      figures.add(Figure.of("values in both", name, difference.common(), ""));
-      figures.add(Figure.of("values in only one", name, difference.unmatched(), ""));
-      figures.add(Figure.of("largest difference, %", name, 100 * difference.largest(), ""));
-      notes.add("%s: `%s`".formatted(name, panel.query().text()));
-    }
-    notes.add(
-        "Rates differ by definition: PromQL extrapolates to the ends of a range, and MetricsQL uses"
-            + " the sample before it.");
-    return new Section("Values", figures, notes);
+  private Section values(List<Panel> panels, List<Competitor> servers, long end) {
+    ValueTable table = new ValueTable(servers);
+    panels.forEach(panel -> table.add(panel.query(), range(panel, end)));
+    return table.section();
   }
 }
