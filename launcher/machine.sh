@@ -20,7 +20,10 @@ collector_options() {
     esac
   done
   if has_large_heap; then
-    echo -XX:+UseG1GC -XX:+ExplicitGCInvokesConcurrent -XX:MaxGCPauseMillis=100
+    echo -XX:+UseG1GC -XX:+ExplicitGCInvokesConcurrent -XX:MaxGCPauseMillis=100 \
+      -XX:GCTimeRatio=4 -XX:MinHeapFreeRatio=10 -XX:MaxHeapFreeRatio=30
+    # All of the young generation is resident, and G1 would give it 60% of the heap.
+    case $cpus in [1-8]) echo "-XX:MaxNewSize=$((cpus * 128))m" ;; esac
   else
     echo -XX:+UseSerialGC
   fi

@@ -1,18 +1,21 @@
 package io.heliograph.server;
 
+import com.sun.management.HotSpotDiagnosticMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryUsage;
 import java.util.function.LongSupplier;
 
 /**
- * Keeps the heap proportional to the live data. The serial collector grows the old generation to
- * its maximum before it collects it, so garbage alone would fill a heap of half the machine's
- * memory. Other collectors size the heap themselves and are left alone.
+ * Keeps the heap proportional to the live data. Serial GC and G1 let the old generation approach
+ * its maximum before they collect it, so garbage alone would fill a heap of half the machine's
+ * memory. Other collectors are left alone, and so is G1 unless a requested collection is
+ * concurrent.
  */
 final class HeapGrowth {
 
   private static final String SERIAL_OLD_GENERATION = "Tenured Gen";
+  private static final String G1_OLD_GENERATION = "G1 Old Gen";
 
   /** Less garbage than this is not worth the pause of a full collection. */
   private static final long GARBAGE_BYTES_MIN =
@@ -34,17 +37,24 @@ final class HeapGrowth {
   }
 
   /**
-   * From now on, requests a full collection whenever the old generation has outgrown its limit.
+   * From now on, requests a collection whenever the old generation has outgrown its limit.
    *
    * @param cachedBytes the size of a cache, whose growth is known not to be garbage
    */
   static void limit(LongSupplier cachedBytes) {
     for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
-      if (pool.getName().equals(SERIAL_OLD_GENERATION)) {
+      if (isLimited(pool.getName())) {
         HeapGrowth growth = new HeapGrowth(pool, cachedBytes);
         GarbageCollection.listen(_ -> growth.check());
       }
     }
+  }
+
+  private static boolean isLimited(String pool) {
+    var options = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+    return pool.equals(SERIAL_OLD_GENERATION)
+        || (pool.equals(G1_OLD_GENERATION)
+            && Boolean.parseBoolean(options.getVMOption("ExplicitGCInvokesConcurrent").getValue()));
   }
 
   /** Runs after each collection. */
