@@ -2,6 +2,7 @@ package io.heliograph.metricstore;
 
 import io.heliograph.metricstore.head.Generation;
 import io.heliograph.metricstore.head.LimitedPoints;
+import io.heliograph.metricstore.head.PointBuffer;
 import io.heliograph.metricstore.state.GenerationView;
 import io.heliograph.metricstore.state.OpenBlock;
 import io.heliograph.metricstore.state.Tenant;
@@ -46,23 +47,16 @@ final class StatisticsCollector {
   }
 
   private void add(GenerationView view) {
-    Generation generation = view.generation();
-    headBytes += generation.indexBytes() + (view.isEnded() ? 0 : generation.bufferBytes());
-    generation.readLock().lock();
-    try {
-      series += generation.seriesCount();
-      headPoints += generation.count(view.buffer());
-      for (Generation.Frozen frozen : view.frozen()) {
-        headPoints += frozen.count();
-      }
-      view.buffers()
-          .forEach(points -> {
-            oldest = Math.min(oldest, points.leastTime());
-            newest = Math.max(newest, points.greatestTime());
-          });
-    } finally {
-      generation.readLock().unlock();
-    }
+    Generation.Size size = view.generation().size();
+    series += size.series();
+    headBytes += size.indexBytes() + view.buffer().extent().sizeBytes();
+    view.buffers().map(PointBuffer::extent).forEach(this::add);
+  }
+
+  private void add(PointBuffer.Extent points) {
+    headPoints += points.count();
+    oldest = Math.min(oldest, points.leastTime());
+    newest = Math.max(newest, points.greatestTime());
   }
 
   MetricStoreStatistics collect(

@@ -100,7 +100,7 @@ public final class FrameApplier {
       visitor.begin(generation, bounds, records, frame);
       frames.read(frame, position, ItemValidator::metrics, visitor);
       visitor.end();
-      generation.updateWeight();
+      generation.publishSizes();
       boolean isLonger = backfill.spanNanos() > spanBefore;
       boolean hasGrown = isLonger || generation.seriesCount() > seriesBefore;
       return new Applied(

@@ -60,6 +60,7 @@ public final class Generation implements SeriesIndex {
   private long labelBytes;
   private long partBytes;
   private volatile int weight;
+  private volatile Size size = new Size(0, 0);
   private final AtomicInteger revision = new AtomicInteger();
 
   private Definitions newDefinitions;
@@ -101,6 +102,11 @@ public final class Generation implements SeriesIndex {
     return dictionaries[kind.index()];
   }
 
+  /** The approximate memory of the points in the current buffer. */
+  public long bufferBytes() {
+    return whileLocked(() -> buffer.extent().sizeBytes());
+  }
+
   /** The buffer that currently receives points. Requires the read lock. */
   public PointBuffer buffer() {
     return buffer;
@@ -111,28 +117,16 @@ public final class Generation implements SeriesIndex {
     return pointBuffer.count();
   }
 
-  /** The approximate memory of the points in the current buffer. */
-  public long bufferBytes() {
-    lock.readLock().lock();
-    try {
-      return buffer.count() == 0 ? 0 : buffer.sizeBytes();
-    } finally {
-      lock.readLock().unlock();
-    }
-  }
+  /**
+   * A generation's size between two frames.
+   *
+   * @param indexBytes the approximate memory of the index
+   */
+  public record Size(int series, long indexBytes) {}
 
-  /** The approximate memory of the index. */
-  public long indexBytes() {
-    lock.readLock().lock();
-    try {
-      long bytes = table.sizeBytes() + times.sizeBytes();
-      for (PartDictionary dictionary : dictionaries) {
-        bytes += dictionary.sizeBytes();
-      }
-      return bytes;
-    } finally {
-      lock.readLock().unlock();
-    }
+  /** Requires no lock, so monitoring does not wait for a wide selection. */
+  public Size size() {
+    return size;
   }
 
   SeriesTable table() {
@@ -199,8 +193,14 @@ public final class Generation implements SeriesIndex {
     times.set(2 * series + 1, greatestTime);
   }
 
-  /** Publishes the {@link #weight} after a frame. Requires the write lock. */
-  void updateWeight() {
+  /** Publishes the weight, the size and the extent after a frame. Requires the write lock. */
+  void publishSizes() {
+    long bytes = table.sizeBytes() + times.sizeBytes();
+    for (PartDictionary dictionary : dictionaries) {
+      bytes += dictionary.sizeBytes();
+    }
+    size = new Size(table.size(), bytes);
+    buffer.publishExtent();
     weight = Math.clamp(labelBytes / LABEL_BYTES_PER_SERIES, table.size(), Integer.MAX_VALUE);
   }
 
@@ -265,7 +265,7 @@ public final class Generation implements SeriesIndex {
       }
     }
     restoreDescribed(definitions.described());
-    updateWeight();
+    publishSizes();
     newDefinitions = emptyDefinitions();
   }
 

@@ -63,6 +63,7 @@ public final class PointBuffer {
   private int count;
   private long leastTime = Long.MAX_VALUE;
   private long greatestTime = Long.MIN_VALUE;
+  private volatile Extent extent = new Extent(0, 0, leastTime, greatestTime);
 
   /** Start times; the first is 0. The points of a request usually share one, or have none. */
   private long[] starts = new long[16];
@@ -274,6 +275,18 @@ public final class PointBuffer {
    */
   long sizeBytes() {
     return (long) count * POINT_LONGS * Long.BYTES + slabBytes + 8L * starts.length;
+  }
+
+  /** A buffer's points between two frames: their number, memory and time range. */
+  public record Extent(int count, long sizeBytes, long leastTime, long greatestTime) {}
+
+  /** Requires no lock. */
+  public Extent extent() {
+    return extent;
+  }
+
+  void publishExtent() {
+    extent = new Extent(count, count == 0 ? 0 : sizeBytes(), leastTime, greatestTime);
   }
 
   /** The last point of a series among the first {@code limit}; -1 if there is none. */
