@@ -17,17 +17,17 @@ final class HeapGrowth {
   private static final String SERIAL_OLD_GENERATION = "Tenured Gen";
   private static final String G1_OLD_GENERATION = "G1 Old Gen";
 
-  /** Less garbage than this is not worth the pause of a full collection. */
+  /** Less garbage than this is not worth a collection of the old generation. */
   private static final long GARBAGE_BYTES_MIN =
       Math.clamp(Runtime.getRuntime().maxMemory() / 16, 300L << 20, 1L << 30);
 
-  /** The garbage may also reach this share of the data that the last full collection left. */
+  /** The garbage may also reach this share of the data that the last such collection left. */
   private static final double GARBAGE_SHARE = 0.5;
 
   private final MemoryPoolMXBean old;
   private final LongSupplier cachedBytes;
 
-  /* As of the last full collection. Confined to the JVM's notification thread. */
+  /* As of the last collection of the old generation. Confined to the JVM's notification thread. */
   private long liveBytes;
   private long liveCachedBytes;
 

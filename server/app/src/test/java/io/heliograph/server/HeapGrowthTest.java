@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.management.NotificationEmitter;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -48,7 +49,7 @@ class HeapGrowthTest {
       }
       System.out.println(largest >> 20);
       collectors.stream()
-          .filter(one -> one.getName().equals("MarkSweepCompact"))
+          .filter(one -> List.of("MarkSweepCompact", "G1 Old Generation").contains(one.getName()))
           .forEach(one -> System.out.println(one.getCollectionCount()));
     }
   }
@@ -56,10 +57,14 @@ class HeapGrowthTest {
   private record Outcome(long largestMebibytes, long fullCollections) {}
 
   private static Outcome churn(int count, int live, boolean isCache) throws IOException {
-    Process churn =
+    return churn("-XX:+UseSerialGC", count, live, isCache);
+  }
+
+  private static Outcome churn(String options, int count, int live, boolean isCache)
+      throws IOException {
+    ProcessBuilder builder =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:+UseSerialGC",
                 "-Xms64m",
                 "-Xmx8g",
                 "-cp",
@@ -68,8 +73,9 @@ class HeapGrowthTest {
                 String.valueOf(count),
                 String.valueOf(live),
                 String.valueOf(isCache))
-            .redirectError(ProcessBuilder.Redirect.INHERIT)
-            .start();
+            .redirectError(ProcessBuilder.Redirect.INHERIT);
+    builder.command().addAll(1, List.of(options.split(" ")));
+    Process churn = builder.start();
     try {
       List<Long> lines = churn.inputReader(UTF_8).lines().map(Long::valueOf).toList();
       return new Outcome(lines.get(0), lines.get(1));
@@ -82,6 +88,16 @@ class HeapGrowthTest {
   @Timeout(120)
   void garbage_doesNotGrowALargeHeap() throws IOException {
     assertThat(churn(2048, 64, false).largestMebibytes()).isBetween(64L, 900L);
+  }
+
+  @Test
+  @Tag("slow")
+  @Timeout(120)
+  void g1_isNeverStoppedForAFullCollection() throws IOException {
+    for (String concurrent : List.of("+", "-")) {
+      String options = "-XX:+UseG1GC -Xmn32m -XX:" + concurrent + "ExplicitGCInvokesConcurrent";
+      assertThat(churn(options, 700, 700, false).fullCollections()).isZero();
+    }
   }
 
   @Test
