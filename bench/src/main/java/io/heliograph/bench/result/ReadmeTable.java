@@ -32,10 +32,10 @@ public final class ReadmeTable {
   private static final String LOAD = "full-load";
   private static final String SPIKE = "spike";
 
-  /** The held-out queries of a signal. */
-  private record Queries(String signal, String language, String data) {
+  /** The held-out queries of a data set. */
+  private record Queries(String name, String language, String data) {
     String repeated() {
-      return "queries-" + signal + "-held-out";
+      return "queries-" + name + "-held-out";
     }
 
     String first() {
@@ -45,7 +45,7 @@ public final class ReadmeTable {
 
   private static final List<Queries> QUERIES =
       List.of(
-          new Queries("metrics", "PromQL", "50,000 series"),
+          new Queries("kubernetes", "PromQL", "a million active series"),
           new Queries("logs", "LogQL", "4 million records"),
           new Queries("traces", "TraceQL", "3.6 million spans"));
 
