@@ -196,7 +196,7 @@ use_machine() {
 
 collector_on() (
   use_machine "$@"
-  collector_options | sed 's/^-XX:+Use\([A-Za-z0-9]*\)GC.*/\1/'
+  collector_options | sed -n 's/^-XX:+Use\([A-Za-z0-9]*\)GC.*/\1/p'
 )
 
 collector_follows_the_machine() {
