@@ -3,7 +3,6 @@ import { Link, useNavigate, useSearch } from "@tanstack/react-router";
 import { AlertList } from "../alerts/AlertList";
 import { boardOf, type PlacedRule } from "../alerts/board";
 import { CreateAlert } from "../alerts/CreateAlert";
-import { FailingChecks } from "../alerts/FailingChecks";
 import { ReceiverList } from "../alerts/ReceiverList";
 import { servicesOfRule } from "../alerts/rows";
 import { RuleDetails } from "../alerts/RuleDetails";
@@ -21,6 +20,7 @@ import { StatusBar } from "../controls/StatusBar";
 import { Tabs } from "../controls/Tabs";
 import { formatCount } from "../time/format";
 import css from "../alerts/alerts.module.css";
+import { FailingChecks } from "../servers/FailingChecks";
 
 const KEYS = [
   { keys: ["j", "k"], does: "move" },
