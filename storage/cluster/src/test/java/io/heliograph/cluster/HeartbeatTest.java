@@ -64,7 +64,7 @@ class HeartbeatTest {
             .with(new ServerDetails(true, DEMAND, ARCHIVE, PROBLEMS).withCanLead(true));
 
     assertThat(HexFormat.of().formatHex(payload(beat)))
-        .isEqualTo(OF_2AA342C + OF_080D914 + "01" + "09" + "010203040506070809");
+        .isEqualTo(OF_2AA342C + OF_080D914 + "01" + "0a" + "0102030405060708090a");
     assertThat(Heartbeat.of(beat.toFrame(Instant.EPOCH))).contains(beat);
   }
 
