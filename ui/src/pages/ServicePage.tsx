@@ -30,7 +30,6 @@ import { boxText, readBox } from "../traces/box";
 import { baselineName } from "../services/comparison";
 import { ComparisonPicker } from "../services/ComparisonPicker";
 import { deployLink } from "../services/deployLink";
-import { CorrectState } from "../services/CorrectState";
 import { HealthErrorStrip, HealthNote } from "../services/HealthNote";
 import { OperationTable } from "../services/OperationTable";
 import { ServiceCharts } from "../services/ServiceCharts";
@@ -43,6 +42,7 @@ import css from "../services/services.module.css";
 
 const ExplainPanel = lazy(() => import("../explain/ExplainPanel"));
 const DeployPage = lazy(() => import("../deploys/DeployPage"));
+const CorrectState = lazy(() => import("../services/CorrectState"));
 const HiddenService = lazy(() => import("../services/HiddenService"));
 const ServiceAlerts = lazy(() => import("./ServiceAlerts"));
 const RuntimePanels = lazy(() => import("../dashboards/ready/RuntimePanels"));
@@ -202,7 +202,9 @@ function Overview() {
         ))}
         <HealthNote health={health} />
         <span className="grow" />
-        <CorrectState health={serviceHealth.data?.get(service)} operation={chosen} />
+        <Suspense>
+          <CorrectState health={serviceHealth.data?.get(service)} operation={chosen} />
+        </Suspense>
         <ComparisonPicker chosen={search.cmp} />
         <CreateAlert queries={alertQueries} />
         {maySave && (

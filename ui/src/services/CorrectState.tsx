@@ -12,7 +12,7 @@ interface CorrectStateProps {
 }
 
 /** Changes whether an operation counts in its service's state, or else accepts that state. */
-export function CorrectState({ health, operation }: CorrectStateProps) {
+export default function CorrectState({ health, operation }: CorrectStateProps) {
   const { http } = useSession();
   const queries = useQueryClient();
   const isWork =
