@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
@@ -44,8 +45,9 @@ public final class AllowedHosts {
   private static final Pattern DOT_AND_PORT = Pattern.compile("\\.?(:\\d*)?$");
 
   /** Needs a DNS query, so it is looked up only when no other name matches. */
-  private static final Supplier<String> QUALIFIED_NAME =
-      Suppliers.memoize(AllowedHosts::qualifiedName);
+  private static final Supplier<CompletableFuture<String>> QUALIFIED_NAME =
+      Suppliers.memoize(() ->
+          CompletableFuture.supplyAsync(AllowedHosts::qualifiedName, Thread::startVirtualThread));
 
   private final Set<String> names;
 
@@ -76,17 +78,21 @@ public final class AllowedHosts {
   }
 
   /**
+   * The result is complete at once, unless it waits for the lookup of the machine's qualified name.
+   *
    * @param authority the value of the header, with or without a port
    */
-  boolean accepts(String authority) {
-    if (names.contains("*")) {
-      return true;
-    }
-    String host = hostOf(authority);
+  CompletableFuture<Boolean> accepts(String authority) {
+    return names.contains("*") || isListed(hostOf(authority))
+        ? CompletableFuture.completedFuture(true)
+        : QUALIFIED_NAME.get().thenApply(hostOf(authority)::equals);
+  }
+
+  private boolean isListed(String host) {
     return names.contains(host)
         || isAddress(host)
-        || names.stream().anyMatch(name -> name.startsWith("*") && host.endsWith(name.substring(1)))
-        || host.equals(QUALIFIED_NAME.get());
+        || names.stream()
+            .anyMatch(name -> name.startsWith("*") && host.endsWith(name.substring(1)));
   }
 
   private static boolean isAddress(String host) {

@@ -46,9 +46,16 @@ public final class SiteGate implements DecoratingHttpServiceFunction, ServerInte
     String pattern = context.config().route().patternString();
     AccessRequirement requirement = AccessRequirements.ofRoute(headers.method(), pattern);
     String origin = headers.get(HttpHeaderNames.ORIGIN);
-    if (needsKnownHost(headers, requirement, pattern)
-        && !hosts.accepts(String.valueOf(headers.authority()))) {
-      return reject(unknownHost(headers), pattern, context, request);
+    if (needsKnownHost(headers, requirement, pattern)) {
+      var isKnown = hosts.accepts(String.valueOf(headers.authority()));
+      if (!isKnown.isDone()) {
+        // The event loop must not wait for DNS.
+        return HttpResponse.of(
+            isKnown.thenApplyAsync(_ -> serveAgain(route, context, request), context.eventLoop()));
+      }
+      if (!isKnown.resultNow()) {
+        return reject(unknownHost(headers), pattern, context, request);
+      }
     }
     if (requirement.equals(AccessRequirement.NOTHING) || !origins.isCrossOrigin(headers)) {
       return route.serve(context, request);
@@ -65,6 +72,15 @@ public final class SiteGate implements DecoratingHttpServiceFunction, ServerInte
     HttpRequest anonymous = request.withHeaders(headers.toBuilder().removeAndThen("cookie"));
     context.updateRequest(anonymous);
     return route.serve(context, anonymous);
+  }
+
+  private HttpResponse serveAgain(
+      HttpService route, ServiceRequestContext context, HttpRequest request) {
+    try {
+      return serve(route, context, request);
+    } catch (Exception e) {
+      return HttpResponse.ofFailure(e);
+    }
   }
 
   /**

@@ -30,17 +30,17 @@ class AllowedHostsTest {
     "127.0.0.1.other.test, false"
   })
   void host_is_accepted_only_if_no_other_site_controls_it(String host, boolean isAccepted) {
-    assertThat(HOSTS.accepts(host)).isEqualTo(isAccepted);
+    assertThat(HOSTS.accepts(host).join()).isEqualTo(isAccepted);
   }
 
   @Test
   void name_of_the_machine_is_accepted() {
-    assertThat(HOSTS.accepts(SystemInfo.hostname() + ":4319")).isTrue();
+    assertThat(HOSTS.accepts(SystemInfo.hostname() + ":4319").join()).isTrue();
   }
 
   @Test
   void star_turns_the_check_off() {
-    assertThat(AllowedHosts.localAnd(List.of("*")).accepts("other.test")).isTrue();
+    assertThat(AllowedHosts.localAnd(List.of("*")).accepts("other.test").join()).isTrue();
   }
 
   @ParameterizedTest
