@@ -134,7 +134,8 @@ final class PointIntake {
   void countSpans(IngestFrame frame, LogPosition position) {
     // Create the tenant first: a failure after counting would count the spans twice.
     if (tenant(frame, position) != null) {
-      log.spans().take(frame, position, frames, spanMetrics(frame, position));
+      int limit = quotas.limitForSpanMetrics(frame.tenant());
+      log.spans().take(frame, position, frames, limit, spanMetrics(frame, position));
     }
   }
 

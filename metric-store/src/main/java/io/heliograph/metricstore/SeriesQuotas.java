@@ -59,6 +59,12 @@ final class SeriesQuotas {
     return budget.allowance().of(tenant, config.maxSeriesOf(tenant).orElse(byDefault));
   }
 
+  /** The series limit from which those of span metrics follow; 0 for those of release 064b7a6. */
+  int limitForSpanMetrics(String tenant) {
+    int configured = config.maxSeriesOf(tenant).orElse(Integer.MAX_VALUE);
+    return log.series().isUpgraded() ? Math.min(configured, seriesLimit()) : 0;
+  }
+
   /** The series that a tenant is expected to send again after a window has ended. Thread-safe. */
   int reservedSeries(String tenant) {
     return log.series().reservedAt(log.unixNanos(0)).getOrDefault(tenant, 0);

@@ -101,7 +101,7 @@ class DetectionFeaturesTest {
   private void send(ResourceSpans... resources) {
     IngestFrame frame = Spans.frame(TENANT, NOW, resources);
     steps.pass(frame, sink);
-    steps.take(frame, POSITION, reader, sink);
+    steps.take(frame, POSITION, reader, 0, sink);
   }
 
   private void send(List<LogRecord.Builder> records) {
@@ -225,8 +225,14 @@ class DetectionFeaturesTest {
   @Test
   void openSteps_matchTheGoldenFile_andKeepTheirFeatures() throws IOException {
     sendCalls();
-    assertThat(steps.encode()).isEqualTo(golden("v3"));
+    assertThat(steps.encode()).isEqualTo(golden("v4"));
 
+    steps = SpanSteps.decode(golden("v4"));
+    requireFeaturesOfCalls();
+  }
+
+  @Test
+  void openStepsOfVersion3_keepTheirFeatures() throws IOException {
     steps = SpanSteps.decode(golden("v3"));
     requireFeaturesOfCalls();
   }

@@ -287,10 +287,9 @@ class SpanMetricsTest {
     harness.pass(Duration.ofSeconds(30));
     List<String> calls =
         points().stream().filter(point -> point.startsWith("traces_spanmetrics_calls")).toList();
-    // One of the first 10,000 keys is the service's version.
     assertThat(calls)
-        .hasSize(10_001)
-        .anyMatch(point -> point.matches(".*overflow.*service=cart.*span_name=.other.* 101"))
+        .hasSize(10_002)
+        .anyMatch(point -> point.matches(".*overflow.*service=cart.*span_name=.other.* 100"))
         .anyMatch(point -> point.matches(".*service=payments.*span_name=POST /refund.* 1"));
   }
 

@@ -3,92 +3,113 @@ package io.heliograph.metricstore.span;
 import io.heliograph.base.encoding.ByteHash;
 import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.ByteOutput;
-import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
- * The cardinality limit of a tenant's span metrics: the first keys seen in a period get their own
- * series. Names that never repeat can therefore create only a bounded number of series. A reserve
- * for services with few keys keeps one service from using up the limit for all. Confined to one
- * thread.
+ * A cardinality limit of a tenant's span metrics. Names that never repeat must create only a
+ * bounded number of series, and must not displace the names in use. So a key keeps its own series
+ * until it is unused for a whole period, and one service gets only a part of the limit.
+ *
+ * <p>For example, a pod stops at 10:03, and periods last ten minutes. Its key is unused from 10:10
+ * to 10:20, and then makes room for another. Confined to one thread.
  */
 final class KnownKeys {
+
+  /** The first version of the state in which keys outlast their period. */
+  static final int WITH_USED_KEYS = 4;
 
   /** Not secret: every server must admit the same keys. */
   private static final long SEED = 0x5eed;
 
-  /** Up to this number of keys per period, every key is admitted. */
+  /**
+   * The limits are multiplied by one for each so many series that a tenant may have. A key has
+   * about five series, so span metrics get about half of them.
+   */
+  private static final int SERIES_PER_FACTOR = 250_000;
+
+  /** Every key in use costs CPU in every step, however large the heap is. */
+  private static final int FACTOR_MAX = 10;
+
+  /** One service gets this part of the limit, once the shared keys are taken. */
+  private static final int SERVICE_DIVISOR = 20;
+
+  /** Up to this number of keys, every key is admitted. */
   private final int shared;
 
-  /** Up to this number, keys are admitted for services below {@link #perService}. */
-  private final int withReserve;
+  private final int smallestLimit;
+  private int limit;
 
-  private final int perService;
+  /** The keys of this period and of the previous one. */
+  private KeyHashes admitted = new KeyHashes();
 
-  private final TreeSet<Long> hashes = new TreeSet<>();
+  /** The keys of this period. */
+  private KeyHashes used = new KeyHashes();
 
-  /** The number of keys by the hash of their service. */
-  private final TreeMap<Long, Integer> counts = new TreeMap<>();
-
-  private KnownKeys(int shared, int withReserve, int perService) {
+  private KnownKeys(int shared, int smallestLimit) {
     this.shared = shared;
-    this.withReserve = withReserve;
-    this.perService = perService;
+    this.smallestLimit = smallestLimit;
+    limit = smallestLimit;
   }
 
-  /** The limit that operations, versions and calls share. */
+  /** The limit that operations and calls share. */
   static KnownKeys ofOperations() {
-    return new KnownKeys(10_000, 20_000, 1_000);
+    return new KnownKeys(10_000, 20_000);
   }
 
-  /** The limit of instances, and separately of error patterns. */
+  /** The limit of one other kind of key, such as instances. */
   static KnownKeys ofFeatures() {
-    return new KnownKeys(0, 4_000, 200);
+    return new KnownKeys(0, 4_000);
+  }
+
+  /** Derives the limit for new keys from the tenant's series limit. */
+  void fitTo(int seriesLimit) {
+    limit = smallestLimit * Math.clamp(seriesLimit / SERIES_PER_FACTOR, 1, FACTOR_MAX);
   }
 
   boolean admits(StepKey key) {
     long hash = ByteHash.hash(key.bytes(), 0, key.length(), SEED);
-    if (hashes.contains(hash)) {
+    if (used.contains(hash)) {
       return true;
     }
     long service = key.serviceHash(SEED);
-    if (hashes.size() >= limit(key, counts.getOrDefault(service, 0))) {
+    if (!admitted.contains(hash) && admitted.size() >= limitOf(key, service)) {
       return false;
     }
-    hashes.add(hash);
-    counts.merge(service, 1, Integer::sum);
+    admitted.add(hash, service);
+    used.add(hash, service);
     return true;
   }
 
-  private int limit(StepKey key, int keysOfService) {
+  private int limitOf(StepKey key, long service) {
     if (key.isOverflow()) {
       // Another quarter is left for the services' overflow keys.
-      return withReserve + withReserve / 4;
+      return limit + limit / 4;
     }
-    return keysOfService < perService ? withReserve : shared;
+    return admitted.sizeOf(service) < limit / SERVICE_DIVISOR ? limit : shared;
   }
 
-  void clear() {
-    hashes.clear();
-    counts.clear();
+  /** Ends the periods between two times, and forgets the keys that the last of them did not use. */
+  void pass(long fromUnixNanos, long toUnixNanos, long periodNanos) {
+    long ended =
+        Math.floorDiv(toUnixNanos, periodNanos) - Math.floorDiv(fromUnixNanos, periodNanos);
+    if (ended > 0) {
+      admitted = ended == 1 ? used : new KeyHashes();
+      used = new KeyHashes();
+    }
   }
 
   void encode(ByteOutput out) {
-    out.varint(hashes.size());
-    hashes.forEach(out::u64);
-    out.varint(counts.size());
-    counts.forEach((service, count) -> {
-      out.u64(service);
-      out.varint(count);
-    });
+    out.varint(limit);
+    admitted.encode(out);
+    used.encode(out);
   }
 
   void decode(ByteInput in, int version) {
-    for (int remaining = in.count(); remaining > 0; remaining--) {
-      hashes.add(in.u64());
+    if (version < WITH_USED_KEYS) {
+      admitted.decode(in, version);
+      return;
     }
-    for (int remaining = version == 1 ? 0 : in.count(); remaining > 0; remaining--) {
-      counts.put(in.u64(), in.size());
-    }
+    limit = in.size();
+    admitted.decode(in, version);
+    used.decode(in, version);
   }
 }

@@ -149,7 +149,7 @@ final class SpanIntake implements TraceVisitor {
 
   private OpenStep.Count versionCount(OpenStep step) {
     if (versionCount == null) {
-      versionCount = step.versions().of(version.with(0, versionText), steps.known());
+      versionCount = step.versions().of(version.with(0, versionText), steps.knownVersions());
     }
     return versionCount;
   }

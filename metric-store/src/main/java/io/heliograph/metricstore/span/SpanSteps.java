@@ -37,7 +37,7 @@ public final class SpanSteps {
   public static final Bytes HISTORY = Bytes.copyOf(new byte[1], 0, 1);
 
   /** The version of the encoded state. Version 1 has no header; later ones begin with a zero. */
-  private static final int VERSION = 3;
+  static final int VERSION = 4;
 
   private static final long SECOND_NANOS = Duration.ofSeconds(1).toNanos();
 
@@ -170,13 +170,17 @@ public final class SpanSteps {
   /**
    * Counts a frame's spans and closes any steps that they complete. The time must already have been
    * advanced for the frame.
+   *
+   * @param seriesLimit the tenant's, which must be the same on every server
    */
-  public void take(IngestFrame frame, LogPosition position, FrameReader frames, Sink sink) {
+  public void take(
+      IngestFrame frame, LogPosition position, FrameReader frames, int seriesLimit, Sink sink) {
     if (isHistory) {
       return;
     }
     TenantSteps steps = tenants.computeIfAbsent(frame.tenant(), absent -> new TenantSteps());
     steps.pass(second * SECOND_NANOS);
+    steps.fitTo(seriesLimit);
     frames.read(
         frame, position, ItemValidator::traces, intake.into(steps, frame.receivedUnixNanos()));
     steps.calls().take(intake.calls());

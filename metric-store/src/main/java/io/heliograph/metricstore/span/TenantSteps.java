@@ -4,6 +4,7 @@ import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.wire.Slice;
 import java.time.Duration;
+import java.util.List;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -19,8 +20,14 @@ final class TenantSteps {
   /** The maximum delay at which a span still counts, in the oldest open step. */
   private static final long LATENESS_NANOS = Duration.ofMinutes(5).toNanos();
 
-  /** Known keys are reset at this interval of the log's time, to free unused ones. */
-  private static final long KEY_RESET_NANOS = Duration.ofHours(2).toNanos();
+  /**
+   * The period of {@link KnownKeys} for names that can contain IDs. It follows the log's time, like
+   * the series limits, so that a backfill of many periods cannot exhaust those.
+   */
+  private static final long NAME_PERIOD_NANOS = Duration.ofHours(1).toNanos();
+
+  /** The period for the keys that deploys replace. It follows the spans' time, as deploys do. */
+  private static final long POD_PERIOD_NANOS = Duration.ofMinutes(10).toNanos();
 
   /** How far ahead of the latest span a log record may open a step. */
   private static final long RECORD_LEAD_NANOS = Duration.ofHours(1).toNanos();
@@ -32,6 +39,9 @@ final class TenantSteps {
   private final KnownKeys known = KnownKeys.ofOperations();
   private final KnownKeys knownInstances = KnownKeys.ofFeatures();
   private final KnownKeys knownPatterns = KnownKeys.ofFeatures();
+  private final KnownKeys knownVersions = KnownKeys.ofFeatures();
+  private final List<KnownKeys> nameKeys = List.of(known, knownPatterns);
+  private final List<KnownKeys> podKeys = List.of(knownInstances, knownVersions);
   private final ServiceCalls calls = new ServiceCalls(this);
 
   /**
@@ -62,6 +72,16 @@ final class TenantSteps {
     return knownPatterns;
   }
 
+  KnownKeys knownVersions() {
+    return knownVersions;
+  }
+
+  /** Derives the cardinality limits from the tenant's series limit. */
+  void fitTo(int seriesLimit) {
+    nameKeys.forEach(keys -> keys.fitTo(seriesLimit));
+    podKeys.forEach(keys -> keys.fitTo(seriesLimit));
+  }
+
   ServiceCalls calls() {
     return calls;
   }
@@ -74,11 +94,7 @@ final class TenantSteps {
     if (clockUnixNanos > 0 && unixNanos > logUnixNanos) {
       clockUnixNanos += unixNanos - logUnixNanos;
     }
-    if (Math.floorDiv(unixNanos, KEY_RESET_NANOS) != Math.floorDiv(logUnixNanos, KEY_RESET_NANOS)) {
-      known.clear();
-      knownInstances.clear();
-      knownPatterns.clear();
-    }
+    nameKeys.forEach(keys -> keys.pass(logUnixNanos, unixNanos, NAME_PERIOD_NANOS));
     logUnixNanos = unixNanos;
   }
 
@@ -156,6 +172,7 @@ final class TenantSteps {
    */
   void close(Consumer<OpenStep> closed) {
     if (stepStart(clockUnixNanos) != callsUnixNanos) {
+      podKeys.forEach(keys -> keys.pass(callsUnixNanos, clockUnixNanos, POD_PERIOD_NANOS));
       callsUnixNanos = stepStart(clockUnixNanos);
       calls.pass();
     }
@@ -183,6 +200,7 @@ final class TenantSteps {
     calls.encode(out);
     knownInstances.encode(out);
     knownPatterns.encode(out);
+    knownVersions.encode(out);
     out.varint(open.size());
     open.values().forEach(step -> step.encode(out));
   }
@@ -199,6 +217,9 @@ final class TenantSteps {
     if (version >= WITH_FEATURES) {
       steps.knownInstances.decode(in, version);
       steps.knownPatterns.decode(in, version);
+    }
+    if (version >= KnownKeys.WITH_USED_KEYS) {
+      steps.knownVersions.decode(in, version);
     }
     for (int remaining = in.count(); remaining > 0; remaining--) {
       OpenStep step = OpenStep.decode(in, version >= WITH_FEATURES);
