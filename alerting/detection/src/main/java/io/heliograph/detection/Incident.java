@@ -4,32 +4,51 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The alerts of services that call each other.
+ * The symptoms of one cause.
  *
  * @param id the incident ID, which is stable when the same steps are replayed
  * @param startUnixSeconds the estimated start of the symptom that opened it
  * @param openedUnixSeconds when the incident was detected
  * @param closedUnixSeconds 0 while any alert is open
  * @param alerts the services' alerts, the root service's first; at least one
+ * @param services all affected services, also those without an alert, the root first
+ * @param entryShare the highest share of entry requests that failed or were slow because of it; 0
+ *     if that is unknown
+ * @param mergedInto the incident that continues this one, which is then closed without a recovery;
+ *     otherwise empty
  */
 public record Incident(
     String id,
     long startUnixSeconds,
     long openedUnixSeconds,
     long closedUnixSeconds,
-    List<ServiceAlert> alerts) {
+    List<ServiceAlert> alerts,
+    Cause cause,
+    List<String> services,
+    double entryShare,
+    String mergedInto) {
 
   public Incident {
     alerts = List.copyOf(alerts);
+    services = List.copyOf(services);
   }
 
-  /** The service where the incident began. */
+  /** The service with an alert that is closest to the cause. */
   public String root() {
     return alerts.getFirst().service();
   }
 
   public Incident with(List<ServiceAlert> others) {
-    return new Incident(id, startUnixSeconds, openedUnixSeconds, closedUnixSeconds, others);
+    return new Incident(
+        id,
+        startUnixSeconds,
+        openedUnixSeconds,
+        closedUnixSeconds,
+        others,
+        cause,
+        services,
+        entryShare,
+        mergedInto);
   }
 
   public boolean isOpen() {

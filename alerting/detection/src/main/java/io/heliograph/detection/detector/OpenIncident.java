@@ -1,6 +1,7 @@
 package io.heliograph.detection.detector;
 
 import com.google.common.hash.Hashing;
+import io.heliograph.detection.Cause;
 import io.heliograph.detection.DetectionSignal;
 import io.heliograph.detection.Finding;
 import io.heliograph.detection.Incident;
@@ -92,8 +93,23 @@ final class OpenIncident {
   }
 
   Incident incident(long unixSeconds) {
+    String root = alerts.getFirst().service();
+    Cause cause =
+        new Cause(
+            root.isEmpty() ? Cause.Kind.TELEMETRY : Cause.Kind.SERVICE,
+            root,
+            findings().stream().map(Finding::signal).findFirst().orElse(DetectionSignal.ERRORS),
+            "");
     return new Incident(
-        id, startUnixSeconds, openedUnixSeconds, isOpen() ? 0 : unixSeconds, alerts);
+        id,
+        startUnixSeconds,
+        openedUnixSeconds,
+        isOpen() ? 0 : unixSeconds,
+        alerts,
+        cause,
+        alerts.stream().map(ServiceAlert::service).distinct().toList(),
+        0,
+        "");
   }
 
   OpenIncident transfer(State state) {
