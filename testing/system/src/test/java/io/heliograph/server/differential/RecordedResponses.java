@@ -25,6 +25,8 @@ public final class RecordedResponses {
   private static final Set<String> ADDED_FIELDS =
       Set.of(
           "percentile_error",
+          "rule_service",
+          "identity",
           "percentile_accuracy",
           "value_counts",
           "min_value_count",
