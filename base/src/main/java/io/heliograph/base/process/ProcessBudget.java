@@ -84,6 +84,13 @@ public record ProcessBudget(long heapBytes, int processors) {
     return Math.min(64L << 20, heapBytes / 32);
   }
 
+  /**
+   * The service rollups of open partitions. They lose their oldest narrow slices when it is full.
+   */
+  public long serviceRollupBytes() {
+    return Math.clamp(heapBytes / 32, 32L << 20, 128L << 20);
+  }
+
   /** The memory for data points not yet in a block. Usage doubles during a checkpoint. */
   public long metricHeadBytes() {
     return heapBytes / 24;

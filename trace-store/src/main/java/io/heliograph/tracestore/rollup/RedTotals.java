@@ -10,10 +10,12 @@ import io.heliograph.tracestore.red.RedKey;
 import io.heliograph.tracestore.red.RedSink;
 import io.heliograph.tracestore.red.StepSums;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** One thread's partial result of a {@link RedQuery}. Confined to that thread. */
@@ -24,65 +26,67 @@ final class RedTotals<G> implements RedSink {
 
   private final RedQuery<G> query;
   private final SearchBudget budget;
-  private final Map<G, SortedMap<Integer, Red>> groups = new HashMap<>();
+  private final LongConsumer memory;
+  private final Map<G, GroupSeries> groups = new HashMap<>();
 
   RedTotals(RedQuery<G> query, SearchBudget budget) {
     this.query = query;
     this.budget = budget;
+    this.memory = budget::reserve;
   }
 
   /** {@inheritDoc} All spans must start in the query's range. */
   @Override
   public RedSink.Series of(RedKey key) {
-    return steps(key).<RedSink.Series>map(GroupSeries::new).orElse(RedSink.Series.SKIPPED);
+    Optional<GroupSeries> group = group(key);
+    return group.isPresent() ? group.get() : RedSink.Series.SKIPPED;
   }
 
   /** Caches the sums of the last step, because rows are roughly in time order. */
   private final class GroupSeries implements RedSink.Series {
-    private final SortedMap<Integer, Red> steps;
+    private final SortedMap<Integer, Red> steps = new TreeMap<>();
     private int latestStep;
     private @Nullable Red latest;
 
-    GroupSeries(SortedMap<Integer, Red> steps) {
-      this.steps = steps;
-    }
-
     @Override
     public void count(long startUnixNanos, double weight, boolean isError, long nanos) {
-      int step = query.steps().of(startUnixNanos);
+      at(query.steps().of(startUnixNanos)).count(weight, isError, nanos);
+    }
+
+    Red at(int step) {
       if (latest == null || step != latestStep) {
         latestStep = step;
-        latest = at(steps, step);
+        latest = steps.computeIfAbsent(step, _ -> new Red(memory));
       }
-      latest.count(weight, isError, nanos);
+      return latest;
     }
   }
 
-  private Optional<SortedMap<Integer, Red>> steps(RedKey key) {
+  private Optional<GroupSeries> group(RedKey key) {
     return query.group().apply(key).map(group -> groups.computeIfAbsent(group, _ -> newGroup(key)));
   }
 
-  private SortedMap<Integer, Red> newGroup(RedKey key) {
+  private GroupSeries newGroup(RedKey key) {
     budget.reserve(GROUP_BYTES + (key instanceof RedKey.Spans spans ? spans.name().length() : 0));
-    return new TreeMap<>();
-  }
-
-  private Red at(SortedMap<Integer, Red> steps, int step) {
-    return steps.computeIfAbsent(step, _ -> new Red(budget::reserve));
+    return new GroupSeries();
   }
 
   /** Adds the slices of a rollup that lie within a step, and estimates for a thinned partition. */
   void add(RollupPlan<ServiceHeader, StepSlice> plan) {
-    Map<Integer, Optional<SortedMap<Integer, Red>>> byNumber = new HashMap<>();
+    List<RedKey> keys = plan.header().keys();
+    RedSink.Series[] byNumber = new RedSink.Series[keys.size()];
     for (StepSlice whole : plan.slices()) {
       budget.decoding(whole.sizeBytes());
       Cells.addTo(
           whole.tables().getFirst(),
-          number ->
-              byNumber
-                  .computeIfAbsent(number, _ -> steps(plan.header().keys().get(number)))
-                  .map(steps -> at(steps, whole.step()))
-                  .orElse(null));
+          number -> {
+            if (byNumber[number] == null) {
+              byNumber[number] = of(keys.get(number));
+            }
+            return byNumber[number] instanceof RedTotals<?>.GroupSeries group
+                ? group.at(whole.step())
+                : null;
+          });
     }
     for (TimeSlice cut : plan.estimated()) {
       addEstimate(plan.header(), cut);
@@ -98,22 +102,29 @@ final class RedTotals<G> implements RedSink {
         query.steps().shares(slice.firstUnixNanos(), slice.lastUnixNanos());
     Cells.decode(table)
         .forEach((number, red) ->
-            steps(header.keys().get(number))
-                .ifPresent(steps ->
-                    shares.forEach((step, share) -> at(steps, step).include(red.portion(share)))));
+            group(header.keys().get(number))
+                .ifPresent(group ->
+                    shares.forEach((step, share) -> group.at(step).include(red.portion(share)))));
   }
 
   /** Adds another partial result, which must not be used afterwards. */
   void add(RedTotals<G> other) {
-    other.groups.forEach((group, steps) -> groups.merge(group, steps, StepSums::sum));
+    other.groups.forEach((group, series) -> {
+      GroupSeries known = groups.putIfAbsent(group, series);
+      if (known != null) {
+        var _ = StepSums.sum(known.steps, series.steps);
+      }
+    });
   }
 
   /** The non-empty steps of each group. */
   Map<G, SortedMap<Integer, Red>> groups() {
+    Map<G, SortedMap<Integer, Red>> sums = HashMap.newHashMap(groups.size());
+    groups.forEach((group, series) -> sums.put(group, series.steps));
     if (query.table() == RedTable.CALLS) {
-      groups.values().forEach(steps -> steps.values().removeIf(red -> !red.normalize()));
-      groups.values().removeIf(Map::isEmpty);
+      sums.values().forEach(steps -> steps.values().removeIf(red -> !red.normalize()));
+      sums.values().removeIf(Map::isEmpty);
     }
-    return groups;
+    return sums;
   }
 }

@@ -18,6 +18,9 @@ final class RollupKeys {
   /** The limit for a service's operations, and separately for its calls. */
   static final int PER_SERVICE = 2_000;
 
+  /** The limit in a merged rollup, which has the names of up to a day. */
+  static final int PER_SERVICE_MERGED = 5_000;
+
   /** A key counts once more for this many bytes of its names. */
   private static final int BYTES_PER_KEY = 256;
 
@@ -26,9 +29,15 @@ final class RollupKeys {
   private final List<RedKey> keys = new ArrayList<>();
   private final Map<RedKey, Integer> numbers = new HashMap<>();
   private final Map<Owner, Integer> weightByOwner = new HashMap<>();
+  private final int perService;
   private int totalWeight;
 
   RollupKeys(List<RedKey> known) {
+    this(known, PER_SERVICE);
+  }
+
+  RollupKeys(List<RedKey> known, int perService) {
+    this.perService = perService;
     known.forEach(this::add);
   }
 
@@ -47,7 +56,7 @@ final class RollupKeys {
     if (known != null) {
       return known;
     }
-    RedKey admitted = weightByOwner.getOrDefault(owner(key), 0) < PER_SERVICE ? key : overflow(key);
+    RedKey admitted = weightByOwner.getOrDefault(owner(key), 0) < perService ? key : overflow(key);
     known = numbers.get(admitted);
     return known != null ? known : add(admitted);
   }

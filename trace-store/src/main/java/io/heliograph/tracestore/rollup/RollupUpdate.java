@@ -131,18 +131,12 @@ final class RollupUpdate implements CountedCalls {
     batch.forEach(page -> builder.add(page.address(), pages.open(page)));
     Optional<Rollup<ServiceHeader>> extended = builder.build();
     if (extended.isPresent()) {
-      rollups.put(partition, extended.map(RollupUpdate::pruneIfLarge));
+      rollups.put(partition, extended.map(rollup -> rollup.pruneToFit(ServiceSums.SUMMARIES)));
       changed.add(partition);
       added.addAll(batch);
       spanCount += batch.stream().mapToLong(page -> page.summary().rowCount()).sum();
     }
     return extended.isPresent();
-  }
-
-  private static Rollup<ServiceHeader> pruneIfLarge(Rollup<ServiceHeader> rollup) {
-    return rollup.sizeBytes() > Rollup.GROWING_BYTES
-        ? rollup.pruneOlder(ServiceSums.SUMMARIES)
-        : rollup;
   }
 
   /** Corrects the calls of the added pages, and the older calls that new spans change. */

@@ -9,10 +9,7 @@ import io.heliograph.storage.rollup.RollupFormat;
 import io.heliograph.storage.rollup.Summaries;
 import io.heliograph.storage.rollup.TimeSlice;
 import io.heliograph.tracestore.red.RedKey;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** The file format of service rollups; docs/format/rollup.md describes it. */
@@ -28,6 +25,15 @@ enum ServiceFormat implements RollupFormat<ServiceHeader> {
 
   /** The versions from this one up to the current one count namesakes together. */
   private static final int JOINED_VERSION = 5;
+
+  /** The form of a header from 064b7a6, which dropped all large parts of slices. */
+  private static final int WITHOUT_LARGE_PARTS = 1;
+
+  /** The form of a current header. 064b7a6 reads it too, so both can share frozen rollups. */
+  private static final int WITH_LARGE_PARTS = 2;
+
+  /** A rollup of 064b7a6 with fewer keys has lost too few slices to be worth a rebuild. */
+  private static final int REBUILT_KEYS_MIN = 1_000;
 
   @Override
   public CheckedFile current() {
@@ -50,25 +56,16 @@ enum ServiceFormat implements RollupFormat<ServiceHeader> {
     return "services";
   }
 
-  /** Numbers the keys as the other header does. No cardinality limit applies, so no count moves. */
+  /**
+   * Numbers the keys as the other header does. A service with IDs in its span names adds new keys
+   * with each partition, so it has a limit here too, or the whole tenant would lose its merged
+   * rollup.
+   */
   @Override
   public Optional<Rollup<ServiceHeader>> alignWith(
       ServiceHeader other, Rollup<ServiceHeader> rollup) {
-    List<RedKey> keys = new ArrayList<>(other.keys());
-    Map<RedKey, Integer> known = new HashMap<>();
-    for (int number = 0; number < keys.size(); number++) {
-      known.put(keys.get(number), number);
-    }
-    int[] numbers =
-        rollup.header().keys().stream()
-            .mapToInt(key ->
-                known.computeIfAbsent(
-                    key,
-                    _ -> {
-                      keys.add(key);
-                      return keys.size() - 1;
-                    }))
-            .toArray();
+    RollupKeys keys = new RollupKeys(other.keys(), RollupKeys.PER_SERVICE_MERGED);
+    int[] numbers = rollup.header().keys().stream().mapToInt(keys::number).toArray();
     List<TimeSlice> slices =
         rollup.hours().stream()
             .map(slice ->
@@ -76,8 +73,8 @@ enum ServiceFormat implements RollupFormat<ServiceHeader> {
                     Lists.transform(slice.tables(), table -> Cells.renumber(table, numbers))))
             .toList();
     ServiceHeader header =
-        new ServiceHeader(0, keys, other.hasNamespaces() && rollup.header().hasNamespaces());
-    return new RollupKeys(keys).weight() <= RollupBuilder.KEYS_MAX
+        new ServiceHeader(0, keys.list(), other.hasNamespaces() && rollup.header().hasNamespaces());
+    return keys.weight() <= RollupBuilder.KEYS_MAX
         ? Optional.of(new Rollup<>(rollup.coverage(), header, slices))
         : Optional.empty();
   }
@@ -95,7 +92,7 @@ enum ServiceFormat implements RollupFormat<ServiceHeader> {
   @Override
   public void encode(ServiceHeader header, ByteOutput out) {
     out.varint(header.generation());
-    out.u8(header.hasNamespaces() ? 1 : 0);
+    out.u8(header.hasNamespaces() ? WITH_LARGE_PARTS : 0);
     out.varint(header.keys().size());
     header.keys().forEach(key -> key.encode(out));
   }
@@ -104,11 +101,9 @@ enum ServiceFormat implements RollupFormat<ServiceHeader> {
   public ServiceHeader decode(ByteInput in, int version) {
     long generation = version == UNJOINED_VERSION ? 0 : in.varint();
     boolean isCurrent = version == DIRECTORY.version();
-    boolean hasNamespaces = isCurrent && in.u8() != 0;
-    List<RedKey> keys = new ArrayList<>();
-    for (int left = in.count(); left > 0; left--) {
-      keys.add(RedKey.decode(in));
-    }
-    return new ServiceHeader(isCurrent ? generation : 0, keys, hasNamespaces);
+    int form = isCurrent ? in.u8() : 0;
+    List<RedKey> keys = DecodedKeys.read(in);
+    boolean lacksSlices = form == WITHOUT_LARGE_PARTS && keys.size() >= REBUILT_KEYS_MIN;
+    return new ServiceHeader(isCurrent && !lacksSlices ? generation : 0, keys, form != 0);
   }
 }

@@ -221,7 +221,7 @@ public final class ServiceRollups extends PartitionUpdater {
     Optional<Rollup<ServiceHeader>> whole =
         stored(all.tenant(), pages, partition).or(() -> build(pages, partition, progress));
     if (whole.isPresent()) {
-      files.freeze(whole.get(), directory);
+      files.freeze(whole.get().prune(ServiceSums.SUMMARIES.partBytesPerRow()), directory);
     } else {
       LOG.warn(
           "service rollup of {} is incomplete; queries will count only the spans that thinning keeps",

@@ -1,5 +1,6 @@
 package io.heliograph.tracestore.rollup;
 
+import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.storage.rollup.SliceTable;
 import io.heliograph.storage.rollup.Summaries;
 import java.util.List;
@@ -12,6 +13,16 @@ final class ServiceSums {
         @Override
         public ServiceSums create() {
           return new ServiceSums();
+        }
+
+        @Override
+        public boolean keepsLargeParts() {
+          return true;
+        }
+
+        @Override
+        public long growingBytes() {
+          return ProcessBudget.OF_THIS_PROCESS.serviceRollupBytes();
         }
 
         @Override

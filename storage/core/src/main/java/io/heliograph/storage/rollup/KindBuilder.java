@@ -139,8 +139,8 @@ final class KindBuilder<S> {
     rollup = new Rollup<>(coverage, rollup.header(), batch.addTo(rollup.hours(), coverage));
     batch = new SliceBuilder<>(format, format.kind().resolution());
     batchRows = 0;
-    if (rollup.sizeBytes() > Rollup.GROWING_BYTES) {
-      rollup = rollup.pruneOlder(format);
+    if (rollup.sizeBytes() > format.growingBytes()) {
+      rollup = rollup.pruneToFit(format);
       isFull = isTooLarge(rollup);
     }
     isFull |= rollup.hours().size() > Rollup.HOURS_MAX;

@@ -50,6 +50,7 @@ public abstract class PartitionUpdater implements RollupUpdater {
     final Map<Path, Optional<Revision>> checked = new HashMap<>();
 
     final Map<RollupDirectory<?>, MergedRollups> merged = new HashMap<>();
+    final AgedRollups aged = new AgedRollups();
 
     /** The period in which nothing is left to merge; empty after a change of a closed partition. */
     OptionalLong mergedIn = OptionalLong.empty();
@@ -157,6 +158,7 @@ public abstract class PartitionUpdater implements RollupUpdater {
     }
     for (PartitionPages each : changed) {
       check(each, views);
+      tenant.aged.forget(each.directory());
       tenant.checked.put(each.directory(), Optional.of(Revision.of(each)));
       if (each.partition().state().isClosed()) {
         tenant.mergedIn = OptionalLong.empty();
@@ -171,6 +173,7 @@ public abstract class PartitionUpdater implements RollupUpdater {
           files.delete(partition);
         }
         tenant.checked.remove(partition);
+        tenant.aged.forget(partition);
       }
     }
     if (tenant.mergedIn.isEmpty()) {
@@ -237,7 +240,7 @@ public abstract class PartitionUpdater implements RollupUpdater {
         .toList();
   }
 
-  /** Returns whether groups are left for another call. */
+  /** Merges groups, then prunes aged rollups. Returns whether work is left for another call. */
   private boolean merge(Tenant tenant, TenantPages pages) throws IOException {
     long period = clock.millis() / MergedRollups.PERIOD.toMillis();
     if (tenant.mergedIn.equals(OptionalLong.of(period))) {
@@ -260,6 +263,13 @@ public abstract class PartitionUpdater implements RollupUpdater {
           }
         }
       }
+    }
+    Stream<PartitionReader> finished =
+        pages.partitions().stream()
+            .map(PartitionPages::partition)
+            .filter(each -> !behind.contains(each.directory()));
+    if (tenant.aged.prune(directories, finished, clock.instant())) {
+      return true;
     }
     tenant.mergedIn = OptionalLong.of(period);
     return false;

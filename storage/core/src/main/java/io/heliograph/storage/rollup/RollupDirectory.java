@@ -125,18 +125,29 @@ public final class RollupDirectory<H> {
   public void putGrowing(Path partition, Rollup<H> rollup) throws IOException {
     Map<Path, Rollup<H>> next = new HashMap<>(growing);
     next.put(partition, rollup);
-    if (!fits(next)) {
-      next.replaceAll((_, each) -> each.pruneOlder(format.summaries()));
-    }
-    if (fits(next)) {
+    next = Rollup.pruneToFit(next, format.summaries());
+    if (Rollup.fit(next.values(), format.summaries())) {
       growing = next;
     } else {
       write(partition, rollup.pruneOlder(format.summaries()));
     }
   }
 
-  private boolean fits(Map<Path, Rollup<H>> rollups) {
-    return rollups.values().stream().mapToLong(Rollup::sizeBytes).sum() <= Rollup.GROWING_BYTES;
+  /** Rewrites a final rollup without its large parts of the narrowest width, if it has any. */
+  void pruneNarrowest(PartitionReader partition) throws IOException {
+    Optional<Rollup<H>> smaller =
+        read(
+            growing,
+            partition.directory(),
+            rollup ->
+                Optional.of(rollup.pruneNarrowest(format.summaries().partBytesPerRow()))
+                    .filter(pruned ->
+                        pruned.coverage().isWhole(partition)
+                            && pruned.sizeBytes() < rollup.sizeBytes())
+                    .map(Rollup::load));
+    if (smaller.isPresent()) {
+      write(partition.directory(), smaller.get());
+    }
   }
 
   public void write(Path partition, Rollup<H> rollup) throws IOException {

@@ -39,7 +39,7 @@ final class RollupFile<H> {
   /** Publishes the file, creating its directory if necessary. */
   static <H> void write(Path path, RollupFormat<H> format, Rollup<H> rollup) throws IOException {
     ByteOutput directory = new ByteOutput(1 << 12);
-    ByteOutput tables = new ByteOutput(1 << 16);
+    List<byte[]> tables = new ArrayList<>();
     directory.varint(rollup.coverage().endOffset());
     directory.u64(rollup.coverage().fingerprint());
     directory.u64(rollup.coverage().revision());
@@ -48,16 +48,18 @@ final class RollupFile<H> {
         rollup.hours().stream().map(hour -> hour.summed(format.summaries())).toList();
     encode(hours, format, directory, tables);
     byte[] checked = format.current().encode(directory);
-    ByteOutput out = new ByteOutput(Integer.BYTES + checked.length + tables.length());
+    ByteOutput out =
+        new ByteOutput(
+            Integer.BYTES + checked.length + tables.stream().mapToInt(table -> table.length).sum());
     out.u32(checked.length);
     out.bytes(checked);
-    out.bytes(tables);
+    tables.forEach(out::bytes);
     Files.createDirectories(requireNonNull(path.getParent()));
     DurableFiles.writeAtomically(path, ByteBuffer.wrap(out.array(), 0, out.length()));
   }
 
   private static void encode(
-      List<TimeSlice> slices, RollupFormat<?> format, ByteOutput directory, ByteOutput tables) {
+      List<TimeSlice> slices, RollupFormat<?> format, ByteOutput directory, List<byte[]> tables) {
     directory.varint(slices.size());
     for (TimeSlice slice : slices) {
       directory.u64(slice.firstUnixNanos());
@@ -67,7 +69,7 @@ final class RollupFile<H> {
         byte[] bytes = isOmitted(format, slice.parts()) ? new byte[0] : table.bytes().get();
         directory.varint(bytes.length);
         directory.u32(Checksum.of(bytes, 0, bytes.length));
-        tables.bytes(bytes);
+        tables.add(bytes);
       }
       encode(slice.parts(), format, directory, tables);
     }

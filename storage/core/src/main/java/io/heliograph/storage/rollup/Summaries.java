@@ -26,7 +26,19 @@ public interface Summaries<S> {
   /** Adds an encoded summary to a summary. */
   void decode(List<SliceTable> tables, S summary);
 
-  /** A slice keeps its parts only if they take at most this many bytes per row. */
+  /**
+   * Whether the newest parts stay even above {@link #partBytesPerRow}; see {@link SlicePruning}.
+   */
+  default boolean keepsLargeParts() {
+    return false;
+  }
+
+  /** Above this size, the growing rollups of the kind lose their large parts early. */
+  default long growingBytes() {
+    return 32L << 20;
+  }
+
+  /** A slice keeps its parts if they take at most this many bytes per row. */
   default double partBytesPerRow() {
     return PART_BYTES_PER_ROW;
   }

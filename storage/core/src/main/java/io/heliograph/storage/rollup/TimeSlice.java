@@ -44,7 +44,7 @@ public record TimeSlice(
     return !tables.isEmpty();
   }
 
-  private long ownBytes() {
+  long ownBytes() {
     return OVERHEAD_BYTES + tables.stream().mapToLong(SliceTable::sizeBytes).sum();
   }
 
@@ -89,24 +89,6 @@ public record TimeSlice(
     return Math.floorDiv(firstUnixNanos, widthNanos) == Math.floorDiv(lastUnixNanos, widthNanos);
   }
 
-  /**
-   * Drops the parts that are large compared with their rows, which queries then scan instead.
-   *
-   * @param keptSince the offset at or after which a slice must have been updated to keep its parts
-   */
-  TimeSlice prune(long keptSince, double bytesPerRow) {
-    long partBytes = parts.stream().mapToLong(TimeSlice::ownBytes).sum();
-    boolean isKept =
-        !isSummed()
-            || updatedAt >= keptSince
-            || (double) partBytes <= bytesPerRow * (double) rowCount;
-    return with(
-        tables,
-        isKept
-            ? parts.stream().map(part -> part.prune(keptSince, bytesPerRow)).toList()
-            : List.of());
-  }
-
   /** The slices without parts, oldest first. */
   Stream<TimeSlice> leaves() {
     return parts.isEmpty() ? Stream.of(this) : parts.stream().flatMap(TimeSlice::leaves);
@@ -128,7 +110,7 @@ public record TimeSlice(
         parts.stream().map(TimeSlice::load).toList());
   }
 
-  private TimeSlice with(List<SliceTable> newTables, List<TimeSlice> newParts) {
+  TimeSlice with(List<SliceTable> newTables, List<TimeSlice> newParts) {
     return new TimeSlice(firstUnixNanos, lastUnixNanos, rowCount, newTables, newParts, updatedAt);
   }
 }

@@ -45,7 +45,7 @@ final class SliceBuilderTest {
 
   @Test
   void aBackfill_isAddedToTheSumOfASliceWithoutParts() {
-    TimeSlice hour = add(List.of(summedHour().prune(Long.MAX_VALUE, 0)), 300);
+    TimeSlice hour = add(List.of(summedHour().leaf(summedHour().tables())), 300);
 
     assertThat(hour.parts()).isEmpty();
     assertThat(counts.of(hour)).isEqualTo(SLOTS_OF_HOUR + 300);
