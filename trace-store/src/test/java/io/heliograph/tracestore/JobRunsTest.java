@@ -252,7 +252,8 @@ class JobRunsTest {
             Optional.empty(),
             Optional.empty(),
             false,
-            Optional.empty());
+            Optional.empty(),
+            Set.of());
     return new RedCatalogue(
             request ->
                 List.of(

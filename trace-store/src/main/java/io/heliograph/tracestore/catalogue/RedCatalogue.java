@@ -93,12 +93,41 @@ public final class RedCatalogue {
       Optional<String> service,
       Optional<Filter> filter,
       Steps steps) {
+    return serviceOverview(environment, service, Set.of(), filter, steps);
+  }
+
+  /**
+   * As the other overload, for the services that some names select, or for all if there are none.
+   */
+  public ServiceOverview serviceOverview(
+      Optional<String> environment,
+      Optional<String> service,
+      Set<String> only,
+      Optional<Filter> filter,
+      Steps steps) {
+    Set<String> wanted =
+        only.stream().flatMap(name -> names.resolve(name).stream()).collect(Collectors.toSet());
+    Set<Bytes> plainNames =
+        wanted.stream()
+            .map(name -> Bytes.utf8(names.idOf(name).name()))
+            .collect(Collectors.toSet());
     Map<RedKey.Spans, SortedMap<Integer, Red>> sums = new HashMap<>();
     sum(
             new RedRequest.ByService(
-                environment, steps, true, plain(service), filter, true, Optional.empty()),
+                environment,
+                steps,
+                true,
+                plain(service),
+                filter,
+                true,
+                Optional.empty(),
+                plainNames),
             service)
         .forEach((key, byStep) -> sums.put((RedKey.Spans) key, byStep));
+    if (!only.isEmpty()) {
+      sums.keySet().removeIf(key -> !wanted.contains(key.service().utf8()));
+      origins.removeIf(origin -> !wanted.contains(origin.service().utf8()));
+    }
     // A shard of 77075f8 returns all spans. A scan by any other returns roles.
     if (filter.isPresent() && sums.keySet().removeIf(key -> key.role() == SpanRole.UNKNOWN)) {
       warnings.add(
@@ -130,7 +159,8 @@ public final class RedCatalogue {
             plain(service),
             Optional.empty(),
             true,
-            Optional.of(batch.restrict(selection)));
+            Optional.of(batch.restrict(selection)),
+            Set.of());
     List<WorkSeries> all = new ArrayList<>();
     sum(request, service, batch)
         .forEach((key, sums) -> all.add(WorkSeries.of((RedKey.Spans) key, steps, sums)));

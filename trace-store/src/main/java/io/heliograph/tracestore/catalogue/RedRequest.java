@@ -116,6 +116,8 @@ public sealed interface RedRequest {
    * @param filter see {@link SpanChoice#filter}
    * @param withProbes whether probes have keys of their own; false from a server of 080d914
    * @param work if present, it groups the keys instead
+   * @param services the plain names of the wanted services, or none for all. A shard of 064b7a6
+   *     ignores them
    */
   record ByService(
       Optional<String> environment,
@@ -124,11 +126,12 @@ public sealed interface RedRequest {
       Optional<String> service,
       Optional<Filter> filter,
       boolean withProbes,
-      Optional<WorkSelection> work)
+      Optional<WorkSelection> work,
+      Set<Bytes> services)
       implements RedRequest {
 
     /** Most rollups repeat the same keys, but generated names must not fill the memory. */
-    private static final int KNOWN_KEYS_MAX = 20_000;
+    private static final int KNOWN_KEYS_MAX = 50_000;
 
     @Override
     public RedSums read(RedReads reads) {
@@ -148,9 +151,7 @@ public sealed interface RedRequest {
       Function<RedKey, Optional<RedKey>> select =
           key -> {
             RedKey.Spans spans = (RedKey.Spans) key;
-            if (!allows(wanted, spans.service())) {
-              return Optional.empty();
-            }
+
             origins.add(
                 new RedSums.Origin(spans.service(), spans.environment(), spans.namespace()));
             return allows(environment, spans.environment())
@@ -162,10 +163,15 @@ public sealed interface RedRequest {
           new RedQuery<>(
               RedTable.SPANS,
               steps,
-              key ->
-                  known.size() < KNOWN_KEYS_MAX
-                      ? known.computeIfAbsent(key, select)
-                      : select.apply(key),
+              key -> {
+                Bytes name = ((RedKey.Spans) key).service();
+                if (!allows(wanted, name) || !(services.isEmpty() || services.contains(name))) {
+                  return Optional.empty();
+                }
+                return known.size() < KNOWN_KEYS_MAX
+                    ? known.computeIfAbsent(key, select)
+                    : select.apply(key);
+              },
               filter.orElse(Filter.ALL),
               wanted.map(ByOperation::ofService).orElse(Candidates.ALL),
               key -> key.role() == SpanRole.UNKNOWN && jobs.contains(key.service()));

@@ -30,6 +30,7 @@ import io.heliograph.tracestore.dependency.QueueDelay;
 import io.heliograph.tracestore.dependency.StatementRanking;
 import io.heliograph.tracestore.red.Steps;
 import java.util.List;
+import java.util.Set;
 
 /** Implements {@code DependencyService}. Thread-safe. */
 public final class DependencyApi implements BindableService {
@@ -66,7 +67,11 @@ public final class DependencyApi implements BindableService {
         ApiErrors.limit("limit", request.getLimit(), DEFAULT_DEPENDENCIES, MAX_DEPENDENCIES);
     DependencyAnalysis analysis = analysis(call, request.getRange(), request.getEnvironment());
     Steps steps = ApiErrors.checked("step_nanos", () -> analysis.steps(request.getStepNanos()));
-    List<Dependency> all = analysis.dependencies();
+    Set<String> names = Set.copyOf(request.getNamesList());
+    List<Dependency> all =
+        analysis.dependencies().stream()
+            .filter(one -> names.isEmpty() || names.contains(one.node().name()))
+            .toList();
     List<Dependency> listed = all.stream().limit(limit).toList();
     return ListDependenciesResponse.newBuilder()
         .addAllDependencies(

@@ -47,6 +47,7 @@ final class CatalogueApi {
     if (request.getWithMetrics()
         || !request.getEnvironment().isEmpty()
         || !request.getService().isEmpty()
+        || request.getServicesCount() > 0
         || !request.getVersion().isEmpty()) {
       return red.services(call, request);
     }

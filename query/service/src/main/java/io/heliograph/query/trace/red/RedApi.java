@@ -33,6 +33,7 @@ import io.heliograph.tracestore.catalogue.SpanChoice;
 import io.heliograph.tracestore.red.Steps;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -57,6 +58,7 @@ public final class RedApi {
             .serviceOverview(
                 nonEmpty(request.getEnvironment()),
                 nonEmpty(request.getService()),
+                Set.copyOf(request.getServicesList()),
                 nonEmpty(request.getVersion()).map(RedApi::ofVersion),
                 ApiErrors.checked("step_nanos", () -> new Steps(range, request.getStepNanos())));
     ListServicesResponse.Builder response =
@@ -148,17 +150,20 @@ public final class RedApi {
 
   public GetServiceGraphResponse graph(Call call, GetServiceGraphRequest request) {
     int limit = ApiErrors.limit("limit", request.getLimit(), DEFAULT_PAIRS, MAX_PAIRS);
+    RedCatalogue red = traces.red(call);
     Listing<ServiceCall> found =
-        traces
-            .red(call)
-            .serviceGraph(
-                nonEmpty(request.getEnvironment()),
-                ApiConversions.range(request.getRange(), "range"));
-    List<ServiceCall> edges = found.entries().stream().limit(limit).toList();
+        red.serviceGraph(
+            nonEmpty(request.getEnvironment()), ApiConversions.range(request.getRange(), "range"));
+    List<String> wanted = red.names().resolve(request.getService());
+    List<ServiceCall> selected =
+        found.entries().stream()
+            .filter(edge -> request.getService().isEmpty() || connects(edge, wanted))
+            .toList();
+    List<ServiceCall> edges = selected.stream().limit(limit).toList();
     GetServiceGraphResponse.Builder response =
         GetServiceGraphResponse.newBuilder()
             .setStatistics(ApiConversions.statistics(found.outcome()))
-            .setOmittedCalls(found.entries().size() - edges.size());
+            .setOmittedCalls(selected.size() - edges.size());
     if (request.getWithNodes()) {
       response.addAllNodes(nodes(Dependency.of(found.entries(), call.budget()::reserve), edges));
     }
@@ -170,6 +175,11 @@ public final class RedApi {
               .setMetrics(RedMessages.metrics(pair.red(), request.getWithHistograms())));
     }
     return response.build();
+  }
+
+  private static boolean connects(ServiceCall edge, List<String> services) {
+    return Stream.of(edge.from(), edge.to())
+        .anyMatch(node -> node.isService() && services.contains(node.name()));
   }
 
   private static GraphNode marked(GraphNode node, Call call) {
