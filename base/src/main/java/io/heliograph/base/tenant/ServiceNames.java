@@ -1,6 +1,8 @@
 package io.heliograph.base.tenant;
 
+import com.google.common.collect.HashMultimap;
 import com.google.common.collect.ImmutableSetMultimap;
+import com.google.common.collect.Maps;
 import com.google.common.collect.Multimaps;
 import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
@@ -9,6 +11,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -25,7 +28,7 @@ import java.util.stream.Collectors;
 public final class ServiceNames {
 
   /** Knows no service, so all names are plain. */
-  public static final ServiceNames NONE = of(List.of());
+  public static final ServiceNames NONE = of(List.of()).incomplete();
 
   /** Each service under its plain and its qualified name. */
   private final SetMultimap<String, ServiceId> selected;
@@ -33,7 +36,18 @@ public final class ServiceNames {
   /** The plain names that select several services. */
   private final Set<String> shared;
 
-  private ServiceNames(SetMultimap<String, ServiceId> selected, Set<String> shared) {
+  /** The names of one document. They have precedence. */
+  private final Map<String, ServiceId> stored;
+
+  private final boolean isComplete;
+
+  private ServiceNames(
+      SetMultimap<String, ServiceId> selected,
+      Set<String> shared,
+      Map<String, ServiceId> stored,
+      boolean isComplete) {
+    this.isComplete = isComplete;
+    this.stored = stored;
     this.selected = selected;
     this.shared = shared;
   }
@@ -47,21 +61,42 @@ public final class ServiceNames {
         services.stream()
             .map(ServiceId::name)
             .filter(name -> selected.get(name).size() > 1)
-            .collect(Collectors.toSet()));
+            .collect(Collectors.toSet()),
+        Map.of(),
+        true);
   }
 
   /** The same names, except that the namesakes of one plain name count as one service. */
   public ServiceNames merging(String name) {
-    return new ServiceNames(selected, Sets.difference(shared, Set.of(name)));
+    return new ServiceNames(selected, Sets.difference(shared, Set.of(name)), stored, isComplete);
+  }
+
+  /** The same names, except that those of a document select the services that it has stored. */
+  public ServiceNames preferring(Map<String, ServiceId> ofDocument) {
+    return new ServiceNames(selected, shared, ofDocument, isComplete);
   }
 
   /** The same names, of only some services. */
   ServiceNames among(Predicate<ServiceId> isKept) {
-    return new ServiceNames(Multimaps.filterValues(selected, isKept::test), shared);
+    return new ServiceNames(
+        Multimaps.filterValues(selected, isKept::test),
+        shared,
+        Maps.filterValues(stored, isKept::test),
+        isComplete);
   }
 
   public Set<ServiceId> all() {
     return Set.copyOf(selected.values());
+  }
+
+  /** The same names, of a tenant that may have more services. */
+  public ServiceNames incomplete() {
+    return new ServiceNames(selected, shared, stored, false);
+  }
+
+  /** If false, a plain name may also stand for an unknown namesake. */
+  public boolean isComplete() {
+    return isComplete;
   }
 
   public boolean isEmpty() {
@@ -79,7 +114,43 @@ public final class ServiceNames {
 
   /** The known services that a plain or qualified name selects. */
   public Set<ServiceId> find(String text) {
-    return selected.get(text);
+    ServiceId own = stored.get(text);
+    return own == null ? selected.get(text) : Set.of(own);
+  }
+
+  /** The service that users see under a name, or else the only one that the name selects. */
+  public Optional<ServiceId> identify(String text) {
+    Set<ServiceId> found = find(text);
+    return found.stream()
+        .filter(id -> found.size() == 1 || (text.equals(id.qualified()) && text.equals(nameOf(id))))
+        .findFirst();
+  }
+
+  /** As {@link #nameOf}, but an expired service does not get the name of a known one. */
+  public String distinctNameOf(ServiceId service) {
+    return selected.get(service.name()).stream().allMatch(service::equals)
+        ? service.name()
+        : service.qualified();
+  }
+
+  /**
+   * The new names of stored services whose names are outdated. No two get the same name.
+   *
+   * <p>Example: a document has {@code api} for {@code billing/api}, which has expired. It keeps
+   * that name until {@code shop/api} appears and takes it. The result then maps {@code api} to
+   * {@code billing/api}.
+   */
+  public Map<String, String> renames(Map<String, ServiceId> services) {
+    SetMultimap<String, ServiceId> claims = HashMultimap.create();
+    services.values().forEach(id -> claims.put(distinctNameOf(id), id));
+    Map<String, String> renames = new HashMap<>();
+    services.forEach((old, id) -> {
+      String name = claims.get(distinctNameOf(id)).size() > 1 ? id.qualified() : distinctNameOf(id);
+      if (!name.equals(old)) {
+        renames.put(old, name);
+      }
+    });
+    return renames;
   }
 
   /** The names of the services that a text selects, sorted; the text itself if none is known. */
@@ -110,6 +181,6 @@ public final class ServiceNames {
 
   /** Reverses {@link #nameOf}. A name that is unknown or ambiguous gets no namespace. */
   public ServiceId idOf(String name) {
-    return find(name).size() == 1 ? find(name).iterator().next() : new ServiceId("", name);
+    return identify(name).orElseGet(() -> new ServiceId("", name));
   }
 }

@@ -31,6 +31,7 @@ import io.heliograph.alertingruntime.rules.TenantReceivers;
 import io.heliograph.analysis.errors.ErrorDocuments;
 import io.heliograph.analysis.state.WorkStates;
 import io.heliograph.base.log.LogEnds;
+import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.cluster.Lease;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.query.QueryService;
@@ -57,6 +58,7 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 /**
  * Rules, anomaly detection and their incidents, wired to each other and to the stores. Thread-safe.
@@ -113,11 +115,12 @@ record Alerting(
     InstantSource clock = dependencies.clock();
     Lease lease = dependencies.lease();
     LoggedDocuments leased = dependencies.documents().through(lease.log());
+    Function<String, ServiceNames> names = dependencies.shards().local().traces()::serviceNames;
     Incidents incidents =
-        new Incidents(storage.documents(), dependencies.documents(), storage.guard());
+        new Incidents(storage.documents(), dependencies.documents(), storage.guard(), names);
     Incidents leaderIncidents =
         dependencies.isShared()
-            ? new Incidents(storage.documents(), leased, storage.guard())
+            ? new Incidents(storage.documents(), leased, storage.guard(), names)
             : incidents;
     ReceiptDocuments receipts =
         open.add(

@@ -7,6 +7,7 @@ import io.heliograph.alertingruntime.incident.Incidents;
 import io.heliograph.alertingruntime.rules.ReceiptDocuments;
 import io.heliograph.api.v1.GetIncidentResponse;
 import io.heliograph.api.v1.Incident;
+import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.documentstore.DocumentVersion;
 import io.heliograph.ingestlog.IngestLog;
@@ -78,7 +79,9 @@ final class AlertingServer implements AutoCloseable {
     telemetry = open.add(SelfTelemetry.start(log, CLOCK, "test", false));
     lease = new SwitchedLease(log);
     documents = new LoggedDocuments(log, storage.documents(), CLOCK, TIMEOUT);
-    incidents = new Incidents(storage.documents(), documents, RetentionGuard.none());
+    incidents =
+        new Incidents(
+            storage.documents(), documents, RetentionGuard.none(), _ -> ServiceNames.NONE);
     BooleanSupplier isReady = () -> !agents.behind().containsKey(DocumentStore.NAME);
     Secrets secrets = new Secrets(directory.resolve("key"), storage.documents(), true);
     var _ =

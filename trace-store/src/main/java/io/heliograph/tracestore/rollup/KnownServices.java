@@ -40,6 +40,8 @@ public final class KnownServices {
     Set<ServiceId> current = new HashSet<>();
     Set<ServiceId> previous = Set.of();
     int characters;
+    boolean isFull;
+    boolean wasFull;
     @Nullable ServiceNames names;
 
     /** Guards {@link #period}. A read of rollups must not block ingestion. */
@@ -52,6 +54,9 @@ public final class KnownServices {
       if (characters + size <= CHARACTERS_MAX && current.add(id)) {
         characters += size;
         names = previous.contains(id) ? names : null;
+      } else if (!isFull && !current.contains(id)) {
+        isFull = true;
+        names = null;
       }
       return this;
     }
@@ -60,11 +65,16 @@ public final class KnownServices {
       previous = current;
       current = new HashSet<>();
       characters = 0;
+      wasFull = isFull;
+      isFull = false;
       names = null;
     }
 
     synchronized ServiceNames names() {
-      names = names == null ? ServiceNames.of(Sets.union(current, previous)) : names;
+      if (names == null) {
+        ServiceNames known = ServiceNames.of(Sets.union(current, previous));
+        names = isFull || wasFull ? known.incomplete() : known;
+      }
       return names;
     }
   }

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
@@ -440,6 +441,21 @@ public final class Detector {
     Detector detector = create(settings);
     StateFormat.decode(state, detector::transfer);
     return detector;
+  }
+
+  /** A copy in which some services have other names. A service whose name is taken is forgotten. */
+  public Detector renamed(Map<String, String> renames) {
+    forget(name -> renames.containsValue(name) && !renames.containsKey(name));
+    Detector copy = new Detector(settings);
+    copy.calendars = calendars;
+    copy.maxBytes = maxBytes;
+    StateFormat.decode(
+        encode(),
+        state -> {
+          state.rename(renames);
+          copy.transfer(state);
+        });
+    return copy;
   }
 
   private void transfer(State state) {

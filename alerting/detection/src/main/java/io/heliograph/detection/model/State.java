@@ -9,6 +9,7 @@ import io.heliograph.detection.Operation;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -27,6 +28,7 @@ public final class State {
   private final @Nullable ByteArrayDataOutput out;
   private final ByteArrayDataInput in;
   private final int version;
+  private Map<String, String> renames = Map.of();
 
   private State(@Nullable ByteArrayDataOutput out, ByteArrayDataInput in, int version) {
     this.out = out;
@@ -40,6 +42,11 @@ public final class State {
 
   public static State reading(ByteArrayDataInput in, int version) {
     return new State(null, in, version);
+  }
+
+  /** Replaces the names of services in the strings that are read from now on. */
+  public void rename(Map<String, String> services) {
+    renames = services;
   }
 
   /** Whether the state has symptoms, and the end and impact of findings. Version 1 does not. */
@@ -108,16 +115,32 @@ public final class State {
     return of((byte) (value ? 1 : 0)) != 0;
   }
 
-  /** Avoids {@code writeUTF}, because names may exceed its length limit. */
   public String of(String text) {
+    String found = verbatim(text);
+    return renames.getOrDefault(found, found);
+  }
+
+  /** A span can have the name of its service, and keeps it when the service is renamed. */
+  public Operation of(Operation operation) {
+    Operation found =
+        new Operation(
+            of(operation.service()), verbatim(operation.name()), verbatim(operation.kind()));
+    return switch (found.role()) {
+      case CALL, NETWORK ->
+          found.role().of(found.service(), renames.getOrDefault(found.name(), found.name()));
+      default -> found;
+    };
+  }
+
+  /**
+   * Transfers a string that is not a service's name. Avoids {@code writeUTF}, because names may
+   * exceed its length limit.
+   */
+  public String verbatim(String text) {
     byte[] encoded = text.getBytes(UTF_8);
     byte[] bytes = Arrays.copyOf(encoded, count(encoded.length, Integer.MAX_VALUE));
     fill(bytes);
     return out == null ? new String(bytes, UTF_8) : text;
-  }
-
-  public Operation of(Operation operation) {
-    return new Operation(of(operation.service()), of(operation.name()), of(operation.kind()));
   }
 
   void fill(double[] values) {

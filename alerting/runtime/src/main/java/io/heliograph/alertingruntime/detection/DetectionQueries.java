@@ -26,6 +26,7 @@ import io.heliograph.api.v1.LabelIncidentResponse;
 import io.heliograph.api.v1.SetCalendarRequest;
 import io.heliograph.api.v1.SetCalendarResponse;
 import io.heliograph.api.v1.TenantCalendar;
+import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.base.time.UnixNanos;
 import io.heliograph.detection.calendar.BusinessCalendar;
@@ -33,6 +34,7 @@ import io.heliograph.detection.detector.Detector;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.detection.Detection;
 import io.heliograph.query.detection.ExpectationQuery;
+import io.heliograph.query.detection.IncidentServices;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneId;
@@ -101,7 +103,10 @@ public final class DetectionQueries implements Detection {
   public Incident described(Incident incident) {
     CauseSentence cause = CauseSentence.of(incident);
     Incident.Builder described =
-        incident.toBuilder().setTitle(IncidentTitle.of(incident)).setCause(cause.text());
+        incident.toBuilder()
+            .clearIdentities()
+            .setTitle(IncidentTitle.of(incident))
+            .setCause(cause.text());
     cause.range().ifPresent(described::setCauseRange);
     return described.build();
   }
@@ -122,12 +127,7 @@ public final class DetectionQueries implements Detection {
               .setIncident(incident.toBuilder().setEndUnixNano(impliedEnd(incident)))
               .build();
     }
-    String silence =
-        notifier.silence(
-            scope,
-            incident.hasRule()
-                ? labels(incident)
-                : scope.services().names().get().split(labels(incident)));
+    String silence = notifier.silence(scope, labels(incident, scope.services().names().get()));
     return silence.isEmpty()
         ? stored
         : stored.toBuilder().setIncident(incident.toBuilder().setSilence(silence)).build();
@@ -140,7 +140,7 @@ public final class DetectionQueries implements Detection {
     return incident.hasRule() || recovered <= incident.getStartUnixNano() ? closed : recovered;
   }
 
-  private static Map<String, String> labels(Incident incident) {
+  private static Map<String, String> labels(Incident incident, ServiceNames names) {
     Map<String, String> labels = new HashMap<>();
     if (incident.hasRule()) {
       FiredRule rule = incident.getRule();
@@ -152,7 +152,8 @@ public final class DetectionQueries implements Detection {
       labels.put("severity", IncidentMessages.severity(incident));
       labels.put(IncidentNotice.ENVIRONMENT_LABEL, incident.getEnvironment());
       if (incident.getFindingsCount() > 0) {
-        labels.put("service", incident.getFindings(0).getService());
+        labels.putAll(
+            IncidentServices.labels(incident, incident.getFindings(0).getService(), names));
       }
     }
     return labels;

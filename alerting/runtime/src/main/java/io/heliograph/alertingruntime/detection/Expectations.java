@@ -11,7 +11,6 @@ import io.heliograph.api.v1.ExpectedSeries;
 import io.heliograph.api.v1.GetExpectationResponse;
 import io.heliograph.api.v1.QueryStatistics;
 import io.heliograph.api.v1.TimeRange;
-import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.detection.DetectorSettings;
 import io.heliograph.detection.Operation;
 import io.heliograph.detection.Step;
@@ -29,7 +28,6 @@ import io.heliograph.storage.filter.Value;
 import io.opentelemetry.proto.trace.v1.Span.SpanKind;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -113,7 +111,7 @@ final class Expectations {
 
     void read(Call call) {
       StoredSteps steps = new StoredSteps(metrics, call.tenant());
-      steps.name(ServiceNames.NONE, Set.of(query.service()));
+      steps.name(id -> id.isSelectedBy(query.service()) ? query.service() : id.name());
       Filter filter = filter(query);
       long end = query.endUnixSeconds();
       long start = Math.max(0, query.startUnixSeconds() - HISTORY_SECONDS);

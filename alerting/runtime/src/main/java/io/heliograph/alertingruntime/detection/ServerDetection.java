@@ -89,10 +89,13 @@ public final class ServerDetection implements AutoCloseable {
   private ServerDetection(Path directory, Dependencies dependencies) {
     this.directory = directory;
     this.dependencies = dependencies;
-    this.decisions = new Decisions(dependencies.documents, dependencies.changes);
+    this.decisions =
+        new Decisions(dependencies.documents, dependencies.changes, dependencies.incidents::names);
     this.models = new ModelDocuments(dependencies.documents, dependencies.changes);
     this.calendars = new CalendarDocuments(dependencies.documents, dependencies.changes);
-    Decisions leaderDecisions = new Decisions(dependencies.documents, dependencies.role.changes());
+    Decisions leaderDecisions =
+        new Decisions(
+            dependencies.documents, dependencies.role.changes(), dependencies.incidents::names);
     this.retraining = new Retraining(leaderDecisions, dependencies.incidents);
     this.learning =
         new ThresholdLearning(

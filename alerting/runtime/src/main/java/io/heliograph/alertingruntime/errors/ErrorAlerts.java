@@ -9,9 +9,11 @@ import io.heliograph.analysis.errors.ErrorDocuments;
 import io.heliograph.analysis.errors.ErrorWatch;
 import io.heliograph.api.v1.ErrorAlert;
 import io.heliograph.base.time.UnixNanos;
+import io.heliograph.query.detection.ServiceIdentities;
 import io.heliograph.query.shard.Shards;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BiConsumer;
 
@@ -80,13 +82,16 @@ public final class ErrorAlerts implements AutoCloseable {
                 alert.getType().isEmpty() || alert.getMessage().isEmpty()
                     ? alert.getType() + alert.getMessage()
                     : alert.getType() + ": " + alert.getMessage());
+    Map<String, String> labels =
+        new HashMap<>(
+            alert.hasIdentity()
+                ? ServiceIdentities.labels(alert.getIdentity())
+                : Map.of("service", alert.getService()));
+    labels.putAll(Map.of("environment", alert.getEnvironment(), "exception_type", alert.getType()));
     return new ErrorNotice(
         groupId,
         alert.getRegression(),
-        Map.of(
-            "service", alert.getService(),
-            "environment", alert.getEnvironment(),
-            "exception_type", alert.getType()),
+        labels,
         summary,
         NANOSECONDS.toMillis(alert.getStartUnixNano()),
         NANOSECONDS.toMillis(alert.getEndUnixNano()));

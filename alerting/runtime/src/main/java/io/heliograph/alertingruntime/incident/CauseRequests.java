@@ -199,7 +199,7 @@ final class CauseRequests {
     }
     return Optional.of(
         FindRootCauseRequest.newBuilder()
-            .setService(AlertServices.service(incident.getRule(), names.get()).orElse(""))
+            .setService(AlertServices.service(incident, names.get()).orElse(""))
             .setEnvironment(AlertServices.environment(incident.getRule()).orElse(""))
             .setRange(range(incident.getStartUnixNano() - RULE_LEAD_NANOS, end))
             .build());

@@ -1,11 +1,15 @@
 package io.heliograph.alertingruntime.incident;
 
+import com.google.common.base.Suppliers;
+import com.google.common.collect.MapMaker;
 import io.heliograph.api.v1.GetIncidentResponse;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.IncidentEvent;
 import io.heliograph.api.v1.IncidentFinding;
+import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.base.time.UnixNanos;
 import io.heliograph.documentstore.DocumentStore;
+import io.heliograph.query.detection.IncidentServices;
 import io.heliograph.query.document.DocumentChanges;
 import io.heliograph.query.document.MessageDocuments;
 import io.heliograph.storage.RetentionGuard;
@@ -14,7 +18,10 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -44,18 +51,36 @@ public final class Incidents {
   private final MessageDocuments<GetIncidentResponse> documents;
   private final int maxIncidents;
   private final RetentionGuard guard;
+  private final Function<String, ServiceNames> names;
+
+  /** By stored version. An entry lasts as long as that version is the newest. */
+  private final Map<GetIncidentResponse, Named> named = new MapMaker().weakKeys().makeMap();
+
+  /** A copy of a version, with the names that its services have among these. */
+  private record Named(ServiceNames names, GetIncidentResponse copy) {}
 
   /**
    * @param guard keeps a clock that is ahead from deleting incidents
+   * @param names those of a tenant's services; see {@link IncidentServices}
    */
-  public Incidents(DocumentStore store, DocumentChanges changes, RetentionGuard guard) {
-    this(store, changes, guard, INCIDENTS_MAX);
+  public Incidents(
+      DocumentStore store,
+      DocumentChanges changes,
+      RetentionGuard guard,
+      Function<String, ServiceNames> names) {
+    this(store, changes, guard, names, INCIDENTS_MAX);
   }
 
   /**
    * @param maxIncidents the maximum number of incidents per tenant
    */
-  Incidents(DocumentStore store, DocumentChanges changes, RetentionGuard guard, int maxIncidents) {
+  Incidents(
+      DocumentStore store,
+      DocumentChanges changes,
+      RetentionGuard guard,
+      Function<String, ServiceNames> names,
+      int maxIncidents) {
+    this.names = names;
     this.guard = guard;
     this.documents =
         new MessageDocuments<>(KIND, GetIncidentResponse.getDefaultInstance(), store, changes);
@@ -69,7 +94,29 @@ public final class Incidents {
 
   /** All stored incidents of a tenant, in no particular order. */
   public Collection<GetIncidentResponse> all(String tenant) {
-    return documents.all(tenant).values();
+    Supplier<ServiceNames> known = Suppliers.memoize(() -> names(tenant));
+    return documents.all(tenant).values().stream().map(one -> current(one, known.get())).toList();
+  }
+
+  /** The names with which a tenant's incidents are read. */
+  public ServiceNames names(String tenant) {
+    return names.apply(tenant);
+  }
+
+  private GetIncidentResponse current(GetIncidentResponse stored, ServiceNames known) {
+    Named cached = named.get(stored);
+    if (cached == null || !cached.names.equals(known)) {
+      cached =
+          new Named(
+              known,
+              stored.hasIncident()
+                  ? stored.toBuilder()
+                      .setIncident(IncidentServices.current(stored.getIncident(), known))
+                      .build()
+                  : stored);
+      named.put(stored, cached);
+    }
+    return cached.copy;
   }
 
   /** All stored incidents of a tenant, without their histories. */
@@ -83,7 +130,7 @@ public final class Incidents {
   }
 
   public Optional<GetIncidentResponse> find(String tenant, String id) {
-    return documents.find(tenant, id);
+    return documents.find(tenant, id).map(stored -> current(stored, names(tenant)));
   }
 
   /**
@@ -95,7 +142,21 @@ public final class Incidents {
   public GetIncidentResponse change(
       String tenant, String id, String principal, UnaryOperator<GetIncidentResponse> change)
       throws InterruptedException {
-    return documents.change(tenant, id, principal, change);
+    return documents.change(
+        tenant,
+        id,
+        principal,
+        stored -> {
+          ServiceNames known = names(tenant);
+          GetIncidentResponse before = current(stored, known);
+          GetIncidentResponse after = change.apply(before);
+          return after.hasIncident()
+              ? after.toBuilder()
+                  .setIncident(
+                      IncidentServices.identified(before.getIncident(), after.getIncident(), known))
+                  .build()
+              : after;
+        });
   }
 
   /** Returns the incident with one more event in its history. */

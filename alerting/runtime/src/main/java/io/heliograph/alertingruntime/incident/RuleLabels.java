@@ -4,7 +4,6 @@ import io.heliograph.alerting.rulefile.TeamLabel;
 import io.heliograph.api.v1.GetIncidentResponse;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.IncidentLabel;
-import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.base.time.UnixNanos;
 import io.heliograph.query.detection.AlertServices;
 import java.time.Instant;
@@ -35,8 +34,7 @@ final class RuleLabels {
         open.stream()
             // A team's rule can name any service.
             .filter(incident -> !incident.getRule().containsLabels(TeamLabel.NAME))
-            .flatMap(
-                incident -> AlertServices.service(incident.getRule(), ServiceNames.NONE).stream())
+            .flatMap(incident -> AlertServices.service(incident, incidents.names(tenant)).stream())
             .collect(Collectors.toSet());
     for (Incident incident : open) {
       boolean isAffected = Incidents.services(incident).stream().anyMatch(services::contains);

@@ -13,7 +13,7 @@ public final class ScopedIncidentCauses {
   public static Incident of(Incident incident, ServiceScope scope) {
     Incident.Builder visible = Incident.newBuilder();
     // A team's rule can name any service, and the analysis then reads that service's traces.
-    String analysed = AlertServices.service(incident.getRule(), scope.names().get()).orElse("");
+    String analysed = AlertServices.service(incident, scope.names().get()).orElse("");
     if (incident.hasRootCause() && (analysed.isEmpty() || scope.contains(analysed))) {
       visible.setRootCause(ScopedCauses.restrict(incident.getRootCause(), scope));
     }

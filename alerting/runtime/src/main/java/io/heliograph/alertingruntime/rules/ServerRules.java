@@ -252,10 +252,7 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
       String tenant, Function<ServiceScope, Optional<IncidentNotice>> found, long unixMillis) {
     ServiceNames names = serviceNames(tenant);
     Function<ServiceScope, Optional<IncidentNotice>> notice =
-        scope ->
-            found
-                .apply(scope.knowing(() -> names))
-                .map(one -> one.labelled(names.split(Map.of("service", one.service()))));
+        scope -> found.apply(scope.knowing(() -> names));
     IncidentNotice incident = notice.apply(ServiceScope.ALL).orElseThrow();
     tenant(tenant).teams().notifyIncident(incident.id(), notice, unixMillis);
     TenantNotifier tenantNotifier = tenant(tenant).notifier();
@@ -271,7 +268,9 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
         new ErrorNotice(
             found.groupId(),
             found.isRegression(),
-            serviceNames(tenant).split(found.labels()),
+            found.labels().containsKey("service_namespace")
+                ? found.labels()
+                : serviceNames(tenant).split(found.labels()),
             found.summary(),
             found.startsAt(),
             found.resolvedAt());

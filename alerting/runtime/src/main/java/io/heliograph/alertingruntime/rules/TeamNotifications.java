@@ -10,6 +10,7 @@ import io.heliograph.alerting.notification.ReceiverFailure;
 import io.heliograph.alerting.notification.Silence;
 import io.heliograph.alerting.notification.TenantNotifier;
 import io.heliograph.alerting.rulefile.TeamLabel;
+import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.promql.series.Labels;
@@ -112,7 +113,9 @@ final class TeamNotifications {
     String service = error.labels().getOrDefault("service", "");
     String namespace = error.labels().get("service_namespace");
     scopes.forEach((name, scope) -> {
-      if (scope.knowing(names).contains(namespace == null ? service : namespace + "/" + service)) {
+      if (namespace == null
+          ? scope.knowing(names).contains(service)
+          : scope.contains(new ServiceId(namespace, service))) {
         tenant.team(name).notifyError(error, unixMillis);
       }
     });

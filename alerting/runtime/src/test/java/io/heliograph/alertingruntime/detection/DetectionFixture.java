@@ -91,7 +91,8 @@ final class DetectionFixture implements IncidentNotifier, SpanMetricSteps, AutoC
             PageStoreEnvironment.onConsumerThread(
                 () -> Instant.EPOCH, () -> 0, new MemoryBudget(1 << 20), Runnable::run, 1));
     this.documents = DocumentStore.open(directory.resolve("d"), () -> 0);
-    this.incidents = new Incidents(documents, this::change, RetentionGuard.none());
+    this.incidents =
+        new Incidents(documents, this::change, RetentionGuard.none(), traces::serviceNames);
     this.detection = open();
     this.queries = new DetectionQueries(incidents, this, this::now, () -> Optional.of(detection));
     servers.add(this);
@@ -107,7 +108,7 @@ final class DetectionFixture implements IncidentNotifier, SpanMetricSteps, AutoC
             documents,
             this::change,
             () -> true,
-            new Incidents(documents, role.changes(), RetentionGuard.none()),
+            new Incidents(documents, role.changes(), RetentionGuard.none(), traces::serviceNames),
             this,
             role,
             health,

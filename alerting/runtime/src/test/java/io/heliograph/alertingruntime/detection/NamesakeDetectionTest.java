@@ -68,6 +68,24 @@ class NamesakeDetectionTest {
   }
 
   @Test
+  void incident_and_baselines_outlast_a_new_namesake_and_a_restart() throws InterruptedException {
+    receive(60, Map.of("shop", 20));
+    server.restart(false);
+    server.traces.addService(DetectionFixture.TENANT, new ServiceId("billing", "api"));
+
+    receive(600, Map.of("shop", 20, "billing", 0));
+
+    assertThat(server.incidents.stream(DetectionFixture.TENANT))
+        .singleElement()
+        .satisfies(incident -> {
+          assertThat(incident.getEndUnixNano()).isZero();
+          assertThat(Incidents.services(incident)).containsExactly("shop/api");
+        });
+    assertThat(server.detection().trainedServices(DetectionFixture.TENANT))
+        .containsOnly("shop/api", "web");
+  }
+
+  @Test
   void namesakes_have_their_own_incidents_and_the_plain_name_is_not_silent()
       throws InterruptedException {
     server.traces.addService(DetectionFixture.TENANT, new ServiceId("billing", "api"));

@@ -7,6 +7,7 @@ import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.IncidentFinding;
 import io.heliograph.base.file.DiskSpace;
 import io.heliograph.base.log.LogPosition;
+import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.consumer.RowDeletion;
 import io.heliograph.documentstore.ChangeResult;
 import io.heliograph.documentstore.DocumentFilter;
@@ -52,7 +53,8 @@ class DeletedQuotesTest {
               apply(change.toFrame(tenant, 1, id));
               return result.join();
             },
-            RetentionGuard.none());
+            RetentionGuard.none(),
+            _ -> ServiceNames.NONE);
   }
 
   @AfterEach

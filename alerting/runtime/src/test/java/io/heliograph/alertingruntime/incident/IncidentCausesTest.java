@@ -17,6 +17,7 @@ import io.heliograph.api.v1.RootCause.MissingData;
 import io.heliograph.api.v1.Suspect;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.base.log.LogPosition;
+import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.base.time.UnixNanos;
@@ -62,7 +63,8 @@ class IncidentCausesTest {
   @BeforeEach
   void open(@TempDir Path directory) {
     documents = DocumentStore.open(directory, () -> 0);
-    incidents = new Incidents(documents, this::change, RetentionGuard.none());
+    incidents =
+        new Incidents(documents, this::change, RetentionGuard.none(), _ -> ServiceNames.NONE);
     restart();
   }
 

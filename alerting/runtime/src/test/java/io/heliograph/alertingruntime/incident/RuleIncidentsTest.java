@@ -11,6 +11,7 @@ import io.heliograph.api.v1.IncidentFinding;
 import io.heliograph.api.v1.IncidentLabel;
 import io.heliograph.base.file.DiskSpace;
 import io.heliograph.base.log.LogPosition;
+import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.base.time.UnixNanos;
 import io.heliograph.documentstore.ChangeResult;
 import io.heliograph.documentstore.DocumentChange;
@@ -44,7 +45,8 @@ class RuleIncidentsTest {
   @BeforeEach
   void open() {
     documents = DocumentStore.open(directory, () -> 0);
-    incidents = new Incidents(documents, this::change, RetentionGuard.none(), 3);
+    incidents =
+        new Incidents(documents, this::change, RetentionGuard.none(), _ -> ServiceNames.NONE, 3);
     rules = new RuleIncidents(incidents, () -> true, clock);
   }
 
@@ -209,7 +211,8 @@ class RuleIncidentsTest {
     int kept = incidents.all(TENANT).size();
     RetentionGuard clockIsAhead =
         new RetentionGuard(() -> UnixNanos.of(START), DiskSpace.UNLIMITED);
-    new Incidents(documents, this::change, clockIsAhead).prune(START.plus(Duration.ofDays(91)));
+    new Incidents(documents, this::change, clockIsAhead, _ -> ServiceNames.NONE)
+        .prune(START.plus(Duration.ofDays(91)));
     assertThat(incidents.all(TENANT)).hasSize(kept);
 
     incidents.prune(START.plus(Duration.ofDays(91)));

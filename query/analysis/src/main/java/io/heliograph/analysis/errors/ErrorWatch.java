@@ -9,6 +9,7 @@ import io.heliograph.api.v1.ErrorGroupState;
 import io.heliograph.api.v1.ErrorNotifications;
 import io.heliograph.api.v1.ErrorStatus;
 import io.heliograph.query.call.Call;
+import io.heliograph.query.detection.ServiceIdentities;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.storage.search.TimeRange;
 import java.time.Duration;
@@ -226,6 +227,8 @@ public final class ErrorWatch {
   private static ErrorAlert.Builder alert(Sighting sighting, long now) {
     return ErrorAlert.newBuilder()
         .setService(sighting.source().service())
+        .setIdentity(
+            ServiceIdentities.of(sighting.source().service(), sighting.source().serviceId()))
         .setVersion(sighting.source().version())
         .setEnvironment(sighting.source().environment())
         .setType(sighting.source().fingerprint().type())

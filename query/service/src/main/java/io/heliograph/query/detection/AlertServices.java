@@ -1,6 +1,8 @@
 package io.heliograph.query.detection;
 
 import io.heliograph.api.v1.FiredRule;
+import io.heliograph.api.v1.Incident;
+import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.base.tenant.ServiceNames;
 import java.util.List;
 import java.util.Optional;
@@ -37,12 +39,19 @@ public final class AlertServices {
 
   private AlertServices() {}
 
+  /** The service of an incident's rule. A namesake that appeared after it fired does not count. */
+  public static Optional<String> service(Incident incident, ServiceNames names) {
+    return incident.getRuleService().isEmpty()
+        ? service(incident.getRule(), names)
+        : Optional.of(incident.getRuleService());
+  }
+
   /** The name of an alert's service. If it is plain, it stands for all namesakes. */
   public static Optional<String> service(FiredRule rule, ServiceNames names) {
     List<String> named =
         Stream.concat(
                 value(rule, SERVICE_LABELS)
-                    .map(name -> nameOf(value(rule, NAMESPACE_LABELS), name, names))
+                    .map(name -> nameOf(namespace(rule, name), name, names))
                     .stream(),
                 value(rule, List.of("job")).map(job -> ofJob(job, names)).stream())
             .toList();
@@ -52,6 +61,19 @@ public final class AlertServices {
         .filter(name -> !names.find(name).isEmpty())
         .findFirst()
         .or(() -> named.stream().findFirst());
+  }
+
+  /** A sum by service of {@code service="shop/api"} has only the label {@code service="api"}. */
+  private static Optional<String> namespace(FiredRule rule, String name) {
+    return value(rule, NAMESPACE_LABELS)
+        .or(() ->
+            selected(rule.getExpression(), SERVICE_LABELS)
+                .or(() -> value(rule, List.of("job")))
+                .stream()
+                .flatMap(text -> ServiceId.ofQualified(text).stream())
+                .filter(id -> id.name().equals(name))
+                .map(ServiceId::namespace)
+                .findFirst());
   }
 
   private static String ofJob(String job, ServiceNames names) {

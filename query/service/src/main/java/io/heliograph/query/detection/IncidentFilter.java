@@ -39,6 +39,6 @@ record IncidentFilter(long startUnixNanos, long endUnixNanos, String service, bo
         && (endUnixNanos == 0 || incident.getStartUnixNano() < endUnixNanos)
         && (service.isEmpty()
             || IncidentStates.services(incident, names).stream()
-                .anyMatch(one -> names.selects(service, one)));
+                .anyMatch(IncidentServices.selectedBy(service, incident, names)));
   }
 }

@@ -102,7 +102,7 @@ public final class IncidentStates {
   public static List<String> services(Incident incident, ServiceNames names) {
     return Stream.concat(
             incident.getFindingsList().stream().map(IncidentFinding::getService),
-            AlertServices.service(incident.getRule(), names).stream()
+            AlertServices.service(incident, names).stream()
                 .flatMap(name -> names.resolve(name).stream()))
         .filter(service -> !service.isEmpty())
         .distinct()

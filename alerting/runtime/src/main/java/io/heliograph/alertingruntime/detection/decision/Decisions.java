@@ -2,21 +2,29 @@ package io.heliograph.alertingruntime.detection.decision;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
 import com.google.common.hash.Hashing;
 import com.google.common.math.LongMath;
 import io.heliograph.alertingruntime.detection.step.StoredSteps;
 import io.heliograph.api.v1.DetectionDecision;
 import io.heliograph.api.v1.ServiceDecisions;
+import io.heliograph.base.tenant.ServiceId;
+import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.detection.Decision;
 import io.heliograph.detection.Step;
 import io.heliograph.documentstore.DocumentKey;
 import io.heliograph.documentstore.DocumentStore;
+import io.heliograph.query.detection.ServiceIdentities;
 import io.heliograph.query.document.DocumentChanges;
 import io.heliograph.query.document.MessageDocuments;
 import java.math.RoundingMode;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -34,20 +42,49 @@ public final class Decisions {
   private static final int DECISIONS_MAX = 200;
 
   private final MessageDocuments<ServiceDecisions> documents;
+  private final Function<String, ServiceNames> names;
 
-  public Decisions(DocumentStore store, DocumentChanges changes) {
+  /** Identifies a decision, whatever name its service has. */
+  public record Key(String document, DetectionDecision decision) {}
+
+  public Decisions(
+      DocumentStore store, DocumentChanges changes, Function<String, ServiceNames> names) {
+    this.names = names;
     this.documents =
         new MessageDocuments<>(KIND, ServiceDecisions.getDefaultInstance(), store, changes);
   }
 
   /** All decisions about a tenant's services, in time order. */
-  public List<Decision> all(String tenant) {
-    return documents.all(tenant).values().stream()
-        .flatMap(service ->
-            service.getDecisionsList().stream()
-                .flatMap(decision -> decision(service.getService(), decision).stream()))
-        .sorted(Comparator.comparingLong(Decision::unixSeconds).thenComparing(Decision::service))
-        .toList();
+  public Map<Key, Decision> all(String tenant) {
+    Map<Key, Decision> all = new LinkedHashMap<>();
+    current(tenant)
+        .forEach((document, service) -> {
+          for (DetectionDecision stored : service.getDecisionsList()) {
+            decision(service.getService(), stored)
+                .ifPresent(one -> all.put(new Key(document, stored), one));
+          }
+        });
+    return ImmutableMap.<Key, Decision>builder()
+        .putAll(all)
+        .orderEntriesByValue(
+            Comparator.comparingLong(Decision::unixSeconds).thenComparing(Decision::service))
+        .buildOrThrow();
+  }
+
+  /** A tenant's documents, with the names that their services have now. */
+  private Map<String, ServiceDecisions> current(String tenant) {
+    ServiceNames known = names.apply(tenant);
+    return Maps.transformValues(documents.all(tenant), stored -> current(stored, known));
+  }
+
+  private static ServiceDecisions current(ServiceDecisions stored, ServiceNames known) {
+    Optional<ServiceId> id =
+        stored.hasIdentity()
+            ? Optional.of(ServiceIdentities.id(stored.getIdentity()))
+            : known.identify(stored.getService());
+    return id.map(one -> ServiceIdentities.of(known.distinctNameOf(one), one))
+        .map(one -> stored.toBuilder().setService(one.getShownAs()).setIdentity(one).build())
+        .orElse(stored);
   }
 
   /** Returns empty for a decision that is invalid, unknown to this version, or a retraining. */
@@ -77,7 +114,7 @@ public final class Decisions {
 
   /** The retrainings that take effect within a time range, in time order. */
   public List<Retrained> retrained(String tenant, long startUnixSeconds, long endUnixSeconds) {
-    return documents.all(tenant).values().stream()
+    return current(tenant).values().stream()
         .flatMap(Decisions::retrained)
         .filter(each -> each.unixSeconds() >= startUnixSeconds)
         .filter(each -> each.unixSeconds() < endUnixSeconds)
@@ -104,7 +141,8 @@ public final class Decisions {
   /** The decisions about one service. */
   public ServiceDecisions of(String tenant, String service) {
     return documents
-        .find(tenant, name(service))
+        .find(tenant, name(tenant, service))
+        .map(stored -> current(stored, names.apply(tenant)))
         .orElse(ServiceDecisions.newBuilder().setService(service).build());
   }
 
@@ -119,17 +157,37 @@ public final class Decisions {
     var _ =
         documents.change(
             tenant,
-            name(service),
+            name(tenant, service),
             principal,
             known -> {
               List<DetectionDecision> before = known.getDecisionsList();
-              return ServiceDecisions.newBuilder()
-                  .setService(service)
+              return current(known.toBuilder().setService(service).build(), names.apply(tenant))
+                  .toBuilder()
+                  .clearDecisions()
                   .addAllDecisions(
                       before.subList(Math.max(0, before.size() - DECISIONS_MAX + 1), before.size()))
                   .addDecisions(decision)
                   .build();
             });
+  }
+
+  /**
+   * The name of a service's document. It has the name that the service had at its first decision,
+   * or the qualified one if a namesake's document had the plain one.
+   */
+  private String name(String tenant, String service) {
+    ServiceNames known = names.apply(tenant);
+    ServiceId id = known.idOf(service);
+    return Stream.of(id.qualified(), id.name(), service)
+        .map(Decisions::name)
+        .filter(name ->
+            documents
+                .find(tenant, name)
+                .filter(one -> current(one, known).getService().equals(service))
+                .isPresent())
+        .findFirst()
+        .orElseGet(
+            () -> name(documents.find(tenant, name(service)).isEmpty() ? service : id.qualified()));
   }
 
   /** The document name: the service's name if that is a valid one, otherwise a hash of it. */

@@ -4,6 +4,7 @@ import io.heliograph.alerting.notification.IncidentNotice;
 import io.heliograph.alertingruntime.rules.ServerRules;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.query.detection.IncidentServices;
 import java.time.InstantSource;
 import java.util.Map;
 
@@ -24,7 +25,12 @@ public final class AlertIncidentNotifier implements IncidentNotifier {
   public void sendNotification(String tenant, Incident incident) {
     rules.sendNotification(
         tenant,
-        scope -> ScopedIncidents.restrict(incident, scope).map(AlertIncidentNotifier::notice),
+        scope ->
+            ScopedIncidents.restrict(incident, scope)
+                .map(AlertIncidentNotifier::notice)
+                .map(one ->
+                    one.labelled(
+                        IncidentServices.labels(incident, one.service(), scope.names().get()))),
         clock.millis());
   }
 

@@ -11,7 +11,9 @@ import io.heliograph.api.v1.IncidentAcknowledgement;
 import io.heliograph.api.v1.IncidentEvent;
 import io.heliograph.api.v1.IncidentFinding;
 import io.heliograph.base.tenant.ServiceScope;
+import io.heliograph.query.detection.IncidentServices;
 import io.heliograph.query.detection.IncidentStates;
+import io.heliograph.query.detection.ServiceIdentities;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -38,6 +40,20 @@ public final class ScopedIncidents {
     if (scope.isAll()) {
       return Optional.of(incident);
     }
+    ServiceScope byIdentity = IncidentServices.scope(incident, scope);
+    return visible(incident, byIdentity)
+        .map(visible ->
+            visible.toBuilder()
+                .setRuleService(
+                    byIdentity.contains(incident.getRuleService()) ? incident.getRuleService() : "")
+                .addAllIdentities(
+                    incident.getIdentitiesList().stream()
+                        .filter(one -> scope.contains(ServiceIdentities.id(one)))
+                        .toList())
+                .build());
+  }
+
+  private static Optional<Incident> visible(Incident incident, ServiceScope scope) {
     // A finding without a service is about all of them.
     List<IncidentFinding> findings =
         incident.getFindingsList().stream()

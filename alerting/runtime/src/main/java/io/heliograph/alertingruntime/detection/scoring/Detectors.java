@@ -9,13 +9,14 @@ import io.heliograph.detection.Step;
 import io.heliograph.detection.calendar.CalendarHistory;
 import io.heliograph.detection.detector.Detector;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** A tenant's active detector, and the candidate in shadow mode if any. Confined to one thread. */
 public final class Detectors {
 
-  private final Detector active;
+  private Detector active;
   private @Nullable Shadow shadow;
   private Model model = Model.STANDARD;
 
@@ -47,6 +48,11 @@ public final class Detectors {
     if (shadow != null) {
       shadow.decide(decision);
     }
+  }
+
+  void rename(Map<String, String> services) {
+    active = active.renamed(services);
+    shadow = shadow == null ? null : shadow.renamed(services);
   }
 
   /** Limits the baselines of both. The shadow gets at most half. */

@@ -1,7 +1,10 @@
 package io.heliograph.alertingruntime.detection.scoring;
 
+import com.google.common.collect.Maps;
+import io.heliograph.alertingruntime.detection.decision.Decisions;
 import io.heliograph.detection.Decision;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -13,20 +16,20 @@ import org.jspecify.annotations.Nullable;
 final class LateDecisions {
 
   /** The decisions known at the last scoring pass; null before the first. */
-  private @Nullable Set<Decision> known;
+  private @Nullable Set<Decisions.Key> known;
 
   /**
    * The new decisions that should have applied before a step.
    *
    * @param all every decision, in time order
    */
-  List<Decision> before(long unixSeconds, List<Decision> all) {
-    Set<Decision> earlier = known;
-    known = Set.copyOf(all);
+  List<Decision> before(long unixSeconds, Map<Decisions.Key, Decision> all) {
+    Set<Decisions.Key> earlier = known;
+    known = Set.copyOf(all.keySet());
     return earlier == null
         ? List.of()
-        : all.stream()
-            .filter(decision -> decision.unixSeconds() < unixSeconds && !earlier.contains(decision))
+        : Maps.filterKeys(all, key -> !earlier.contains(key)).values().stream()
+            .filter(decision -> decision.unixSeconds() < unixSeconds)
             .toList();
   }
 }

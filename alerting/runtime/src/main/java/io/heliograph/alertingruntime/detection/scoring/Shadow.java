@@ -61,6 +61,20 @@ public final class Shadow {
     detector.forget(services);
   }
 
+  Shadow renamed(Map<String, String> services) {
+    Map<String, Found> renamed = new LinkedHashMap<>(incidents);
+    renamed.replaceAll((_, found) ->
+        new Found(
+            found.services.stream()
+                .map(name -> services.getOrDefault(name, name))
+                .sorted()
+                .distinct()
+                .toList(),
+            found.startUnixSeconds,
+            found.closedUnixSeconds));
+    return new Shadow(detector.renamed(services), renamed);
+  }
+
   void decide(Decision decision) {
     detector.decide(decision);
   }

@@ -19,13 +19,16 @@ import java.nio.file.Path;
  * magic u32 | version u32 | length of the content u32 | its CRC32C u32 | content
  *
  * content: end of the last scored step u64, Unix seconds | entry operations | detector, with its
- * length as a varint | shadow of a candidate, the same, empty if there is none
+ * length as a varint | shadow of a candidate, the same, empty if there is none | identities of the services
  * </pre>
  */
 public final class StateFile {
 
   private static final int MAGIC = 0x53444448;
-  private static final int VERSION = 3;
+  private static final int VERSION = 4;
+
+  /** The version without the identities of services. It is still read. */
+  private static final int VERSION_WITHOUT_IDENTITIES = 3;
 
   /** The version without the changes of service versions. It is still read. */
   private static final int VERSION_WITHOUT_CHANGES = 2;
@@ -43,7 +46,12 @@ public final class StateFile {
    */
   @SuppressWarnings("ArrayRecordComponent")
   public // written at once, never compared
-  record State(long scoredUnixSeconds, EntryOperations entries, byte[] detector, byte[] shadow) {}
+  record State(
+      long scoredUnixSeconds,
+      EntryOperations entries,
+      byte[] detector,
+      byte[] shadow,
+      ScoredServices services) {}
 
   static void write(Path file, State state) throws IOException {
     ByteOutput content = new ByteOutput(state.detector.length + 1024);
@@ -51,6 +59,7 @@ public final class StateFile {
     state.entries.encode(content);
     content.byteString(state.detector);
     content.byteString(state.shadow);
+    state.services.encode(content);
     ByteOutput out = new ByteOutput(HEADER_BYTES + content.length());
     out.u32(MAGIC);
     out.u32(VERSION);
@@ -69,14 +78,18 @@ public final class StateFile {
     ByteInput in = new ByteInput(Files.readAllBytes(file));
     require("magic", in.u32(), MAGIC);
     int version = in.u32();
-    if (version != VERSION_WITHOUT_CHANGES) {
+    if (version != VERSION_WITHOUT_CHANGES && version != VERSION_WITHOUT_IDENTITIES) {
       require("version", version, VERSION);
     }
     require("length", in.u32(), in.array().length - HEADER_BYTES);
     int checksum = in.u32();
     require("checksum", Checksum.of(in.array(), HEADER_BYTES, in.remaining()), checksum);
     return new State(
-        in.u64(), EntryOperations.decode(in, version == VERSION), in.byteString(), in.byteString());
+        in.u64(),
+        EntryOperations.decode(in, version != VERSION_WITHOUT_CHANGES),
+        in.byteString(),
+        in.byteString(),
+        version == VERSION ? ScoredServices.decode(in) : new ScoredServices());
   }
 
   private static void require(String fieldName, int found, int expected) {

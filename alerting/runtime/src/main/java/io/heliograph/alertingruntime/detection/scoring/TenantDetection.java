@@ -32,12 +32,11 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -84,6 +83,7 @@ public final class TenantDetection {
   private Detectors detectors = Detectors.create();
 
   private EntryOperations entries = new EntryOperations();
+  private ScoredServices services = new ScoredServices();
 
   /** End of the last step that was scored; 0 before the first. Also read without the lock. */
   private volatile long scoredUnixSeconds;
@@ -146,6 +146,7 @@ public final class TenantDetection {
           tenant,
           e.getMessage());
     }
+    parts.steps.name(opened.services::nameOf);
     parts.incidents.resume();
     return opened;
   }
@@ -154,6 +155,7 @@ public final class TenantDetection {
     detectors = Detectors.decode(state.detector(), state.shadow(), models.of(tenant));
     shares.use(tenant, detectors.sizeBytes());
     entries = state.entries();
+    services = state.services();
     scoredUnixSeconds = state.scoredUnixSeconds();
     savedUnixSeconds = scoredUnixSeconds;
     operationsOmitted = detectors.active().operationsOmitted();
@@ -183,6 +185,7 @@ public final class TenantDetection {
       if (scoredUnixSeconds == 0) {
         scoredUnixSeconds = Math.max(0, end - HISTORY_SECONDS);
       }
+      updateNames();
       long sliceEnd =
           retrained.apply(
               detectors, scoredUnixSeconds, Math.min(end, scoredUnixSeconds + slice.seconds()));
@@ -247,25 +250,43 @@ public final class TenantDetection {
     return retrained;
   }
 
+  /** Gives the services in the state the names that users see now. */
+  private void updateNames() {
+    try (SearchBudget budget = SearchBudget.unlimited(memory, System::nanoTime)) {
+      ServiceNames names = steps.serviceNames(budget);
+      boolean areNew = !names.equals(services.known());
+      Map<String, String> renames = services.update(names, detectors.active().services());
+      if (areNew || !renames.isEmpty()) {
+        steps.name(services::nameOf);
+      }
+      rename(renames);
+    }
+  }
+
+  private void rename(Map<String, String> renames) {
+    if (!renames.isEmpty()) {
+      detectors.rename(renames);
+      entries.rename(renames);
+    }
+  }
+
   private void score(long endUnixSeconds) {
     long start = scoredUnixSeconds;
     Collection<SeenStep> read;
-    Predicate<String> isSplit;
+
     try (SearchBudget budget = SearchBudget.unlimited(memory, System::nanoTime)) {
-      ServiceNames names = steps.serviceNames(budget);
-      // A plain name that has got a namesake has no spans any more, but is not silent.
-      isSplit = name -> names.find(name).size() > 1 && !names.resolve(name).contains(name);
-      steps.name(names, Set.copyOf(detectors.active().services()));
+
       read = steps.read(start, endUnixSeconds, Filter.ALL, Filter.ALL, budget);
     } catch (CapacityExceededException e) {
       slice.halve(endUnixSeconds - start);
       throw e;
     }
-    List<Decision> all = decisions.all(tenant);
+    Map<Decisions.Key, Decision> all = decisions.all(tenant);
     if (role.isShared()) {
       late.before(start, all).forEach(detectors::decide);
     }
-    List<Decision> due = all.stream().filter(decision -> decision.unixSeconds() >= start).toList();
+    List<Decision> due =
+        all.values().stream().filter(decision -> decision.unixSeconds() >= start).toList();
     List<Model> chosen = models.of(tenant);
     CalendarHistory history = calendars.of(tenant);
     detectors.limitMemory(shares.allowance(tenant));
@@ -276,7 +297,7 @@ public final class TenantDetection {
         detectors.decide(due.get(decided++));
       }
       incidents.enqueue(
-          detectors.step(entries.step(seen), history, isSplit),
+          detectors.step(entries.step(seen), history, services::isAmbiguous),
           seen.unixSeconds() + Step.SECONDS,
           entries.versions(),
           work());
@@ -294,7 +315,7 @@ public final class TenantDetection {
   }
 
   private WorkFindings work() {
-    return new WorkFindings(corrections.all(tenant), steps.names(), detectors.active());
+    return new WorkFindings(corrections.all(tenant), services.known(), detectors.active());
   }
 
   /** Adds the steps in which nothing was received, from the tenant's first step on. */
@@ -325,7 +346,8 @@ public final class TenantDetection {
     try {
       byte[] detector = detectors.active().encode();
       StateFile.write(
-          file, new State(scoredUnixSeconds, entries, detector, detectors.encodeShadow()));
+          file,
+          new State(scoredUnixSeconds, entries, detector, detectors.encodeShadow(), services));
       savedUnixSeconds = scoredUnixSeconds;
     } catch (IOException e) {
       log.warn(

@@ -6,6 +6,7 @@ import io.heliograph.detection.Operation;
 import io.heliograph.detection.Step;
 import io.heliograph.wire.trace.SpanWork;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -45,6 +46,15 @@ public final class EntryOperations {
     return ENTRY_KINDS.contains(operation.kind())
         || operation.role() != Operation.Role.SPANS
         || !servicesWithEntries.contains(operation.service());
+  }
+
+  /** Gives some services other names. */
+  public void rename(Map<String, String> renames) {
+    List<String> renamed =
+        servicesWithEntries.stream().map(name -> renames.getOrDefault(name, name)).toList();
+    servicesWithEntries.clear();
+    servicesWithEntries.addAll(renamed);
+    versions.rename(renames);
   }
 
   public ServiceVersions versions() {

@@ -7,7 +7,6 @@ import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import java.util.Collection;
-import java.util.Set;
 import java.util.function.Consumer;
 
 /** Replays the stored steps of one service, a slice at a time. Confined to one thread. */
@@ -60,7 +59,7 @@ public final class ServiceReplay {
             labelIsService(Level.ITEM, "server"));
     Collection<SeenStep> read;
     try (SearchBudget budget = SearchBudget.unlimited(memory, System::nanoTime)) {
-      steps.name(steps.serviceNames(budget), Set.of(service));
+
       read =
           steps.read(
               nextUnixSeconds,

@@ -65,6 +65,19 @@ public final class ServiceVersions {
     return deploys;
   }
 
+  void rename(Map<String, String> renames) {
+    Map<String, History> renamed = new TreeMap<>();
+    renames.forEach((old, name) -> {
+      History history = services.remove(old);
+      if (history != null) {
+        history.changes.replaceAll(
+            one -> new VersionChange(one.unixSeconds(), name, one.version(), one.isRollback()));
+        renamed.put(name, history);
+      }
+    });
+    services.putAll(renamed);
+  }
+
   private History history(String service) {
     return services.computeIfAbsent(service, _ -> new History());
   }

@@ -22,8 +22,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Reads a tenant's steps from the span metrics of all shards. Confined to one thread. */
@@ -48,8 +48,7 @@ public final class StoredSteps {
 
   private long points;
 
-  private ServiceNames names = ServiceNames.NONE;
-  private Set<String> modelled = Set.of();
+  private Function<ServiceId, String> naming = ServiceId::name;
 
   public StoredSteps(Metrics metrics, String tenant) {
     this.metrics = metrics;
@@ -61,23 +60,10 @@ public final class StoredSteps {
     return new Traces(metrics.shards()).serviceNames(new Call(TenantScope.all(tenant), budget));
   }
 
-  /**
-   * Sets the names of the services in the steps.
-   *
-   * @param kept qualified names that stay when their namesakes are gone, because they have
-   *     baselines
-   */
-  public void name(ServiceNames known, Set<String> kept) {
-    if (!known.equals(names) || !kept.equals(modelled)) {
-      meanings.clear();
-    }
-    names = known;
-    modelled = kept;
-  }
-
-  /** The names that {@link #name} has set last. */
-  public ServiceNames names() {
-    return names;
+  /** Sets the names of the services in the steps. Call it again whenever one of them changes. */
+  public void name(Function<ServiceId, String> names) {
+    meanings.clear();
+    naming = names;
   }
 
   /** Matches a plain name in a field, if a service's name can stand for it. */
@@ -111,7 +97,7 @@ public final class StoredSteps {
     Map<Long, SeenStep> steps =
         read(call, startUnixSeconds, endUnixSeconds, Filter.and(ALL, seriesFilter), true);
     points +=
-        new StoredUsages(start -> steps.computeIfAbsent(start, SeenStep::new), this::nameOf)
+        new StoredUsages(start -> steps.computeIfAbsent(start, SeenStep::new), naming)
             .read(metrics, call, startUnixSeconds, endUnixSeconds, resources);
     return steps.values();
   }
@@ -166,18 +152,7 @@ public final class StoredSteps {
     if (meanings.size() >= MEANINGS_MAX) {
       meanings.clear();
     }
-    return meanings.computeIfAbsent(series.id(), id -> SeriesMeaning.of(series, this::nameOf));
-  }
-
-  /**
-   * Series of a release have no namespace. They keep the plain name, unless a namesake has none.
-   */
-  private String nameOf(ServiceId service) {
-    boolean isKnown =
-        !service.namespace().isEmpty() || names.find(service.name()).contains(service);
-    return modelled.contains(service.qualified())
-        ? service.qualified()
-        : isKnown ? names.nameOf(service) : service.name();
+    return meanings.computeIfAbsent(series.id(), id -> SeriesMeaning.of(series, naming));
   }
 
   private void add(SeriesMeaning meaning, SeriesPoints values, Map<Long, SeenStep> steps) {

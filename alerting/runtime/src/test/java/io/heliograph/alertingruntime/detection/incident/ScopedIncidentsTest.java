@@ -60,6 +60,9 @@ class ScopedIncidentsTest {
         .setService("cart")
         .setSignal(DetectedSignal.DETECTED_SIGNAL_ERRORS)
         .setSeen(0.5);
+    assertThat(ScopedIncidents.restrict(stored.build(), SHOP).toString()).doesNotContain("zebra");
+    // A rule about a hidden service hides the whole analysis.
+    stored.getIncidentBuilder().clearRuleService();
     RootCause.Builder cause = stored.getIncidentBuilder().getRootCauseBuilder();
     // Evidence from a caller's spans can quote the log of the service that it calls.
     filled(cause.addSuspectsBuilder()).setService("cart").getDetailsBuilder(0).setService("cart");
