@@ -19,6 +19,11 @@
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-promql</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-query-analysis</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-query-client</artifactId><version>${project.version}</version></dependency>
+    <!-- For the simulated fleet, which needs no SDK. -->
+    <dependency>
+      <groupId>io.heliograph</groupId><artifactId>heliograph-demo</artifactId><version>${project.version}</version>
+      <exclusions><exclusion><groupId>io.opentelemetry</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-testkit</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>

@@ -13,6 +13,11 @@
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-log-index</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-query-service</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-query-client</artifactId><version>${project.version}</version></dependency>
+    <!-- For the simulated fleet, which needs no SDK. -->
+    <dependency>
+      <groupId>io.heliograph</groupId><artifactId>heliograph-demo</artifactId><version>${project.version}</version>
+      <exclusions><exclusion><groupId>io.opentelemetry</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-csv</artifactId></dependency>
     <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId></dependency>

@@ -3,9 +3,10 @@
   <modelVersion>4.0.0</modelVersion>
   <parent><groupId>io.heliograph</groupId><artifactId>heliograph</artifactId><version>0.1.0-SNAPSHOT</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>heliograph-demo</artifactId>
-  <description>A small trading system, instrumented with the OpenTelemetry SDK, that sends real telemetry</description>
+  <description>A small trading system, instrumented with the OpenTelemetry SDK, that sends real telemetry, and a simulation of a large fleet</description>
 
   <dependencies>
+    <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-otlp</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-syntax</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-sdk</artifactId></dependency>
     <dependency>

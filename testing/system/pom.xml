@@ -17,6 +17,11 @@
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-object-store</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-query-service</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-cli</artifactId><version>${project.version}</version><scope>test</scope></dependency>
+    <!-- For the simulated fleet, which needs no SDK. -->
+    <dependency>
+      <groupId>io.heliograph</groupId><artifactId>heliograph-demo</artifactId><version>${project.version}</version><scope>test</scope>
+      <exclusions><exclusion><groupId>io.opentelemetry</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-testkit</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>

@@ -1,5 +1,6 @@
 package io.heliograph.bench.data;
 
+import io.heliograph.demo.simulation.RandomValues;
 import io.opentelemetry.proto.collector.logs.v1.ExportLogsServiceRequest;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.logs.v1.LogRecord;
@@ -55,7 +56,10 @@ final class LogRequestGenerator {
             .addAttributes(Attributes.of("trading.account", "ACC-" + random.below(5_000)));
     severity(logRecord);
     if (random.chance(TRACE_CONTEXT_PROBABILITY)) {
-      logRecord.setTraceId(random.traceId()).setSpanId(random.spanId()).setFlags(1);
+      logRecord
+          .setTraceId(RandomIds.traceId(random))
+          .setSpanId(RandomIds.spanId(random))
+          .setFlags(1);
     }
     batches.add(pod, logRecord.build());
   }

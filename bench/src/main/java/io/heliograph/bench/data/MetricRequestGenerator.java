@@ -1,5 +1,6 @@
 package io.heliograph.bench.data;
 
+import io.heliograph.demo.simulation.RandomValues;
 import io.opentelemetry.proto.collector.metrics.v1.ExportMetricsServiceRequest;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.metrics.v1.AggregationTemporality;

@@ -1,5 +1,6 @@
 package io.heliograph.bench.data;
 
+import io.heliograph.demo.simulation.RandomValues;
 import io.opentelemetry.proto.common.v1.InstrumentationScope;
 import io.opentelemetry.proto.resource.v1.Resource;
 import java.util.ArrayList;

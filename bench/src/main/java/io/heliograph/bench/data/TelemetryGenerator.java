@@ -1,5 +1,6 @@
 package io.heliograph.bench.data;
 
+import io.heliograph.demo.simulation.RandomValues;
 import io.heliograph.ingestlog.Signal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -66,7 +67,7 @@ public final class TelemetryGenerator {
     TraceRequestGenerator requestGenerator =
         new TraceRequestGenerator(
             random, Pod.fleet(new RandomValues(seed)), PodBatches.DEFAULT_ITEMS, sink);
-    requestGenerator.trace(random.traceId(), startUnixNanos, spans);
+    requestGenerator.trace(RandomIds.traceId(random), startUnixNanos, spans);
     requestGenerator.finish();
   }
 

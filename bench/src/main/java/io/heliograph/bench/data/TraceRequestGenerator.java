@@ -1,6 +1,7 @@
 package io.heliograph.bench.data;
 
 import com.google.protobuf.ByteString;
+import io.heliograph.demo.simulation.RandomValues;
 import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
 import io.opentelemetry.proto.trace.v1.ResourceSpans;
 import io.opentelemetry.proto.trace.v1.ScopeSpans;
@@ -42,7 +43,7 @@ final class TraceRequestGenerator {
 
   /** Generates a trace that starts at {@code startUnixNanos}, and sends any full batches. */
   void trace(long startUnixNanos) throws IOException {
-    ByteString traceId = random.traceId();
+    ByteString traceId = RandomIds.traceId(random);
     int spans = (int) Math.clamp(random.logNormal(MEDIAN_SPANS, 0.9), 1, TRACE_SPANS_MAX);
     trace(traceId, startUnixNanos, spans);
   }
@@ -53,7 +54,7 @@ final class TraceRequestGenerator {
   void trace(ByteString traceId, long startUnixNanos, int spans) throws IOException {
     List<ByteString> parents = new ArrayList<>();
     for (int i = 0; i < spans; i++) {
-      ByteString spanId = random.spanId();
+      ByteString spanId = RandomIds.spanId(random);
       Pod pod = random.of(fleet);
       Span.Builder span = span(startUnixNanos + i * 20_000L).setTraceId(traceId).setSpanId(spanId);
       if (!parents.isEmpty()) {

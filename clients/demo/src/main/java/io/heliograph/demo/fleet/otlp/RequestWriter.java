@@ -1,0 +1,89 @@
+package io.heliograph.demo.fleet.otlp;
+
+import io.heliograph.demo.fleet.FleetSpan;
+import io.heliograph.demo.fleet.Node;
+import io.heliograph.demo.fleet.Pod;
+import io.heliograph.demo.fleet.Service;
+import io.heliograph.wire.OtlpTag;
+import io.heliograph.wire.WireWriter;
+
+/** Writes the parts that the requests of all signals share. Confined to one thread. */
+final class RequestWriter {
+  final WireWriter wire = new WireWriter();
+
+  /** Writes one resource with its items. */
+  void resource(Runnable attributes, Runnable items) {
+    wire.begin(OtlpTag.Request.RESOURCE).begin(OtlpTag.ResourceItems.RESOURCE);
+    attributes.run();
+    wire.end().begin(OtlpTag.ResourceItems.SCOPE_ITEMS);
+    wire.begin(OtlpTag.ScopeItems.SCOPE)
+        .string(OtlpTag.Scope.NAME, "io.heliograph.demo.fleet")
+        .end();
+    items.run();
+    wire.end().end();
+  }
+
+  void describeNode(Node node) {
+    describe("k8s.cluster.name", "eu-1");
+    describe("k8s.node.name", node.name());
+    describe("cloud.availability_zone", node.zone());
+  }
+
+  void describePod(Pod pod) {
+    describeNode(pod.node());
+    describe("k8s.namespace.name", pod.kubernetesNamespace());
+    describe("k8s.pod.name", pod.name());
+  }
+
+  void describeService(Pod pod) {
+    describePod(pod);
+    describe("service.name", pod.service().name());
+    describe("service.namespace", pod.service().namespace());
+    describe("service.version", pod.version());
+    describe("service.instance.id", pod.instanceId());
+    describe("deployment.environment.name", pod.environment().label());
+  }
+
+  private void describe(String key, String value) {
+    attribute(OtlpTag.Resource.ATTRIBUTES, key, value);
+  }
+
+  void attribute(int tag, String key, String value) {
+    beginValue(tag, key).string(OtlpTag.AnyValue.STRING_VALUE, value).end().end();
+  }
+
+  void attribute(int tag, String key, long value) {
+    beginValue(tag, key).varint(OtlpTag.AnyValue.INT_VALUE, value).end().end();
+  }
+
+  private WireWriter beginValue(int tag, String key) {
+    return wire.begin(tag).string(OtlpTag.KeyValue.KEY, key).begin(OtlpTag.KeyValue.VALUE);
+  }
+
+  /** Writes the attributes of an exception, for a span event or a log record. */
+  void exception(int tag, FleetSpan.Failure failure, Service service) {
+    attribute(tag, "exception.type", failure.type());
+    attribute(tag, "exception.message", failure.message());
+    attribute(
+        tag,
+        "exception.stacktrace",
+        "%s: %s\n\tat com.example.%s.Handler.handle(Handler.java:42)"
+            .formatted(failure.type(), failure.message(), service.packageName()));
+  }
+
+  /** Writes a trace ID or a span ID in big-endian order. */
+  void id(int tag, long... words) {
+    wire.begin(tag);
+    for (long word : words) {
+      wire.fixed64Value(Long.reverseBytes(word));
+    }
+    wire.end();
+  }
+
+  /** Returns the request, and starts the next. */
+  byte[] finish() {
+    byte[] request = wire.toByteArray();
+    wire.reset();
+    return request;
+  }
+}

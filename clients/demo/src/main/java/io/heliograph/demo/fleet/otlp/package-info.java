@@ -1,0 +1,10 @@
+/**
+ * Encodes a simulated fleet as OTLP export requests, and adds the details that the simulation does
+ * not need: attributes, log records and the kubelet's metrics.
+ *
+ * <p>Start with {@link io.heliograph.demo.fleet.otlp.FleetEncoder}. It starts no threads.
+ */
+@NullMarked
+package io.heliograph.demo.fleet.otlp;
+
+import org.jspecify.annotations.NullMarked;
