@@ -6,6 +6,7 @@
   <description>Anomaly detection: learns a baseline for each operation and reports deviations</description>
 
   <dependencies>
+    <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-base</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId></dependency>
     <dependency><groupId>org.dmfs</groupId><artifactId>lib-recur</artifactId></dependency>
     <dependency><groupId>org.dmfs</groupId><artifactId>rfc5545-datetime</artifactId></dependency>

@@ -1,5 +1,6 @@
 package io.heliograph.detection;
 
+import io.heliograph.base.location.Location;
 import java.util.List;
 
 /**
@@ -13,6 +14,7 @@ import java.util.List;
  * @param usages the resources that were measured
  * @param isIncomplete whether the store may have lost data of this step, so that low counts prove
  *     nothing
+ * @param placements the locations of the instances in {@code counts}
  */
 public record Step(
     long unixSeconds,
@@ -20,7 +22,8 @@ public record Step(
     List<Call> calls,
     List<Deploy> deploys,
     List<Usage> usages,
-    boolean isIncomplete) {
+    boolean isIncomplete,
+    List<Placement> placements) {
 
   /** Length of each step. */
   public static final int SECONDS = 10;
@@ -65,6 +68,9 @@ public record Step(
    */
   public record Usage(Operation resource, double share) {}
 
+  /** The environment and the locations of an instance. Either may be empty. */
+  public record Placement(Operation instance, String environment, List<Location> locations) {}
+
   /** A service calls another. */
   public record Call(String caller, String callee) {}
 
@@ -80,6 +86,18 @@ public record Step(
     calls = List.copyOf(calls);
     deploys = List.copyOf(deploys);
     usages = List.copyOf(usages);
+    placements = List.copyOf(placements);
+  }
+
+  /** A step without placements. */
+  public Step(
+      long unixSeconds,
+      List<Counts> counts,
+      List<Call> calls,
+      List<Deploy> deploys,
+      List<Usage> usages,
+      boolean isIncomplete) {
+    this(unixSeconds, counts, calls, deploys, usages, isIncomplete, List.of());
   }
 
   /** A step with complete data and without resources. */
@@ -94,11 +112,17 @@ public record Step(
 
   /** The same observations at another time. */
   public Step at(long otherUnixSeconds) {
-    return new Step(otherUnixSeconds, counts, calls, deploys, usages, isIncomplete);
+    return new Step(otherUnixSeconds, counts, calls, deploys, usages, isIncomplete, placements);
   }
 
   /** The same step with other counts and usages. */
   public Step with(List<Counts> otherCounts, List<Usage> otherUsages) {
-    return new Step(unixSeconds, otherCounts, calls, deploys, otherUsages, isIncomplete);
+    return new Step(
+        unixSeconds, otherCounts, calls, deploys, otherUsages, isIncomplete, placements);
+  }
+
+  /** The same step with other placements. */
+  public Step withPlacements(List<Placement> others) {
+    return new Step(unixSeconds, counts, calls, deploys, usages, isIncomplete, others);
   }
 }

@@ -1,0 +1,121 @@
+package io.heliograph.detection.location;
+
+import com.google.common.collect.Lists;
+import io.heliograph.base.location.Location;
+import io.heliograph.base.location.LocationAnomaly;
+import io.heliograph.base.location.LocationComparison;
+import io.heliograph.base.location.PodGroup;
+import io.heliograph.detection.Operation;
+import io.heliograph.detection.Step;
+import io.heliograph.detection.model.State;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * Keeps the recent requests and the baseline of each pod, and runs the {@link LocationComparison}
+ * in each step. An anomaly does not alert: it explains the symptoms of services. Confined to one
+ * thread.
+ */
+public final class LocationMonitor {
+  /** The share of the recent requests that moves to the baseline in each step. */
+  private static final double AGING = 0.15;
+
+  /** A half-life of twenty minutes. A pod is forgotten within about three hours of its end. */
+  private static final double BASELINE_DECAY = StrictMath.pow(0.5, 1 / 120.0);
+
+  /** The differences in the first five minutes with locations are taken as normal. */
+  private static final int TRAINING_STEPS = 30;
+
+  /** An anomaly stays out of the baseline for a day. Then it becomes normal. */
+  private static final int ANOMALY_STEPS_MAX = 8_640;
+
+  private final Map<PodGroup.Key, PodGroup> groups = new LinkedHashMap<>();
+
+  /** The number of steps for which each location has been anomalous. */
+  private final Map<Location, Integer> ages = new TreeMap<>();
+
+  private final List<LocationAnomaly> anomalies = new ArrayList<>();
+  private int trainedSteps;
+
+  /** Adds the next step, which may be empty. */
+  public void step(Step step) {
+    groups.values().forEach(this::age);
+    groups.values().removeIf(group -> group.now().isEmpty() && group.before().isEmpty());
+    if (!step.placements().isEmpty()) {
+      observe(step);
+      trainedSteps = Math.min(TRAINING_STEPS, trainedSteps + 1);
+    }
+    if (trainedSteps == TRAINING_STEPS) {
+      compare();
+      ages.replaceAll((_, steps) -> steps + 1);
+    }
+  }
+
+  /** The anomalies after the last step, the strongest location first. */
+  public List<LocationAnomaly> anomalies() {
+    return List.copyOf(anomalies);
+  }
+
+  /** Removes all data of the matching services. */
+  public void forget(Predicate<String> service) {
+    if (groups.keySet().removeIf(key -> service.test(key.service())) && !anomalies.isEmpty()) {
+      compare();
+    }
+  }
+
+  private void age(PodGroup group) {
+    boolean isFrozen =
+        !ages.isEmpty()
+            && group.key().locations().stream()
+                .anyMatch(
+                    location -> ages.getOrDefault(location, ANOMALY_STEPS_MAX) < ANOMALY_STEPS_MAX);
+    if (!isFrozen) {
+      group.before().replaceAll(sum -> sum * BASELINE_DECAY);
+      group.before().add(group.now(), AGING);
+    }
+    group.now().replaceAll(sum -> sum * (1 - AGING));
+  }
+
+  private void observe(Step step) {
+    Map<Operation, Step.Placement> placements = new HashMap<>();
+    step.placements().forEach(one -> placements.put(one.instance(), one));
+    for (Step.Counts counts : step.counts()) {
+      Step.Placement pod = placements.get(counts.operation());
+      if (pod != null && counts.spans() > 0) {
+        PodGroup.Key key =
+            new PodGroup.Key(pod.instance().service(), pod.environment(), pod.locations());
+        groups
+            .computeIfAbsent(key, PodGroup::new)
+            .now()
+            .observe(
+                (double) counts.spans(),
+                (double) counts.errors(),
+                counts.sumLogMillis() / counts.spans());
+      }
+    }
+  }
+
+  private void compare() {
+    anomalies.clear();
+    anomalies.addAll(LocationComparison.ofRequests(groups.values(), ages.keySet()));
+    List<Location> locations = Lists.transform(anomalies, LocationAnomaly::location);
+    ages.keySet().retainAll(locations);
+    locations.forEach(location -> ages.putIfAbsent(location, 0));
+  }
+
+  /** Writes the state, or reads it into a new monitor. */
+  public void transfer(State state) {
+    LocationState format = new LocationState(state);
+    trainedSteps = state.of(trainedSteps);
+    format.groups(groups.values()).forEach(group -> groups.put(group.key(), group));
+    anomalies.addAll(format.anomalies(anomalies));
+    for (LocationAnomaly anomaly : anomalies) {
+      ages.put(anomaly.location(), state.of(ages.getOrDefault(anomaly.location(), 0)));
+    }
+  }
+}
