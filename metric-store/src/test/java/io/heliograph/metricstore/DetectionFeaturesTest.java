@@ -178,6 +178,25 @@ class DetectionFeaturesTest {
     assertThat(closed("traces_spanmetrics_error_patterns")).containsExactly("{cart,Timeout} 1");
   }
 
+  private void sendFromPod(String pod, String version) {
+    ResourceSpans.Builder cart =
+        Spans.of("cart", version, span(Span.SpanKind.SPAN_KIND_SERVER, 1, 0, 80)).toBuilder();
+    cart.getResourceBuilder()
+        .addAttributes(text("host.name", pod))
+        .addAttributes(text("k8s.node.name", "node-7"))
+        .addAttributes(text("cloud.availability_zone", "eu-1b"));
+    send(cart.build());
+  }
+
+  @Test
+  void instances_haveTheirLocationsUnlessTheyAreTooLong() {
+    sendFromPod("cart-1", "2.0");
+    sendFromPod("cart-2", "v".repeat(2_000));
+    assertThat(closed("traces_spanmetrics_instance_log_duration"))
+        .containsExactly(
+            "{eu-1b,node-7,cart,cart-1,2.0} 1 of 80 µs", "{eu-1b,node-7,cart,cart-2} 1 of 80 µs");
+  }
+
   @Test
   void spans_giveHistogramsInstancesCallsAndExceptions() {
     sendCalls();

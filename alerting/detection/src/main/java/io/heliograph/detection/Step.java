@@ -1,7 +1,10 @@
 package io.heliograph.detection;
 
+import com.google.common.collect.Comparators;
 import io.heliograph.base.location.Location;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The observations of a tenant's operations in ten seconds. An operation that is not in a step had
@@ -15,6 +18,7 @@ import java.util.List;
  * @param isIncomplete whether the store may have lost data of this step, so that low counts prove
  *     nothing
  * @param placements the locations of the instances in {@code counts}
+ * @param sends the producer operations that are not in {@code counts}
  */
 public record Step(
     long unixSeconds,
@@ -23,7 +27,8 @@ public record Step(
     List<Deploy> deploys,
     List<Usage> usages,
     boolean isIncomplete,
-    List<Placement> placements) {
+    List<Placement> placements,
+    List<Counts> sends) {
 
   /** Length of each step. */
   public static final int SECONDS = 10;
@@ -69,10 +74,47 @@ public record Step(
   public record Usage(Operation resource, double share) {}
 
   /** The environment and the locations of an instance. Either may be empty. */
-  public record Placement(Operation instance, String environment, List<Location> locations) {}
+  public record Placement(Operation instance, String environment, List<Location> locations) {
+    /** Orders the placements of an instance that has several in one step. The last one counts. */
+    public static final Comparator<Placement> ORDER =
+        Comparator.comparing(Placement::environment)
+            .thenComparing(
+                Placement::locations,
+                Comparators.lexicographical(Comparator.<Location>naturalOrder()));
 
-  /** A service calls another. */
-  public record Call(String caller, String callee) {}
+    /** The placement that an instance's series describes. */
+    public static Placement ofLabels(Map<String, String> labels, String environmentLabel) {
+      return new Placement(
+          Operation.Role.INSTANCE.ofLabels(labels),
+          labels.getOrDefault(environmentLabel, ""),
+          Location.allOf(kind -> labels.getOrDefault(kind.label(), "")));
+    }
+  }
+
+  /**
+   * An edge of the service graph.
+   *
+   * @param peer the kind of the connection: to a service, a database, an external host, or through
+   *     a queue
+   */
+  public record Call(String caller, String callee, Cause.Kind peer) {
+    /** A service calls another. */
+    public Call(String caller, String callee) {
+      this(caller, callee, Cause.Kind.SERVICE);
+    }
+
+    /** The edge that a series of the service graph describes. */
+    public static Call ofLabels(Map<String, String> labels) {
+      Cause.Kind peer =
+          switch (labels.getOrDefault("connection_type", "")) {
+            case "database" -> Cause.Kind.DATABASE;
+            case "messaging_system" -> Cause.Kind.QUEUE;
+            case "virtual_node" -> Cause.Kind.EXTERNAL;
+            default -> Cause.Kind.SERVICE;
+          };
+      return new Call(labels.getOrDefault("client", ""), labels.getOrDefault("server", ""), peer);
+    }
+  }
 
   /** A service has a new version. */
   public record Deploy(String service, String version) {}
@@ -87,9 +129,10 @@ public record Step(
     deploys = List.copyOf(deploys);
     usages = List.copyOf(usages);
     placements = List.copyOf(placements);
+    sends = List.copyOf(sends);
   }
 
-  /** A step without placements. */
+  /** A step without placements and sends. */
   public Step(
       long unixSeconds,
       List<Counts> counts,
@@ -97,7 +140,7 @@ public record Step(
       List<Deploy> deploys,
       List<Usage> usages,
       boolean isIncomplete) {
-    this(unixSeconds, counts, calls, deploys, usages, isIncomplete, List.of());
+    this(unixSeconds, counts, calls, deploys, usages, isIncomplete, List.of(), List.of());
   }
 
   /** A step with complete data and without resources. */
@@ -112,17 +155,23 @@ public record Step(
 
   /** The same observations at another time. */
   public Step at(long otherUnixSeconds) {
-    return new Step(otherUnixSeconds, counts, calls, deploys, usages, isIncomplete, placements);
+    return new Step(
+        otherUnixSeconds, counts, calls, deploys, usages, isIncomplete, placements, sends);
   }
 
   /** The same step with other counts and usages. */
   public Step with(List<Counts> otherCounts, List<Usage> otherUsages) {
     return new Step(
-        unixSeconds, otherCounts, calls, deploys, otherUsages, isIncomplete, placements);
+        unixSeconds, otherCounts, calls, deploys, otherUsages, isIncomplete, placements, sends);
   }
 
   /** The same step with other placements. */
   public Step withPlacements(List<Placement> others) {
-    return new Step(unixSeconds, counts, calls, deploys, usages, isIncomplete, others);
+    return new Step(unixSeconds, counts, calls, deploys, usages, isIncomplete, others, sends);
+  }
+
+  /** The same step with other sends. */
+  public Step withSends(List<Counts> others) {
+    return new Step(unixSeconds, counts, calls, deploys, usages, isIncomplete, placements, others);
   }
 }

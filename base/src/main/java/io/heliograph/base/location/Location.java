@@ -23,9 +23,11 @@ public record Location(Kind kind, String name) implements Comparable<Location> {
     public static final ImmutableList<Kind> ALL = ImmutableList.copyOf(values());
 
     private final String attribute;
+    private final String label;
 
     Kind(String attribute) {
       this.attribute = attribute;
+      this.label = attribute.replace('.', '_');
     }
 
     /** The resource attribute that has the location's name. */
@@ -35,7 +37,7 @@ public record Location(Kind kind, String name) implements Comparable<Location> {
 
     /** The label of the span metrics that has the location's name. */
     public String label() {
-      return attribute.replace('.', '_');
+      return label;
     }
 
     /** The noun for sentences, such as "zone". */

@@ -71,9 +71,7 @@ record FeatureMetrics(WireWriter out, OpenStep step, PointWriter points) {
     KeyedSums<OutcomeSums> instances = step.instances();
     for (int i = 0; i < instances.size(); i++) {
       int entry = i;
-      outcomes(
-          instances.at(i),
-          tag -> points.serviceAttributes(tag, instances, entry, OpenStep.INSTANCE));
+      outcomes(instances.at(i), tag -> points.instanceAttributes(tag, entry));
     }
   }
 

@@ -61,6 +61,17 @@ final class KeyedSums<T> {
 
   /** Removes the sums whose labels match, given the names of the first and second label. */
   void removeIf(String firstLabel, String secondLabel, Predicate<Map<String, Bytes>> matches) {
+    removeIf(firstLabel, secondLabel, StepKey::plain, matches);
+  }
+
+  /**
+   * @param secondValue extracts the second label's value from the key's string
+   */
+  void removeIf(
+      String firstLabel,
+      String secondLabel,
+      Function<Slice, Bytes> secondValue,
+      Predicate<Map<String, Bytes>> matches) {
     Map<Bytes, T> kept = new LinkedHashMap<>();
     Slice text = new Slice();
     for (int i = 0; i < sums.size(); i++) {
@@ -70,7 +81,7 @@ final class KeyedSums<T> {
                   firstLabel,
                   StepKey.plain(first(i, text)),
                   secondLabel,
-                  StepKey.plain(second(i, text)),
+                  secondValue.apply(second(i, text)),
                   EnvironmentKeys.NAME,
                   StepKey.kept(environment(i, text))))) {
         kept.put(keys.entry(i), at(i));

@@ -47,7 +47,7 @@ final class OpenStep {
   /** Keyed by connection type, environment, client and server. */
   private final KeyedSums<CallSums> calls = new KeyedSums<>(CallSums::new);
 
-  /** Keyed by service, environment and instance. */
+  /** Keyed by service, environment and {@link InstanceName}. */
   private final KeyedSums<OutcomeSums> instances = new KeyedSums<>(OutcomeSums::new);
 
   /** Keyed by service, environment and pattern. */

@@ -1,5 +1,6 @@
 package io.heliograph.metricstore.span;
 
+import io.heliograph.base.location.Location;
 import io.heliograph.wire.OtlpTag;
 import io.heliograph.wire.Slice;
 import io.heliograph.wire.WireWriter;
@@ -111,6 +112,29 @@ final class PointWriter {
     if (sums.hasLabels(entry)) {
       service(tag, "service", sums.first(entry, text));
       attribute(tag, key, sums.second(entry, text));
+    }
+  }
+
+  void instanceAttributes(int tag, int entry) {
+    KeyedSums<?> instances = step.instances();
+    if (instances.isOverflow(entry)) {
+      serviceAttributes(tag, instances, entry, OpenStep.INSTANCE);
+      return;
+    }
+    Slice name = instances.second(entry, new Slice());
+    locations(tag, name, Location.Kind.ZONE, Location.Kind.REGION);
+    environmentAndOverflow(tag, instances, entry);
+    locations(tag, name, Location.Kind.HOST, Location.Kind.CLUSTER, Location.Kind.NODE);
+    service(tag, "service", instances.first(entry, text));
+    attribute(tag, OpenStep.INSTANCE, InstanceName.instance(name, part));
+    locations(tag, name, Location.Kind.VERSION);
+  }
+
+  private void locations(int tag, Slice instanceName, Location.Kind... kinds) {
+    for (Location.Kind kind : kinds) {
+      if (!InstanceName.location(instanceName, kind, part).isEmpty()) {
+        attribute(tag, kind.label(), part);
+      }
     }
   }
 

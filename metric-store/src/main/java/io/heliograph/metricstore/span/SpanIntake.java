@@ -26,6 +26,7 @@ final class SpanIntake implements TraceVisitor {
   private final StepKey version = new StepKey();
   private final Slice versionText = new Slice();
   private final StepKey instance = new StepKey();
+  private final InstanceName instanceName = new InstanceName();
   private final Slice instanceText = new Slice();
   private final ErrorIntake errors = new ErrorIntake();
   private final RequestCalls calls = new RequestCalls();
@@ -86,7 +87,7 @@ final class SpanIntake implements TraceVisitor {
     instance.origin(service, environment);
     errors.origin(service, environment);
     versionText.wrap(ResourceLabels.version(attributes));
-    instanceText.wrap(ResourceLabels.instance(attributes));
+    instanceText.wrap(instanceName.of(attributes));
     resourceStep = null;
     lateEndsOfResource = null;
   }

@@ -2,6 +2,7 @@ package io.heliograph.metricstore.span;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.heliograph.base.location.Location;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
@@ -125,6 +126,14 @@ public final class SpanSeriesFilter {
       step.versions().removeIf("service", "service_version", matches);
       step.calls().removeIf("client", "server", matches);
       step.instances().removeIf("service", OpenStep.INSTANCE, matches);
+      for (Location.Kind kind : Location.Kind.ALL) {
+        step.instances()
+            .removeIf(
+                "service",
+                kind.label(),
+                name -> StepKey.kept(InstanceName.location(name, kind, new Slice())),
+                matches);
+      }
       step.errorPatterns().removeIf("service", OpenStep.ERROR_PATTERN, matches);
     }
   }

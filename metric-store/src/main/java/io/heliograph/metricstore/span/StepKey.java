@@ -28,8 +28,8 @@ final class StepKey {
   /** Each string becomes a label of several series in every step. Real names are far shorter. */
   static final int TEXT_BYTES_MAX = 1024;
 
-  /** Joins a service's name and namespace. UTF-8 never has this byte. */
-  private static final byte SEPARATOR = (byte) 0xFF;
+  /** Joins strings, such as a service's name and namespace. UTF-8 never has this byte. */
+  static final byte SEPARATOR = (byte) 0xFF;
 
   private static final int HEADER_BYTES = 5;
   private static final VarHandle SHORT =

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.function.BinaryOperator;
 import java.util.function.Function;
 
 /** The counts and usages of a few hours, read from a server with PromQL. Used once. */
@@ -27,10 +28,11 @@ final class ServerPart {
   /** Evaluates a query at the end of each step. */
   private final Function<String, List<QueriedSeries>> server;
 
-  /** Both maps are keyed by the start time of the step. */
+  /** The maps are keyed by the start time of the step. */
   private final Map<Long, Map<Operation, Step.Counts>> counts = new TreeMap<>();
 
   private final Map<Long, List<Step.Usage>> usages = new HashMap<>();
+  private final Map<Long, Map<Operation, Step.Placement>> placements = new HashMap<>();
 
   ServerPart(Function<String, List<QueriedSeries>> server) {
     this.server = server;
@@ -59,13 +61,16 @@ final class ServerPart {
         Role.ERROR_PATTERN,
         increase("service, service_error_pattern", "traces_spanmetrics_error_patterns_total"),
         ServerPart::spans);
+    addPlacements();
     ResourceLimit.ALL.forEach(this::addUsages);
     return counts.entrySet().stream()
         .map(step ->
             Step.empty(step.getKey())
                 .with(
                     List.copyOf(step.getValue().values()),
-                    usages.getOrDefault(step.getKey(), List.of())))
+                    usages.getOrDefault(step.getKey(), List.of()))
+                .withPlacements(
+                    List.copyOf(placements.getOrDefault(step.getKey(), Map.of()).values())))
         .toList();
   }
 
@@ -115,6 +120,19 @@ final class ServerPart {
 
   private static long start(long endUnixNanos) {
     return endUnixNanos / NANOS - Step.SECONDS;
+  }
+
+  private void addPlacements() {
+    for (QueriedSeries series :
+        server.apply("increase(traces_spanmetrics_instance_log_duration_count[10s]) > 0")) {
+      Step.Placement pod =
+          Step.Placement.ofLabels(series.getLabelsMap(), "deployment_environment_name");
+      for (long end : series.getTimesUnixNanoList()) {
+        placements
+            .computeIfAbsent(start(end), _ -> new TreeMap<>())
+            .merge(pod.instance(), pod, BinaryOperator.maxBy(Step.Placement.ORDER));
+      }
+    }
   }
 
   private void addHistograms() {

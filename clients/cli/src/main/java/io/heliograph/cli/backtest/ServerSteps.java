@@ -23,7 +23,7 @@ final class ServerSteps implements StepSource {
   private static final String VERSIONS =
       "sum by (service, service_version) (increase(traces_spanmetrics_versions_total[10s]))";
   private static final String EDGES =
-      "sum by (client, server) (increase(traces_service_graph_request_total[10800s]))";
+      "sum by (client, server, connection_type) (increase(traces_service_graph_request_total[10800s]))";
 
   private final HeliographClient client;
   private final long fromUnixSeconds;
@@ -79,7 +79,15 @@ final class ServerSteps implements StepSource {
     for (Step step : steps) {
       List<Step.Deploy> stepDeploys = deploys.getOrDefault(step.unixSeconds(), List.of());
       consumer.accept(
-          new Step(step.unixSeconds(), step.counts(), calls, stepDeploys, step.usages(), false));
+          new Step(
+              step.unixSeconds(),
+              step.counts(),
+              calls,
+              stepDeploys,
+              step.usages(),
+              false,
+              step.placements(),
+              step.sends()));
     }
   }
 
@@ -87,9 +95,7 @@ final class ServerSteps implements StepSource {
     QueryRequest request =
         QueryRequest.newBuilder().setQuery(EDGES).setStartUnixNano(to * NANOS).build();
     return client.queryMetrics(request).getSeriesList().stream()
-        .map(series ->
-            new Step.Call(
-                series.getLabelsOrDefault("client", ""), series.getLabelsOrDefault("server", "")))
+        .map(series -> Step.Call.ofLabels(series.getLabelsMap()))
         .toList();
   }
 

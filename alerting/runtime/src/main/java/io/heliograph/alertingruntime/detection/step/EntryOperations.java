@@ -39,7 +39,13 @@ public final class EntryOperations {
         List.copyOf(seen.calls()),
         versions.step(seen.unixSeconds(), seen.versions()),
         seen.usages(),
-        seen.isIncomplete());
+        seen.isIncomplete(),
+        seen.placements(),
+        seen.counts().stream().filter(counts -> isUnmodelledSend(counts.operation())).toList());
+  }
+
+  private boolean isUnmodelledSend(Operation operation) {
+    return operation.kind().equals("SPAN_KIND_PRODUCER") && !isModelled(operation);
   }
 
   private boolean isModelled(Operation operation) {

@@ -6,11 +6,15 @@ import io.heliograph.detection.Step;
 import io.heliograph.metricstore.series.SeriesPoints;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BinaryOperator;
 
 /**
  * The values of the span metrics in one step. The order of all collections is independent of the
@@ -19,7 +23,9 @@ import java.util.TreeSet;
 public final class SeenStep {
 
   private static final Comparator<Step.Call> CALLS =
-      Comparator.comparing(Step.Call::caller).thenComparing(Step.Call::callee);
+      Comparator.comparing(Step.Call::caller)
+          .thenComparing(Step.Call::callee)
+          .thenComparing(Step.Call::peer);
 
   private static final Comparator<Step.Deploy> VERSIONS =
       Comparator.comparing(Step.Deploy::service).thenComparing(Step.Deploy::version);
@@ -29,6 +35,7 @@ public final class SeenStep {
   private final SortedMap<Operation, Use> uses = new TreeMap<>();
   private final SortedSet<Step.Call> calls = new TreeSet<>(CALLS);
   private final SortedSet<Step.Deploy> versions = new TreeSet<>(VERSIONS);
+  private final Map<Operation, Step.Placement> placements = new HashMap<>();
   private boolean isIncomplete;
 
   /** The sums of a resource's points. */
@@ -58,10 +65,13 @@ public final class SeenStep {
         long spans = points.count(point);
         add(Step.Counts.ofLogMicros(operation, spans, areErrors ? spans : 0, points.sum(point)));
       }
+      case SeriesMeaning.Requests(Step.Placement pod, boolean areErrors) -> {
+        add(new SeriesMeaning.LogMicros(pod.instance(), areErrors), points, point);
+        placements.merge(pod.instance(), pod, BinaryOperator.maxBy(Step.Placement.ORDER));
+      }
       case SeriesMeaning.Version(String service, String version) ->
           versions.add(new Step.Deploy(service, version));
-      case SeriesMeaning.Edge(String caller, String callee) ->
-          calls.add(new Step.Call(caller, callee));
+      case SeriesMeaning.Edge(Step.Call call) -> calls.add(call);
       case SeriesMeaning.Nothing nothing -> {}
     }
   }
@@ -103,6 +113,13 @@ public final class SeenStep {
     return uses.entrySet().stream()
         .filter(use -> use.getValue().used > 0 && use.getValue().limit > 0)
         .map(use -> new Step.Usage(use.getKey(), use.getValue().used / use.getValue().limit))
+        .toList();
+  }
+
+  List<Step.Placement> placements() {
+    return counts().stream()
+        .map(one -> placements.get(one.operation()))
+        .filter(Objects::nonNull)
         .toList();
   }
 

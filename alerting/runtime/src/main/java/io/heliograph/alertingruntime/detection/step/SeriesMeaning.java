@@ -3,9 +3,11 @@ package io.heliograph.alertingruntime.detection.step;
 import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.detection.Operation;
 import io.heliograph.detection.Operation.Role;
+import io.heliograph.detection.Step;
 import io.heliograph.metricstore.read.SelectedSeries;
 import io.heliograph.metricstore.series.Metric;
 import io.heliograph.wire.metric.SpanMetricsScope;
+import io.heliograph.wire.trace.EnvironmentKeys;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -48,11 +50,14 @@ sealed interface SeriesMeaning {
   /** Counts with the sums of the logarithms of their durations in microseconds. */
   record LogMicros(Operation operation, boolean areErrors) implements SeriesMeaning {}
 
+  /** The same for the requests of an instance. */
+  record Requests(Step.Placement placement, boolean areErrors) implements SeriesMeaning {}
+
   /** Spans of a version of a service. */
   record Version(String service, String version) implements SeriesMeaning {}
 
   /** Calls from one service to another. */
-  record Edge(String caller, String callee) implements SeriesMeaning {}
+  record Edge(Step.Call call) implements SeriesMeaning {}
 
   /** An irrelevant series, such as an overflow series. */
   record Nothing() implements SeriesMeaning {}
@@ -86,8 +91,7 @@ sealed interface SeriesMeaning {
           new Calls(Role.ERROR_PATTERN.ofLabels(labels), false);
       case "traces_spanmetrics_versions" ->
           new Version(service(labels), labels.getOrDefault("service_version", ""));
-      case "traces_service_graph_request" ->
-          new Edge(labels.getOrDefault("client", ""), labels.getOrDefault("server", ""));
+      case "traces_service_graph_request" -> new Edge(Step.Call.ofLabels(labels));
       default -> new Nothing();
     };
   }
@@ -95,7 +99,7 @@ sealed interface SeriesMeaning {
   private static SeriesMeaning ofHistogram(String name, Map<String, String> labels) {
     return switch (name) {
       case "traces_spanmetrics_instance_log_duration" ->
-          new LogMicros(Role.INSTANCE.ofLabels(labels), areErrors(labels));
+          new Requests(Step.Placement.ofLabels(labels, EnvironmentKeys.NAME), areErrors(labels));
       case "traces_service_graph_client_log_duration" ->
           new LogMicros(Role.CALL.ofLabels(labels), areErrors(labels));
       case "traces_service_graph_network_log_duration" ->
