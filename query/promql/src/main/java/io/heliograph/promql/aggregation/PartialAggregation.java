@@ -112,7 +112,7 @@ final class PartialAggregation implements SeriesSink {
         if (group == null) {
           reserveGroup.accept(labels);
         } else {
-          Reduction.merge(group, Reduction.partial(partial));
+          Reduction.absorb(group, partial);
         }
       });
       deferred.forEach(PartialAggregation.this);

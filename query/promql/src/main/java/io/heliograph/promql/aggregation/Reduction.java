@@ -27,6 +27,13 @@ final class Reduction<A extends StepAccumulator> implements Group {
     earlier.accumulator.merge(later.state());
   }
 
+  /** The same, for a group of this server. */
+  static void absorb(
+      Reduction<StepAccumulator.Mergeable> earlier, Reduction<StepAccumulator.Mergeable> later) {
+    earlier.losesName |= later.losesName;
+    earlier.accumulator.absorb(later.accumulator);
+  }
+
   @Override
   public void add(SeriesValues series) {
     losesName |= series.losesName();

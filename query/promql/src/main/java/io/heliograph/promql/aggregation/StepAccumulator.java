@@ -19,5 +19,10 @@ interface StepAccumulator {
 
     /** Adds the partial result of later series, from an accumulator of the same class. */
     void merge(AccumulatorState later);
+
+    /** As {@link #merge}, within one server, where a state with all steps may not be needed. */
+    default void absorb(Mergeable later) {
+      merge(later.state());
+    }
   }
 }

@@ -1,9 +1,9 @@
 package io.heliograph.promql.aggregation;
 
+import io.heliograph.promql.evaluation.ActiveSteps;
 import io.heliograph.promql.evaluation.AnnotationReporter;
 import io.heliograph.promql.evaluation.SeriesValues;
 import io.heliograph.promql.evaluation.StepValues;
-import io.heliograph.promql.histogram.CompensatedSum;
 import io.heliograph.promql.histogram.FloatHistogram;
 import io.heliograph.promql.histogram.HistogramSum;
 import io.heliograph.promql.series.Labels;
@@ -20,11 +20,10 @@ public final class Sum implements StepAccumulator.Mergeable {
   private final boolean isAverage;
   private final AnnotationReporter notes;
 
-  /** With {@link #lost}, a {@link CompensatedSum} for each step; scaled as in {@link Mean}. */
-  private final double[] sums;
+  private final int steps;
 
-  private final double[] lost;
-  private final int[] counts;
+  /** Scaled as in {@link Mean}. Its active steps include those of the histograms. */
+  private FloatSums floats = FloatSums.NONE;
 
   /** Empty until the first histogram is added. */
   private @Nullable HistogramSum[] histograms = new HistogramSum[0];
@@ -38,9 +37,7 @@ public final class Sum implements StepAccumulator.Mergeable {
   Sum(int steps, boolean isAverage, AnnotationReporter notes) {
     this.isAverage = isAverage;
     this.notes = notes;
-    this.sums = new double[steps];
-    this.lost = new double[steps];
-    this.counts = new int[steps];
+    this.steps = steps;
   }
 
   /** Evaluates each of a series' counters (at least one) separately, and sums the results. */
@@ -58,14 +55,9 @@ public final class Sum implements StepAccumulator.Mergeable {
   @Override
   public void add(SeriesValues series) {
     StepValues values = series.values();
-    double scale = isAverage ? Mean.SCALE : 1;
-    for (int step = 0; step < sums.length; step++) {
-      if (values.isFloat(step)) {
-        addFloat(step, values.floatAt(step) * scale);
-        counts[step]++;
-      }
-    }
-    for (int step = 0; values.hasHistograms() && step < sums.length; step++) {
+    floats = floats.covering(values.active());
+    floats.add(values, isAverage ? Mean.SCALE : 1);
+    for (int step = 0; values.hasHistograms() && step < steps; step++) {
       if (values.isHistogram(step)) {
         addHistogram(series.labels(), values.histogramAt(step), step);
       }
@@ -81,27 +73,33 @@ public final class Sum implements StepAccumulator.Mergeable {
         states.put(step, sum.state());
       }
     }
-    return new AccumulatorState.Sums(sums, lost, counts, states, rejected, metricName);
+    FloatSums all = floats.covering(new ActiveSteps(0, steps));
+    return new AccumulatorState.Sums(
+        all.sums(), all.lost(), all.counts(), states, rejected, metricName);
   }
 
   @Override
   public void merge(AccumulatorState later) {
     AccumulatorState.Sums more = (AccumulatorState.Sums) later;
-    for (int step = 0; step < sums.length; step++) {
-      addFloat(step, more.sums()[step]);
-      lost[step] += more.lost()[step];
-      counts[step] += more.counts()[step];
-    }
+    addFloats(new FloatSums(new ActiveSteps(0, steps), more.sums(), more.lost(), more.counts()));
     rejected.or(more.rejected());
     more.histograms()
         .forEach((step, state) ->
             mergeHistograms(Labels.of(Labels.METRIC_NAME, more.metricName()), state, step));
   }
 
-  private void addFloat(int step, double value) {
-    double next = sums[step] + value;
-    lost[step] += CompensatedSum.roundingError(sums[step], value, next);
-    sums[step] = next;
+  @Override
+  public void absorb(Mergeable later) {
+    if (later instanceof Sum more && more.histograms.length == 0) {
+      addFloats(more.floats);
+    } else {
+      merge(later.state());
+    }
+  }
+
+  private void addFloats(FloatSums more) {
+    floats = floats.covering(more.active());
+    floats.add(more);
   }
 
   private void addHistogram(Labels seriesLabels, FloatHistogram histogram, int step) {
@@ -128,7 +126,7 @@ public final class Sum implements StepAccumulator.Mergeable {
 
   private @Nullable HistogramSum histogramsAt(int step, Labels seriesLabels) {
     if (histograms.length == 0) {
-      histograms = new HistogramSum[sums.length];
+      histograms = new HistogramSum[steps];
       metricName = seriesLabels.metricName();
     }
     return histograms[step];
@@ -143,17 +141,17 @@ public final class Sum implements StepAccumulator.Mergeable {
 
   @Override
   public StepValues values() {
-    StepValues values = new StepValues(sums.length);
-    for (int step = 0; step < sums.length; step++) {
+    StepValues values = new StepValues(steps, floats.active());
+    for (int step = floats.active().from(); step < floats.active().to(); step++) {
       HistogramSum histogram = histograms.length == 0 ? null : histograms[step];
-      if (histogram != null && counts[step] > 0) {
+      if (histogram != null && floats.count(step) > 0) {
         notes.warn("encountered a mix of histograms and floats for aggregation");
       } else if (histogram != null && !rejected.get(step)) {
         notes.summed(histogram, "aggregation");
         values.set(step, isAverage ? histogram.average() : histogram.total());
-      } else if (counts[step] > 0) {
-        double sum = sums[step] + lost[step];
-        values.set(step, isAverage ? sum / (counts[step] * Mean.SCALE) : sum);
+      } else if (floats.count(step) > 0) {
+        double sum = floats.sum(step);
+        values.set(step, isAverage ? sum / (floats.count(step) * Mean.SCALE) : sum);
       }
     }
     return values;

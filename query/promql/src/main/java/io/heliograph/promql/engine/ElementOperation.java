@@ -1,5 +1,6 @@
 package io.heliograph.promql.engine;
 
+import io.heliograph.promql.evaluation.ActiveSteps;
 import io.heliograph.promql.evaluation.AnnotationReporter;
 import io.heliograph.promql.evaluation.StepValues;
 import io.heliograph.promql.histogram.CounterResetHint;
@@ -26,10 +27,11 @@ record ElementOperation(BinaryOperator operator, boolean isBool, AnnotationRepor
    * @param kept the side whose value a true comparison returns
    */
   StepValues apply(StepValues left, StepValues right, StepValues kept) {
-    StepValues result = new StepValues(left.steps());
+    ActiveSteps both = left.active().intersection(right.active());
+    StepValues result = new StepValues(left.steps(), both);
     boolean isPlain =
         operator.kind() == Kind.ARITHMETIC && !left.hasHistograms() && !right.hasHistograms();
-    for (int step = 0; step < left.steps(); step++) {
+    for (int step = both.from(); step < both.to(); step++) {
       if (isPlain) {
         if (left.isFloat(step) && right.isFloat(step)) {
           result.set(step, operator.calculate(left.floatAt(step), right.floatAt(step)));

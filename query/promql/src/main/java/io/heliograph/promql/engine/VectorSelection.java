@@ -1,6 +1,7 @@
 package io.heliograph.promql.engine;
 
 import io.heliograph.promql.aggregation.Sum;
+import io.heliograph.promql.evaluation.ActiveSteps;
 import io.heliograph.promql.evaluation.AnnotationReporter;
 import io.heliograph.promql.evaluation.EvaluationSteps;
 import io.heliograph.promql.evaluation.QueryContext;
@@ -87,7 +88,7 @@ final class VectorSelection {
       if (windows == null || !windows.fit(samples)) {
         windows = new SampleWindows(samples, steps, reference, lookback);
       }
-      StepValues values = new StepValues(steps.count());
+      StepValues values = new StepValues(steps.count(), windows.active());
       for (int step = windows.active().from(); step < windows.active().to(); step++) {
         if (windows.count(step) > 0) {
           // A staleness marker doubles as the "no value" sentinel.
@@ -206,11 +207,12 @@ final class VectorSelection {
               ? Sum.ofCounters(series.labels(), series.counters(), evaluation, notes)
               : evaluation.apply(series);
       if (values.hasAny()) {
-        int[] samples = new int[steps.count()];
-        for (int step = 0; step < samples.length; step++) {
-          samples[step] = values.isPresent(step) ? 1 : 0;
+        ActiveSteps active = values.active();
+        int[] samples = new int[active.count()];
+        for (int i = 0; i < samples.length; i++) {
+          samples[i] = values.isPresent(active.from() + i) ? 1 : 0;
         }
-        tally.add(samples);
+        tally.add(active, samples);
         sink.accept(new SeriesValues(series.labels(), false, values));
       }
     }

@@ -8,7 +8,29 @@ import com.google.common.math.LongMath;
  */
 public record ActiveSteps(int from, int to) {
 
-  static final ActiveSteps NONE = new ActiveSteps(0, 0);
+  public static final ActiveSteps NONE = new ActiveSteps(0, 0);
+
+  public ActiveSteps {
+    to = Math.max(from, to);
+  }
+
+  public int count() {
+    return to - from;
+  }
+
+  public ActiveSteps intersection(ActiveSteps other) {
+    return new ActiveSteps(Math.max(from, other.from), Math.min(to, other.to));
+  }
+
+  /** The shortest run of steps that contains both. */
+  public ActiveSteps span(ActiveSteps other) {
+    if (other.count() == 0) {
+      return this;
+    }
+    return count() == 0
+        ? other
+        : new ActiveSteps(Math.min(from, other.from), Math.max(to, other.to));
+  }
 
   /**
    * The steps whose left-open ranges overlap the samples.

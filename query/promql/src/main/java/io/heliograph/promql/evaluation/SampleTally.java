@@ -17,6 +17,7 @@ public final class SampleTally {
   /** Series with the same sample times pass the same array, which is then summed only once. */
   private int[] repeated = new int[0];
 
+  private int repeatedFrom;
   private int repeats;
 
   /**
@@ -30,13 +31,14 @@ public final class SampleTally {
   /**
    * Counts a series.
    *
-   * @param counts its samples at each step; the array must not be changed afterwards
+   * @param counts its samples at each active step; the array must not be changed afterwards
    */
   @SuppressWarnings({"ArrayEquals", "ReferenceEquality"}) // Identity only saves work.
-  public void add(int[] counts) {
+  public void add(ActiveSteps active, int[] counts) {
     if (counts != repeated) {
       addRepeats();
       repeated = counts;
+      repeatedFrom = active.from();
     }
     repeats++;
   }
@@ -49,8 +51,8 @@ public final class SampleTally {
     for (int count : repeated) {
       seriesSamples += count;
     }
-    for (int step = 0; step < atStep.length; step++) {
-      atStep[step] += (long) repeats * repeated[step];
+    for (int i = 0; atStep.length > 0 && i < repeated.length; i++) {
+      atStep[repeatedFrom + i] += (long) repeats * repeated[i];
     }
     samples += repeats * seriesSamples;
     series += repeats;

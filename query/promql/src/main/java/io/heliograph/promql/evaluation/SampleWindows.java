@@ -2,7 +2,6 @@ package io.heliograph.promql.evaluation;
 
 import io.heliograph.promql.series.FloatSamples;
 import io.heliograph.promql.series.SampleCursor;
-import java.util.Arrays;
 
 /**
  * The float samples in the range of each step. They depend only on the sample times, so series with
@@ -22,20 +21,19 @@ public final class SampleWindows {
   public SampleWindows(
       FloatSamples samples, EvaluationSteps steps, ReferenceTime reference, long rangeMillis) {
     this.samples = samples;
-    this.firsts = new int[steps.count()];
-    this.counts = new int[steps.count()];
     this.active =
         samples.size() == 0
             ? ActiveSteps.NONE
             : ActiveSteps.of(
                 samples.time(0), samples.time(samples.size() - 1), steps, reference, rangeMillis);
-    Arrays.fill(firsts, active.to(), firsts.length, samples.size());
+    this.firsts = new int[active.count()];
+    this.counts = new int[active.count()];
     SampleCursor starts = samples.cursor();
     SampleCursor ends = samples.cursor();
-    for (int step = active.from(); step < active.to(); step++) {
-      long end = reference.of(steps.time(step));
-      firsts[step] = starts.firstAfter(end - rangeMillis);
-      counts[step] = ends.firstAfter(end) - firsts[step];
+    for (int i = 0; i < firsts.length; i++) {
+      long end = reference.of(steps.time(active.from() + i));
+      firsts[i] = starts.firstAfter(end - rangeMillis);
+      counts[i] = ends.firstAfter(end) - firsts[i];
     }
   }
 
@@ -44,30 +42,26 @@ public final class SampleWindows {
     return samples.hasTimesOf(others);
   }
 
-  /** All other steps have no samples. */
+  /** The steps that the methods below accept. All others have no samples. */
   public ActiveSteps active() {
     return active;
   }
 
-  public int steps() {
-    return firsts.length;
-  }
-
   /** Index of the first sample in a step's range. It never decreases from step to step. */
   public int first(int step) {
-    return firsts[step];
+    return firsts[step - active.from()];
   }
 
   /** Index after the last sample in a step's range. It never decreases from step to step. */
   public int end(int step) {
-    return firsts[step] + counts[step];
+    return first(step) + count(step);
   }
 
   public int count(int step) {
-    return counts[step];
+    return counts[step - active.from()];
   }
 
-  /** The number of samples at each step; the array must not be changed. */
+  /** The number of samples at each active step; the array must not be changed. */
   public int[] counts() {
     return counts;
   }

@@ -1,5 +1,6 @@
 package io.heliograph.promql.evaluation;
 
+import static java.util.Objects.checkIndex;
 import static java.util.Objects.requireNonNull;
 
 import io.heliograph.promql.histogram.FloatHistogram;
@@ -9,12 +10,18 @@ import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values of a series at every step: a float, a histogram or no value. Confined to one thread.
+ * The values of a series at every step: a float, a histogram or no value. Only the {@link
+ * ActiveSteps} take memory. Confined to one thread.
  */
 public final class StepValues {
 
   /** The sentinel for a step without a float. */
   public static final double NOTHING = Staleness.MARKER;
+
+  private final int steps;
+
+  /** The step of the first element of {@link #floats}. */
+  private final int first;
 
   private final double[] floats;
 
@@ -22,7 +29,14 @@ public final class StepValues {
   private @Nullable FloatHistogram @Nullable [] histograms;
 
   public StepValues(int steps) {
-    floats = new double[steps];
+    this(steps, new ActiveSteps(0, steps));
+  }
+
+  /** Values that can be set only at some of the steps. */
+  public StepValues(int steps, ActiveSteps active) {
+    this.steps = steps;
+    first = active.from();
+    floats = new double[active.count()];
     Arrays.fill(floats, NOTHING);
   }
 
@@ -43,7 +57,7 @@ public final class StepValues {
   /** The approximate memory of the values. */
   public long sizeBytes() {
     long bytes = 48 + 8L * floats.length;
-    for (int step = 0; histograms != null && step < floats.length; step++) {
+    for (int step = 0; histograms != null && step < steps; step++) {
       FloatHistogram histogram = histograms[step];
       bytes += 8 + (histogram == null ? 0 : histogram.sizeBytes());
     }
@@ -52,11 +66,16 @@ public final class StepValues {
 
   /** Number of steps. */
   public int steps() {
-    return floats.length;
+    return steps;
+  }
+
+  /** All other steps have no value. */
+  public ActiveSteps active() {
+    return new ActiveSteps(first, first + floats.length);
   }
 
   public boolean isFloat(int step) {
-    return !Staleness.isMarker(floats[step]);
+    return !Staleness.isMarker(floatAt(step));
   }
 
   public boolean isHistogram(int step) {
@@ -69,7 +88,7 @@ public final class StepValues {
 
   /** Adds the steps that have a value. */
   public void addPresent(BitSet to) {
-    for (int step = 0; step < floats.length; step++) {
+    for (int step = first; step < first + floats.length; step++) {
       if (isPresent(step)) {
         to.set(step);
       }
@@ -78,7 +97,7 @@ public final class StepValues {
 
   /** Whether there is a value at any step. */
   public boolean hasAny() {
-    for (int step = 0; step < floats.length; step++) {
+    for (int step = first; step < first + floats.length; step++) {
       if (isPresent(step)) {
         return true;
       }
@@ -102,7 +121,8 @@ public final class StepValues {
   }
 
   public double floatAt(int step) {
-    return floats[step];
+    int index = step - first;
+    return index >= 0 && index < floats.length ? floats[index] : NOTHING;
   }
 
   /** The histogram of a step that has one. */
@@ -111,12 +131,13 @@ public final class StepValues {
   }
 
   public void set(int step, double value) {
-    floats[step] = value;
+    floats[step - first] = value;
   }
 
   public void set(int step, FloatHistogram value) {
+    checkIndex(step - first, floats.length);
     if (histograms == null) {
-      histograms = new FloatHistogram[floats.length];
+      histograms = new FloatHistogram[steps];
     }
     histograms[step] = value;
   }
@@ -131,7 +152,7 @@ public final class StepValues {
     if (from.isHistogram(fromStep)) {
       set(step, from.histogramAt(fromStep));
     } else {
-      floats[step] = from.floats[fromStep];
+      set(step, from.floatAt(fromStep));
     }
   }
 }

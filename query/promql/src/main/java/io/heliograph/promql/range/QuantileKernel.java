@@ -37,7 +37,7 @@ final class QuantileKernel implements RangeKernel {
     }
     int first = 0;
     int end = 0;
-    for (int step = 0; step < windows.steps(); step++) {
+    for (int step = windows.active().from(); step < windows.active().to(); step++) {
       if (windows.first(step) >= end || windows.end(step) - end > INSERTS_MAX) {
         sort(samples, windows.first(step), windows.count(step));
       } else {

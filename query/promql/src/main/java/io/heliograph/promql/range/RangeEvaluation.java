@@ -109,9 +109,9 @@ public final class RangeEvaluation {
         if (windows == null || !windows.fit(samples)) {
           windows = new SampleWindows(samples, steps, bounds.reference(), bounds.range());
         }
-        StepValues values = new StepValues(steps.count());
+        StepValues values = new StepValues(steps.count(), windows.active());
         if (kernel.get().apply(samples, windows, values)) {
-          tally.add(windows.counts());
+          tally.add(windows.active(), windows.counts());
           return values;
         }
       }
@@ -133,21 +133,21 @@ public final class RangeEvaluation {
 
   private StepValues stepByStep(RangeSeries series, SampleTally tally) {
     Window window = new Window(series, bounds, steps, notes);
-    int[] samples = new int[steps.count()];
+    ActiveSteps active = window.results().active();
+    int[] samples = new int[active.count()];
     boolean isSummarized = !series.summaries().isEmpty();
     SummaryRanges summaries =
         new SummaryRanges(series.summaries(), isCounterFunction() && !series.areDeltas());
-    ActiveSteps active = bounds.activeSteps(series, steps);
     for (int step = active.from(); step < active.to(); step++) {
       boolean hasSamples = window.moveTo(step);
       if (isSummarized) {
-        samples[step] = applyToSummaries(window, summaries);
+        samples[step - active.from()] = applyToSummaries(window, summaries);
       } else if (hasSamples) {
-        samples[step] = window.floatCount() + window.histogramCount();
+        samples[step - active.from()] = window.floatCount() + window.histogramCount();
         function.apply(window);
       }
     }
-    tally.add(samples);
+    tally.add(active, samples);
     return window.results();
   }
 

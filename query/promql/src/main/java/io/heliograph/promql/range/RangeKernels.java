@@ -53,7 +53,7 @@ final class RangeKernels {
 
   private static RangeKernel lastChange(boolean isCounter) {
     return (samples, windows, results) -> {
-      for (int step = 0; step < windows.steps(); step++) {
+      for (int step = windows.active().from(); step < windows.active().to(); step++) {
         if (windows.count(step) > 1) {
           int last = windows.end(step) - 1;
           double value = samples.value(last);
@@ -76,7 +76,7 @@ final class RangeKernels {
         boolean isChange = countsResets ? value < previous : ChangeCount.differ(previous, value);
         changesUpTo[i] = changesUpTo[i - 1] + (isChange ? 1 : 0);
       }
-      for (int step = 0; step < windows.steps(); step++) {
+      for (int step = windows.active().from(); step < windows.active().to(); step++) {
         if (windows.count(step) > 0) {
           results.set(step, changesUpTo[windows.end(step) - 1] - changesUpTo[windows.first(step)]);
         }
@@ -90,7 +90,7 @@ final class RangeKernels {
     return (samples, windows, results) -> {
       int best = -1;
       int next = 0;
-      for (int step = 0; step < windows.steps(); step++) {
+      for (int step = windows.active().from(); step < windows.active().to(); step++) {
         if (windows.count(step) > 0) {
           if (best < windows.first(step)) {
             best = windows.first(step);
@@ -127,7 +127,7 @@ final class RangeKernels {
       CompensatedSum sum = new CompensatedSum();
       int first = 0;
       int end = 0;
-      for (int step = 0; step < windows.steps(); step++) {
+      for (int step = windows.active().from(); step < windows.active().to(); step++) {
         for (; end < windows.end(step); end++) {
           sum.add(samples.value(end));
         }

@@ -35,7 +35,7 @@ final class TrendKernel implements RangeKernel {
   @Override
   public boolean apply(FloatSamples samples, SampleWindows windows, StepValues results) {
     boolean isPrepared = windows.equals(prepared);
-    for (int step = 0; step < windows.steps(); step++) {
+    for (int step = windows.active().from(); step < windows.active().to(); step++) {
       if (windows.count(step) > 1) {
         int first = windows.first(step);
         long origin = secondsAhead == null ? samples.time(first) : steps.time(step);

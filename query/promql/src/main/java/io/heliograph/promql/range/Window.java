@@ -46,7 +46,7 @@ final class Window {
 
   Window(RangeSeries series, RangeBounds bounds, EvaluationSteps steps, AnnotationReporter notes) {
     this.steps = steps;
-    this.results = new StepValues(steps.count());
+    this.results = new StepValues(steps.count(), bounds.activeSteps(series, steps));
     this.series = series;
     this.histogramResets = new Boolean[series.histograms().size()];
     this.bounds = bounds;

@@ -142,6 +142,20 @@ class FastPathsRandomizedTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"m", "8 * rate(m[1m])", "sum by (id) (m)", "m / on (id) last_over_time(m[1m])"})
+  void shortLivedSeries_hasValuesOnlyForItsOwnSteps(String query) {
+    long[] times = {5_000 * INTERVAL, 5_001 * INTERVAL};
+    var pod = new Generated(Labels.of("__name__", "m"), times, new double[] {1, 2}, 0);
+    EvaluationSteps steps = EvaluationSteps.between(0, 10_000 * INTERVAL, INTERVAL);
+
+    StepValues values = vector(evaluate(query, steps, List.of(pod), true)).getFirst().values();
+
+    assertThat(values.isFloat(5_001)).isTrue();
+    assertThat(values.sizeBytes()).isLessThan(300);
+  }
+
   /** A range query keeps resets and changes between its steps, which an instant query cannot. */
   @ParameterizedTest
   @ValueSource(strings = {"rate(%s)", "delta(%s)", "irate(%s)", "increase(%s anchored)"})
@@ -256,12 +270,21 @@ class FastPathsRandomizedTest {
     List<Generated> series = new ArrayList<>();
     long[] times = times(random);
     for (int i = 0; i < count; i++) {
-      times = random.nextInt(3) == 0 ? times(random) : times;
+      times = random.nextInt(3) == 0 ? lifetime(random) : times;
       Labels labels = Labels.of(Map.of("__name__", "m", "id", "s" + i, "group", "g" + i % 7));
       long start = random.nextBoolean() ? 0 : times[0] - random.nextLong(1, 100_000);
       series.add(new Generated(labels, times, values(random, times.length), start));
     }
     return series;
+  }
+
+  /** Half of the series start late and end early, as those of pods do. */
+  private static long[] lifetime(SplittableRandom random) {
+    long[] times = times(random);
+    int from = random.nextInt(SAMPLES);
+    return random.nextBoolean()
+        ? times
+        : Arrays.copyOfRange(times, from, random.nextInt(from, SAMPLES) + 1);
   }
 
   private static long[] times(SplittableRandom random) {

@@ -6,6 +6,7 @@ import io.heliograph.api.v1.QueriedBucket;
 import io.heliograph.api.v1.QueriedHistogram;
 import io.heliograph.api.v1.QueriedSeries;
 import io.heliograph.api.v1.QueryResponse;
+import io.heliograph.promql.evaluation.ActiveSteps;
 import io.heliograph.promql.evaluation.EvaluationSteps;
 import io.heliograph.promql.evaluation.PromqlResult;
 import io.heliograph.promql.evaluation.QueryStatistics;
@@ -65,7 +66,7 @@ public final class PromqlMessages {
       case PromqlResult.Value.Text text -> 1;
       case PromqlResult.Value.Scalar scalar -> steps.count();
       case PromqlResult.Value.Vector(List<SeriesValues> series) ->
-          (long) series.size() * steps.count();
+          series.stream().mapToLong(one -> one.values().active().count()).sum();
       case PromqlResult.Value.Matrix(List<RangeSeries> series) ->
           series.stream()
               .mapToLong(one -> (long) one.floats().size() + one.histograms().size())
@@ -114,7 +115,8 @@ public final class PromqlMessages {
 
   private static QueriedSeries.Builder values(
       QueriedSeries.Builder message, StepValues values, EvaluationSteps steps) {
-    for (int step = 0; step < values.steps(); step++) {
+    ActiveSteps active = values.active();
+    for (int step = active.from(); step < active.to(); step++) {
       long time = unixNanos(steps, step);
       if (values.isHistogram(step)) {
         message.addHistograms(histogram(time, values.histogramAt(step)));
