@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param teams the teams that the scope comes from, sorted
  * @param patterns service names in which {@code *} matches any text, sorted; see {@link #patterns(
  *     List, List)}
+ * @param namespace if not empty, a service must also have this {@code service.namespace}
  * @param names those of the tenant's services, for {@link #contains(String)}; neither encoded nor
  *     compared
  */
@@ -31,10 +32,11 @@ public record ServiceScope(
     List<String> teams,
     List<String> patterns,
     TeamDetails details,
+    String namespace,
     Supplier<ServiceNames> names) {
 
   public static final ServiceScope ALL =
-      new ServiceScope(true, List.of(), List.of(), TeamDetails.NONE, () -> ServiceNames.NONE);
+      new ServiceScope(true, List.of(), List.of(), TeamDetails.NONE, "", () -> ServiceNames.NONE);
 
   /** The metadata key under which the gate passes on an {@linkplain #encode encoded} scope. */
   public static final String HEADER = "x-heliograph-scope";
@@ -59,11 +61,18 @@ public record ServiceScope(
   /** A restricted scope. Without patterns, it contains no service. */
   public static ServiceScope of(Collection<String> teams, Collection<String> patterns) {
     return new ServiceScope(
-        false, List.copyOf(teams), List.copyOf(patterns), TeamDetails.NONE, ALL.names);
+        false, List.copyOf(teams), List.copyOf(patterns), TeamDetails.NONE, "", ALL.names);
   }
 
   public ServiceScope with(TeamDetails others) {
-    return new ServiceScope(isAll, teams, patterns, others, names);
+    return new ServiceScope(isAll, teams, patterns, others, namespace, names);
+  }
+
+  /** The part of this scope that is in a namespace. */
+  public ServiceScope inNamespace(String name) {
+    checkArgument(
+        !name.isEmpty() && namespace.isEmpty(), "a scope takes one namespace, which is not empty");
+    return new ServiceScope(false, teams, isAll ? List.of("*") : patterns, details, name, names);
   }
 
   /** Whether a value of {@link #TEAM_ATTRIBUTE} stands for one of the teams. */
@@ -83,7 +92,7 @@ public record ServiceScope(
 
   /** The same scope with the names of its tenant's services. */
   public ServiceScope knowing(Supplier<ServiceNames> known) {
-    return new ServiceScope(isAll, teams, patterns, details, known);
+    return new ServiceScope(isAll, teams, patterns, details, namespace, known);
   }
 
   /** The names of the tenant's services, among which only those in the scope can be found. */
@@ -93,10 +102,14 @@ public record ServiceScope(
 
   /** Whether counts by plain name are not enough, because only some namesakes may be visible. */
   public boolean selectsNamespaces() {
-    return patterns.stream().anyMatch(pattern -> pattern.startsWith(NAMESPACED));
+    return !namespace.isEmpty()
+        || patterns.stream().anyMatch(pattern -> pattern.startsWith(NAMESPACED));
   }
 
   public boolean contains(ServiceId service) {
+    if (!namespace.isEmpty() && !namespace.equals(service.namespace())) {
+      return false;
+    }
     for (String pattern : patterns) {
       if (matches(written(pattern), service.name())
           || (pattern.startsWith(NAMESPACED)
@@ -119,6 +132,11 @@ public record ServiceScope(
     Set<ServiceId> known = isAll ? Set.of() : names.get().find(name);
     if (!known.isEmpty()) {
       return known.stream().allMatch(this::contains);
+    }
+    if (!namespace.isEmpty()) {
+      List<ServiceId> readings = ServiceId.ofQualified(name);
+      return new ServiceScope(false, teams, patterns, details, "", names).contains(name)
+          && readings.stream().anyMatch(this::contains);
     }
     return patterns.stream().anyMatch(one -> one.contains("/") && matches(written(one), name))
         || (contains(new ServiceId("", name))
@@ -167,13 +185,16 @@ public record ServiceScope(
     return patterns.hashCode();
   }
 
-  /** The scope as ASCII text without spaces; empty for {@link #ALL}. */
+  /**
+   * The scope as ASCII text without spaces; empty for {@link #ALL}. An older server rejects one
+   * with a namespace.
+   */
   public String encode() {
     return isAll
         ? ""
         : Stream.concat(Stream.of(teams, patterns), details.toLists(selectsNamespaces()).stream())
             .map(ServiceScope::encode)
-            .collect(joining(";"));
+            .collect(joining(";", "", namespace.isEmpty() ? "" : ";" + encode(List.of(namespace))));
   }
 
   private static String encode(List<String> names) {
@@ -191,6 +212,10 @@ public record ServiceScope(
     }
     List<List<String>> lists =
         Splitter.on(';').splitToStream(text).map(ServiceScope::decodeNames).toList();
+    if (lists.size() == 6 && lists.getLast().size() == 1) {
+      return decode(text.substring(0, text.lastIndexOf(';')))
+          .inNamespace(lists.getLast().getFirst());
+    }
     checkArgument(
         lists.size() == 2 || lists.size() == 5, "malformed scope (expected: TEAM,...;SERVICE,...)");
     return of(lists.get(0), lists.get(1)).with(TeamDetails.ofLists(lists.subList(2, lists.size())));

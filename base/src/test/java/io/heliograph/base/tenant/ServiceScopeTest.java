@@ -22,6 +22,18 @@ class ServiceScopeTest {
   }
 
   @Test
+  void namespace_narrows_a_scope_and_reaches_other_shards() {
+    ServiceScope team = ServiceScope.of(List.of("desk"), List.of("cart"));
+    ServiceScope scope = ServiceScope.decode(team.inNamespace("a;b").encode());
+
+    assertThat(scope).isNotEqualTo(team.inNamespace("c"));
+    assertThat(scope.contains(new ServiceId("a;b", "cart"))).isTrue();
+    assertThat(scope.contains(new ServiceId("a;b", "web"))).isFalse();
+    assertThat(scope.contains(new ServiceId("c", "cart"))).isFalse();
+    assertThat(scope.contains("cart")).isFalse();
+  }
+
+  @Test
   void patterns_match_like_regular_expressions() {
     for (int i = 0; i < 5_000; i++) {
       String pattern = text("ab*");

@@ -3,6 +3,8 @@ package io.heliograph.api.text;
 /** The warning for a request that names a service which the caller's teams do not have. */
 public final class OutsideScope {
   private static final String SUFFIX = " is outside your scope, so its data is hidden";
+  private static final String FILTER_SUFFIX =
+      " is outside the selected namespace or team; clear the filter to see its data";
 
   private OutsideScope() {}
 
@@ -10,8 +12,13 @@ public final class OutsideScope {
     return "the service " + service + SUFFIX;
   }
 
+  /** For a service that the caller may read, but has filtered out. */
+  public static String filterWarning(String service) {
+    return "the service " + service + FILTER_SUFFIX;
+  }
+
   /** A retry gives no more data, so clients do not treat this warning as a failure. */
   public static boolean isWarning(String text) {
-    return text.endsWith(SUFFIX);
+    return text.endsWith(SUFFIX) || text.endsWith(FILTER_SUFFIX);
   }
 }

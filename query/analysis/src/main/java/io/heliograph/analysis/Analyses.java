@@ -6,6 +6,7 @@ import io.heliograph.analysis.correlate.CorrelationApi;
 import io.heliograph.analysis.dependency.DependencyApi;
 import io.heliograph.analysis.errors.ErrorApi;
 import io.heliograph.analysis.errors.scan.ExceptionReads;
+import io.heliograph.analysis.group.ServiceGroupApi;
 import io.heliograph.analysis.host.HostApi;
 import io.heliograph.analysis.host.PlacementRollup;
 import io.heliograph.analysis.latency.LatencyApi;
@@ -53,6 +54,7 @@ public final class Analyses {
         ErrorApi.feature(),
         HostApi.feature(),
         LatencyApi.feature(),
+        ServiceGroupApi.feature(),
         SloApi.feature(),
         StateApi.feature());
   }

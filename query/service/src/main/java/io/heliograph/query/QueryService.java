@@ -49,6 +49,7 @@ import io.heliograph.query.feature.QueryContext;
 import io.heliograph.query.feature.QueryFeature;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.query.team.TeamChanges;
+import io.heliograph.query.team.Teams;
 import io.heliograph.query.usage.TenantAccounts;
 import io.heliograph.query.usage.UsageReports;
 import io.heliograph.tracestore.TraceStore;
@@ -200,6 +201,7 @@ public final class QueryService implements AutoCloseable {
                 server.feed(),
                 shard.admin,
                 new AdminApi.Reports(shard.plans, shard.slow, usage)));
+    Teams teams = new Teams(stores.documents());
     List<ServerServiceDefinition> services =
         Streams.concat(
                 shard.features.stream().map(feature -> feature.api().apply(context)),
@@ -211,7 +213,8 @@ public final class QueryService implements AutoCloseable {
                 ServerInterceptors.intercept(
                     api,
                     shard.backups,
-                    new ReadInterceptor(stores.shards().local().traces()::serviceNames)))
+                    new ReadInterceptor(
+                        stores.shards().local().traces()::serviceNames, teams::scope)))
             .map(api -> ServerInterceptors.intercept(api, server.access().gates()))
             .toList();
     String name = "query-" + UUID.randomUUID();

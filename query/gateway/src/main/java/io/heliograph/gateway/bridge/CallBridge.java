@@ -37,6 +37,7 @@ public final class CallBridge {
       List.of(
           TENANT_HEADER,
           "x-heliograph-consistency",
+          "x-heliograph-filter",
           Principal.HEADER,
           "authorization",
           "cookie",

@@ -29,7 +29,9 @@ final class OpenApiOperation {
           "x-scope-orgid",
           "The tenant. Default: the credential's only tenant, or else `default`.",
           "x-heliograph-consistency",
-          "`strong` waits until all data acknowledged before the call is searchable.");
+          "`strong` waits until all data acknowledged before the call is searchable.",
+          "x-heliograph-filter",
+          "`namespace=NAME` or `team=NAME` narrows searches and lists to those services.");
 
   private static final String FORM = "application/x-www-form-urlencoded";
 

@@ -7,12 +7,18 @@ import io.heliograph.base.tenant.TenantScope;
 /**
  * The properties of a call that are known before it runs.
  *
+ * @param caller the data that the caller may read
  * @param method the full gRPC name, such as {@code heliograph.v1.TraceService/GetTrace}
  * @param mayUseCache false if the metadata requests bypassing the result cache
  * @param request the request message, once received
  */
 record CallContext(
-    TenantScope scope, CallShards shards, boolean mayUseCache, String method, Received request) {
+    TenantScope caller,
+    ServiceFilter filter,
+    CallShards shards,
+    boolean mayUseCache,
+    String method,
+    Received request) {
 
   static final Context.Key<CallContext> KEY = Context.key("heliograph-call");
 
@@ -33,7 +39,12 @@ record CallContext(
   }
 
   String tenant() {
-    return scope.tenant();
+    return caller.tenant();
+  }
+
+  /** The data that the call reads. It may read a team, so do not call it on an event loop. */
+  TenantScope scope() {
+    return filter.masks(method) ? new TenantScope(tenant(), filter.services()) : caller;
   }
 
   /** Whether the metadata requests a strong read, which waits for all acknowledged data. */

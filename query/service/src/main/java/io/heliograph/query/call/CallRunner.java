@@ -243,8 +243,9 @@ public final class CallRunner implements AutoCloseable {
     try (QuerySlots.Slot slot = take(slots, context, responses, timeout.slot())) {
       long waitedNanos = budgets.nanoTime().getAsLong() - arrivedNanos;
       Budgets tenantBudgets = budgets.within(slot.memory());
-      workers.run(
-          () -> compute(context, responses, body, tenantBudgets, Duration.ofNanos(waitedNanos)));
+      Runnable query =
+          () -> compute(context, responses, body, tenantBudgets, Duration.ofNanos(waitedNanos));
+      workers.run(() -> Context.current().withValue(CallContext.KEY, context).run(query));
     }
   }
 

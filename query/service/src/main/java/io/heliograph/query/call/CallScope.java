@@ -1,5 +1,6 @@
 package io.heliograph.query.call;
 
+import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.base.tenant.TenantScope;
 
 /** Gives the caller's scope to an RPC that runs without a {@link Call}. */
@@ -9,5 +10,13 @@ public final class CallScope {
   /** The scope of the call that the current thread serves. */
   public static TenantScope current() {
     return CallContext.current().scope();
+  }
+
+  /**
+   * The services of the call's {@link ServiceFilter}, by which a list selects its rows; all without
+   * one.
+   */
+  public static ServiceScope filter() {
+    return CallContext.current().filter().services();
   }
 }

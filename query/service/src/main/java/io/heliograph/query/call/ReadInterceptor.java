@@ -15,10 +15,14 @@ import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.base.tenant.TenantName;
 import io.heliograph.base.tenant.TenantScope;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
-/** Reads a call's scope, consistency, cache control and principal from its metadata. Immutable. */
+/**
+ * Reads a call's scope, filter, consistency, cache control and principal from its metadata.
+ * Immutable.
+ */
 public final class ReadInterceptor implements ServerInterceptor {
 
   private static final String DEFAULT_TENANT = "default";
@@ -28,6 +32,8 @@ public final class ReadInterceptor implements ServerInterceptor {
       Metadata.Key.of(ServiceScope.HEADER, Metadata.ASCII_STRING_MARSHALLER);
   private static final Metadata.Key<String> PRINCIPAL =
       Metadata.Key.of(Principal.HEADER, Metadata.ASCII_STRING_MARSHALLER);
+  private static final Metadata.Key<String> FILTER =
+      Metadata.Key.of(ServiceFilter.HEADER, Metadata.ASCII_STRING_MARSHALLER);
   private static final int PRINCIPAL_LENGTH_MAX = 200;
   private static final Metadata.Key<String> CONSISTENCY =
       Metadata.Key.of("x-heliograph-consistency", Metadata.ASCII_STRING_MARSHALLER);
@@ -38,11 +44,15 @@ public final class ReadInterceptor implements ServerInterceptor {
       Pattern.compile("(^|,)\\s*no-(cache|store)\\s*(,|$)", Pattern.CASE_INSENSITIVE);
 
   private final Function<String, ServiceNames> names;
+  private final BiFunction<String, String, TenantScope> teams;
 
   /**
    * @param names returns the names of a tenant's services
+   * @param teams returns the scope of a tenant's team
    */
-  public ReadInterceptor(Function<String, ServiceNames> names) {
+  public ReadInterceptor(
+      Function<String, ServiceNames> names, BiFunction<String, String, TenantScope> teams) {
+    this.teams = teams;
     this.names = names;
   }
 
@@ -72,9 +82,18 @@ public final class ReadInterceptor implements ServerInterceptor {
     } catch (IllegalArgumentException e) {
       return reject(call, ServiceScope.HEADER, String.valueOf(e.getMessage()));
     }
+    TenantScope caller = new TenantScope(tenant, services.knowing(() -> names.apply(tenant)));
+    ServiceFilter filter;
+    try {
+      filter =
+          ServiceFilter.parse(Optional.ofNullable(headers.get(FILTER)).orElse(""), caller, teams);
+    } catch (IllegalArgumentException e) {
+      return reject(call, ServiceFilter.HEADER, String.valueOf(e.getMessage()));
+    }
     CallContext context =
         new CallContext(
-            new TenantScope(tenant, services.knowing(() -> names.apply(tenant))),
+            caller,
+            filter,
             new CallShards(
                 consistency.equals("strong")
                     ? CallShards.Policy.STRONG

@@ -55,6 +55,15 @@ final class ResponseMarker {
     this.hidden = hidden;
   }
 
+  /** Only adds warnings that leave the response complete. */
+  ResponseMarker(List<String> remarks) {
+    this.warnings = remarks;
+    this.isIncomplete = false;
+    this.thinned = List.of();
+    this.hidden = List.of();
+    this.keepsCosts = true;
+  }
+
   /** Whether a message had a field for the warnings. */
   boolean hasMarked() {
     return hasMarked;

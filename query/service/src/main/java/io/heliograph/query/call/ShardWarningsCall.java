@@ -4,6 +4,8 @@ import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.Status;
+import io.heliograph.api.text.OutsideScope;
+import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.storage.budget.ThinnedRange;
 import java.util.List;
 import java.util.stream.Stream;
@@ -27,19 +29,34 @@ final class ShardWarningsCall<ReqT, RespT> extends SimpleForwardingServerCall<Re
   }
 
   @Override
-  public void sendMessage(RespT message) {
+  public void sendMessage(RespT response) {
+    RespT message = context.filter().isSet() ? filtered(response) : response;
     List<String> warnings = warnings();
     List<ThinnedRange> thinned = shards.thinned();
-    if (warnings.isEmpty() && thinned.isEmpty() && context.scope().isAll()) {
+    if (warnings.isEmpty() && thinned.isEmpty() && context.caller().isAll()) {
       super.sendMessage(message);
       return;
     }
     List<String> hidden =
-        HiddenServices.of(context.request().message(), message, context.scope().services());
-    ResponseMarker marker = new ResponseMarker(warnings, thinned, hidden, context.scope().isAll());
+        HiddenServices.of(context.request().message(), message, context.caller().services());
+    ResponseMarker marker = new ResponseMarker(warnings, thinned, hidden, context.caller().isAll());
     RespT marked = marker.mark(getMethodDescriptor(), message);
     isMarked = isMarked || (marker.hasMarked() && !warnings.isEmpty());
     super.sendMessage(marked);
+  }
+
+  /** A search for a service outside the filter finds nothing, as if nothing had happened there. */
+  private RespT filtered(RespT response) {
+    ServiceScope caller = context.caller().services();
+    RespT rows = new FilteredRows(context.filter(), caller).of(response);
+    List<String> excluded =
+        HiddenServices.of(context.request().message(), rows, context.scope().services()).stream()
+            .filter(service -> !HiddenServices.hides(caller, service))
+            .map(OutsideScope::filterWarning)
+            .toList();
+    return excluded.isEmpty()
+        ? rows
+        : new ResponseMarker(excluded).mark(getMethodDescriptor(), rows);
   }
 
   private List<String> warnings() {
