@@ -23,6 +23,16 @@ function shortName(name: string, file: string): string {
   return `_${mark}${number.toString(36)}`;
 }
 
+/** All large pages need these small modules. In one file, they compress better than in one each. */
+const COMMON = [
+  "api/(intervals|queried|traces)",
+  "app/steady",
+  "controls/(fields|Figure|StatusBar)",
+  "dashboards/ChartMenu",
+  "notes/ChartNotes",
+  "styles/useSize",
+];
+
 /** The main workflows, which every test run includes. Any other file is in the slow project `browser`. */
 const SMOKE = ["workflows", "real", "outage", "pages"].map((name) => `test/${name}.test.ts`);
 
@@ -65,7 +75,14 @@ export default defineConfig(({ command }) => ({
     modulePreload: { polyfill: false },
     // Code shared by all pages goes into one file, which compresses better than several.
     rolldownOptions: {
-      output: { codeSplitting: { groups: [{ name: "frame", tags: ["$initial"] }] } },
+      output: {
+        codeSplitting: {
+          groups: [
+            { name: "frame", tags: ["$initial"] },
+            { name: "common", test: new RegExp(`/(${COMMON.join("|")})\\.[jt]sx?$`) },
+          ],
+        },
+      },
     },
   },
   worker: { format: "es" },

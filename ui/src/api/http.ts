@@ -14,6 +14,8 @@ const TENANT_HEADER = "x-scope-orgid";
 const PRINCIPAL_HEADER = "x-heliograph-principal";
 /** With `strong`, a read waits until all stores have applied all previously acknowledged data. */
 const CONSISTENCY_HEADER = "x-heliograph-consistency";
+/** Narrows searches and lists to a namespace or team. */
+const FILTER_HEADER = "x-heliograph-filter";
 const ROOT = "/api/heliograph/v1";
 /** Paths that read or change the session, so their rejections do not signal a session change. */
 const OF_SESSION = /^\/(auth\/|api\/heliograph\/v1\/identity$)/;
@@ -64,6 +66,8 @@ export interface FieldViolation {
 export class HttpClient {
   /** The environment that queries are restricted to; empty for all. See `EnvironmentClient`. */
   readonly environment: string = "";
+  /** Such as `team=payments`, with the name URL-encoded; empty for all services. */
+  readonly filter: string = "";
 
   /** @param principal the caller's self-declared name, if any */
   constructor(
@@ -179,6 +183,9 @@ export class HttpClient {
     }
     if (this.principal !== "") {
       headers.set(PRINCIPAL_HEADER, headerText(this.principal));
+    }
+    if (this.filter !== "") {
+      headers.set(FILTER_HEADER, this.filter);
     }
     if (this.bypassCache) {
       headers.set("cache-control", "no-cache");

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import type { HttpClient } from "./http";
-import { getStatus, warningOf } from "./status";
+import { getStatus } from "./status";
+import { warningOf } from "./statusWarning";
 
 async function warning(json: object) {
   const http = { getJson: () => Promise.resolve(json) } as unknown as HttpClient;

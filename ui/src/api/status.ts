@@ -1,4 +1,3 @@
-import { formatWhole } from "../time/format";
 import type { UnixNanos } from "../time/units";
 import { backlogOf, type Backlog } from "./cluster";
 import {
@@ -47,14 +46,6 @@ export async function getStatus(http: HttpClient, signal?: AbortSignal): Promise
 export function isEmpty(status: ServerStatus): boolean {
   const { traces, logs, metrics } = status.stores;
   return traces.itemCount + logs.itemCount + metrics.itemCount === 0;
-}
-
-/** Why pages may lack the newest data, such as `traces 42.0 s behind`; empty if they have it. */
-export function warningOf({ ingestLog, stores }: ServerStatus): string {
-  const lags = Object.values(stores)
-    .filter((store) => store.lagNanos > 0)
-    .map((store) => `${store.signal} ${formatWhole(store.lagNanos)} behind`);
-  return (ingestLog.accepting ? lags : ["rejecting new data", ...lags]).join(", ");
 }
 
 /** Longer than typical export intervals, so that the notice stays visible between exports. */

@@ -4,7 +4,7 @@ import { ChevronDown } from "lucide-react";
 import { lazy, Suspense, useState } from "react";
 import { ApiError } from "../api/http";
 import { DEFAULT_TENANT } from "../api/identity";
-import { getStatus, warningOf } from "../api/status";
+import { warningOf } from "../api/statusWarning";
 import { Button } from "../controls/Button";
 import controls from "../controls/controls.module.css";
 import { Popover } from "../controls/Popover";
@@ -24,14 +24,20 @@ export function TenantPicker() {
   const [open, setOpen] = useState(false);
   const status = useQuery({
     queryKey: ["status", http.tenant],
-    queryFn: ({ signal }) => getStatus(http, signal),
+    // The first render does not wait for the code that reads the status.
+    queryFn: async ({ signal }) => (await import("../api/status")).getStatus(http, signal),
     refetchInterval: 15_000,
   });
   const choose = (tenant: string) => {
     setOpen(false);
     void navigate({
       to: ".",
-      search: (before: object) => ({ ...before, tenant: tenant || undefined }),
+      search: (before: object) => ({
+        ...before,
+        tenant: tenant || undefined,
+        ns: undefined,
+        team: undefined,
+      }),
     });
   };
   const isForbidden = status.error instanceof ApiError && status.error.httpStatus === 403;
