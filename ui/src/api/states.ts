@@ -31,15 +31,21 @@ export async function correctState(
   await http.call("StateService/CorrectState", { correction });
 }
 
-/** The most urgent first. An empty `service` selects all. */
+/** The most urgent first. An empty `service` selects all, and a list several services. */
 export async function listStates(
   http: HttpClient,
   subjects: Subjects,
-  service: string,
+  service: string | readonly string[],
   end: UnixNanos,
   signal: AbortSignal,
+  withCallers: boolean,
 ) {
-  const request = { subjects: enumJson("SUBJECTS_", subjects), service, endUnixNano: String(end) };
+  const request = {
+    subjects: enumJson("SUBJECTS_", subjects),
+    ...(typeof service === "string" ? { service } : { services: [...service] }),
+    endUnixNano: String(end),
+    omitFailingCallers: !withCallers,
+  };
   const { states, statistics } = readListStatesResponse(
     await http.call("StateService/ListStates", request, signal),
   );

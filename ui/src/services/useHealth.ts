@@ -11,17 +11,34 @@ export function operationId({ service, kind, name }: Omit<OperationFigures, "ste
   return JSON.stringify([service, kind, name]);
 }
 
-/** The states at the end of the session's range, by {@link nodeId} or {@link operationId}; the most urgent first. */
-export function useHealth(subjects: Subjects, service = "") {
+/**
+ * The states at the end of the session's range, by {@link nodeId} or {@link operationId}; the most urgent first.
+ *
+ * @param service one or several services; an empty string for all. An empty list sends no request
+ * @param withCallers whether to get `failingCallers`, for which the server reads the service graph
+ */
+export function useHealth(
+  subjects: Subjects,
+  service: string | readonly string[] = "",
+  withCallers = true,
+) {
   const { http, range, key } = useSession();
   const idOf = ({ node, kind, operation }: Health) =>
     subjects === "operations"
       ? operationId({ service: node.name, kind, name: operation })
       : nodeId(node);
   const { data, error, isFetching, refetch } = useQuery({
-    queryKey: ["health", subjects, service, ...key],
+    queryKey: ["health", subjects, service, withCallers, ...key],
+    enabled: service === "" || service.length > 0,
     queryFn: async ({ signal }) => {
-      const { states, statistics } = await listStates(http, subjects, service, range.end, signal);
+      const { states, statistics } = await listStates(
+        http,
+        subjects,
+        service,
+        range.end,
+        signal,
+        withCallers,
+      );
       const byId = new Map(states.map((one) => [idOf(one), one]));
       return { states: marked(byId, [statistics]), statistics };
     },

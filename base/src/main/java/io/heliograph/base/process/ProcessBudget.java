@@ -135,6 +135,16 @@ public record ProcessBudget(long heapBytes, int processors) {
     return queryBytes / 2;
   }
 
+  /** The recent work of all tenants' services, from which their states are computed. */
+  public long stateHistoryBytes() {
+    return heapBytes / 32;
+  }
+
+  /** The responses that viewers of the same page share, with their JSON. */
+  public long sharedResponsesBytes() {
+    return heapBytes / 32;
+  }
+
   /** The span metrics that anomaly detection reads at once. */
   public long detectionReadBytes() {
     return Math.max(heapBytes / 32, Math.min(128L << 20, heapBytes / 7));

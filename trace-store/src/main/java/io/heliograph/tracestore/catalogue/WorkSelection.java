@@ -28,7 +28,13 @@ public record WorkSelection(Set<String> corrected, Map<String, Set<SpanWork>> sk
   /** Runs have few steps each, and one name is one job. */
   private static final int RUN_NAMES_MAX = 200;
 
-  Set<SpanWork> skippedOf(String service) {
+  /** The names that one kind of work may have in one service and environment. */
+  public static int namesMax(SpanWork work) {
+    return work == SpanWork.RUN ? RUN_NAMES_MAX : NAMES_MAX;
+  }
+
+  /** The work to skip for a plain name. */
+  public Set<SpanWork> skippedOf(String service) {
     return skipped.getOrDefault(service, skipped.getOrDefault("", Set.of()));
   }
 
@@ -45,8 +51,10 @@ public record WorkSelection(Set<String> corrected, Map<String, Set<SpanWork>> sk
       if (!isNamed && work != SpanWork.NONE && !key.isOverflow()) {
         synchronized (admitted) {
           Set<Bytes> names =
-              admitted.computeIfAbsent(List.of(key.service(), work), _ -> new HashSet<>());
-          int limit = work == SpanWork.RUN ? RUN_NAMES_MAX : NAMES_MAX;
+              admitted.computeIfAbsent(
+                  List.of(key.service(), key.namespace(), key.environment(), work),
+                  _ -> new HashSet<>());
+          int limit = namesMax(work);
           isNamed = names.contains(key.name()) || (names.size() < limit && names.add(key.name()));
         }
       }

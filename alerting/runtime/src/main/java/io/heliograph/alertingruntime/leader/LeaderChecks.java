@@ -14,6 +14,8 @@ import java.time.InstantSource;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Repeats a check for one tenant after the other, while this server leads. Thread-safe. */
 public final class LeaderChecks implements AutoCloseable {
@@ -49,8 +51,11 @@ public final class LeaderChecks implements AutoCloseable {
     }
   }
 
+  private static final Logger LOG = LoggerFactory.getLogger(LeaderChecks.class);
+
   private final BackgroundCheck kind;
   private final Leader leader;
+  private final Check standby;
   private final CountDownLatch closing = new CountDownLatch(1);
   private final Thread thread;
 
@@ -60,7 +65,9 @@ public final class LeaderChecks implements AutoCloseable {
       Duration interval,
       Leader leader,
       Supplier<Iterable<String>> tenants,
-      Check check) {
+      Check check,
+      Check standby) {
+    this.standby = standby;
     this.kind = kind;
     this.leader = leader;
     this.thread = Thread.ofVirtual().name(name).unstarted(() -> run(interval, tenants, check));
@@ -78,7 +85,23 @@ public final class LeaderChecks implements AutoCloseable {
       Leader leader,
       Supplier<Iterable<String>> tenants,
       Check check) {
-    LeaderChecks checks = new LeaderChecks(kind, name, interval, leader, tenants, check);
+    return start(kind, name, interval, leader, tenants, check, (_, _) -> {});
+  }
+
+  /**
+   * Starts checks that have a cache.
+   *
+   * @param standby runs instead while another server leads, to keep that cache warm
+   */
+  public static LeaderChecks start(
+      BackgroundCheck kind,
+      String name,
+      Duration interval,
+      Leader leader,
+      Supplier<Iterable<String>> tenants,
+      Check check,
+      Check standby) {
+    LeaderChecks checks = new LeaderChecks(kind, name, interval, leader, tenants, check, standby);
     checks.thread.start();
     return checks;
   }
@@ -91,6 +114,7 @@ public final class LeaderChecks implements AutoCloseable {
             check(tenant, check);
           } else {
             leader.health.stopped(kind);
+            standBy(tenant);
           }
         }
       }
@@ -112,6 +136,18 @@ public final class LeaderChecks implements AutoCloseable {
       if (!isClosing()) {
         leader.health.failed(kind, tenant, e);
       }
+    }
+  }
+
+  private void standBy(String tenant) throws InterruptedException {
+    if (isClosing()) {
+      return;
+    }
+    try (SearchBudget budget = leader.begin(this::isClosing)) {
+      standby.run(new Call(TenantScope.all(tenant), budget), UnixNanos.of(leader.clock.instant()));
+    } catch (RuntimeException e) {
+      // No notification is missed, and a query that fails in the same way reports it.
+      LOG.debug("{} could not refresh its cache for tenant {}", thread.getName(), tenant, e);
     }
   }
 

@@ -1,10 +1,12 @@
 package io.heliograph.analysis.state;
 
 import com.google.common.base.Suppliers;
+import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Multimaps;
 import io.heliograph.api.v1.SubjectState;
 import io.heliograph.api.v1.SubjectState.State;
+import io.heliograph.query.detection.Production;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -20,12 +22,20 @@ import java.util.function.Supplier;
  */
 final class Environments {
 
-  private final Supplier<ListMultimap<String, SubjectState>> byService;
+  /** Puts the abnormal states of production before all others. */
+  static final Comparator<SubjectState> PRODUCTION_FIRST =
+      Comparator.comparing(one ->
+          one.getStateValue() > State.STATE_ALERTING_VALUE
+              || !Production.includes(one.getEnvironment()));
+
+  private Supplier<ListMultimap<String, SubjectState>> byService = ImmutableListMultimap::of;
 
   /**
-   * @param ofWork the states without incidents, of each service and environment; read on demand
+   * Sets the services that are judged next.
+   *
+   * @param ofWork their states without incidents, in each environment; read on demand
    */
-  Environments(Supplier<List<SubjectState>> ofWork) {
+  void use(Supplier<List<SubjectState>> ofWork) {
     byService =
         Suppliers.memoize(() -> Multimaps.index(ofWork.get(), one -> one.getNode().getName()));
   }
@@ -44,14 +54,16 @@ final class Environments {
   }
 
   /**
-   * The most urgent of a subject's states. If none is abnormal or recovered, that of the
-   * environment with the most work, so that a normal staging does not vouch for production.
+   * The most urgent of a subject's states; an abnormal one of production wins. If none is abnormal
+   * or recovered, that of the environment with the most work, so that a normal staging does not
+   * vouch for production.
    */
   static SubjectState overall(List<SubjectState> states) {
     SubjectState first =
         Collections.min(
             states,
-            Comparator.comparingInt(
+            PRODUCTION_FIRST
+                .thenComparingInt(
                     (SubjectState one) -> Math.min(one.getStateValue(), State.STATE_NORMAL_VALUE))
                 .thenComparingDouble(one -> -one.getCurrent().getRequestsPerSecond())
                 .thenComparing(SubjectState::getState)

@@ -2,6 +2,7 @@ package io.heliograph.analysis.state;
 
 import static io.heliograph.analysis.state.RequestHistory.MINUTE;
 
+import io.heliograph.storage.search.TimeRange;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -215,6 +216,28 @@ final class Faults {
     // Retries multiply the requests of a fault, which then weigh more than its time.
     double volume = Math.min(1, steps.get(step).perSecond() / steps.get(throughout).perSecond());
     return Math.round(Math.clamp(part, 0, 1) * volume * (double) steps.get(step).nanos());
+  }
+
+  /** Whether the open fault began in a period. Estimates of a start differ by up to a minute. */
+  boolean began(long start, long end) {
+    return open()
+        .map(one -> steps.get(one.first))
+        .filter(step -> start < end && step.end() > start - MINUTE && step.start() < end)
+        .isPresent();
+  }
+
+  /** Whether the open fault began during an incident, and no later work shows that it continues. */
+  boolean endedWith(TimeRange incident) {
+    if (!began(incident.startUnixNanos(), incident.endUnixNanos())) {
+      return false;
+    }
+    Share since = share(firstFrom(incident.endUnixNanos()), steps.size() - 1);
+    return since.ratio() <= Measure.MOST && !proves(since);
+  }
+
+  /** The first step that starts at or after a time, or else the number of steps. */
+  int firstFrom(long time) {
+    return (int) steps.stream().filter(step -> step.start() < time).count();
   }
 
   boolean isOpen() {

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -50,7 +51,7 @@ final class IncidentSymptoms {
   private final long time;
   private final ServiceNames names;
   private final Environments environments;
-  private final Function<Incident, String> titles;
+  private final UnaryOperator<Incident> described;
   private final Predicate<FiredRule> isRecovering;
   private final BiPredicate<FiredRule, String> mayAffect;
 
@@ -58,13 +59,13 @@ final class IncidentSymptoms {
       long time,
       ServiceNames names,
       Environments environments,
-      Function<Incident, String> titles,
+      UnaryOperator<Incident> described,
       Predicate<FiredRule> isRecovering,
       BiPredicate<FiredRule, String> mayAffect) {
     this.time = time;
     this.names = names;
     this.environments = environments;
-    this.titles = titles;
+    this.described = described;
     this.isRecovering = isRecovering;
     this.mayAffect = mayAffect;
   }
@@ -78,6 +79,9 @@ final class IncidentSymptoms {
       addAlert(incident);
     }
     incident.getFindingsList().forEach(finding -> addFinding(incident, finding));
+    if (incident.getFindingsCount() > 0) {
+      addOrigin(incident);
+    }
   }
 
   private boolean isRecent(long start, long end) {
@@ -105,15 +109,7 @@ final class IncidentSymptoms {
     }
     Incident alone = Incident.newBuilder().setId(incident.getId()).addFindings(finding).build();
     Symptom symptom = symptom(IncidentStates.stateOf(finding), alone, start, end);
-    Optional<String> named = IncidentStates.environment(incident);
-    Function<String, Reported> of =
-        service ->
-            new Reported(
-                symptom,
-                environment ->
-                    named
-                        .map(environment::equals)
-                        .orElseGet(() -> environments.countsIn(environment, service, symptom)));
+    Function<String, Reported> of = service -> reported(incident, service, symptom);
     for (String service : names.resolve(finding.getService())) {
       symptoms.put(Subject.service(service), of.apply(service));
       if (!finding.getOperation().isEmpty()) {
@@ -122,15 +118,68 @@ final class IncidentSymptoms {
             of.apply(service));
       }
     }
-    if (finding.getSignal() == DetectedSignal.DETECTED_SIGNAL_CALL_ERRORS
-        || finding.getSignal() == DetectedSignal.DETECTED_SIGNAL_CALL_DURATION) {
-      // A finding does not have the type of its peer. A service has findings of its own.
-      EnumSet.complementOf(EnumSet.of(GraphNode.Type.SERVICE))
-          .forEach(type ->
-              symptoms.put(
-                  Subject.of(new GraphNode(type, finding.getSubject())),
-                  of.apply(finding.getService())));
+    callees(finding).forEach(one -> symptoms.put(one, of.apply(finding.getService())));
+  }
+
+  /** The dependencies that a finding may name. A service has findings of its own. */
+  static List<Subject> callees(IncidentFinding finding) {
+    return finding.getSignal() == DetectedSignal.DETECTED_SIGNAL_CALL_ERRORS
+            || finding.getSignal() == DetectedSignal.DETECTED_SIGNAL_CALL_DURATION
+        ? dependencies(finding.getSubject())
+        : List.of();
+  }
+
+  /** An incident does not have the type of a dependency. */
+  private static List<Subject> dependencies(String name) {
+    return EnumSet.complementOf(EnumSet.of(GraphNode.Type.SERVICE)).stream()
+        .map(type -> Subject.of(new GraphNode(type, name)))
+        .toList();
+  }
+
+  /**
+   * Busy callers can show a fault before the service that causes it has a finding. Until it has
+   * one, it gets the state from the incident's origin.
+   */
+  private void addOrigin(Incident incident) {
+    String name = incident.getOrigin().getName();
+    List<Subject> origins =
+        switch (incident.getOrigin().getKind()) {
+          case KIND_SERVICE -> names.resolve(name).stream().map(Subject::service).toList();
+          case KIND_DEPENDENCY -> dependencies(name);
+          default -> List.of();
+        };
+    long end =
+        incident.getFindingsList().stream()
+            .mapToLong(one -> IncidentStates.end(incident, one))
+            .max()
+            .orElseThrow();
+    State state =
+        IncidentStates.stateOf(
+            IncidentFinding.newBuilder().setSignal(incident.getOrigin().getSignal()).build());
+    Symptom symptom = symptom(state, incident, incident.getStartUnixNano(), end);
+    for (Subject origin : origins) {
+      if (isRecent(symptom.start(), end) && !hasFinding(incident, origin)) {
+        symptoms.put(origin, reported(incident, origin.node().name(), symptom));
+      }
     }
+  }
+
+  private boolean hasFinding(Incident incident, Subject subject) {
+    return incident.getFindingsList().stream()
+        .anyMatch(one ->
+            subject.node().isService()
+                ? names.selects(one.getService(), subject.node().name())
+                : callees(one).contains(subject));
+  }
+
+  private Reported reported(Incident incident, String service, Symptom symptom) {
+    Optional<String> named = IncidentStates.environment(incident);
+    return new Reported(
+        symptom,
+        environment ->
+            named
+                .map(environment::equals)
+                .orElseGet(() -> environments.countsIn(environment, service, symptom)));
   }
 
   /**
@@ -151,7 +200,11 @@ final class IncidentSymptoms {
 
   private Symptom symptom(State state, Incident incident, long start, long end) {
     return new Symptom(
-        state, titles.apply(incident), start, end > time ? Symptom.ONGOING : end, incident.getId());
+        state,
+        described.apply(incident).getTitle(),
+        start,
+        end > time ? Symptom.ONGOING : end,
+        incident.getId());
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.heliograph.analysis.state;
 
 import io.heliograph.analysis.state.Faults.Fault;
+import io.heliograph.storage.search.TimeRange;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -47,6 +48,10 @@ final class RequestHistory {
   private final List<Faults> faults = new ArrayList<>();
 
   private final Optional<Faults> ongoing;
+
+  /** A fault that is open by its own work, but has ended with its incident. */
+  private final Optional<Symptom> recovery;
+
   private final Requests current;
 
   /**
@@ -55,6 +60,16 @@ final class RequestHistory {
    */
   RequestHistory(
       WorkKind kind, String name, List<Requests> steps, long end, Pause.Calendar calendar) {
+    this(kind, name, steps, end, calendar, Optional.empty());
+  }
+
+  private RequestHistory(
+      WorkKind kind,
+      String name,
+      List<Requests> steps,
+      long end,
+      Pause.Calendar calendar,
+      Optional<TimeRange> incident) {
     this.kind = kind;
     this.name = name;
     this.steps = List.copyOf(steps);
@@ -69,9 +84,39 @@ final class RequestHistory {
       faults.add(Faults.find(measure, kind, this.steps, window, faulty));
       faults.getLast().all().forEach(one -> faulty.set(one.first(), one.last() + 1));
     }
-    this.ongoing = faults.stream().filter(one -> one.isOpen() && !isDaily(one)).findFirst();
+    List<Faults> over =
+        faults.stream().filter(one -> incident.filter(one::endedWith).isPresent()).toList();
+    this.ongoing =
+        faults.stream()
+            .filter(one -> one.isOpen() && !isDaily(one) && !over.contains(one))
+            .findFirst();
+    this.recovery =
+        over.stream()
+            .findFirst()
+            .flatMap(one ->
+                incident.map(range ->
+                    new Symptom(
+                        one.measure().state,
+                        "",
+                        range.startUnixNanos(),
+                        range.endUnixNanos(),
+                        "")));
     int first = hasBaseline() ? window : latest(steps, kind.windowSamples());
-    this.current = since(ongoing.map(one -> proof(one, first)).orElse(first));
+    int healthy = recovery.map(one -> faults.getFirst().firstFrom(one.end())).orElse(0);
+    this.current =
+        since(
+            ongoing
+                .map(one -> proof(one, first))
+                .orElse(Math.clamp(healthy, first, steps.size() - 1)));
+  }
+
+  boolean hasFaultThatBegan(long from, long until) {
+    return faults.stream().anyMatch(one -> one.began(from, until));
+  }
+
+  /** The history in which the faults of an ended incident are over; see {@link Recoveries}. */
+  RequestHistory recovered(TimeRange incident) {
+    return new RequestHistory(kind, name, steps, end, calendar, Optional.of(incident));
   }
 
   /** The first of the latest steps that together have so many samples, if there are that many. */
@@ -132,6 +177,7 @@ final class RequestHistory {
         .symptom()
         .or(() -> counts ? ongoing.map(this::ongoingSymptom) : Optional.empty())
         .map(one -> one.withReason(named(one.reason())))
+        .or(() -> recovery.filter(one -> one.end() > end - RECENT))
         .or(this::ended);
   }
 
@@ -172,6 +218,9 @@ final class RequestHistory {
 
   /** Describes the latest work if it is bad, but too little to prove a fault. */
   Optional<String> doubt() {
+    if (recovery.filter(one -> steps.getLast().start() < one.end()).isPresent()) {
+      return Optional.of(named("no " + kind.noun(0) + " since the incident ended"));
+    }
     for (Faults found : faults) {
       long count = found.isOpen() || found.measure() == Measure.TAIL ? 0 : found.doubtfulSamples();
       boolean isErrors = found.measure() == Measure.ERRORS;

@@ -2,7 +2,6 @@ package io.heliograph.analysis.state;
 
 import io.heliograph.base.file.CapacityExceededException;
 import io.heliograph.base.tenant.ServiceId;
-import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.tracestore.catalogue.ServiceBatch;
 import java.util.ArrayList;
@@ -25,26 +24,33 @@ final class ServiceBatches {
   /**
    * Returns the results of all batches.
    *
-   * @param known the last batch also has any service that is not known yet
+   * @param selected if it is all services, the last batch also has those that are not known yet
+   * @param sizeMax the services of the first batch
    * @param reader must keep only its result, because its memory is released
    * @throws CapacityExceededException if a single service does not fit
    */
   static <T> List<T> read(
-      ServiceNames known, SearchBudget budget, Function<ServiceBatch, List<T>> reader) {
+      StoredWork stored,
+      ServiceBatch selected,
+      int sizeMax,
+      Function<ServiceBatch, List<T>> reader) {
+    SearchBudget budget = stored.call().budget();
     List<String> names =
-        known.all().stream()
-            .map(ServiceId::name)
-            .filter(name -> !name.isEmpty())
+        (selected.isRest()
+                ? stored.names().all().stream()
+                    .filter(stored.call().scope().services()::contains)
+                    .map(ServiceId::name)
+                : selected.names().stream())
             .distinct()
             .sorted()
             .toList();
     List<T> results = new ArrayList<>();
     long reservedBytes = budget.reservedBytes();
-    int size = names.size();
+    int size = Math.min(sizeMax, names.size());
     int start = 0;
     do {
       try {
-        results.addAll(reader.apply(batch(names, start, size)));
+        results.addAll(reader.apply(batch(names, start, size, selected.isRest())));
         start += size;
       } catch (CapacityExceededException e) {
         if (size <= 1) {
@@ -59,9 +65,10 @@ final class ServiceBatches {
     return results;
   }
 
-  private static ServiceBatch batch(List<String> names, int start, int size) {
-    return start + size < names.size()
-        ? new ServiceBatch(Set.copyOf(names.subList(start, start + size)), false)
+  private static ServiceBatch batch(List<String> names, int start, int size, boolean withRest) {
+    return start + size < names.size() || !withRest
+        ? new ServiceBatch(
+            Set.copyOf(names.subList(start, Math.min(start + size, names.size()))), false)
         : new ServiceBatch(Set.copyOf(names.subList(0, start)), true);
   }
 }

@@ -2,6 +2,9 @@ package io.heliograph.analysis.state;
 
 import static io.heliograph.analysis.state.RequestHistory.MINUTE;
 
+import com.google.common.collect.EnumMultiset;
+import com.google.common.collect.Multiset;
+import io.heliograph.tracestore.catalogue.WorkSelection;
 import io.heliograph.wire.trace.SpanWork;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -59,6 +62,7 @@ final class ServiceWork {
   private final SortedMap<Operation, List<Requests>> operations =
       new TreeMap<>(Comparator.comparing(Operation::work).thenComparing(Operation::name));
   private final Map<Operation, Double> samples = new HashMap<>();
+  private final Multiset<SpanWork> nameCounts = EnumMultiset.create(SpanWork.class);
   private final SortedSet<String> ignored = new TreeSet<>();
   private @Nullable List<RequestHistory> histories;
 
@@ -70,6 +74,9 @@ final class ServiceWork {
   /** Adds results of {@link Timeline#completed}. */
   void add(Operation operation, List<Requests> pieces) {
     if (!pieces.isEmpty()) {
+      if (!operation.isCorrected && !operations.containsKey(operation)) {
+        nameCounts.add(operation.work);
+      }
       operations.computeIfAbsent(operation, _ -> new ArrayList<>()).addAll(pieces);
       samples.merge(operation, pieces.stream().mapToDouble(Requests::samples).sum(), Double::sum);
       histories = null;
@@ -91,7 +98,14 @@ final class ServiceWork {
         && one.work != SpanWork.EMPTY_POLL;
   }
 
-  boolean hasSpansSince(long time) {
+  /** Whether it had no spans in the last hours, and has no work that is due. */
+  boolean isGone() {
+    return !hasSpansSince(timeline.end - 4 * Timeline.HOUR)
+        && histories().stream()
+            .allMatch(one -> !one.kind().isEvidence() || (one.isIdle() && one.symptom().isEmpty()));
+  }
+
+  private boolean hasSpansSince(long time) {
     return operations.values().stream().flatMap(List::stream).anyMatch(one -> one.end() > time);
   }
 
@@ -182,10 +196,14 @@ final class ServiceWork {
     return Optional.of(new Part(kind, ""));
   }
 
-  /** Whether a read has merged some operations of this kind, so that the others are incomplete. */
+  /**
+   * Whether its kind of work has too many names. A read of 10 s may find fewer names than a read of
+   * a day, and merge none, so the names of all reads count.
+   */
   private boolean isMerged(Operation operation) {
     return !operation.isCorrected
-        && operations.containsKey(new Operation(operation.work, "", false));
+        && (operations.containsKey(new Operation(operation.work, "", false))
+            || nameCounts.count(operation.work) > WorkSelection.namesMax(operation.work));
   }
 
   /** Without other work, a service's internal spans count, or else its calls. */

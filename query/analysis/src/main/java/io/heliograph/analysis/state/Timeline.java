@@ -6,6 +6,7 @@ import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.catalogue.OperationSeries.Step;
 import io.heliograph.tracestore.red.DurationBuckets;
 import io.heliograph.tracestore.red.DurationHistogram;
+import io.heliograph.tracestore.red.Red;
 import io.heliograph.tracestore.red.RedKey;
 import io.heliograph.tracestore.red.Steps;
 import java.util.ArrayList;
@@ -30,7 +31,7 @@ final class Timeline {
   static final long TIME_MIN = 12 * DAY;
 
   /** The narrowest slice of a rollup. Rounding down to it also leaves time for spans to arrive. */
-  private static final long SLICE = MINUTE / 6;
+  static final long SLICE = MINUTE / 6;
 
   private static final int FIRST_LONG_BUCKET = DurationBuckets.of(RedKey.Spans.LONG_NANOS);
   private static final int PIECES_MAX = 12;
@@ -49,6 +50,9 @@ final class Timeline {
   /** The ten days before that, in hours. They include the same weekday and its weekend. */
   final Steps week;
 
+  /** The last three to four days of the week, as one step. Whole days are single slices. */
+  final Steps lastDays;
+
   private final long time;
 
   Timeline(long time) {
@@ -60,6 +64,14 @@ final class Timeline {
     this.earlier = new Steps(new TimeRange(hour, start), 5 * MINUTE);
     this.day = new Steps(new TimeRange(hour - DAY, hour), HOUR);
     this.week = new Steps(new TimeRange(hour - 11 * DAY, hour - DAY), HOUR);
+    this.lastDays = new Steps(new TimeRange((hour / DAY - 4) * DAY, hour - DAY), 0);
+  }
+
+  /** Whether all spans are long and have failed. Rollups sum such spans separately. */
+  static boolean areLateErrors(Red red) {
+    return red.storedErrorCount() == red.storedSpanCount()
+        && red.durations().zeroCount() == 0
+        && red.durations().offset() >= FIRST_LONG_BUCKET;
   }
 
   /**

@@ -1,21 +1,27 @@
 package io.heliograph.analysis.state;
 
 import io.heliograph.api.v1.GetIncidentResponse;
+import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.SubjectState;
 import io.heliograph.api.v1.SubjectState.State;
+import io.heliograph.base.file.CapacityExceededException;
 import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.base.time.UnixNanos;
 import io.heliograph.documentstore.DocumentStore;
+import io.heliograph.query.cache.ChangedStore;
+import io.heliograph.query.cache.DataVersions;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.detection.Detection;
 import io.heliograph.query.document.DocumentChanges;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.query.spans.Traces;
-import io.heliograph.query.trace.red.RedMessages;
-import java.util.ArrayList;
+import io.heliograph.tracestore.catalogue.ServiceBatch;
+import io.heliograph.tracestore.red.Steps;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The states that follow from work, the calendar and corrections, without incidents. Thread-safe.
@@ -29,39 +35,35 @@ public final class WorkStates {
    */
   public record Abnormal(List<SubjectState> states, boolean isComplete, int activeCount) {}
 
-  /** The inputs of one query. */
-  record Reading(Call call, RequestReads reads, Corrections.Of corrections) {
+  /** The services that are decoded from the history at a time. */
+  private static final int BATCH_SIZE = 100;
 
-    boolean isComplete() {
-      return reads.isComplete() && call.shards().warnings().isEmpty();
-    }
-
-    /** Reads services, and returns their states in each environment without incidents. */
-    List<SubjectState> services(Optional<String> service) {
-      return reads.services(service, corrections, this::states);
-    }
-
-    List<SubjectState> states(Map<Subject, ServiceWork> subjects) {
-      List<SubjectState> states = new ArrayList<>();
-      subjects.forEach((subject, work) ->
-          states.add(describe(subject, work, decide(subject, work).state(List.of())).build()));
-      return states;
-    }
-
-    StateDecision decide(Subject subject, ServiceWork work) {
-      return new StateDecision(work.histories(), isComplete(), corrections.acceptedAt(subject));
-    }
-  }
-
+  private final Shards shards;
   private final Traces traces;
   private final Corrections corrections;
   private final Detection detection;
+  private final WorkHistories histories;
 
+  /** States with a history of their own. */
   public WorkStates(
       Shards shards, DocumentStore documents, DocumentChanges changes, Detection detection) {
+    this(shards, documents, changes, detection, new WorkHistories());
+  }
+
+  /**
+   * @param histories shared by the queries and the checks of a server
+   */
+  public WorkStates(
+      Shards shards,
+      DocumentStore documents,
+      DocumentChanges changes,
+      Detection detection,
+      WorkHistories histories) {
+    this.shards = shards;
     this.traces = new Traces(shards);
     this.corrections = new Corrections(documents, changes);
     this.detection = detection;
+    this.histories = histories;
   }
 
   /**
@@ -70,44 +72,137 @@ public final class WorkStates {
    * @param unixNanos a time up to which the spans are indexed
    */
   public Abnormal abnormal(Call call, long unixNanos) {
+    Reading reading = readInBackground(call, unixNanos);
+    List<SubjectState> states = services(reading, ServiceBatch.ALL, reading::states);
+    int active = (int) states.stream().filter(one -> one.getState() != State.STATE_IDLE).count();
+    states.removeIf(one -> one.getStateValue() > State.STATE_SLOW_VALUE);
+    // A gap before the last hours stays in the history for days, and no later read can fill it.
+    boolean hasHistory = reading.outcome().isCompleteExceptForGaps();
+    return new Abnormal(states, reading.isComplete() && hasHistory, active);
+  }
+
+  /** Brings a tenant's history up to date, so that the next query has little to read. */
+  public void refresh(Call call, long unixNanos) {
+    var _ = services(readInBackground(call, unixNanos), ServiceBatch.ALL, _ -> List.of());
+  }
+
+  private Reading readInBackground(Call call, long unixNanos) {
     // Corrections select services by name, and only the scope of an API call knows the names.
     ServiceNames names = traces.serviceNames(call);
     TenantScope scope =
         new TenantScope(call.tenant(), call.scope().services().knowing(() -> names));
-    Call named = new Call(scope, call.budget(), call.mayUseCache(), call.shards());
-    Reading reading = read(named, Optional.empty(), Math.max(Timeline.TIME_MIN, unixNanos));
-    List<SubjectState> states = reading.services(Optional.empty());
-    int active = (int) states.stream().filter(one -> one.getState() != State.STATE_IDLE).count();
-    states.removeIf(one -> one.getStateValue() > State.STATE_SLOW_VALUE);
-    // A gap before the last hours stays in the history for days, and no later read can fill it.
-    boolean hasHistory = reading.reads.outcome().isCompleteExceptForGaps();
-    return new Abnormal(states, reading.isComplete() && hasHistory, active);
+    Call named = new Call(scope, call.budget(), true, call.shards());
+    return read(named, Optional.empty(), incidents(named), Math.max(Timeline.TIME_MIN, unixNanos));
   }
 
   Corrections corrections() {
     return corrections;
   }
 
-  Reading read(Call call, Optional<String> environment, long time) {
-    Pause.Calendar calendar =
-        new Pause.Calendar(detection.timeZone(call.tenant()), detection.closures(call.tenant()));
-    return new Reading(
-        call,
-        new RequestReads(traces.red(call), call.budget(), environment, time, calendar),
-        corrections.of(
-            call.tenant(),
-            call.scope().services().visibleNames(),
-            detection.incidents(call.scope()).stream().map(GetIncidentResponse::getIncident),
-            time));
+  List<Incident> incidents(Call call) {
+    return detection.incidents(call.scope()).stream()
+        .map(GetIncidentResponse::getIncident)
+        .toList();
   }
 
-  static SubjectState.Builder describe(
-      Subject subject, ServiceWork work, SubjectState.Builder state) {
-    return state
-        .setNode(RedMessages.node(subject.node()))
-        .setOperation(subject.operation().orElse(""))
-        .setKindValue(subject.kind())
-        .setEnvironment(subject.environment())
-        .addAllIgnoredOperations(work.ignored());
+  Reading read(Call call, Optional<String> environment, List<Incident> incidents, long time) {
+    // A namesake that appeared while the history was read is summed under the other's name. The
+    // names are taken afterwards, so they have that namesake, and invalidate the history.
+    WorkHistory history = histories.of(call.tenant());
+    StoredWork stored = new StoredWork(traces, call, traces.serviceNames(call));
+    ServiceNames visible = call.scope().services().visibleNames();
+    return new Reading(
+        stored,
+        history,
+        environment,
+        new Timeline(time),
+        new Pause.Calendar(detection.timeZone(call.tenant()), detection.closures(call.tenant())),
+        corrections.of(call.tenant(), visible, incidents.stream(), time),
+        new Recoveries(incidents, visible, time));
+  }
+
+  /**
+   * Reads services in {@linkplain ServiceBatches batches}, and returns the results of all.
+   *
+   * <p>Any query for the present uses the tenant's history, and reads the missing slices of only
+   * its own services. So only a query for all services can update the history.
+   *
+   * @param judge gets all environments and namesakes of a service together
+   */
+  <T> List<T> services(
+      Reading reading, ServiceBatch selected, Function<Map<Subject, ServiceWork>, List<T>> judge) {
+    Call call = reading.stored.call();
+    WorkHistory history = reading.history;
+    var naming = WorkHistory.Naming.of(reading.stored.names(), reading.corrections.operations());
+    long now = UnixNanos.of(detection.now());
+    // The clock can also go back.
+    boolean isLatest = reading.timeline.end >= history.end() || history.end() > now;
+    boolean updates = call.scope().isAll() && selected.isRest() && isLatest;
+    if (mayUseHistory(reading, naming, now) && (updates || history.naming().equals(naming))) {
+      long reservedBytes = call.budget().reservedBytes();
+      try {
+        return fromHistory(reading, selected, naming, updates, judge);
+      } catch (CapacityExceededException e) {
+        // The missing slices of all services do not fit, but batches of services may.
+        call.budget().forgetExceeded();
+      } finally {
+        call.budget().releaseAbove(reservedBytes);
+      }
+    }
+    return fromRollups(reading, selected, judge);
+  }
+
+  private <T> List<T> fromHistory(
+      Reading reading,
+      ServiceBatch selected,
+      WorkHistory.Naming naming,
+      boolean updates,
+      Function<Map<Subject, ServiceWork>, List<T>> judge) {
+    StoredWork stored = reading.stored;
+    Call call = stored.call();
+    Timeline timeline = reading.timeline;
+    DataVersions.Update update =
+        reading.history.versions().update(shards, call, ChangedStore.TRACES);
+    var valid = reading.history.unchanged(update.changes().times(), naming);
+    CachedWork cached =
+        new CachedWork(
+            stored, timeline, new SliceReads(stored, selected, naming.corrected(), valid));
+    try {
+      List<Steps> periods =
+          reading.periods(cached.hasDay() || stored.canReadDay(timeline, selected));
+      cached.load(periods);
+      return ServiceBatches.read(
+          stored,
+          selected,
+          BATCH_SIZE,
+          batch -> judge.apply(new ServiceReads(reading, cached, batch).read(periods)));
+    } finally {
+      // A query that fails still leaves its slices, so that the next one gets further.
+      if (updates && call.shards().isCacheable()) {
+        histories.put(
+            call.tenant(),
+            new WorkHistory(update.versions(), naming, timeline.end, cached.reusable(), 0));
+      }
+    }
+  }
+
+  /** A tenant without services keeps no history, and an unknown namesake could be a hidden one. */
+  private static boolean mayUseHistory(Reading reading, WorkHistory.Naming naming, long now) {
+    Call call = reading.stored.call();
+    return call.mayUseCache()
+        && reading.timeline.end > now - RequestHistory.RECENT
+        && !reading.stored.names().isEmpty()
+        && (naming.isComplete() || !call.scope().services().selectsNamespaces());
+  }
+
+  private static <T> List<T> fromRollups(
+      Reading reading, ServiceBatch selected, Function<Map<Subject, ServiceWork>, List<T>> judge) {
+    StoredWork stored = reading.stored;
+    List<Steps> periods = reading.periods(stored.canReadDay(reading.timeline, selected));
+    return ServiceBatches.read(
+        stored,
+        selected,
+        Integer.MAX_VALUE,
+        batch -> judge.apply(new ServiceReads(reading, stored, batch).read(periods)));
   }
 }

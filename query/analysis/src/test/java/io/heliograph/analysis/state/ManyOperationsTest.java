@@ -102,7 +102,12 @@ class ManyOperationsTest {
   private WorkStates.Abnormal check(long memoryBytes) {
     QueryFixture front = cluster.front();
     WorkStates states =
-        new WorkStates(front.shards(), front.documents(), front::change, front.server.detection);
+        new WorkStates(
+            front.shards(),
+            front.documents(),
+            front::change,
+            front.server.detection,
+            new WorkHistories());
     try (SearchBudget budget =
         new SearchBudget(limits(memoryBytes), new MemoryBudget(memoryBytes), () -> 0)) {
       WorkStates.Abnormal found =

@@ -211,7 +211,11 @@ class StateApiTest {
     try (SearchBudget budget =
         new SearchBudget(limits, new MemoryBudget(limits.memoryBytes()), System::nanoTime)) {
       return new WorkStates(
-              front.shards(), front.documents(), front::change, front.server.detection)
+              front.shards(),
+              front.documents(),
+              front::change,
+              front.server.detection,
+              new WorkHistories())
           .abnormal(new Call(TenantScope.all(QueryFixture.TENANT), budget), minute(10));
     }
   }

@@ -4,7 +4,7 @@ import io.heliograph.query.shard.LocalShard;
 import io.heliograph.storage.change.ChangeTracker;
 
 /** The store whose changes invalidate a cached result. */
-enum ChangedStore {
+public enum ChangedStore {
   TRACES,
   LOGS,
   METRICS;

@@ -27,7 +27,7 @@ import java.util.Map;
 public final class DataVersions {
 
   /** Differs from every version. */
-  static final DataVersions NONE = new DataVersions(Map.of(), 0);
+  public static final DataVersions NONE = new DataVersions(Map.of(), 0);
 
   static final ImmutableRangeSet<Long> ALL_TIMES = ImmutableRangeSet.of(Range.all());
 
@@ -49,7 +49,7 @@ public final class DataVersions {
   public static final List<ShardMethod> METHODS = List.of(CHANGES);
 
   /** The current versions, and the changes of all shards since earlier ones. */
-  record Update(DataVersions versions, DataChanges changes) {}
+  public record Update(DataVersions versions, DataChanges changes) {}
 
   private final Map<Integer, Version> byShard;
   private final long mapVersion;
@@ -69,7 +69,7 @@ public final class DataVersions {
   }
 
   /** Queries all shards for their changes. With a missing shard or a new map, all times differ. */
-  Update update(Shards shards, Call call, ChangedStore store) {
+  public Update update(Shards shards, Call call, ChangedStore store) {
     byShard.forEach((shard, version) -> call.shards().prefer(shard, version.replica));
     long currentMap = shards.map().version();
     Partials<Changed> partials =

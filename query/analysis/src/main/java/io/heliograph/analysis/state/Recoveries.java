@@ -1,0 +1,58 @@
+package io.heliograph.analysis.state;
+
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ListMultimap;
+import io.heliograph.api.v1.Incident;
+import io.heliograph.api.v1.IncidentFinding;
+import io.heliograph.base.tenant.ServiceNames;
+import io.heliograph.query.detection.IncidentStates;
+import io.heliograph.storage.search.TimeRange;
+import io.heliograph.tracestore.red.GraphNode;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Ends the faults in rare work whose cause has recovered.
+ *
+ * <p>A fault lasts until later work proves that it is over, which can take hours. For example, a
+ * database fails from 12:00 to 12:07, and so do five requests of a service that has one per minute.
+ * The incident ends at 12:07, because busy services show the recovery. The quiet service was a part
+ * of it, and its fault began during it, so that fault ends at 12:07 too. The service is unknown
+ * until its next request. It is then recovered, or failing again if that request fails. Immutable.
+ */
+final class Recoveries {
+
+  private final ListMultimap<GraphNode, Incident> ended = ArrayListMultimap.create();
+
+  Recoveries(List<Incident> incidents, ServiceNames names, long time) {
+    for (Incident incident : incidents) {
+      long end = IncidentStates.end(incident);
+      // The end of a state's own incident follows from that state, and so proves nothing.
+      if (IncidentStates.isOfDetector(incident) && end <= time && end > time - Timeline.TIME_MIN) {
+        Set<GraphNode> nodes = new HashSet<>();
+        incident.getServicesList().forEach(one -> nodes.add(Subject.service(one).node()));
+        for (IncidentFinding finding : incident.getFindingsList()) {
+          names
+              .resolve(finding.getService())
+              .forEach(one -> nodes.add(Subject.service(one).node()));
+          IncidentSymptoms.callees(finding).forEach(one -> nodes.add(one.node()));
+        }
+        nodes.forEach(node -> ended.put(node, incident));
+      }
+    }
+  }
+
+  /** The history in which the faults of the subject's ended incidents are over. */
+  RequestHistory apply(Subject subject, RequestHistory history) {
+    return ended.get(subject.node()).stream()
+        .filter(one -> history.hasFaultThatBegan(one.getStartUnixNano(), one.getEndUnixNano()))
+        .filter(one ->
+            subject.environment().isEmpty()
+                || IncidentStates.environment(one).stream().allMatch(subject.environment()::equals))
+        .max(Comparator.comparingLong(Incident::getEndUnixNano))
+        .map(one -> history.recovered(new TimeRange(one.getStartUnixNano(), one.getEndUnixNano())))
+        .orElse(history);
+  }
+}

@@ -1,0 +1,163 @@
+package io.heliograph.analysis.state;
+
+import static java.util.Objects.requireNonNull;
+
+import io.heliograph.api.v1.StateCorrection.Treatment;
+import io.heliograph.api.v1.SubjectState.State;
+import io.heliograph.tracestore.catalogue.ServiceBatch;
+import io.heliograph.tracestore.catalogue.WorkSelection;
+import io.heliograph.tracestore.catalogue.WorkSeries;
+import io.heliograph.tracestore.red.SpanRole;
+import io.heliograph.tracestore.red.Steps;
+import io.heliograph.wire.trace.SpanWork;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Reads the work of one batch of services, with all their environments and namesakes. Confined to
+ * the call's thread.
+ */
+final class ServiceReads {
+
+  /** The work to skip in order to read only runs. */
+  static final Map<String, Set<SpanWork>> ONLY_RUNS =
+      Map.of("", EnumSet.complementOf(EnumSet.of(SpanWork.RUN)));
+
+  private static final Set<SpanWork> NO_WORK =
+      Set.of(SpanWork.NONE, SpanWork.PROBE, SpanWork.EMPTY_POLL);
+
+  /** Fractions of long spans are summed, so another order could change a figure's last digits. */
+  private static final Comparator<WorkSeries> ORDER =
+      Comparator.comparingInt(WorkSeries::kind)
+          .thenComparing(one -> Timeline.areLateErrors(one.steps().getFirst().red()));
+
+  private final Reading reading;
+  private final Timeline timeline;
+  private final WorkSource source;
+  private final ServiceBatch batch;
+  private final Map<Subject, ServiceWork> subjects = new HashMap<>();
+  private final Map<String, Set<SpanWork>> skipped = new HashMap<>();
+
+  ServiceReads(Reading reading, WorkSource source, ServiceBatch batch) {
+    this.reading = reading;
+    this.timeline = reading.timeline;
+    this.source = source;
+    this.batch = batch;
+  }
+
+  /**
+   * Reads a day of each service. The week before is read only for those that have rare work, or a
+   * pause that may recur.
+   */
+  Map<Subject, ServiceWork> read(List<Steps> periods) {
+    for (Steps steps : periods) {
+      series(batch, skipped, steps).forEach(this::add);
+      subjects.forEach((subject, work) -> {
+        String name = subject.node().name();
+        if (!name.isEmpty() && !skipped.containsKey(name) && work.hasWork()) {
+          skipped.put(name, NO_WORK);
+        }
+      });
+    }
+    if (periods.contains(timeline.day)) {
+      readWeek();
+    }
+    subjects.keySet().stream().filter(this::isRenamed).toList().forEach(subjects::remove);
+    subjects.values().removeIf(ServiceWork::isGone);
+    return subjects;
+  }
+
+  /**
+   * A deploy that adds a namespace moves the spans of {@code /api} to {@code shop/api}, so the
+   * former is not silent. The same holds for an environment.
+   */
+  private boolean isRenamed(Subject old) {
+    ServiceWork work = requireNonNull(subjects.get(old));
+    return work.histories().stream().anyMatch(ServiceReads::isSilent)
+        && subjects.entrySet().stream()
+            .anyMatch(one ->
+                old.isQualifiedBy(one.getKey())
+                    && !one.getValue().histories().isEmpty()
+                    && one.getValue().succeeds(work));
+  }
+
+  private static boolean isSilent(RequestHistory history) {
+    return history.symptom().filter(one -> one.state() == State.STATE_SILENT).isPresent();
+  }
+
+  private void readWeek() {
+    Set<String> wanted = rareJobs();
+    subjects.forEach((subject, work) -> {
+      if (needsWeek(work.histories())) {
+        wanted.add(subject.node().name());
+      }
+    });
+    if (!wanted.isEmpty()) {
+      Set<String> plain =
+          wanted.stream().map(reading.stored::plainName).collect(Collectors.toSet());
+      series(new ServiceBatch(plain, false), skipped, timeline.week).stream()
+          .filter(one -> wanted.contains(one.service()))
+          .forEach(this::add);
+    }
+  }
+
+  private static boolean needsWeek(List<RequestHistory> histories) {
+    return histories.stream()
+            .allMatch(one -> one.kind().isEvidence() && one.samples() < Requests.FEW)
+        || histories.stream()
+            .anyMatch(one ->
+                (one.kind() == WorkKind.RUNS && one.samples() < Requests.FEW) || isSilent(one));
+  }
+
+  /** The services with runs in the last days that the day does not have. */
+  private Set<String> rareJobs() {
+    Set<String> services = new HashSet<>();
+    for (WorkSeries one : series(batch, ONLY_RUNS, timeline.lastDays)) {
+      ServiceWork work = subjects.get(Subject.service(one.service()).in(one.environment()));
+      if (one.work() == SpanWork.RUN && (work == null || !work.has(operation(one)))) {
+        services.add(one.service());
+      }
+    }
+    return services;
+  }
+
+  private List<WorkSeries> series(
+      ServiceBatch services, Map<String, Set<SpanWork>> unwanted, Steps steps) {
+    WorkSelection selection =
+        new WorkSelection(reading.corrections.operations(), Map.copyOf(unwanted));
+    return reading
+        .entries(source.read(reading.environment, services, selection, steps), steps)
+        .stream()
+        .filter(one -> !one.steps().isEmpty())
+        .sorted(ORDER)
+        .toList();
+  }
+
+  private void add(WorkSeries series) {
+    subjects
+        .computeIfAbsent(
+            Subject.service(series.service()).in(series.environment()), reading::newWork)
+        .add(operation(series), timeline.completed(series.steps(), false));
+  }
+
+  private ServiceWork.Operation operation(WorkSeries series) {
+    Treatment treatment = reading.corrections.treatment(series.service(), series.name());
+    SpanWork work = series.work();
+    if (treatment == Treatment.TREATMENT_IGNORED) {
+      return new ServiceWork.Operation(SpanWork.PROBE, series.name(), true);
+    }
+    if (treatment == Treatment.TREATMENT_WORK && work != SpanWork.EMPTY_POLL) {
+      SpanWork ofKind = SpanWork.of(series.kind(), true);
+      return new ServiceWork.Operation(
+          ofKind == SpanWork.NONE ? SpanWork.RUN : ofKind, series.name(), true);
+    }
+    String steps = SpanRole.isInternal(series.kind()) ? ServiceWork.INTERNAL : "";
+    return new ServiceWork.Operation(work, work == SpanWork.NONE ? steps : series.name(), false);
+  }
+}
