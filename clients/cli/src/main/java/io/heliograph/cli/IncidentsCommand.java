@@ -33,7 +33,8 @@ import picocli.CommandLine.Spec;
 /** {@code heliograph incidents [ID]}. */
 @Command(
     name = "incidents",
-    description = "Lists incidents, newest first, or shows, acknowledges or labels one.")
+    description =
+        "Lists incidents, the open ones first by impact, or shows, acknowledges or labels one.")
 final class IncidentsCommand extends ServerCommand {
 
   /** A user's verdict on an incident. */
@@ -153,6 +154,7 @@ final class IncidentsCommand extends ServerCommand {
                 .setRange(range.range())
                 .setService(service)
                 .setOpen(isOpen)
+                .setByImpact(true)
                 .setLimit(limit)
                 .build());
     List<Incident> incidents = found.getIncidentsList();

@@ -27,6 +27,7 @@ import io.heliograph.documentstore.DocumentStore;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -93,6 +94,24 @@ class DetectionApiTest {
     assertThat(first.getTotal()).isEqualTo(3);
     assertThatThrownBy(() -> list(range(5, 4)))
         .hasMessageContaining("range: the end must be after");
+  }
+
+  @Test
+  void ranking_puts_ongoing_production_first_and_precedes_the_limit() {
+    Stream.of(
+            Incident.newBuilder()
+                .setId("staging")
+                .setEnvironment("staging")
+                .setEntryRequestRatio(0.9),
+            Incident.newBuilder().setId("ended").setEndUnixNano(1).setEntryRequestRatio(0.9),
+            Incident.newBuilder().setId("many").addAllServices(List.of("x", "y")),
+            Incident.newBuilder().setId("requests").setEntryRequestRatio(0.3))
+        .forEach(one -> fixture.server.detection.put(one.build()));
+    ListIncidentsRequest.Builder ranked = ListIncidentsRequest.newBuilder().setByImpact(true);
+
+    assertThat(list(ranked)).containsExactly("requests", "many", "b", "staging", "ended", "c", "a");
+    assertThat(list(ranked.setLimit(1))).containsExactly("requests");
+    assertThat(list(ranked.setService("y"))).containsExactly("many");
   }
 
   @Test

@@ -239,8 +239,9 @@ record Alerting(
 
   private static IncidentNotifier notifier(
       Dependencies dependencies, ServerRules rules, Incidents incidents) {
-    IncidentNotifier notifier = new AlertIncidentNotifier(rules, dependencies.clock());
+    AlertIncidentNotifier notifier = new AlertIncidentNotifier(rules, dependencies.clock());
     if (!dependencies.isShared()) {
+      rules.everySecond(() -> notifier.refresh(incidents));
       return notifier;
     }
     IncidentWatch watch =

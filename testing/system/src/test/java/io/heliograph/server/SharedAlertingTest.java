@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.heliograph.alertingruntime.incident.IncidentMerges;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.documentstore.DocumentKey;
@@ -307,6 +308,37 @@ class SharedAlertingTest {
     write("open", InstantSource.system().millis());
     first.take(3);
     awaitTaken(FIRING, FIRING, RESOLVED);
+  }
+
+  @Test
+  @Tag("slow")
+  void mergeThatTheNextLeaderFinishes_resolvesBothAlertsOnlyWithTheFault() throws Exception {
+    write("a", 0);
+    write("b", 0);
+    first.take(1);
+    eventually(() -> assertThat(second.receipts()).isEqualTo(2));
+    Incident merged =
+        Incident.newBuilder()
+            .setMergedInto("a")
+            .setClosedUnixNano(InstantSource.system().millis() * NANOS_PER_MILLI)
+            .build();
+    var _ =
+        first.incidents.change(
+            TENANT, "b", "", known -> known.toBuilder().mergeIncident(merged).build());
+
+    first.lease.hold(0);
+    AlertingServer late = start("late");
+    late.take(2);
+    late.awaitEvaluation();
+    var _ = new IncidentMerges(late.incidents).finish(TENANT);
+    late.awaitEvaluation();
+    assertThat(statuses()).containsExactly(FIRING, FIRING);
+    Incident closed = merged.toBuilder().clearMergedInto().build();
+    var _ =
+        late.incidents.change(
+            TENANT, "a", "", known -> known.toBuilder().mergeIncident(closed).build());
+
+    awaitTaken(FIRING, FIRING, RESOLVED, RESOLVED);
   }
 
   private void write(String id, long closedUnixMillis) throws InterruptedException {

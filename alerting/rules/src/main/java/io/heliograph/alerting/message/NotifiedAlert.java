@@ -76,7 +76,14 @@ public record NotifiedAlert(
   /** Returns a copy that continues an alert that was sent earlier, perhaps with other labels. */
   public NotifiedAlert continuing(NotifiedAlert sent) {
     boolean isUnchanged = sent.labels.isEmpty() || sent.labels.equals(labels);
-    return labelled(labels, isUnchanged ? sent.formerLabels : sent.labelSets());
+    return labelled(labels, isUnchanged ? sent.formerLabels : sent.labelSets())
+        .alsoLabelled(formerLabels);
+  }
+
+  /** Returns a copy that also fires with further label sets in an Alertmanager. */
+  public NotifiedAlert alsoLabelled(List<SortedMap<String, String>> others) {
+    return labelled(
+        labels, Stream.concat(formerLabels.stream(), others.stream()).distinct().toList());
   }
 
   /** Returns a copy with the labels of another alert. */
@@ -90,7 +97,7 @@ public record NotifiedAlert(
   }
 
   /** The distinct label sets that the alert has had, oldest first. */
-  List<SortedMap<String, String>> labelSets() {
+  public List<SortedMap<String, String>> labelSets() {
     return Stream.concat(formerLabels.stream(), Stream.of(labels)).distinct().toList();
   }
 

@@ -16,7 +16,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A source of alerts (a rule or an anomaly detection incident) in its latest state on this server.
@@ -29,6 +32,7 @@ import java.util.stream.Collectors;
  * @param interval the time between evaluations; zero for an incident
  * @param alerts firing and recently resolved alerts, by fingerprint
  * @param pending fingerprints of the pending alerts
+ * @param incident set if the source is an incident that this server knows
  */
 record AlertSource(
     String key,
@@ -37,7 +41,19 @@ record AlertSource(
     long unixMillis,
     Duration interval,
     Map<String, ObservedAlert> alerts,
-    Set<String> pending) {
+    Set<String> pending,
+    @Nullable IncidentAlert incident) {
+
+  AlertSource(
+      String key,
+      String groupKey,
+      String name,
+      long unixMillis,
+      Duration interval,
+      Map<String, ObservedAlert> alerts,
+      Set<String> pending) {
+    this(key, groupKey, name, unixMillis, interval, alerts, pending, null);
+  }
 
   /**
    * An alert, without external labels.
@@ -90,8 +106,12 @@ record AlertSource(
 
     /** Notifies with the labels of an earlier message. Silences still see the current ones. */
     ObservedAlert labelledAs(NotifiedAlert sent) {
+      return sentAs(current -> current.labelledAs(sent));
+    }
+
+    ObservedAlert sentAs(UnaryOperator<NotifiedAlert> change) {
       return new ObservedAlert(
-          labels, startsAt, resolvedAt, endNumber, () -> notified.get().labelledAs(sent), cause);
+          labels, startsAt, resolvedAt, endNumber, () -> change.apply(notified.get()), cause);
     }
 
     ObservedAlert numbered(long number) {
@@ -134,16 +154,20 @@ record AlertSource(
   }
 
   /** Creates the source for an incident. It stays the same alert when its severity changes. */
-  static AlertSource of(
-      IncidentNotice incident, UiLinks pages, long unixMillis, Supplier<Cause> cause) {
+  static AlertSource of(IncidentAlert incident, long unixMillis) {
     return new AlertSource(
-        "incident " + incident.id(),
+        incidentKey(incident.id()),
         NotificationMessage.groupKey(IncidentNotice.ALERT_NAME, incident.id()),
         IncidentNotice.ALERT_NAME,
         unixMillis,
         Duration.ZERO,
-        Map.of(incident.id(), ObservedAlert.of(incident.notified(pages)).causedBy(cause)),
-        Set.of());
+        Map.of(incident.id(), incident.observed(incident.notice().labels())),
+        Set.of(),
+        incident);
+  }
+
+  static String incidentKey(String id) {
+    return "incident " + id;
   }
 
   /** Creates the source for an error group's alert. Like an incident, it is not repeated. */
@@ -215,7 +239,7 @@ record AlertSource(
   }
 
   AlertSource with(Map<String, ObservedAlert> others) {
-    return new AlertSource(key, groupKey, name, unixMillis, interval, others, pending);
+    return new AlertSource(key, groupKey, name, unixMillis, interval, others, pending, incident);
   }
 
   /** The source without alerts, which resolves those in its receipts at the given time. */
@@ -225,6 +249,14 @@ record AlertSource(
 
   boolean isIncident() {
     return interval.isZero();
+  }
+
+  /** The label sets of its firing alerts. */
+  Stream<Labels> firingLabels() {
+    if (incident != null && !isOver()) {
+      return incident.labels().get().all().map(incident::withId);
+    }
+    return alerts.values().stream().filter(alert -> !alert.isResolved()).map(ObservedAlert::labels);
   }
 
   /** Whether none of its alerts fires. */

@@ -4,9 +4,11 @@ import io.heliograph.alerting.evaluation.Alert;
 import io.heliograph.alerting.message.NotifiedAlert;
 import io.heliograph.alerting.message.UiLinks;
 import io.heliograph.promql.series.Labels;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * An incident from anomaly detection, as it is sent to recipients.
@@ -30,21 +32,54 @@ public record IncidentNotice(
     long openedAt,
     long closedAt,
     String namespace,
-    String environment) {
+    String environment,
+    Fault fault) {
 
-  /** The notice with the labels {@code service} and {@code service_namespace} of a map. */
-  public IncidentNotice labelled(Map<String, String> labels) {
-    return new IncidentNotice(
+  /**
+   * The fault behind an incident, as far as the recipients may see it.
+   *
+   * @param origin names the cause, without any figure; empty if it is unknown
+   * @param isOfService whether the notice's service is the cause, rather than only affected
+   * @param otherServices the labels {@code service} and {@code service_namespace} of each other
+   *     affected service
+   * @param mergedIds the incidents that have merged into this one
+   * @param mayMergeUntil until this time, in unix milliseconds, the incident may well prove to be
+   *     part of another
+   */
+  public record Fault(
+      String origin,
+      boolean isOfService,
+      List<Map<String, String>> otherServices,
+      List<String> mergedIds,
+      long mayMergeUntil) {
+
+    static final Fault OF_ONE_SERVICE = new Fault("", true, List.of(), List.of(), 0);
+  }
+
+  /** Creates the notice of an incident that concerns only one service. */
+  public IncidentNotice(
+      String id,
+      String service,
+      String severity,
+      String title,
+      String description,
+      String symptoms,
+      long openedAt,
+      long closedAt,
+      String namespace,
+      String environment) {
+    this(
         id,
-        labels.getOrDefault("service", service),
+        service,
         severity,
         title,
         description,
         symptoms,
         openedAt,
         closedAt,
-        labels.getOrDefault("service_namespace", ""),
-        environment);
+        namespace,
+        environment,
+        Fault.OF_ONE_SERVICE);
   }
 
   /** The alert name of all incidents in silences, routes and Alertmanagers. */
@@ -58,6 +93,7 @@ public record IncidentNotice(
 
   private static final String SEVERITY = "severity";
   private static final String SYMPTOMS = "symptoms";
+  private static final String ORIGIN = "origin";
 
   /** Whether an incident has changed its severity since an earlier notification. */
   static boolean hasNewSeverity(NotifiedAlert sent, NotifiedAlert current) {
@@ -67,6 +103,11 @@ public record IncidentNotice(
   /** Whether an incident has changed its symptoms since an earlier notification. */
   static boolean hasNewSymptoms(NotifiedAlert sent, NotifiedAlert current) {
     return differs(SYMPTOMS, sent.annotations(), current.annotations());
+  }
+
+  /** Whether an incident names another cause than in an earlier notification. */
+  static boolean hasNewOrigin(NotifiedAlert sent, NotifiedAlert current) {
+    return differs(ORIGIN, sent.annotations(), current.annotations());
   }
 
   /** A receipt that lacks the value proves no change. */
@@ -90,7 +131,22 @@ public record IncidentNotice(
         openedAt,
         unixMillis,
         namespace,
-        environment);
+        environment,
+        fault);
+  }
+
+  /** The incident's ID, and then those of the incidents that have merged into it. */
+  List<String> ids() {
+    return Stream.concat(Stream.of(id), fault.mergedIds.stream()).toList();
+  }
+
+  /** The incident's labels with each of its services, starting with {@link #labels}. */
+  List<Labels> labelsByService() {
+    Labels common = labels().without(List.of("service", "service_namespace"));
+    return Stream.concat(
+            Stream.of(labels()),
+            fault.otherServices.stream().map(one -> common.with(Labels.of(one))))
+        .toList();
   }
 
   Labels labels() {
@@ -110,13 +166,16 @@ public record IncidentNotice(
             severity));
   }
 
-  NotifiedAlert notified(UiLinks pages) {
+  NotifiedAlert notified(Labels labels, UiLinks pages) {
     SortedMap<String, String> annotations = pages.incident(id);
     annotations.put("summary", title);
     annotations.put("description", description);
     annotations.put(SYMPTOMS, symptoms);
+    if (!fault.origin.isEmpty()) {
+      annotations.put(ORIGIN, fault.origin);
+    }
     return new NotifiedAlert(
-        new TreeMap<>(labels().toMap()),
+        new TreeMap<>(labels.toMap()),
         annotations,
         openedAt,
         closedAt,

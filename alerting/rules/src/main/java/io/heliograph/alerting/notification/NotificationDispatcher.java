@@ -174,11 +174,7 @@ final class NotificationDispatcher {
   /** The labels of the alerts that fire. */
   List<Labels> firing() {
     synchronized (sources) {
-      return sources.all().stream()
-          .flatMap(source -> source.alerts().values().stream())
-          .filter(alert -> !alert.isResolved())
-          .map(AlertSource.ObservedAlert::labels)
-          .toList();
+      return sources.all().stream().flatMap(AlertSource::firingLabels).toList();
     }
   }
 
@@ -215,12 +211,18 @@ final class NotificationDispatcher {
           long number = 0;
           if (alert.isResolved() && earlier != null && earlier.isResolved()) {
             number = earlier.endNumber();
-          } else if (alert.isResolved() && earlier != null && !silences.test(alert.labels(), now)) {
+          } else if (alert.isResolved() && earlier != null && !isSilenced(evaluated, alert)) {
             number = ++resolutionCount;
           }
           alerts.put(fingerprint, alert.numbered(number));
         });
     return evaluated.with(alerts);
+  }
+
+  private boolean isSilenced(AlertSource source, AlertSource.ObservedAlert alert) {
+    return source.incident() == null
+        ? silences.test(alert.labels(), source.unixMillis())
+        : source.incident().labels().get().coveringAll(source.unixMillis()).isPresent();
   }
 
   private static boolean isOld(long unixMillis, long now) {

@@ -48,14 +48,30 @@ final class NotificationLog {
     /** The alert as it is sent now. */
     Receipt.Entry entry(long evaluatedAt) {
       NotifiedAlert current = alert.notified().get();
+      if (known == null) {
+        return new Receipt.Entry(current, group, evaluatedAt);
+      }
+      // A retry was counted with its first attempt.
+      boolean isUpdate =
+          current.labels().containsKey(IncidentNotice.ID_LABEL)
+              && known.notifiedAt() != Receipt.Entry.UNCONFIRMED;
       return new Receipt.Entry(
-          known == null ? current : current.continuing(known.alert()), group, evaluatedAt);
+          current.continuing(known.alert()),
+          group,
+          evaluatedAt,
+          known.updateCount() + (isUpdate ? 1 : 0));
     }
 
-    private AlertStatus notDue() {
-      return urgency == Urgency.DUE || urgency == Urgency.URGENT
-          ? new AlertStatus(alert, group, known, Urgency.EARLY, groupInterval)
-          : this;
+    AlertStatus with(Urgency other) {
+      return new AlertStatus(alert, group, known, other, groupInterval);
+    }
+
+    AlertStatus with(AlertSource.ObservedAlert other) {
+      return new AlertStatus(other, group, known, urgency, groupInterval);
+    }
+
+    AlertStatus notDue() {
+      return urgency == Urgency.DUE || urgency == Urgency.URGENT ? with(Urgency.EARLY) : this;
     }
   }
 
@@ -101,6 +117,10 @@ final class NotificationLog {
     return all;
   }
 
+  Receipt receipt() {
+    return receipt;
+  }
+
   /** Whether nothing was ever sent, so that the stored receipt cannot be behind this log. */
   boolean isUnused() {
     return receipt.alerts().isEmpty();
@@ -114,7 +134,7 @@ final class NotificationLog {
       Receipts.Role role,
       long now) {
     return compare(source, fingerprint, policy, now)
-        .map(status -> maySend(role, fingerprint, status) ? status : status.notDue());
+        .map(status -> permitted(role, fingerprint, status));
   }
 
   private Optional<AlertStatus> compare(
@@ -132,9 +152,11 @@ final class NotificationLog {
   }
 
   /** A former stand-in only resolves the alerts that no other server knows to be sent. */
-  private boolean maySend(Receipts.Role role, String fingerprint, AlertStatus status) {
-    return role != Receipts.Role.FORMER_STAND_IN
-        || (status.alert.isResolved() && sentAsStandIn.contains(fingerprint));
+  AlertStatus permitted(Receipts.Role role, String fingerprint, AlertStatus status) {
+    boolean maySend =
+        role != Receipts.Role.FORMER_STAND_IN
+            || (status.alert.isResolved() && sentAsStandIn.contains(fingerprint));
+    return maySend ? status : status.notDue();
   }
 
   private boolean isPending(AlertSource source, String fingerprint) {

@@ -27,12 +27,6 @@ record NotificationPolicy(
   /** The repeat interval for other receivers, unless the route sets one. Alertmanager's default. */
   private static final Duration DEFAULT_REPEAT_INTERVAL = Duration.ofHours(4);
 
-  /**
-   * The minimum time before a new symptom is sent, so that a spreading incident causes no flood of
-   * notifications.
-   */
-  private static final Duration UPDATE_INTERVAL = Duration.ofMinutes(1);
-
   /** The group interval of chats and email, unless the route sets one. Programs have none. */
   private static final Duration DEFAULT_GROUP_INTERVAL = Duration.ofMinutes(1);
 
@@ -103,10 +97,7 @@ record NotificationPolicy(
       return urgencyOfNews(alert);
     }
     long ageMillis = Math.abs(source.unixMillis() - sent.notifiedAt());
-    boolean hasSpread =
-        ageMillis >= UPDATE_INTERVAL.toMillis()
-            && IncidentNotice.hasNewSymptoms(sent.alert(), current);
-    return hasSpread || isRepeated(source, route, ageMillis) ? Urgency.DUE : Urgency.KNOWN;
+    return isRepeated(source, route, ageMillis) ? Urgency.DUE : Urgency.KNOWN;
   }
 
   private boolean isHeld(AlertSource.ObservedAlert alert, Route route, long now) {

@@ -30,8 +30,10 @@ record Receipt(long unixMillis, Map<String, Entry> alerts) {
    *
    * @param group the labels of the group that it was sent in; empty if it is grouped by source
    * @param notifiedAt the time of the last evaluation that was sent
+   * @param updateCount the number of messages about an incident after the first; 0 for other alerts
    */
-  record Entry(NotifiedAlert alert, SortedMap<String, String> group, long notifiedAt) {
+  record Entry(
+      NotifiedAlert alert, SortedMap<String, String> group, long notifiedAt, int updateCount) {
 
     /**
      * A value for {@code notifiedAt}: the receiver may or may not consider the alert firing. The
@@ -39,8 +41,12 @@ record Receipt(long unixMillis, Map<String, Entry> alerts) {
      */
     static final long UNCONFIRMED = -1;
 
+    Entry(NotifiedAlert alert, SortedMap<String, String> group, long notifiedAt) {
+      this(alert, group, notifiedAt, 0);
+    }
+
     Entry unconfirmed() {
-      return new Entry(alert.resolved(0), group, UNCONFIRMED);
+      return new Entry(alert.resolved(0), group, UNCONFIRMED, updateCount);
     }
   }
 
@@ -90,12 +96,12 @@ record Receipt(long unixMillis, Map<String, Entry> alerts) {
     return new Receipt(unixMillis, after);
   }
 
-  /** The current labels of the firing alerts. */
+  /** All label sets of the firing alerts. */
   Set<Map<String, String>> firingLabels() {
     return alerts.values().stream()
         .map(Entry::alert)
         .filter(alert -> !alert.isResolved())
-        .map(NotifiedAlert::labels)
+        .flatMap(alert -> alert.labelSets().stream())
         .collect(Collectors.toSet());
   }
 

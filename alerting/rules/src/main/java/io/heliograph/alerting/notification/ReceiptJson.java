@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import com.google.common.base.CharMatcher;
 import io.heliograph.alerting.message.NotifiedAlert;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -38,6 +39,12 @@ final class ReceiptJson {
 
   /** The maximum JSON bytes per character. */
   private static final int ESCAPE_BYTES = 6;
+
+  /** The quotes, colon, comma and braces around a name and its value. */
+  private static final int PUNCTUATION_BYTES = 8;
+
+  private static final CharMatcher UNESCAPED =
+      CharMatcher.inRange(' ', '~').and(CharMatcher.noneOf("\"\\"));
 
   private ReceiptJson() {}
 
@@ -80,9 +87,14 @@ final class ReceiptJson {
                 Stream.of(alert.labels(), alert.annotations(), notified.group()),
                 alert.formerLabels().stream())
             .flatMap(texts -> texts.entrySet().stream())
-            .mapToLong(text -> text.getKey().length() + text.getValue().length() + 1L)
+            .mapToLong(
+                text -> bytesMax(text.getKey()) + bytesMax(text.getValue()) + PUNCTUATION_BYTES)
             .sum();
-    return ESCAPE_BYTES * (pairs + alert.generatorUrl().length());
+    return pairs + bytesMax(alert.generatorUrl());
+  }
+
+  private static long bytesMax(String text) {
+    return (long) text.length() * (UNESCAPED.matchesAllOf(text) ? 1 : ESCAPE_BYTES);
   }
 
   private static void writeTimes(Receipt.Entry notified, long unixMillis, JsonGenerator out)
@@ -102,6 +114,9 @@ final class ReceiptJson {
       write("group", notified.group(), out);
     }
     write("labels", alert.labels(), out);
+    if (notified.updateCount() > 0) {
+      out.writeNumberField("updateCount", notified.updateCount());
+    }
     if (!alert.formerLabels().isEmpty()) {
       out.writeArrayFieldStart("formerLabels");
       for (Map<String, String> labels : alert.formerLabels()) {
@@ -154,7 +169,8 @@ final class ReceiptJson {
   private static Receipt receipt(long unixMillis, Map<String, Receipt.Entry> alerts) {
     alerts.replaceAll((_, notified) ->
         notified.notifiedAt() == 0
-            ? new Receipt.Entry(notified.alert(), notified.group(), unixMillis)
+            ? new Receipt.Entry(
+                notified.alert(), notified.group(), unixMillis, notified.updateCount())
             : notified);
     return new Receipt(unixMillis, alerts);
   }
@@ -177,6 +193,7 @@ final class ReceiptJson {
     SortedMap<String, String> group = new TreeMap<>();
     List<SortedMap<String, String>> formerLabels = List.of();
     long notifiedAt = 0;
+    int updateCount = 0;
     long startsAt = 0;
     long resolvedAt = 0;
     String generatorUrl = "";
@@ -185,6 +202,7 @@ final class ReceiptJson {
         case "startsAt" -> startsAt = in.getLongValue();
         case "resolvedAt" -> resolvedAt = in.getLongValue();
         case "toldAt" -> notifiedAt = in.getLongValue();
+        case "updateCount" -> updateCount = in.getIntValue();
         case "group" -> readTexts(in, group);
         case "labels" -> readTexts(in, labels);
         case "formerLabels" -> formerLabels = readObjects(in);
@@ -196,7 +214,8 @@ final class ReceiptJson {
     return new Receipt.Entry(
         new NotifiedAlert(labels, annotations, startsAt, resolvedAt, generatorUrl, formerLabels),
         group,
-        notifiedAt);
+        notifiedAt,
+        updateCount);
   }
 
   /** Reads an array of flat objects, with their values as strings. */

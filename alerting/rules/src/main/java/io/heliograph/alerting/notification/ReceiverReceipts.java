@@ -14,12 +14,12 @@ import io.heliograph.alerting.delivery.Destination;
 record ReceiverReceipts(String name, Destination destination, Receipts receipts) {
 
   /** Starts the log of a source from the receipt of earlier epochs. */
-  NotificationLog open(AlertSource source, long epoch) {
+  NotificationLog open(String sourceKey, boolean isIncident, long epoch) {
     boolean isAlertmanager = destination instanceof Destination.Alertmanager;
-    if (isAlertmanager && !source.isIncident()) {
+    if (isAlertmanager && !isIncident) {
       return new NotificationLog(Receipt.NONE, (_, _) -> {});
     }
-    String document = documentName(source);
+    String document = documentName(sourceKey);
     return new NotificationLog(
         read(document).unconfirming(this::isSentAgain),
         (before, after) -> {
@@ -49,17 +49,14 @@ record ReceiverReceipts(String name, Destination destination, Receipts receipts)
 
   /** Whether the stored receipt, from any server, still lists a firing alert of the source. */
   boolean hasFiring(AlertSource source) {
-    return read(documentName(source)).hasFiring();
+    return read(documentName(source.key())).hasFiring();
   }
 
   private Receipt read(String document) {
     return receipts.find(document).map(ReceiptJson::read).orElse(Receipt.NONE);
   }
 
-  private String documentName(AlertSource source) {
-    return Hashing.sha256()
-        .hashString(name + '\n' + source.key(), UTF_8)
-        .toString()
-        .substring(0, 32);
+  private String documentName(String sourceKey) {
+    return Hashing.sha256().hashString(name + '\n' + sourceKey, UTF_8).toString().substring(0, 32);
   }
 }

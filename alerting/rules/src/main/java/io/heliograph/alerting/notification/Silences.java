@@ -18,6 +18,7 @@ final class Silences {
 
   private final List<Silence> all;
   private final LoadingCache<Labels, List<Silence>> matching;
+  private final LoadingCache<IncidentNotice, IncidentLabels> incidents;
 
   Silences(List<Silence> silences) {
     this.all = List.copyOf(silences);
@@ -27,11 +28,24 @@ final class Silences {
             .build(
                 CacheLoader.from(
                     labels -> all.stream().filter(one -> one.matches(labels)).toList()));
+    // Weak keys are compared by identity, which is cheaper than comparing hundreds of services.
+    this.incidents =
+        CacheBuilder.newBuilder()
+            .weakKeys()
+            .build(CacheLoader.from(notice -> new IncidentLabels(notice, all)));
+  }
+
+  IncidentLabels of(IncidentNotice incident) {
+    return incidents.getUnchecked(incident);
   }
 
   /** The name of the first silence that suppresses an alert at a time. */
   Optional<String> covering(Labels labels, long unixMillis) {
-    for (Silence silence : matching(labels)) {
+    return firstActive(matching(labels), unixMillis);
+  }
+
+  static Optional<String> firstActive(List<Silence> silences, long unixMillis) {
+    for (Silence silence : silences) {
       if (silence.startUnixMillis() <= unixMillis && unixMillis < silence.endUnixMillis()) {
         return Optional.of(silence.name());
       }

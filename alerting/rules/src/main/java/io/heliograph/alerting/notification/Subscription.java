@@ -17,7 +17,7 @@ import java.util.function.BiConsumer;
  * state that the receiver has confirmed. Guarded by the monitor of the sources, which the calls
  * from the outbox's thread take themselves.
  */
-final class Subscription implements MessageSource {
+final class Subscription implements MessageSource, IncidentComparison.Logs {
 
   private final Notification.Tenant tenant;
   private final AlertSources sources;
@@ -25,7 +25,8 @@ final class Subscription implements MessageSource {
   private final AlertGroups groups;
 
   /**
-   * The notification logs by source key. Only sources with a routed alert or a receipt have one.
+   * The notification logs by source key. Only incidents, and sources with a routed alert or a
+   * receipt, have one.
    */
   private final Map<String, NotificationLog> logs = new HashMap<>();
 
@@ -143,7 +144,7 @@ final class Subscription implements MessageSource {
         return true;
       }
     }
-    return logs.containsKey(source.key());
+    return source.incident() != null || logs.containsKey(source.key());
   }
 
   /** Finds the groups that became due between evaluations. */
@@ -161,7 +162,7 @@ final class Subscription implements MessageSource {
     fingerprints.addAll(source.alerts().keySet());
     fingerprints.addAll(groups.fingerprints(source.key()));
     fingerprints.forEach(fingerprint -> compare(source, fingerprint));
-    if (!holds(source) && log(source).isUnused()) {
+    if (source.incident() == null && !holds(source) && log(source).isUnused()) {
       logs.remove(source.key());
     }
   }
@@ -169,8 +170,12 @@ final class Subscription implements MessageSource {
   private void compare(AlertSource source, String fingerprint) {
     boolean needsOldLabels =
         source.isIncident() && policy.destination() instanceof Destination.Alertmanager;
-    log(source)
-        .compare(source, fingerprint, policy, role, sources.now())
+    Optional<NotificationLog.AlertStatus> compared =
+        source.incident() == null
+            ? log(source).compare(source, fingerprint, policy, role, sources.now())
+            : new IncidentComparison(source.incident(), policy, this, sources.now())
+                .compare(source, role);
+    compared
         .map(status ->
             needsOldLabels ? ReleasedIncidents.continued(status, sources.epochStartedAt()) : status)
         .ifPresentOrElse(
@@ -183,7 +188,20 @@ final class Subscription implements MessageSource {
   }
 
   private NotificationLog log(AlertSource source) {
-    return logs.computeIfAbsent(source.key(), _ -> receipts.open(source, epoch));
+    return logs.computeIfAbsent(
+        source.key(), _ -> receipts.open(source.key(), source.isIncident(), epoch));
+  }
+
+  @Override
+  public NotificationLog ofIncident(String id) {
+    return logs.computeIfAbsent(
+        AlertSource.incidentKey(id), key -> receipts.open(key, true, epoch));
+  }
+
+  @Override
+  public boolean hasFiringIncident() {
+    return sources.all().stream()
+        .anyMatch(one -> one.incident() != null && log(one).receipt().hasFiring());
   }
 
   @Override

@@ -199,8 +199,16 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
 
   /** Notifies of an incident's current state. Must be called every few seconds while it is open. */
   public void sendNotification(IncidentNotice incident, long unixMillis) {
-    dispatcher.put(
-        AlertSource.of(incident, pages, unixMillis, () -> causes.ofIncident(incident.id())));
+    for (String id : incident.ids().reversed()) {
+      IncidentAlert alert =
+          new IncidentAlert(
+              id,
+              incident,
+              () -> silences.of(incident),
+              () -> causes.ofIncident(incident.id()),
+              pages);
+      dispatcher.put(AlertSource.of(alert, unixMillis));
+    }
   }
 
   /** Notifies of an error group's alert. Must be called every few seconds while it fires. */
@@ -239,6 +247,7 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
    * closes.
    */
   public void follow(IncidentNotice incident, long unixMillis) {
+    incident.fault().mergedIds().forEach(followed::remove);
     followed.compute(incident.id(), (_, _) -> stillOpen(incident, unixMillis));
   }
 
@@ -286,6 +295,11 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
   /** Returns the name of a silence that matches the labels; empty if they are not silenced. */
   public Optional<String> silence(Map<String, String> labels, long unixMillis) {
     return silences.covering(Labels.of(labels), unixMillis);
+  }
+
+  /** Returns the name of a silence, if the incident is silenced for all its services. */
+  public Optional<String> silence(IncidentNotice incident, long unixMillis) {
+    return silences.of(incident).coveringAll(unixMillis);
   }
 
   /**

@@ -15,7 +15,6 @@ import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -136,12 +135,28 @@ class AlertStormTest {
               new NotificationDispatcher.Receiver(
                   "r", "r", outbox, _ -> Optional.of(NotifierFixture.groupedBy("service")))));
       IntFunction<AlertSource> incident =
-          number ->
-              AlertSource.of(
-                  server.incident(number, "warning").labelled(Map.of("service", "s" + number)),
-                  pages,
-                  server.now(),
-                  () -> CauseLookup.Cause.UNKNOWN);
+          number -> {
+            IncidentNotice notice =
+                new IncidentNotice(
+                    "i" + number,
+                    "s" + number,
+                    "warning",
+                    "alert-" + number,
+                    "",
+                    "",
+                    server.incident(number, "").openedAt(),
+                    0,
+                    "",
+                    "");
+            return AlertSource.of(
+                new IncidentAlert(
+                    notice.id(),
+                    notice,
+                    () -> new IncidentLabels(notice, List.of()),
+                    () -> CauseLookup.Cause.UNKNOWN,
+                    pages),
+                server.now());
+          };
       IntStream.range(0, 30).mapToObj(incident).forEach(dispatcher::put);
       dispatcher.put(AlertSource.ofLimitedRules(List.of(), server.now()));
       outbox.flush();

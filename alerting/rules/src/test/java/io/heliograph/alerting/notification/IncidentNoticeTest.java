@@ -8,8 +8,7 @@ import org.junit.jupiter.api.Test;
 class IncidentNoticeTest {
 
   private static Map<String, String> labels(String environment) {
-    return new IncidentNotice("i", "shop/api", "warning", "", "", "", 1, 0, "", environment)
-        .labelled(Map.of("service", "api", "service_namespace", "shop"))
+    return new IncidentNotice("i", "api", "warning", "", "", "", 1, 0, "shop", environment)
         .closed(2)
         .labels()
         .toMap();

@@ -131,6 +131,13 @@ final class NotifierFixture implements AutoCloseable {
     notifier.follow(incident(number, severity), now());
   }
 
+  /** Opens or changes an incident, and drops those that have merged into it. */
+  void open(int number, IncidentNotice incident) {
+    open.values().removeIf(one -> incident.ids().contains(one.id()));
+    open.put(number, incident);
+    notifier.follow(incident, now());
+  }
+
   void resolve(int number) {
     notifier.follow(requireNonNull(open.remove(number)).closed(now()), now());
   }

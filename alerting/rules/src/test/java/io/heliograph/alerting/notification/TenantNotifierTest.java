@@ -223,7 +223,8 @@ class TenantNotifierTest {
     assertThat(message()).contains("errors 11 %", "\"severity\":\"critical\"");
 
     followIncident("critical", "errors 12 %", "errors, latency", 9 * MINUTE);
-    followIncident("critical", "errors 13 %", "errors, latency, traffic", 10 * MINUTE);
+    followIncident("critical", "errors 12 %", "errors, latency, traffic", 12 * MINUTE);
+    followIncident("critical", "errors 13 %", "errors, latency, traffic", 13 * MINUTE);
     assertThat(message()).contains("errors 13 %");
   }
 

@@ -1,8 +1,6 @@
 package io.heliograph.alertingruntime.detection;
 
 import io.grpc.Status;
-import io.heliograph.alerting.notification.IncidentNotice;
-import io.heliograph.alertingruntime.detection.incident.IncidentMessages;
 import io.heliograph.alertingruntime.detection.incident.IncidentNotifier;
 import io.heliograph.alertingruntime.detection.incident.IncidentTitle;
 import io.heliograph.alertingruntime.detection.incident.ScopedIncidents;
@@ -10,6 +8,8 @@ import io.heliograph.alertingruntime.detection.learning.LabelEffects;
 import io.heliograph.alertingruntime.detection.scoring.TenantDetection;
 import io.heliograph.alertingruntime.incident.Acknowledgements;
 import io.heliograph.alertingruntime.incident.CauseUpdates;
+import io.heliograph.alertingruntime.incident.IncidentMerges;
+import io.heliograph.alertingruntime.incident.IncidentOrigins;
 import io.heliograph.alertingruntime.incident.Incidents;
 import io.heliograph.api.text.CauseSentence;
 import io.heliograph.api.v1.ChangeModelRequest;
@@ -26,7 +26,6 @@ import io.heliograph.api.v1.LabelIncidentResponse;
 import io.heliograph.api.v1.SetCalendarRequest;
 import io.heliograph.api.v1.SetCalendarResponse;
 import io.heliograph.api.v1.TenantCalendar;
-import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.base.time.UnixNanos;
 import io.heliograph.detection.calendar.BusinessCalendar;
@@ -34,7 +33,6 @@ import io.heliograph.detection.detector.Detector;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.detection.Detection;
 import io.heliograph.query.detection.ExpectationQuery;
-import io.heliograph.query.detection.IncidentServices;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneId;
@@ -51,6 +49,7 @@ import java.util.function.UnaryOperator;
 public final class DetectionQueries implements Detection {
 
   private final Incidents incidents;
+  private final IncidentMerges merges;
   private final IncidentNotifier notifier;
   private final InstantSource clock;
   private final Supplier<Optional<ServerDetection>> detection;
@@ -64,6 +63,7 @@ public final class DetectionQueries implements Detection {
       InstantSource clock,
       Supplier<Optional<ServerDetection>> detection) {
     this.incidents = incidents;
+    this.merges = new IncidentMerges(incidents);
     this.notifier = notifier;
     this.clock = clock;
     this.detection = detection;
@@ -72,8 +72,7 @@ public final class DetectionQueries implements Detection {
   @Override
   public List<GetIncidentResponse> incidents(TenantScope scope) {
     return incidents.all(scope.tenant()).stream()
-        .flatMap(stored -> ScopedIncidents.restrict(stored, scope.services()).stream())
-        .map(stored -> withState(scope, stored))
+        .flatMap(stored -> visible(scope, stored).stream())
         .toList();
   }
 
@@ -94,14 +93,13 @@ public final class DetectionQueries implements Detection {
   @Override
   public Optional<GetIncidentResponse> incident(TenantScope scope, String id) {
     return incidents
-        .find(scope.tenant(), id)
-        .flatMap(stored -> ScopedIncidents.restrict(stored, scope.services()))
-        .map(stored -> completed(scope, stored));
+        .find(scope.tenant(), merges.survivor(scope.tenant(), id))
+        .flatMap(stored -> completed(scope, stored));
   }
 
   @Override
   public Incident described(Incident incident) {
-    CauseSentence cause = CauseSentence.of(incident);
+    CauseSentence cause = IncidentOrigins.sentence(incident);
     Incident.Builder described =
         incident.toBuilder()
             .clearIdentities()
@@ -112,13 +110,19 @@ public final class DetectionQueries implements Detection {
   }
 
   /** Adds all fields that are not stored, so that incidents of older versions have them too. */
-  private GetIncidentResponse completed(TenantScope scope, GetIncidentResponse stored) {
-    GetIncidentResponse response = withState(scope, stored);
-    return response.toBuilder().setIncident(described(response.getIncident())).build();
+  private Optional<GetIncidentResponse> completed(TenantScope scope, GetIncidentResponse stored) {
+    return visible(scope, stored)
+        .map(one -> one.toBuilder().setIncident(described(one.getIncident())).build());
+  }
+
+  private Optional<GetIncidentResponse> visible(TenantScope scope, GetIncidentResponse stored) {
+    return ScopedIncidents.restrict(stored, scope.services())
+        .map(restricted -> withState(scope, restricted, stored.getIncident()));
   }
 
   /** Adds the silence, and the end if it is only implied. */
-  private GetIncidentResponse withState(TenantScope scope, GetIncidentResponse stored) {
+  private GetIncidentResponse withState(
+      TenantScope scope, GetIncidentResponse stored, Incident whole) {
     Incident incident = stored.getIncident();
     if (incident.getClosedUnixNano() != 0) {
       return incident.getEndUnixNano() != 0
@@ -127,7 +131,10 @@ public final class DetectionQueries implements Detection {
               .setIncident(incident.toBuilder().setEndUnixNano(impliedEnd(incident)))
               .build();
     }
-    String silence = notifier.silence(scope, labels(incident, scope.services().names().get()));
+    String silence =
+        incident.hasRule()
+            ? notifier.silence(scope, labels(incident.getRule()))
+            : notifier.silence(scope, whole);
     return silence.isEmpty()
         ? stored
         : stored.toBuilder().setIncident(incident.toBuilder().setSilence(silence)).build();
@@ -140,32 +147,21 @@ public final class DetectionQueries implements Detection {
     return incident.hasRule() || recovered <= incident.getStartUnixNano() ? closed : recovered;
   }
 
-  private static Map<String, String> labels(Incident incident, ServiceNames names) {
-    Map<String, String> labels = new HashMap<>();
-    if (incident.hasRule()) {
-      FiredRule rule = incident.getRule();
-      labels.putAll(rule.getLabelsMap());
-      labels.put("alertname", rule.getName());
-    } else {
-      labels.put("alertname", IncidentNotice.ALERT_NAME);
-      labels.put(IncidentNotice.ID_LABEL, incident.getId());
-      labels.put("severity", IncidentMessages.severity(incident));
-      labels.put(IncidentNotice.ENVIRONMENT_LABEL, incident.getEnvironment());
-      if (incident.getFindingsCount() > 0) {
-        labels.putAll(
-            IncidentServices.labels(incident, incident.getFindings(0).getService(), names));
-      }
-    }
+  private static Map<String, String> labels(FiredRule rule) {
+    Map<String, String> labels = new HashMap<>(rule.getLabelsMap());
+    labels.put("alertname", rule.getName());
     return labels;
   }
 
   @Override
-  public Optional<LabelIncidentResponse> label(String tenant, String id, IncidentLabel label)
+  public Optional<LabelIncidentResponse> label(String tenant, String anyId, IncidentLabel label)
       throws InterruptedException {
+    String id = merges.survivor(tenant, anyId);
     Optional<GetIncidentResponse> stored = incidents.find(tenant, id);
     if (stored.isEmpty()) {
       return Optional.empty();
     }
+    revokeMergedNoise(tenant, stored.get().getIncident(), label.getPrincipal());
     String effect = effect(tenant, stored.get().getIncident(), label);
     Instant now = clock.instant();
     GetIncidentResponse labelled =
@@ -173,7 +169,7 @@ public final class DetectionQueries implements Detection {
             tenant, id, label.getPrincipal(), incident -> labelled(incident, label, now));
     return Optional.of(
         LabelIncidentResponse.newBuilder()
-            .setIncident(completed(TenantScope.all(tenant), labelled).getIncident())
+            .setIncident(completed(TenantScope.all(tenant), labelled).orElseThrow().getIncident())
             .setEffect(effect)
             .build());
   }
@@ -201,14 +197,30 @@ public final class DetectionQueries implements Detection {
   }
 
   private Optional<Incident> changeExisting(
-      String tenant, String id, String principal, UnaryOperator<GetIncidentResponse> change)
+      String tenant, String anyId, String principal, UnaryOperator<GetIncidentResponse> change)
       throws InterruptedException {
+    String id = merges.survivor(tenant, anyId);
     if (incidents.find(tenant, id).isEmpty()) {
       return Optional.empty();
     }
-    return Optional.of(
-        completed(TenantScope.all(tenant), incidents.change(tenant, id, principal, change))
-            .getIncident());
+    return completed(TenantScope.all(tenant), incidents.change(tenant, id, principal, change))
+        .map(GetIncidentResponse::getIncident);
+  }
+
+  /** A label of the whole fault replaces the noise labels that its parts got before they merged. */
+  private void revokeMergedNoise(String tenant, Incident survivor, String principal)
+      throws InterruptedException {
+    IncidentLabel none = IncidentLabel.newBuilder().setPrincipal(principal).build();
+    for (String id : survivor.getMergedIdsList()) {
+      Incident merged =
+          incidents.find(tenant, id).orElse(GetIncidentResponse.getDefaultInstance()).getIncident();
+      if (merged.getLabel().getVerdict() == Verdict.VERDICT_NOISE) {
+        var _ = effect(tenant, merged, none);
+        var _ =
+            incidents.change(
+                tenant, id, principal, known -> labelled(known, none, clock.instant()));
+      }
+    }
   }
 
   private String effect(String tenant, Incident incident, IncidentLabel label)

@@ -92,8 +92,14 @@ public final class Incidents {
     return documents.tenants();
   }
 
-  /** All stored incidents of a tenant, in no particular order. */
+  /** A tenant's incidents in no particular order, without those that have merged into others. */
   public Collection<GetIncidentResponse> all(String tenant) {
+    return allWithMerged(tenant).stream()
+        .filter(one -> one.getIncident().getMergedInto().isEmpty())
+        .toList();
+  }
+
+  Collection<GetIncidentResponse> allWithMerged(String tenant) {
     Supplier<ServiceNames> known = Suppliers.memoize(() -> names(tenant));
     return documents.all(tenant).values().stream().map(one -> current(one, known.get())).toList();
   }
@@ -192,7 +198,7 @@ public final class Incidents {
   }
 
   private void prune(String tenant, long closedBefore) throws InterruptedException {
-    Collection<GetIncidentResponse> all = all(tenant);
+    Collection<GetIncidentResponse> all = allWithMerged(tenant);
     int excess = all.size() - maxIncidents;
     List<Incident> closed =
         all.stream()

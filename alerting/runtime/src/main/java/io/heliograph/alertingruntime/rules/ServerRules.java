@@ -352,6 +352,12 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
         : rules.teams().silence(scope.services(), labels, unixMillis);
   }
 
+  /** The name of a silence that suppresses an incident for the receivers of a scope. */
+  public Optional<String> silence(TenantScope scope, IncidentNotice incident, long unixMillis) {
+    return Optional.ofNullable(tenants.get(scope.tenant()))
+        .flatMap(rules -> rules.teams().silence(scope.services(), incident, unixMillis));
+  }
+
   @Override
   public Function<Labels, Optional<String>> silences(String tenant) {
     long now = dependencies.clock.millis();

@@ -121,6 +121,15 @@ final class TeamNotifications {
     });
   }
 
+  /** The name of a silence that suppresses an incident for the receivers of a scope. */
+  Optional<String> silence(ServiceScope scope, IncidentNotice incident, long unixMillis) {
+    return scope.isAll()
+        ? tenant.silence(incident, unixMillis)
+        : inUse(scope).stream()
+            .flatMap(name -> tenant.team(name).silence(incident, unixMillis).stream())
+            .findFirst();
+  }
+
   /** The name of a silence that suppresses an alert for the receivers of a scope. */
   Optional<String> silence(ServiceScope scope, Map<String, String> labels, long unixMillis) {
     String owner = labels.getOrDefault(TeamLabel.NAME, "");

@@ -126,7 +126,7 @@ final class DetectionFixture implements IncidentNotifier, SpanMetricSteps, AutoC
     return change(tenant, change, requestId);
   }
 
-  private ChangeResult change(String tenant, DocumentChange change, UUID requestId) {
+  ChangeResult change(String tenant, DocumentChange change, UUID requestId) {
     return servers.stream()
         .map(server -> server.apply(tenant, change, requestId))
         .toList()
@@ -237,6 +237,17 @@ final class DetectionFixture implements IncidentNotifier, SpanMetricSteps, AutoC
             || labels.getOrDefault("deployment_environment_name", "").equals("sandbox")
         ? "night"
         : "";
+  }
+
+  @Override
+  public String silence(TenantScope scope, Incident stored) {
+    return silence(
+        scope,
+        Map.of(
+            "service",
+            stored.getFindingsCount() == 0 ? "" : stored.getFindings(0).getService(),
+            "deployment_environment_name",
+            stored.getEnvironment()));
   }
 
   @Override

@@ -145,7 +145,8 @@ class IncidentHistoryTest {
     assertThat(stored().getIncident().getClosedUnixNano()).isEqualTo((DEPLOY + 1_920) * NANOS);
     assertThat(server.notified.getLast().getSummary())
         .contains("from 00:03:00 to 00:27:00 UTC (24 min)");
-    assertThat(title()).matches("ledger: \\d+ % errors in Post after deploy 1\\.1");
+    assertThat(title())
+        .matches("ledger: \\d+ % errors in Post after deploy 1\\.1; 2 services.* affected");
     assertThat(stored().getEventsList()).noneMatch(event -> event.getText().contains("UTC"));
     assertThat(history())
         .containsExactly(

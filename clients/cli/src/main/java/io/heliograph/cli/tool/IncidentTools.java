@@ -20,9 +20,9 @@ record IncidentTools(HeliographClient client, Links links) {
         "list_incidents",
         "List incidents",
         """
-        Lists incidents, newest first: operations whose errors, latency or drop in traffic are \
-        anomalous compared with their baseline, and alerting rules that fired. Each has an id \
-        for read_incident.\
+        Lists incidents: faults that anomaly detection found, each with its cause and impact, and \
+        alerting rules that fired. Open ones come first, ranked by impact, then resolved ones, \
+        newest first. Each has an id for read_incident.\
         """,
         new Schema(ListIncidentsRequest.getDescriptor())
             .field("service")
@@ -38,6 +38,7 @@ record IncidentTools(HeliographClient client, Links links) {
             arguments
                 .fill(ListIncidentsRequest.newBuilder())
                 .setOpen(arguments.text("state").equals("open"))
+                .setByImpact(true)
                 .build());
     if (found.getIncidentsCount() == 0) {
       page.note(Completeness.nothing("no incidents in the time range", found.getWarningsList()));

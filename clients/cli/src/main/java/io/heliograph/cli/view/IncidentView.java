@@ -18,6 +18,8 @@ import java.util.Optional;
 public final class IncidentView {
 
   private static final double NANOS_PER_SECOND = 1e9;
+  private static final int FINDINGS_MAX = 50;
+  private static final int SERVICES_MAX = 30;
 
   private IncidentView() {}
 
@@ -87,6 +89,7 @@ public final class IncidentView {
     if (!incident.getSilence().isEmpty()) {
       page.line("notification suppressed by silence " + Formats.printable(incident.getSilence()));
     }
+    printExtent(incident, page);
     if (incident.hasRootCause()) {
       RootCauseView.print(incident.getRootCause(), page);
     }
@@ -97,7 +100,10 @@ public final class IncidentView {
     }
     if (incident.getFindingsCount() > 0) {
       page.title("anomalies");
-      page.table(findings(incident.getFindingsList()));
+      page.table(findings(incident.getFindingsList().stream().limit(FINDINGS_MAX).toList()));
+      if (incident.getFindingsCount() > FINDINGS_MAX) {
+        page.line("and " + (incident.getFindingsCount() - FINDINGS_MAX) + " more anomalies");
+      }
     }
     if (incident.hasRule()) {
       page.title("rule");
@@ -112,6 +118,23 @@ public final class IncidentView {
           Formats.printable(event.getText()));
     }
     page.table(history);
+  }
+
+  private static void printExtent(Incident incident, Page page) {
+    int count = incident.getServicesCount();
+    if (count > 1) {
+      String names =
+          String.join(", ", incident.getServicesList().subList(0, Math.min(count, SERVICES_MAX)));
+      page.line(
+          "services: "
+              + Formats.printable(names)
+              + (count > SERVICES_MAX ? " and " + (count - SERVICES_MAX) + " more" : ""));
+    }
+    if (incident.getMergedIdsCount() > 0) {
+      page.line(
+          "includes the merged incidents "
+              + Formats.printable(String.join(", ", incident.getMergedIdsList())));
+    }
   }
 
   private static Table findings(List<IncidentFinding> findings) {

@@ -30,6 +30,7 @@ import io.heliograph.query.call.Principal;
 import io.heliograph.query.call.ReadWatermark;
 import io.heliograph.query.call.Rpcs;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -38,6 +39,7 @@ public final class DetectionApi implements BindableService {
 
   private static final int DEFAULT_INCIDENTS = 100;
   private static final int MAX_INCIDENTS = 1_000;
+  private static final int LISTED_FINDINGS_MAX = 50;
   private static final int REASON_LENGTH_MAX = 200;
   private static final int SERVICE_LENGTH_MAX = 200;
   private static final int SETTINGS_LENGTH_MAX = 200;
@@ -98,17 +100,37 @@ public final class DetectionApi implements BindableService {
     int limit = ApiErrors.limit("limit", request.getLimit(), DEFAULT_INCIDENTS, MAX_INCIDENTS);
     IncidentFilter incidentFilter = IncidentFilter.of(request);
     ServiceNames names = CallScope.current().services().visibleNames();
+    Comparator<Incident> order =
+        request.getByImpact() ? IncidentOrder.BY_IMPACT : IncidentOrder.NEWEST_FIRST;
     List<Incident> found =
         detection.incidents(CallScope.current()).stream()
             .map(GetIncidentResponse::getIncident)
             .filter(incident -> incidentFilter.has(incident, names))
-            .sorted(IncidentFilter.ORDER)
+            .sorted(order)
             .toList();
     List<Incident> listed = found.stream().limit(limit).map(detection::described).toList();
+    // Only the listed alerts are checked for a recovery, which can change their order.
     return ListIncidentsResponse.newBuilder()
-        .addAllIncidents(states.complete(CallScope.current(), listed, detection.now()))
+        .addAllIncidents(
+            states.complete(CallScope.current(), listed, detection.now()).stream()
+                .sorted(order)
+                .map(DetectionApi::withFewFindings)
+                .toList())
         .setTotal(found.size())
         .addAllWarnings(lagWarnings())
+        .build();
+  }
+
+  private static Incident withFewFindings(Incident incident) {
+    if (incident.getFindingsCount() <= LISTED_FINDINGS_MAX) {
+      return incident;
+    }
+    int worst = Math.min(incident.getWorstFinding(), LISTED_FINDINGS_MAX - 1);
+    return incident.toBuilder()
+        .clearFindings()
+        .addAllFindings(incident.getFindingsList().subList(0, LISTED_FINDINGS_MAX))
+        .setFindings(worst, incident.getFindings(incident.getWorstFinding()))
+        .setWorstFinding(worst)
         .build();
   }
 
@@ -158,8 +180,10 @@ public final class DetectionApi implements BindableService {
     Incident visible = visible(id).getIncident();
     if (!CallScope.current().isAll()
         && detection.incident(TenantScope.all(tenant), id).stream()
-            .anyMatch(
-                whole -> whole.getIncident().getFindingsCount() > visible.getFindingsCount())) {
+            .anyMatch(whole ->
+                whole.getIncident().getFindingsCount() > visible.getFindingsCount()
+                    || IncidentStates.affected(whole.getIncident()).size()
+                        > IncidentStates.affected(visible).size())) {
       throw ApiErrors.denied(
           "the incident also affects services outside the caller's teams; ask an editor of the whole tenant to label it");
     }

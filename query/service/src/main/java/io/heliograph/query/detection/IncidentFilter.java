@@ -5,7 +5,6 @@ import io.heliograph.api.v1.ListIncidentsRequest;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.query.call.ApiErrors;
-import java.util.Comparator;
 
 /**
  * The filter of a request for incidents.
@@ -16,12 +15,6 @@ import java.util.Comparator;
  * @param isOpen whether to match only incidents that are open now
  */
 record IncidentFilter(long startUnixNanos, long endUnixNanos, String service, boolean isOpen) {
-
-  /** The newest first. */
-  static final Comparator<Incident> ORDER =
-      Comparator.comparingLong(Incident::getOpenedUnixNano)
-          .reversed()
-          .thenComparing(Incident::getId);
 
   static IncidentFilter of(ListIncidentsRequest request) {
     TimeRange range = request.getRange();

@@ -46,6 +46,7 @@ public final class IncidentStates {
     Incident.Builder completed =
         incident.toBuilder()
             .setState(state)
+            .clearServices()
             .addAllServices(services(incident, call.scope().services().visibleNames()));
     if (incident.hasRule() && state == Incident.State.STATE_RECOVERING) {
       // The alert's summary describes its windows as if they were the present.
@@ -62,11 +63,16 @@ public final class IncidentStates {
       return Incident.State.STATE_RECOVERED;
     }
     boolean isRecovering =
-        incident.getFindingsCount() > 0
-            ? incident.getFindingsList().stream()
-                .allMatch(one -> end(incident, one) != Long.MAX_VALUE)
-            : checks.stream().anyMatch(check -> check.isRecovering(call, incident.getRule(), now));
+        incident.hasRule()
+            ? checks.stream().anyMatch(check -> check.isRecovering(call, incident.getRule(), now))
+            : hasOnlyNormalFindings(incident);
     return isRecovering ? Incident.State.STATE_RECOVERING : Incident.State.STATE_ONGOING;
+  }
+
+  static boolean hasOnlyNormalFindings(Incident incident) {
+    return incident.getFindingsCount() > 0
+        && incident.getFindingsList().stream()
+            .allMatch(one -> end(incident, one) != Long.MAX_VALUE);
   }
 
   /** The end of an incident's problem; {@link Long#MAX_VALUE} while it lasts. */
@@ -101,9 +107,19 @@ public final class IncidentStates {
   /** The services of an incident, starting with its origin. */
   public static List<String> services(Incident incident, ServiceNames names) {
     return Stream.concat(
-            incident.getFindingsList().stream().map(IncidentFinding::getService),
+            affected(incident).stream(),
             AlertServices.service(incident, names).stream()
                 .flatMap(name -> names.resolve(name).stream()))
+        .filter(service -> !service.isEmpty())
+        .distinct()
+        .toList();
+  }
+
+  /** All services of a detected incident. An earlier version stored only its findings. */
+  public static List<String> affected(Incident incident) {
+    return Stream.concat(
+            incident.getServicesList().stream(),
+            incident.getFindingsList().stream().map(IncidentFinding::getService))
         .filter(service -> !service.isEmpty())
         .distinct()
         .toList();

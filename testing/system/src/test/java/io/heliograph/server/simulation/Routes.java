@@ -26,8 +26,10 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -228,7 +230,10 @@ final class Routes {
   /** The details of all listed items. The questions name only an ID that does not exist here. */
   private String readEach(String list, String get) {
     String range = list.startsWith("ErrorService") ? "range {%s}".formatted(allTime) : "";
-    return client.call(list, "%s", range).findValuesAsText("id").stream()
+    JsonNode listed = client.call(list, "%s", range);
+    List<String> ids = new ArrayList<>(listed.findValuesAsText("id"));
+    listed.findValues("mergedIds").forEach(merged -> merged.forEach(id -> ids.add(id.asText())));
+    return ids.stream()
         .map(id -> client.call(get, "%s id: '%s'", range, id).toString())
         .collect(joining());
   }

@@ -1,7 +1,10 @@
 package io.heliograph.alertingruntime.detection.incident;
 
+import io.heliograph.alertingruntime.incident.IncidentOrigins;
 import io.heliograph.api.v1.DetectedSignal;
+import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.IncidentFinding;
+import io.heliograph.query.detection.IncidentStates;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -15,6 +18,7 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Formats findings for users: the observed value, the baseline and the start time. */
 public final class FindingFormatter {
@@ -25,7 +29,36 @@ public final class FindingFormatter {
   private static final DateTimeFormatter DAY =
       DateTimeFormatter.ofPattern("d MMMM yyyy", Locale.ENGLISH).withZone(ZoneOffset.UTC);
 
+  /** A sentence counts further services instead of naming them. */
+  private static final int NAMED_MAX = 10;
+
   private FindingFormatter() {}
+
+  /** The summary of an incident that has an origin. */
+  static String summary(Incident incident) {
+    List<String> services = IncidentStates.affected(incident);
+    if (incident.getWorstFinding() >= incident.getFindingsCount()) {
+      return "affected: " + names(services);
+    }
+    IncidentFinding worst = incident.getFindings(incident.getWorstFinding());
+    String origin = IncidentOrigins.subject(incident.getOrigin());
+    return summary(
+        worst,
+        incident.getFindingsList(),
+        Stream.concat(Stream.of(origin.isEmpty() ? worst.getService() : origin), services.stream())
+            .distinct()
+            .toList());
+  }
+
+  /** Such as "cart, orders; and 63 more". */
+  static String names(List<String> services) {
+    return services.stream().limit(NAMED_MAX).collect(Collectors.joining(", "))
+        + rest(services.size());
+  }
+
+  private static String rest(int count) {
+    return count > NAMED_MAX ? "; and " + (count - NAMED_MAX) + " more" : "";
+  }
 
   /**
    * The worst finding, the other symptoms of its service, and the other services. If no signal is
@@ -55,7 +88,7 @@ public final class FindingFormatter {
     List<String> others =
         services.stream().skip(1).filter(service -> !service.equals(worst.getService())).toList();
     if (!others.isEmpty()) {
-      text.add("also affected: " + String.join(", ", others));
+      text.add("also affected: " + names(others));
     }
     return text.toString();
   }
@@ -73,8 +106,10 @@ public final class FindingFormatter {
           .add(SignalWords.of(finding.getSignal()).name());
     }
     return signals.entrySet().stream()
-        .map(each -> each.getKey() + ": " + String.join(", ", each.getValue()))
-        .collect(Collectors.joining("; "));
+            .limit(NAMED_MAX)
+            .map(each -> each.getKey() + ": " + String.join(", ", each.getValue()))
+            .collect(Collectors.joining("; "))
+        + rest(signals.size());
   }
 
   /**

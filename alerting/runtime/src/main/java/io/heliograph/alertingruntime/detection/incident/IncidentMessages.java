@@ -4,27 +4,22 @@ import io.heliograph.alertingruntime.detection.step.StoredSteps;
 import io.heliograph.api.v1.DetectedSignal;
 import io.heliograph.api.v1.IncidentFinding;
 import io.heliograph.api.v1.IncidentOrBuilder;
+import io.heliograph.api.v1.IncidentOrigin;
 import io.heliograph.api.v1.TimeRange;
+import io.heliograph.detection.Cause;
 import io.heliograph.detection.DetectionSignal;
 import io.heliograph.detection.Finding;
 import io.heliograph.detection.Incident;
 import io.heliograph.detection.Operation.Role;
-import io.heliograph.detection.ServiceAlert;
 import io.opentelemetry.proto.trace.v1.Span.SpanKind;
 import java.util.Arrays;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Converts a detector's incidents and findings to API messages. */
 public final class IncidentMessages {
 
   private static final long NANOS = StoredSteps.NANOS_PER_SECOND;
-
-  /** More findings would not help a reader. */
-  private static final int FINDINGS_MAX = 50;
 
   /** The error ratio at which an incident is critical. */
   private static final double CRITICAL_ERRORS = 0.1;
@@ -35,39 +30,57 @@ public final class IncidentMessages {
 
   /** Converts an incident. The result lacks data from other sources, such as the feedback label. */
   static io.heliograph.api.v1.Incident incident(Incident found) {
-    List<Finding> shown = shown(found);
-    List<IncidentFinding> findings = shown.stream().map(IncidentMessages::finding).toList();
-    int worst = found.worst().map(shown::indexOf).orElse(0);
-    List<String> services = found.alerts().stream().map(ServiceAlert::service).distinct().toList();
-    return io.heliograph.api.v1.Incident.newBuilder()
-        .setId(found.id())
-        .setSummary(
-            findings.isEmpty()
-                ? found.root() + ": anomalous"
-                : FindingFormatter.summary(findings.get(worst), findings, services))
-        .setStartUnixNano(found.startUnixSeconds() * NANOS)
-        .setOpenedUnixNano(found.openedUnixSeconds() * NANOS)
-        .setEndUnixNano(found.endUnixSeconds() * NANOS)
-        .setClosedUnixNano(found.closedUnixSeconds() * NANOS)
-        .addAllFindings(findings)
-        .setWorstFinding(worst)
-        .build();
+    List<Finding> all = found.findings();
+    List<IncidentFinding> findings = all.stream().map(IncidentMessages::finding).toList();
+    int worst = found.worst().map(all::indexOf).orElse(0);
+    io.heliograph.api.v1.Incident.Builder incident =
+        io.heliograph.api.v1.Incident.newBuilder()
+            .setId(found.id())
+            .setOrigin(origin(found.cause()))
+            .setEnvironment(found.cause().environment())
+            .addAllServices(services(found))
+            .setStartUnixNano(found.startUnixSeconds() * NANOS)
+            .setOpenedUnixNano(found.openedUnixSeconds() * NANOS)
+            .setEndUnixNano(found.endUnixSeconds() * NANOS)
+            .setClosedUnixNano(found.closedUnixSeconds() * NANOS)
+            .addAllFindings(findings)
+            .setWorstFinding(worst);
+    if (found.entryShare() > 0) {
+      incident.setEntryRequestRatio(found.entryShare());
+    }
+    incident.setSeverity(severity(incident)).setSummary(FindingFormatter.summary(incident.build()));
+    return StoredFindings.limited(incident.build());
   }
 
-  /** If there are too many findings, the worst of each service and signal have priority. */
-  private static List<Finding> shown(Incident found) {
-    List<Finding> all = found.findings();
-    Set<Finding> chosen = new LinkedHashSet<>();
-    found.worst().ifPresent(chosen::add);
-    Set<List<Object>> symptoms = new HashSet<>();
-    for (Finding finding : all) {
-      if (symptoms.add(List.of(finding.operation().service(), signal(finding)))) {
-        chosen.add(finding);
-      }
-    }
-    chosen.addAll(all);
-    Set<Finding> kept = chosen.stream().limit(FINDINGS_MAX).collect(Collectors.toSet());
-    return all.stream().filter(kept::contains).toList();
+  private static List<String> services(Incident found) {
+    Cause cause = found.cause();
+    return Stream.concat(
+            Stream.of(cause.kind() == Cause.Kind.SERVICE ? cause.name() : ""),
+            found.services().stream())
+        .filter(service -> !service.isEmpty())
+        .distinct()
+        .toList();
+  }
+
+  static IncidentOrigin origin(Cause cause) {
+    IncidentOrigin.Kind kind =
+        switch (cause.kind()) {
+          case SERVICE -> IncidentOrigin.Kind.KIND_SERVICE;
+          case DATABASE, QUEUE, EXTERNAL -> IncidentOrigin.Kind.KIND_DEPENDENCY;
+          case NODE -> IncidentOrigin.Kind.KIND_NODE;
+          case HOST -> IncidentOrigin.Kind.KIND_HOST;
+          case ZONE -> IncidentOrigin.Kind.KIND_ZONE;
+          case CLUSTER -> IncidentOrigin.Kind.KIND_CLUSTER;
+          case REGION -> IncidentOrigin.Kind.KIND_REGION;
+          case VERSION -> IncidentOrigin.Kind.KIND_VERSION;
+          case TELEMETRY -> IncidentOrigin.Kind.KIND_TELEMETRY;
+          case UNKNOWN -> IncidentOrigin.Kind.KIND_UNSPECIFIED;
+        };
+    return IncidentOrigin.newBuilder()
+        .setKind(kind)
+        .setName(cause.name())
+        .setSignal(signal(cause.signal(), Role.SPANS))
+        .build();
   }
 
   /** An incident is critical once many calls have failed or traffic has stopped. */
@@ -94,7 +107,7 @@ public final class IncidentMessages {
         .setSecondsToLimit(found.signal() == DetectionSignal.CLIMB ? found.seconds() : 0)
         .setQuery(FindingQueries.of(found))
         .setKind(kind(found.operation().kind()))
-        .setSignal(signal(found))
+        .setSignal(signal(found.signal(), found.operation().role()))
         .setSeen(found.seen())
         .setUsualLow(found.baselineLow())
         .setUsualHigh(found.baselineHigh())
@@ -119,9 +132,8 @@ public final class IncidentMessages {
         .orElse(SpanKind.SPAN_KIND_UNSPECIFIED);
   }
 
-  private static DetectedSignal signal(Finding finding) {
-    Role role = finding.operation().role();
-    return switch (finding.signal()) {
+  private static DetectedSignal signal(DetectionSignal signal, Role role) {
+    return switch (signal) {
       case TRAFFIC -> DetectedSignal.DETECTED_SIGNAL_TRAFFIC;
       case ERRORS ->
           switch (role) {

@@ -15,4 +15,7 @@ public interface IncidentNotifier {
 
   /** Returns the name of a silence that matches these labels; empty if there is none. */
   String silence(TenantScope scope, Map<String, String> labels);
+
+  /** Returns the name of a silence that covers a detected incident in a scope; else empty. */
+  String silence(TenantScope scope, Incident stored);
 }

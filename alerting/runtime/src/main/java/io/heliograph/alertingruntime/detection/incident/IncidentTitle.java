@@ -1,17 +1,22 @@
 package io.heliograph.alertingruntime.detection.incident;
 
 import com.google.common.base.CharMatcher;
+import io.heliograph.alertingruntime.incident.IncidentOrigins;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.IncidentFinding;
+import io.heliograph.api.v1.IncidentOrigin;
 import io.heliograph.query.detection.IncidentStates;
+import io.heliograph.query.detection.Production;
 import io.opentelemetry.proto.trace.v1.Span.SpanKind;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 
 /**
  * Writes the title of an incident, such as "ledger: 11 % errors in Post since deploy 4.2.1". A
- * title contains no time, so it is the same in every time zone. It does not depend on the
- * root-cause analysis, which may finish after the first notification has been prepared.
+ * fault that reaches beyond its origin gets its cause and impact instead: "customer-db is slow: 74
+ * services and 31 % of entry requests affected". A title contains no time, so it is the same in
+ * every time zone.
  */
 public final class IncidentTitle {
 
@@ -27,15 +32,89 @@ public final class IncidentTitle {
   private IncidentTitle() {}
 
   public static String of(Incident incident) {
+    List<String> services = IncidentStates.affected(incident);
+    if (!leadsWithOrigin(incident, services)) {
+      return ofSymptom(incident, environment(incident));
+    }
+    return (isWorstInOrigin(incident) ? ofSymptom(incident, "") + "; " : cause(incident) + ": ")
+        + impact(incident, services);
+  }
+
+  private static boolean isWorstInOrigin(Incident incident) {
+    return IncidentOrigins.isService(incident)
+        && !IncidentStates.isOfState(incident)
+        && incident.getWorstFinding() < incident.getFindingsCount()
+        && incident
+            .getFindings(incident.getWorstFinding())
+            .getService()
+            .equals(incident.getOrigin().getName());
+  }
+
+  private static boolean leadsWithOrigin(Incident incident, List<String> services) {
+    return switch (incident.getOrigin().getKind()) {
+      case KIND_TELEMETRY -> false;
+      case KIND_SERVICE, KIND_UNSPECIFIED ->
+          incident.hasOrigin() && (services.size() > 1 || incident.getFindingsCount() == 0);
+      default -> true;
+    };
+  }
+
+  private static String cause(Incident incident) {
+    IncidentOrigin origin = incident.getOrigin();
+    String subject = name(IncidentOrigins.subject(origin));
+    if (origin.getKind() == IncidentOrigin.Kind.KIND_OUTSIDE_SCOPE) {
+      return "Fault outside your scope";
+    }
+    if (subject.isEmpty()) {
+      return "Fault of unknown cause";
+    }
+    boolean lasts = incident.getEndUnixNano() == 0 && incident.getClosedUnixNano() == 0;
+    String state =
+        switch (origin.getSignal()) {
+          case DETECTED_SIGNAL_ERRORS -> "failing";
+          case DETECTED_SIGNAL_DURATION, DETECTED_SIGNAL_TAIL_LATENCY -> "slow";
+          case DETECTED_SIGNAL_TRAFFIC -> "losing traffic";
+          default -> "anomalous";
+        };
+    String deploy =
+        incident.getFindingsList().stream()
+            .filter(one -> one.getService().equals(origin.getName()))
+            .findFirst()
+            .map(own -> deploy(incident, own, own))
+            .orElse("");
+    return subject + (lasts ? " is " : " was ") + state + deploy;
+  }
+
+  private static String impact(Incident incident, List<String> services) {
+    String affected =
+        services.size() == 1 ? name(services.getFirst()) : services.size() + " services";
+    // A smaller ratio would be rounded to zero.
+    String requests =
+        incident.getEntryRequestRatio() < 1e-4
+            ? ""
+            : " and "
+                + FindingFormatter.number(100 * incident.getEntryRequestRatio())
+                + " % of entry requests";
+    return affected + requests + " affected" + environment(incident);
+  }
+
+  private static String environment(Incident incident) {
+    return Production.includes(incident.getEnvironment())
+        ? ""
+        : joined(" in ", name(incident.getEnvironment()));
+  }
+
+  private static String ofSymptom(Incident incident, String environment) {
     if (incident.getWorstFinding() >= incident.getFindingsCount()
         || (IncidentStates.isOfState(incident) && !incident.getSummary().isEmpty())) {
       return shortened(incident.getSummary(), RULE_CODE_POINTS_MAX);
     }
     IncidentFinding worst = incident.getFindings(incident.getWorstFinding());
     return name(FindingFormatter.service(worst.getService()))
+        + environment
         + ": "
         + symptom(worst)
-        + deploy(incident, worst);
+        + deploy(incident, worst, incident.getFindings(0));
   }
 
   /** A value that is back within its baseline says nothing about the incident, and is omitted. */
@@ -82,11 +161,11 @@ public final class IncidentTitle {
   }
 
   /** The deploy at the incident's start, of the worst service or of the origin; else empty. */
-  private static String deploy(Incident incident, IncidentFinding worst) {
+  private static String deploy(Incident incident, IncidentFinding worst, IncidentFinding first) {
     long start = incident.getStartUnixNano();
     long latest = Math.min(start + DEPLOY_LAG_NANOS, incident.getOpenedUnixNano());
     boolean lasts = worst.getEndUnixNano() == 0 && !worst.getWithinBaseline();
-    return Stream.of(worst, incident.getFindings(0))
+    return Stream.of(worst, first)
         .filter(finding ->
             !finding.getVersion().isEmpty()
                 && finding.getVersionStartUnixNano() >= start - DEPLOY_LEAD_NANOS

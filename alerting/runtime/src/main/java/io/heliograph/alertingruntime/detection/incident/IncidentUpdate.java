@@ -1,17 +1,21 @@
 package io.heliograph.alertingruntime.detection.incident;
 
+import io.heliograph.alerting.message.NotifiedAlert;
 import io.heliograph.alertingruntime.detection.step.StoredSteps;
 import io.heliograph.alertingruntime.detection.step.VersionChange;
+import io.heliograph.alertingruntime.incident.IncidentOrigins;
 import io.heliograph.alertingruntime.incident.Incidents;
 import io.heliograph.api.v1.GetIncidentResponse;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.IncidentEvent;
 import io.heliograph.api.v1.IncidentFinding;
+import io.heliograph.query.detection.IncidentStates;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The state of a detected incident after a step. Its differences from the stored document become
@@ -27,6 +31,39 @@ record IncidentUpdate(Incident found, long unixSeconds, List<VersionChange> vers
   /** The history includes deploys from up to an hour before the incident. */
   private static final long DEPLOY_LEAD_NANOS = 3_600 * NANOS;
 
+  /** A large document is written at every step only for this long. */
+  private static final long EARLY_NANOS = 60 * NANOS;
+
+  private static final long GROWTH_INTERVAL_NANOS = 30 * NANOS;
+  private static final long FIGURES_INTERVAL_NANOS = 120 * NANOS;
+
+  /**
+   * With more services, their events would push the users' and the first ones out of the history.
+   */
+  private static final int SERVICES_WITH_EVENTS_MAX = 20;
+
+  /**
+   * Whether a later update can replace this one. Some finding of a wide incident changes at every
+   * step, and each write of 550 services takes 200 kB in the log.
+   */
+  boolean canWait(Incident stored) {
+    boolean isMinor =
+        found.getClosedUnixNano() == 0
+            && found.getEndUnixNano() == stored.getEndUnixNano()
+            && found.getOrigin().equals(stored.getOrigin())
+            && (found.getSeverity().equals(stored.getSeverity())
+                || NotifiedAlert.isCritical(stored.getSeverity()));
+    if (!isMinor
+        || stored.getFindingsCount() <= StoredFindings.DETAILED_MAX
+        || unixNanos() - stored.getOpenedUnixNano() <= EARLY_NANOS) {
+      return false;
+    }
+    boolean hasGrown =
+        !new HashSet<>(stored.getServicesList()).containsAll(found.getServicesList());
+    return unixNanos() - stored.getUpdatedUnixNano()
+        < (hasGrown ? GROWTH_INTERVAL_NANOS : FIGURES_INTERVAL_NANOS);
+  }
+
   /** Returns the updated document; unchanged if it is closed or already has a later state. */
   GetIncidentResponse applyTo(GetIncidentResponse known, String id) {
     Incident old = known.getIncident();
@@ -35,13 +72,15 @@ record IncidentUpdate(Incident found, long unixSeconds, List<VersionChange> vers
       return known;
     }
     Incident incident = merged(old, id);
-    List<IncidentEvent> events = new ArrayList<>(deploys());
+    boolean isWide = incident.getServicesCount() > SERVICES_WITH_EVENTS_MAX;
+    List<IncidentEvent> events = new ArrayList<>(deploys(isWide));
     if (old.getId().isEmpty()) {
       events.add(event(unixNanos(), "detected: " + worstSymptom(incident)));
     } else {
+      events.addAll(isWide ? growth(old, incident) : newSymptoms(old));
       events.addAll(escalations(old, incident));
     }
-    events.addAll(recoveries(old));
+    events.addAll(isWide ? recovery(old) : recoveries(old));
     if (incident.getClosedUnixNano() != 0) {
       long lasted = incident.getEndUnixNano() - incident.getStartUnixNano();
       events.add(event(unixNanos(), "resolved, lasted " + FindingFormatter.duration(lasted)));
@@ -74,12 +113,24 @@ record IncidentUpdate(Incident found, long unixSeconds, List<VersionChange> vers
     if (old.hasRootCauseLabel()) {
       merged.setRootCauseLabel(old.getRootCauseLabel());
     }
-    merged.setSeverity(IncidentMessages.severity(old));
+    // A team whose service left the incident would be notified of a recovery.
+    merged
+        .clearServices()
+        .addAllServices(
+            Stream.of(found, IncidentOrigins.decided(old))
+                .flatMap(one -> IncidentStates.affected(one).stream())
+                .distinct()
+                .toList());
+    merged.clearMergedIds().addAllMergedIds(old.getMergedIdsList());
+    if (!NotifiedAlert.isCritical(found.getSeverity())) {
+      merged.setSeverity(IncidentMessages.severity(old));
+    }
     return merged.setSeverity(IncidentMessages.severity(merged)).build();
   }
 
-  private List<IncidentEvent> deploys() {
+  private List<IncidentEvent> deploys(boolean isWide) {
     return versions.stream()
+        .filter(change -> !isWide || change.service().equals(found.getOrigin().getName()))
         .filter(
             change -> change.unixSeconds() * NANOS >= found.getStartUnixNano() - DEPLOY_LEAD_NANOS)
         .map(change -> event(change.unixSeconds() * NANOS, text(change)))
@@ -91,8 +142,25 @@ record IncidentUpdate(Incident found, long unixSeconds, List<VersionChange> vers
         .formatted(change.service(), change.version());
   }
 
-  /** New services, new signals of known services, and a higher severity. */
-  private List<IncidentEvent> escalations(Incident old, Incident incident) {
+  /** One event each time that the number of services passes a power of two. */
+  private List<IncidentEvent> growth(Incident old, Incident incident) {
+    int count = incident.getServicesCount();
+    return Integer.highestOneBit(count) > old.getServicesCount()
+        ? List.of(event(unixNanos(), "spread to " + count + " services"))
+        : List.of();
+  }
+
+  private List<IncidentEvent> recovery(Incident old) {
+    long end = found.getEndUnixNano();
+    if ((end == 0) == (old.getEndUnixNano() == 0)) {
+      return List.of();
+    }
+    return List.of(
+        end == 0 ? event(unixNanos(), "anomalous again") : event(end, "all services recovered"));
+  }
+
+  /** New services, and new signals of known services. */
+  private List<IncidentEvent> newSymptoms(Incident old) {
     Set<String> services = new HashSet<>(Incidents.services(old));
     Set<List<Object>> symptoms = new HashSet<>();
     old.getFindingsList().forEach(finding -> symptoms.add(symptom(finding)));
@@ -102,6 +170,17 @@ record IncidentUpdate(Incident found, long unixSeconds, List<VersionChange> vers
         String kind = services.add(finding.getService()) ? "also affected: " : "new symptom: ";
         events.add(event(unixNanos(), kind + FindingFormatter.withoutTimes(finding)));
       }
+    }
+    return events;
+  }
+
+  private List<IncidentEvent> escalations(Incident old, Incident incident) {
+    List<IncidentEvent> events = new ArrayList<>();
+    String origin = IncidentOrigins.subject(IncidentOrigins.decided(incident).getOrigin());
+    if (old.hasOrigin()
+        && !origin.isEmpty()
+        && !origin.equals(IncidentOrigins.subject(IncidentOrigins.decided(old).getOrigin()))) {
+      events.add(event(unixNanos(), "the symptoms now point to " + origin));
     }
     if (!incident.getSeverity().equals(IncidentMessages.severity(old))) {
       events.add(event(unixNanos(), "severity raised to " + incident.getSeverity()));

@@ -28,8 +28,8 @@ public final class IncidentWatch implements IncidentNotifier {
   private final IncidentNotifier notifier;
   private final InstantSource clock;
 
-  /** Whether each incident was open at the last poll, by tenant and ID. */
-  private final Map<String, Map<String, Boolean>> areOpen = new HashMap<>();
+  /** The incidents at the last poll, by tenant and ID. */
+  private final Map<String, Map<String, Incident>> polled = new HashMap<>();
 
   private boolean isFirst = true;
 
@@ -54,23 +54,25 @@ public final class IncidentWatch implements IncidentNotifier {
   }
 
   private void forwardChanges(String tenant) {
-    Map<String, Boolean> before = areOpen.getOrDefault(tenant, Map.of());
-    Map<String, Boolean> now = new HashMap<>();
+    Map<String, Incident> before = polled.getOrDefault(tenant, Map.of());
+    Map<String, Incident> now = new HashMap<>();
     for (GetIncidentResponse known : incidents.all(tenant)) {
       Incident incident = known.getIncident();
       if (incident.hasRule()) {
         continue;
       }
       boolean isOpen = incident.getClosedUnixNano() == 0;
-      Boolean wasOpen = before.get(incident.getId());
-      now.put(incident.getId(), isOpen);
+      Incident earlier = before.get(incident.getId());
+      now.put(incident.getId(), incident);
       if (isOpen) {
         notifier.sendNotification(tenant, incident);
-      } else if (wasOpen == null || wasOpen) {
-        notifyResolved(tenant, incident, wasOpen != null);
+      } else if (earlier == null
+          || earlier.getClosedUnixNano() == 0
+          || earlier.getMergedIdsCount() != incident.getMergedIdsCount()) {
+        notifyResolved(tenant, incident, earlier != null);
       }
     }
-    areOpen.put(tenant, now);
+    polled.put(tenant, now);
   }
 
   private void notifyResolved(String tenant, Incident incident, boolean wasOpen) {
@@ -96,5 +98,10 @@ public final class IncidentWatch implements IncidentNotifier {
   @Override
   public String silence(TenantScope scope, Map<String, String> labels) {
     return notifier.silence(scope, labels);
+  }
+
+  @Override
+  public String silence(TenantScope scope, Incident stored) {
+    return notifier.silence(scope, stored);
   }
 }

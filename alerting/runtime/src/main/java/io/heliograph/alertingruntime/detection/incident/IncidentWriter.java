@@ -4,6 +4,7 @@ import io.grpc.StatusRuntimeException;
 import io.heliograph.alertingruntime.detection.step.ServiceVersions;
 import io.heliograph.alertingruntime.detection.step.StoredSteps;
 import io.heliograph.alertingruntime.detection.step.VersionChange;
+import io.heliograph.alertingruntime.incident.IncidentMerges;
 import io.heliograph.alertingruntime.incident.Incidents;
 import io.heliograph.api.v1.GetIncidentResponse;
 import io.heliograph.api.v1.IncidentFinding;
@@ -14,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,6 +57,20 @@ public final class IncidentWriter {
   private final IncidentNotifier notifier;
   private final ClusterRole clusterRole;
   private final IncidentNames names;
+  private final IncidentMerges merges;
+
+  /** The latest state of each incident that this detector has open, by its ID. */
+  private final Map<String, Incident> locallyOpen = new HashMap<>();
+
+  /** The merges that are not yet stored, oldest first. They follow the survivors' updates. */
+  private final List<Merge> waitingMerges = new ArrayList<>();
+
+  /**
+   * The changed documents. Their notifications wait for the merges, which prevent a second page.
+   */
+  private final Set<String> written = new LinkedHashSet<>();
+
+  private record Merge(Incident merged, Incident survivor) {}
 
   /** By ID: the changes that are not yet stored, oldest first. */
   private final Map<String, List<IncidentUpdate>> waiting = new LinkedHashMap<>();
@@ -67,6 +83,7 @@ public final class IncidentWriter {
     this.clusterRole = clusterRole;
     this.names = new IncidentNames(tenant, incidents);
     this.tenant = tenant;
+    this.merges = new IncidentMerges(incidents);
     this.incidents = incidents;
     this.notifier = notifier;
   }
@@ -78,19 +95,44 @@ public final class IncidentWriter {
    */
   public void enqueue(
       List<Incident> changed, long endUnixSeconds, ServiceVersions versions, WorkFindings work) {
+    markLocal(changed);
     for (Incident incident : changed) {
-      Optional<Incident> shown = work.of(incident);
-      // A stored incident must still close, also if another leader has given it its ID.
-      if (waiting.containsKey(incident.id())
-          || incidents.find(tenant, name(incident)).isPresent()
-          || shown.filter(one -> !isReported(one)).isPresent()) {
-        waiting
-            .computeIfAbsent(incident.id(), _ -> new ArrayList<>())
-            .add(update(shown.orElse(incident), endUnixSeconds, versions));
+      Incident survivor = locallyOpen.get(incident.mergedInto());
+      if (survivor == null) {
+        enqueue(incident, endUnixSeconds, versions, work);
+        continue;
+      }
+      // An incident that merges before it is stored needs no document.
+      waiting.remove(incident.id());
+      waitingMerges.add(new Merge(incident, survivor));
+      if (!waiting.containsKey(survivor.id()) && find(incident).isPresent()) {
+        add(update(work.of(survivor).orElse(survivor), endUnixSeconds, versions));
       }
     }
+    changed.stream().filter(one -> !one.isOpen()).forEach(one -> locallyOpen.remove(one.id()));
     changed.forEach(incident -> waitingSince.remove(incident.id()));
-    markLocal(changed);
+  }
+
+  private void enqueue(
+      Incident incident, long endUnixSeconds, ServiceVersions versions, WorkFindings work) {
+    Optional<Incident> shown = work.of(incident);
+    Optional<io.heliograph.api.v1.Incident> stored = find(incident);
+    boolean isWaiting = waiting.containsKey(incident.id());
+    // A stored incident must still close, also if another leader has given it its ID.
+    if (isWaiting || stored.isPresent() || shown.filter(one -> !isReported(one)).isPresent()) {
+      IncidentUpdate update = update(shown.orElse(incident), endUnixSeconds, versions);
+      if (isWaiting || stored.filter(update::canWait).isEmpty()) {
+        add(update);
+      }
+    }
+  }
+
+  private void add(IncidentUpdate update) {
+    waiting.computeIfAbsent(update.found().getId(), _ -> new ArrayList<>()).add(update);
+  }
+
+  private Optional<io.heliograph.api.v1.Incident> find(Incident incident) {
+    return incidents.find(tenant, name(incident)).map(GetIncidentResponse::getIncident);
   }
 
   /** Whether the incidents of lasting states have already notified of all its findings. */
@@ -128,15 +170,15 @@ public final class IncidentWriter {
 
   private boolean isDue(Incident incident, long unixSeconds) {
     return !waiting.containsKey(incident.id())
-        && incidents
-            .find(tenant, name(incident))
-            .map(known -> known.getIncident().getUpdatedUnixNano() / NANOS)
+        && find(incident)
+            .map(known -> known.getUpdatedUnixNano() / NANOS)
             .filter(updated -> unixSeconds - updated >= REFRESH_SECONDS)
             .isPresent();
   }
 
   /** Records that this server's detector found these incidents. */
   public void markLocal(List<Incident> known) {
+    known.forEach(incident -> locallyOpen.put(incident.id(), incident));
     if (clusterRole.isShared()) {
       known.forEach(incident -> names.markLocal(incident.id()));
     }
@@ -155,16 +197,37 @@ public final class IncidentWriter {
           .removeIf(id ->
               endUnixSeconds - waitingSince.computeIfAbsent(id, absent -> endUnixSeconds)
                   > PENDING_SECONDS_MAX);
+      waitingMerges.removeIf(one ->
+          !waiting.containsKey(one.survivor.id())
+              && endUnixSeconds - one.merged.closedUnixSeconds() > PENDING_SECONDS_MAX);
     }
   }
 
   /** The ID of the incident's document. */
   private String name(Incident incident) {
-    return name(IncidentMessages.incident(incident));
+    return clusterRole.isShared() ? name(IncidentMessages.incident(incident)) : incident.id();
   }
 
+  /**
+   * Another leader's detector may have merged A into B, and this one B into A. The document B then
+   * follows this detector's A.
+   */
   private String name(io.heliograph.api.v1.Incident incident) {
-    return clusterRole.isShared() ? names.of(incident) : incident.getId();
+    if (!clusterRole.isShared()) {
+      return incident.getId();
+    }
+    String own = names.of(incident);
+    String survivor = merges.survivor(tenant, own);
+    return locallyOpen.containsKey(survivor) ? own : survivor;
+  }
+
+  /** Whether the documents need no write for a merge. */
+  private boolean isStored(Merge merge) {
+    return !waiting.containsKey(merge.survivor.id())
+        && find(merge.merged)
+            .filter(
+                one -> one.getClosedUnixNano() == 0 && !one.getId().equals(name(merge.survivor)))
+            .isEmpty();
   }
 
   private boolean isStored(List<IncidentUpdate> updates) {
@@ -184,29 +247,71 @@ public final class IncidentWriter {
   public boolean flush(boolean isRecent) throws InterruptedException {
     if (!clusterRole.isLeader()) {
       waiting.values().removeIf(this::isStored);
-      return waiting.isEmpty();
+      waitingMerges.removeIf(this::isStored);
+      return waiting.isEmpty() && waitingMerges.isEmpty();
     }
-    while (!waiting.isEmpty()) {
-      Map.Entry<String, List<IncidentUpdate>> next = waiting.entrySet().iterator().next();
-      List<IncidentUpdate> updates = next.getValue();
-      String id = name(updates.getLast().found());
-      try {
-        GetIncidentResponse before =
-            incidents.find(tenant, id).orElse(GetIncidentResponse.getDefaultInstance());
-        GetIncidentResponse after =
-            incidents.change(tenant, id, "", known -> changed(known, id, updates));
-        if (isRecent && !after.equals(before)) {
-          notifier.sendNotification(tenant, after.getIncident());
-        }
-      } catch (StatusRuntimeException e) {
-        if (clusterRole.isLeader()) {
-          log.warn("storing incidents of tenant {} failed; will retry: {}", tenant, e.getMessage());
-        }
-        return false;
+    try {
+      writeUpdates();
+      writeMerges();
+    } catch (StatusRuntimeException e) {
+      if (clusterRole.isLeader()) {
+        log.warn("storing incidents of tenant {} failed; will retry: {}", tenant, e.getMessage());
       }
-      waiting.remove(next.getKey());
+      if (waitingMerges.isEmpty()) {
+        notifyWritten(isRecent);
+      }
+      return false;
     }
+    notifyWritten(isRecent);
     return true;
+  }
+
+  private void writeUpdates() throws InterruptedException {
+    for (List<IncidentUpdate> updates : List.copyOf(waiting.values())) {
+      String id = name(updates.getLast().found());
+      Optional<GetIncidentResponse> before = incidents.find(tenant, id);
+      if (!before.equals(
+          Optional.of(incidents.change(tenant, id, "", known -> changed(known, id, updates))))) {
+        written.add(id);
+      }
+      waiting.remove(updates.getLast().found().getId());
+    }
+  }
+
+  private void writeMerges() throws InterruptedException {
+    if (waitingMerges.isEmpty()) {
+      return;
+    }
+    for (Merge merge : waitingMerges) {
+      merges
+          .merge(
+              tenant,
+              name(merge.merged),
+              name(lastSurvivor(merge)),
+              merge.merged.closedUnixSeconds() * NANOS)
+          .ifPresent(survivor -> written.add(survivor.getId()));
+    }
+    merges.finish(tenant).forEach(survivor -> written.add(survivor.getId()));
+    waitingMerges.clear();
+  }
+
+  /** A survivor can itself merge before it is stored. */
+  private Incident lastSurvivor(Merge merge) {
+    return waitingMerges.stream()
+        .filter(next -> next.merged.id().equals(merge.survivor.id()))
+        .findAny()
+        .map(this::lastSurvivor)
+        .orElse(merge.survivor);
+  }
+
+  private void notifyWritten(boolean isRecent) {
+    if (isRecent) {
+      written.stream()
+          .flatMap(id -> incidents.find(tenant, id).stream())
+          .map(GetIncidentResponse::getIncident)
+          .forEach(one -> notifier.sendNotification(tenant, one));
+    }
+    written.clear();
   }
 
   /** Resumes notifications for the incidents that were open before a restart. */
@@ -229,6 +334,7 @@ public final class IncidentWriter {
    * @param known the detector's open incidents
    */
   public void closeUnknown(List<Incident> known, long unixSeconds) throws InterruptedException {
+    merges.finish(tenant).forEach(survivor -> notifier.sendNotification(tenant, survivor));
     Set<String> ids = known.stream().map(this::name).collect(Collectors.toSet());
     Instant at = Instant.ofEpochSecond(unixSeconds);
     for (io.heliograph.api.v1.Incident incident : open()) {

@@ -2,6 +2,7 @@ package io.heliograph.alertingruntime.detection.incident;
 
 import com.google.common.collect.Iterables;
 import io.heliograph.alerting.rulefile.TeamLabel;
+import io.heliograph.alertingruntime.incident.IncidentOrigins;
 import io.heliograph.alertingruntime.incident.Incidents;
 import io.heliograph.alertingruntime.incident.ScopedIncidentCauses;
 import io.heliograph.analysis.cause.ScopedCauses;
@@ -10,12 +11,18 @@ import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.IncidentAcknowledgement;
 import io.heliograph.api.v1.IncidentEvent;
 import io.heliograph.api.v1.IncidentFinding;
+import io.heliograph.api.v1.IncidentOrBuilder;
+import io.heliograph.api.v1.IncidentOrigin;
+import io.heliograph.api.v1.Suspect;
 import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.query.detection.IncidentServices;
 import io.heliograph.query.detection.IncidentStates;
 import io.heliograph.query.detection.ServiceIdentities;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -25,18 +32,20 @@ import java.util.stream.Stream;
 public final class ScopedIncidents {
   private ScopedIncidents() {}
 
-  /** Empty unless a service in the scope has a finding, or a rule of one of its teams has fired. */
+  /** Empty unless a service in the scope is affected, or a rule of one of its teams has fired. */
   public static Optional<GetIncidentResponse> restrict(
       GetIncidentResponse stored, ServiceScope scope) {
     return scope.isAll()
-        ? Optional.of(stored)
+        ? Optional.of(
+            stored.toBuilder().setIncident(IncidentOrigins.decided(stored.getIncident())).build())
         : restrict(stored.getIncident(), scope)
             .map(visible ->
                 Incidents.with(
                     GetIncidentResponse.getDefaultInstance(), visible, history(visible)));
   }
 
-  static Optional<Incident> restrict(Incident incident, ServiceScope scope) {
+  static Optional<Incident> restrict(Incident stored, ServiceScope scope) {
+    Incident incident = IncidentOrigins.decided(stored);
     if (scope.isAll()) {
       return Optional.of(incident);
     }
@@ -54,16 +63,19 @@ public final class ScopedIncidents {
   }
 
   private static Optional<Incident> visible(Incident incident, ServiceScope scope) {
+    List<String> all = IncidentStates.affected(incident);
+    Set<String> services =
+        all.stream().filter(scope::contains).collect(Collectors.toCollection(LinkedHashSet::new));
     // A finding without a service is about all of them.
     List<IncidentFinding> findings =
         incident.getFindingsList().stream()
-            .filter(one -> !one.getService().isEmpty() && scope.contains(one.getService()))
+            .filter(one -> services.contains(one.getService()))
             .toList();
     String team = incident.getRule().getLabelsOrDefault(TeamLabel.NAME, "");
     boolean isOfTeam =
         scope.teams().contains(team)
             && incident.getOpenedUnixNano() >= scope.details().recreatedUnixNanos(team);
-    if (findings.isEmpty() && !isOfTeam) {
+    if (services.isEmpty() && !isOfTeam) {
       return Optional.empty();
     }
     Incident.Builder visible =
@@ -75,23 +87,35 @@ public final class ScopedIncidents {
             .setEndUnixNano(incident.getEndUnixNano())
             .setClosedUnixNano(incident.getClosedUnixNano())
             .setSeverity(incident.getSeverity())
+            .setEnvironment(incident.getEnvironment())
+            .addAllServices(services)
             .addAllFindings(findings);
+    if (incident.hasOrigin()) {
+      visible.setOrigin(origin(incident.getOrigin(), visible));
+      if (visible.getOrigin().getKind() == IncidentOrigin.Kind.KIND_DEPENDENCY
+          && visible.getRootCause().getSuspectsList().stream()
+              .limit(1)
+              .anyMatch(Suspect::getOutsideScope)) {
+        // The analysis has only other teams' evidence, and would give the dependency another name.
+        visible.clearRootCause();
+      }
+    }
+    boolean isWhole =
+        findings.size() == incident.getFindingsCount() && services.size() == all.size();
     if (incident.hasAcknowledgement()) {
       visible.setAcknowledgement(incident.getAcknowledgement());
     }
     if (incident.hasLabel()) {
-      boolean isWhole = findings.size() == incident.getFindingsCount();
+
       visible.setLabel(
           incident.getLabel().toBuilder()
               .setReason(isWhole ? incident.getLabel().getReason() : ""));
     }
-    if (IncidentStates.isOfState(incident)) {
-      // Its summary describes only its one service.
-      return Optional.of(
-          visible
-              .setSummary(incident.getSummary())
-              .setEnvironment(incident.getEnvironment())
-              .build());
+    if (IncidentStates.isOfState(incident)
+        && isWhole
+        && visible.getOrigin().equals(incident.getOrigin())) {
+      // Its summary names only its services and its origin.
+      return Optional.of(visible.setSummary(incident.getSummary()).build());
     }
     return Optional.of(
         isOfTeam
@@ -99,24 +123,60 @@ public final class ScopedIncidents {
             : summarized(visible.build(), incident));
   }
 
+  /** A dependency is visible if the scope's own calls to it are evidence. */
+  private static IncidentOrigin origin(IncidentOrigin origin, IncidentOrBuilder visible) {
+    String name = origin.getName();
+    IncidentOrigin outside =
+        IncidentOrigin.newBuilder().setKind(IncidentOrigin.Kind.KIND_OUTSIDE_SCOPE).build();
+    return switch (origin.getKind()) {
+      case KIND_SERVICE -> visible.getServicesList().contains(name) ? origin : outside;
+      case KIND_DEPENDENCY ->
+          name.isEmpty()
+                  || visible.getFindingsList().stream()
+                      .anyMatch(one -> one.getSubject().equals(name))
+                  || visible.getRootCause().getSuspectsList().stream()
+                      .anyMatch(one -> one.getService().equals(name))
+              ? origin
+              : outside;
+      default -> origin.toBuilder().clearName().build();
+    };
+  }
+
   private static Incident summarized(Incident visible, Incident whole) {
     List<IncidentFinding> findings = visible.getFindingsList();
+    List<String> services = namedServices(visible, whole);
+    if (findings.isEmpty()) {
+      return visible.toBuilder()
+          .setSummary("affected: " + FindingFormatter.names(services))
+          .build();
+    }
     int worst =
         Math.max(
             0,
             findings.indexOf(
                 Iterables.get(
                     whole.getFindingsList(), whole.getWorstFinding(), findings.getFirst())));
-    List<String> own = Incidents.services(visible);
-    List<String> services =
-        Incidents.services(whole).stream()
-            .map(service -> own.contains(service) ? service : ScopedCauses.OUTSIDE)
-            .distinct()
-            .toList();
+
     return visible.toBuilder()
         .setWorstFinding(worst)
         .setSummary(FindingFormatter.summary(findings.get(worst), findings, services))
         .build();
+  }
+
+  /** The origin comes first. The mention of other services is next, so that no cap removes it. */
+  private static List<String> namedServices(Incident visible, Incident whole) {
+    List<String> own = visible.getServicesList();
+    List<String> all = IncidentStates.affected(whole);
+    String origin = IncidentOrigins.subject(visible.getOrigin());
+    String first = own.contains(all.getFirst()) ? all.getFirst() : ScopedCauses.OUTSIDE;
+    boolean isShared = own.size() < all.size() || Incidents.services(whole).contains("");
+    return Stream.of(
+            List.of(origin.isEmpty() ? first : origin),
+            isShared ? List.of(ScopedCauses.OUTSIDE) : List.<String>of(),
+            own)
+        .flatMap(List::stream)
+        .distinct()
+        .toList();
   }
 
   /** The stored events are sentences about any service. */

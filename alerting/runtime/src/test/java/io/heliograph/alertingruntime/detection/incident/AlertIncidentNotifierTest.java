@@ -6,12 +6,14 @@ import io.heliograph.alerting.notification.IncidentNotice;
 import io.heliograph.api.v1.DetectedSignal;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.IncidentFinding;
+import io.heliograph.base.tenant.ServiceScope;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class AlertIncidentNotifierTest {
 
   private static IncidentNotice notice(DetectedSignal signal, double seen) {
-    return AlertIncidentNotifier.notice(
+    return notice(
         Incident.newBuilder()
             .setId("a")
             .setSummary("ledger: errors")
@@ -21,11 +23,15 @@ class AlertIncidentNotifierTest {
             .build());
   }
 
+  private static IncidentNotice notice(Incident incident) {
+    return AlertIncidentNotifier.notice(incident, ServiceScope.ALL).orElseThrow();
+  }
+
   @Test
   void environment_isPassedToTheNotice() {
     Incident incident = Incident.newBuilder().setEnvironment("staging").build();
 
-    assertThat(AlertIncidentNotifier.notice(incident).environment()).isEqualTo("staging");
+    assertThat(notice(incident).environment()).isEqualTo("staging");
   }
 
   @Test
@@ -42,7 +48,8 @@ class AlertIncidentNotifierTest {
                 5_000,
                 0,
                 "",
-                ""));
+                "",
+                new IncidentNotice.Fault("ledger", true, List.of(), List.of(), 35_000)));
     assertThat(notice(DetectedSignal.DETECTED_SIGNAL_TRAFFIC, 0).severity()).isEqualTo("critical");
     assertThat(notice(DetectedSignal.DETECTED_SIGNAL_ERRORS, 0.05).severity()).isEqualTo("warning");
     assertThat(notice(DetectedSignal.DETECTED_SIGNAL_DURATION, 9).severity()).isEqualTo("warning");

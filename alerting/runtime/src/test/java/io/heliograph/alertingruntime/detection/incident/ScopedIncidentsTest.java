@@ -24,7 +24,8 @@ class ScopedIncidentsTest {
     for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
       boolean isMessage = field.getJavaType() == FieldDescriptor.JavaType.MESSAGE;
       if ((isMessage || field.getJavaType() == FieldDescriptor.JavaType.STRING)
-          && !Set.of("id", "principal", "severity").contains(field.getName())) {
+          && !Set.of("id", "merged_ids", "principal", "severity", "environment")
+              .contains(field.getName())) {
         Object value = isMessage ? filled(message.newBuilderForField(field)).build() : "zebra";
         message.setField(field, field.isRepeated() ? List.of(value) : value);
       }
@@ -78,7 +79,8 @@ class ScopedIncidentsTest {
     GetIncidentResponse response = ScopedIncidents.restrict(stored.build(), SHOP).orElseThrow();
 
     Incident visible = response.getIncident();
-    assertThat(response + " " + AlertIncidentNotifier.notice(visible)).doesNotContain("zebra");
+    assertThat(response + " " + AlertIncidentNotifier.notice(stored.getIncident(), SHOP))
+        .doesNotContain("zebra");
     assertThat(visible.getSummary())
         .startsWith("cart: ")
         .endsWith("started in a service outside your scope");

@@ -1,0 +1,48 @@
+package io.heliograph.query.detection;
+
+import io.heliograph.api.v1.Incident;
+import java.util.Comparator;
+
+/** Orders lists of incidents. The UI, the CLI and MCP all use this ranking. */
+final class IncidentOrder {
+
+  static final Comparator<Incident> NEWEST_FIRST =
+      Comparator.comparingLong(Incident::getOpenedUnixNano)
+          .reversed()
+          .thenComparing(Incident::getId);
+
+  /**
+   * Anomalies precede alerts, which often only follow from them. Entry requests count in whole
+   * percent, so that 0.2 % in one service does not outrank 80 consumers that have no entry
+   * requests.
+   */
+  private static final Comparator<Incident> MOST_URGENT_FIRST =
+      Comparator.comparing(IncidentOrder::needsAttention)
+          .thenComparing(
+              one -> IncidentStates.environment(one).map(Production::includes).orElse(true))
+          .thenComparing(one -> !one.hasRule())
+          .thenComparingInt(one -> (int) (100 * one.getEntryRequestRatio()))
+          .thenComparingInt(one -> one.hasRule() ? 0 : Math.max(1, one.getServicesCount()))
+          .thenComparing(one ->
+              one.getRule().getLabelsOrDefault("severity", one.getSeverity()).equals("critical"))
+          .reversed();
+
+  /** The open incidents by their impact, and then the resolved ones, newest first. */
+  static final Comparator<Incident> BY_IMPACT =
+      Comparator.comparing(IncidentOrder::isClosed)
+          .thenComparing((one, other) -> isClosed(one) ? 0 : MOST_URGENT_FIRST.compare(one, other))
+          .thenComparing(NEWEST_FIRST);
+
+  private IncidentOrder() {}
+
+  private static boolean isClosed(Incident incident) {
+    return incident.getClosedUnixNano() != 0;
+  }
+
+  private static boolean needsAttention(Incident incident) {
+    return incident.getEndUnixNano() == 0
+        && incident.getSilence().isEmpty()
+        && incident.getState() != Incident.State.STATE_RECOVERING
+        && !IncidentStates.hasOnlyNormalFindings(incident);
+  }
+}
