@@ -31,7 +31,7 @@ public final class Analyses {
         .addAll(ExceptionReads.spanRollups())
         .add(StatementRollup.KIND)
         .add(TraceIdRollup.INSTANCE)
-        .add(PlacementRollup.INSTANCE)
+        .add(PlacementRollup.SPANS)
         .build();
   }
 
@@ -41,7 +41,7 @@ public final class Analyses {
         .addAll(ExceptionReads.logRollups())
         .add(PatternRollup.INSTANCE)
         .add(LogIndex.keyRollup())
-        .add(PlacementRollup.INSTANCE)
+        .add(PlacementRollup.LOGS)
         .build();
   }
 

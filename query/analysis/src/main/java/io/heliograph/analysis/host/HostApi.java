@@ -19,11 +19,13 @@ import io.heliograph.query.feature.QueryContext;
 import io.heliograph.query.feature.QueryFeature;
 import java.time.InstantSource;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Implements {@code HostService}. Thread-safe. */
@@ -73,10 +75,13 @@ public final class HostApi implements BindableService {
     MillisRange range = range(request.getRange());
     Set<String> warnings = new LinkedHashSet<>();
     HostMetrics metrics = new HostMetrics(queries, call, request.getEnvironment(), warnings);
-    HostInventory inventory = metrics.inventory(range.start, range.end);
-    placements
-        .at(call, range.end, request.getEnvironment(), warnings)
-        .forEach(inventory::addService);
+    Set<Placement> placed = placements.at(call, range.end, request.getEnvironment(), "", warnings);
+    SeenTargets seen = metrics.seen(range.start, range.end);
+    HostInventory inventory =
+        request.getPods()
+            ? seen.withAllPods()
+            : seen.withPods(podNames(placed.stream().filter(one -> !one.namesHost())));
+    placed.forEach(inventory::addService);
     String service = call.scope().services().names().get().idOf(request.getService()).name();
     List<HostEntry> matching =
         (request.getPods() ? inventory.pods() : inventory.hosts())
@@ -104,9 +109,16 @@ public final class HostApi implements BindableService {
     MillisRange range = range(request.getRange());
     Set<String> warnings = new LinkedHashSet<>();
     HostMetrics metrics = new HostMetrics(queries, call, request.getEnvironment(), warnings);
-    HostInventory inventory = metrics.inventory(range.start, range.end);
-    long time = time(request, range, find(inventory, request).stream().findFirst());
-    placements.at(call, time, request.getEnvironment(), warnings).forEach(inventory::addService);
+    SeenTargets seen = metrics.seen(range.start, range.end);
+    String name = request.getName();
+    long time =
+        time(request, range, find(seen.withPods(Set.of(name)), request).stream().findFirst());
+    Set<Placement> placed = placements.at(call, time, request.getEnvironment(), name, warnings);
+    Set<String> podNames = podNames(placed.stream());
+    podNames.add(name);
+    seen.podNamesOn(name).forEach(podNames::add);
+    HostInventory inventory = seen.withPods(podNames);
+    placed.forEach(inventory::addService);
     List<HostEntry> named = find(inventory, request);
     HostEntry host = first(named, request, warnings);
     List<HostEntry> pods = host.isPod() ? List.of() : inventory.podsOn(host);
@@ -122,6 +134,13 @@ public final class HostApi implements BindableService {
         .addAllPods(pods.stream().sorted(order("", true)).map(HostEntry::toRow).toList())
         .setStatistics(ApiConversions.statistics(List.copyOf(warnings), call.budget().statistics()))
         .build();
+  }
+
+  private static Set<String> podNames(Stream<Placement> placements) {
+    return placements
+        .map(Placement::podOrHost)
+        .filter(name -> !name.isEmpty())
+        .collect(Collectors.toCollection(HashSet::new));
   }
 
   /** The hosts, or else the pods, that a request can mean. The most likely one is first. */

@@ -3,16 +3,20 @@ package io.heliograph.analysis.host;
 import io.heliograph.api.v1.Host;
 import io.heliograph.api.v1.HostSeries;
 import io.heliograph.api.v1.UsageOrigin;
+import io.heliograph.base.tenant.ServiceId;
+import io.heliograph.base.tenant.ServiceScope;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BinaryOperator;
@@ -30,7 +34,9 @@ final class HostEntry {
   private final Map<HostMeasure, HostUsage> usage = new EnumMap<>(HostMeasure.class);
   private final NavigableSet<String> services = new TreeSet<>();
   private final List<HostSeries> trends = new ArrayList<>();
+  private final Set<ServiceId> serviceIds = new HashSet<>();
   private String node = "";
+  private String zone = "";
   private long lastSeenUnixMillis;
 
   HostEntry(boolean isPod, String cluster, String namespace, String name) {
@@ -95,8 +101,21 @@ final class HostEntry {
     }
   }
 
-  void addService(String service) {
-    services.add(service);
+  /** The first zone stays, so that of the metrics takes precedence over those of services. */
+  void setZoneIfUnknown(String name) {
+    if (zone.isEmpty()) {
+      zone = name;
+    }
+  }
+
+  void addService(Placement placement) {
+    services.add(placement.service());
+    serviceIds.add(placement.serviceId());
+    setZoneIfUnknown(placement.zone());
+  }
+
+  boolean runsAnyOf(ServiceScope scope) {
+    return serviceIds.stream().anyMatch(scope::contains);
   }
 
   boolean runs(String service) {
@@ -122,7 +141,7 @@ final class HostEntry {
 
   boolean contains(String text) {
     String lowerCase = text.toLowerCase(Locale.ROOT);
-    return Stream.concat(Stream.of(name, cluster, namespace, node), services.stream())
+    return Stream.concat(Stream.of(name, cluster, zone, namespace, node), services.stream())
         .anyMatch(field -> field.toLowerCase(Locale.ROOT).contains(lowerCase));
   }
 
@@ -143,6 +162,7 @@ final class HostEntry {
             .setNamespace(namespace)
             .setCluster(cluster)
             .setNode(node)
+            .setZone(zone)
             .addAllServices(services)
             .addAllTrends(trends)
             .addAllSources(

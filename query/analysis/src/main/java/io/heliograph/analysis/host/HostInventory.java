@@ -76,7 +76,9 @@ final class HostInventory {
   }
 
   private void addHost(Seen seen) {
-    hostOrNew(seen.cluster(), seen.source.name(seen.labels)).addTarget(seen.target(), "");
+    HostEntry host = hostOrNew(seen.cluster(), seen.source.name(seen.labels));
+    host.addTarget(seen.target(), "");
+    host.setZoneIfUnknown(seen.labels.get(Label.ZONE));
   }
 
   /**
@@ -95,13 +97,14 @@ final class HostInventory {
         choose(same, seen.node()).orElseGet(() -> newPod(seen.cluster(), namespace, name));
     instances.put(pod, seen);
     pod.addTarget(seen.target(), seen.node());
+    pod.setZoneIfUnknown(seen.labels.get(Label.ZONE));
   }
 
   /** Adds a service to its pod and its host. Placements must be added in their order. */
   void addService(Placement placement) {
     Optional<HostEntry> pod = addPodOf(placement);
-    pod.ifPresent(found -> found.addService(placement.service()));
-    addHostOf(placement, pod).ifPresent(host -> host.addService(placement.service()));
+    pod.ifPresent(found -> found.addService(placement));
+    addHostOf(placement, pod).ifPresent(host -> host.addService(placement));
   }
 
   /** Returns the host of a placement, and adds it if it is new. Empty if it names none. */
@@ -110,8 +113,7 @@ final class HostInventory {
   }
 
   private Optional<HostEntry> addPodOf(Placement placement) {
-    // By default, a pod's host name is its own name.
-    String podName = placement.pod().isEmpty() ? placement.host() : placement.pod();
+    String podName = placement.podOrHost();
     Optional<HostEntry> pod =
         choose(pods(placement.cluster(), placement.namespace(), podName), placement.node());
     if (pod.isEmpty() && !placement.pod().isEmpty()) {
@@ -177,7 +179,7 @@ final class HostInventory {
   /** The entries that have a value, or else those for which it is unknown. */
   private static List<HostEntry> matching(
       List<HostEntry> entries, Function<HostEntry, String> field, String value) {
-    if (value.isEmpty()) {
+    if (value.isEmpty() || entries.isEmpty()) {
       return entries;
     }
     List<HostEntry> equal =
@@ -227,7 +229,7 @@ final class HostInventory {
     return entries.size() == 1 ? Optional.of(entries.getFirst()) : Optional.empty();
   }
 
-  private static String shortName(String name) {
+  static String shortName(String name) {
     int dot = name.indexOf('.');
     boolean hasDomain = dot > 0 && !IP_ADDRESS.matcher(name).matches();
     return (hasDomain ? name.substring(0, dot) : name).toLowerCase(Locale.ROOT);

@@ -20,7 +20,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -53,35 +55,12 @@ final class HostMetrics {
     this.warnings = warnings;
   }
 
-  /** Lists the hosts and pods that have data points in a range. It reads one series of each. */
-  HostInventory inventory(long startUnixMillis, long endUnixMillis) {
+  /** Finds the hosts and pods that have data points in a range. */
+  SeenTargets seen(long startUnixMillis, long endUnixMillis) {
     Duration range =
         Duration.ofMillis(
             Math.max(endUnixMillis - startUnixMillis, HostPromql.LOOKBACK.toMillis()));
-    Map<String, Map<Labels, Long>> known = new HashMap<>();
-    Function<String, Map<Labels, Long>> times =
-        query -> known.computeIfAbsent(query, _ -> times(query, endUnixMillis));
-    String podStarts =
-        KubeletQueries.podSeen(
-            HostSource.KUBELET_POD.promql(environment, Labels.EMPTY, Duration.ZERO),
-            "ts_of_first_over_time",
-            range);
-    List<HostInventory.Seen> all = new ArrayList<>();
-    for (HostSource source : HostSource.values()) {
-      times
-          .apply(source.lastSeen(environment, range))
-          .forEach((labels, last) -> {
-            if (source.includes(labels)) {
-              all.add(
-                  new HostInventory.Seen(
-                      source,
-                      labels,
-                      () -> times.apply(podStarts).getOrDefault(labels, last),
-                      last));
-            }
-          });
-    }
-    return new HostInventory(all);
+    return new SeenTargets(environment, range, query -> times(query, endUnixMillis));
   }
 
   /** The results of a query for Unix seconds, in Unix milliseconds. */
@@ -143,7 +122,15 @@ final class HostMetrics {
       this.source = source;
       this.steps = steps;
       Labels selection = targets.size() == 1 ? targets.iterator().next().identity() : Labels.EMPTY;
-      this.byMeasure = source.queries(source.promql(environment, selection, Duration.ZERO));
+      Set<String> names =
+          targets.stream()
+              .map(target -> target.identity().get(source.nameLabel()))
+              .collect(Collectors.toSet());
+      this.byMeasure =
+          source.queries(
+              source
+                  .promql(environment, selection, Duration.ZERO)
+                  .where(HostPromql.oneOf(source.nameLabel(), names)));
     }
 
     /** The usage at the first step. */

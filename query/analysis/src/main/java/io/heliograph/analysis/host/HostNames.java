@@ -60,10 +60,11 @@ public final class HostNames {
         Collection<String> warnings) {
       HostInventory inventory =
           new HostMetrics(queries, call, environment, warnings)
-              .inventory(
+              .seen(
                   TimeUnit.NANOSECONDS.toMillis(range.startUnixNanos()),
-                  TimeUnit.NANOSECONDS.toMillis(range.endUnixNanos()));
-      NavigableSet<Placement> all = placements.in(call, range, environment, warnings);
+                  TimeUnit.NANOSECONDS.toMillis(range.endUnixNanos()))
+              .withAllPods();
+      NavigableSet<Placement> all = placements.in(call, range, environment, "", warnings);
       all.addAll(wanted);
       return new HostNames(inventory, all);
     }

@@ -4,6 +4,8 @@ import io.heliograph.syntax.Literals;
 import io.heliograph.wire.Convention;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -21,14 +23,39 @@ record HostPromql(String by, List<String> shared, Duration step) {
   /** Up to this step, a value comes from the newest data points, so that short peaks show. */
   private static final Duration FINE_STEP_MAX = Duration.ofMinutes(1);
 
+  private static final int SELECTED_VALUES_MAX = 150;
+  private static final int SELECTION_LENGTH_MAX = 4_000;
+
   /** Matchers that exclude other environments and keep series without one. */
   static List<String> environment(String name) {
     return name.isEmpty()
         ? List.of()
-        : List.of(
-            eitherLabel(
-                name.replaceAll("[\\\\.*+?^$|()\\[\\]{}]", "\\\\$0"),
-                Convention.ENVIRONMENT.labels()));
+        : List.of(eitherLabel(escape(name), Convention.ENVIRONMENT.labels()));
+  }
+
+  static String escape(String name) {
+    return name.replaceAll("[\\\\.*+?^$|()\\[\\]{}]", "\\\\$0");
+  }
+
+  /**
+   * A matcher for some values of a label; none if they are so many that reading all series is as
+   * fast.
+   */
+  static List<String> oneOf(String label, Set<String> values) {
+    String regex =
+        values.stream()
+            .sorted()
+            .limit(SELECTED_VALUES_MAX)
+            .map(HostPromql::escape)
+            .collect(Collectors.joining("|"));
+    return values.size() > SELECTED_VALUES_MAX || regex.length() > SELECTION_LENGTH_MAX
+        ? List.of()
+        : List.of(matchers("=~", regex, label));
+  }
+
+  /** Also gives these matchers to every selector. */
+  HostPromql where(List<String> matchers) {
+    return new HostPromql(by, Stream.concat(shared.stream(), matchers.stream()).toList(), step);
   }
 
   /** Matches an attribute that has several names, of which a series has one. */

@@ -34,6 +34,7 @@ enum HostSource {
     static final String NODE = "k8s_node_name";
     static final String POD = "k8s_pod_name";
     static final String HOST = "host_name";
+    static final String ZONE = "cloud_availability_zone";
 
     private Label() {}
   }
@@ -104,16 +105,22 @@ enum HostSource {
    * The query for the time of each target's newest data point in a range, in Unix seconds. All
    * sources of {@code system.*} have the same query.
    */
-  String lastSeen(String environment, Duration range) {
-    HostPromql q =
-        new HostPromql(
-            String.join(", ", identity), HostPromql.environment(environment), Duration.ZERO);
+  String lastSeen(String environment, Duration range, List<String> matchers) {
+    HostPromql q = seen(environment, matchers);
     return switch (this) {
       case SYSTEM_OF_NODE, SYSTEM, PODS_OF_NODE, PODS_OF_HOST -> SystemQueries.lastSeen(q, range);
       case NODE_EXPORTER -> NodeExporterQueries.lastSeen(q, range);
       case KUBELET_NODE -> KubeletQueries.nodeSeen(q, range);
       case KUBELET_POD -> KubeletQueries.podSeen(q, "ts_of_last_over_time", range);
     };
+  }
+
+  /** Groups the series that meet some matchers as {@link #lastSeen} does. */
+  HostPromql seen(String environment, List<String> matchers) {
+    return new HostPromql(
+            String.join(", ", identity), HostPromql.environment(environment), Duration.ZERO)
+        .and(Label.ZONE)
+        .where(matchers);
   }
 
   /** The queries of each measure. The first with a result applies. */

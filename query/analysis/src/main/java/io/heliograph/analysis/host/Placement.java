@@ -1,5 +1,8 @@
 package io.heliograph.analysis.host;
 
+import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
+import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.query.promql.AttributeNaming;
 import io.heliograph.query.records.line.RecordLabels;
@@ -7,15 +10,21 @@ import io.heliograph.storage.page.Bytes;
 import io.heliograph.wire.trace.EnvironmentKeys;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Where a service runs, according to its resource. An absent attribute is an empty string. */
 public record Placement(
-    String service, String host, String node, String namespace, String pod, String cluster) {
+    String service,
+    String host,
+    String node,
+    String namespace,
+    String pod,
+    String cluster,
+    String zone,
+    String serviceNamespace) {
 
   /** The resource attributes, in the order of the components. */
   static final List<String> KEYS =
@@ -25,13 +34,18 @@ public record Placement(
           "k8s.node.name",
           "k8s.namespace.name",
           "k8s.pod.name",
-          "k8s.cluster.name");
+          "k8s.cluster.name",
+          "cloud.availability_zone",
+          "service.namespace");
+
+  /** The keys that the frozen rollups of earlier releases have. */
+  static final List<String> RELEASED_KEYS = KEYS.subList(0, 6);
 
   /** Records that were pushed through Loki's API have these names as their keys. */
-  private static final Set<String> LABELS =
-      Stream.concat(KEYS.stream(), EnvironmentKeys.ALL.stream())
-          .map(AttributeNaming::label)
-          .collect(Collectors.toUnmodifiableSet());
+  private static final Map<String, String> LABELS =
+      Maps.toMap(
+          Stream.concat(KEYS.stream(), EnvironmentKeys.ALL.stream()).iterator(),
+          AttributeNaming::label);
 
   /** More specific placements first, because the others may refer to their pods and nodes. */
   static final Comparator<Placement> ORDER =
@@ -40,15 +54,24 @@ public record Placement(
           .thenComparing(Placement::namespace, Comparator.reverseOrder())
           .thenComparing(Placement::pod, Comparator.reverseOrder())
           .thenComparing(Placement::host, Comparator.reverseOrder())
-          .thenComparing(Placement::service);
+          .thenComparing(Placement::service)
+          .thenComparing(Placement::serviceNamespace)
+          .thenComparing(Placement::zone);
 
   /**
    * @param attribute returns the value for one of {@link #KEYS}
    */
   static Placement of(UnaryOperator<String> attribute) {
-    List<String> values = KEYS.stream().map(attribute).toList();
+    List<String> values = Lists.transform(KEYS, attribute::apply);
     return new Placement(
-        values.get(0), values.get(1), values.get(2), values.get(3), values.get(4), values.get(5));
+        values.get(0),
+        values.get(1),
+        values.get(2),
+        values.get(3),
+        values.get(4),
+        values.get(5),
+        values.get(6),
+        values.get(7));
   }
 
   /**
@@ -58,7 +81,7 @@ public record Placement(
    */
   public static Optional<Placement> of(Bytes resource, String environment) {
     Labels labels = RecordLabels.stream(resource);
-    UnaryOperator<String> attribute = key -> labels.get(AttributeNaming.label(key));
+    UnaryOperator<String> attribute = key -> labels.get(LABELS.getOrDefault(key, key));
     return environment.isEmpty()
             || EnvironmentKeys.ALL.stream().map(attribute).anyMatch(environment::equals)
         ? Optional.of(of(attribute))
@@ -67,7 +90,31 @@ public record Placement(
 
   /** Whether {@link #of(Bytes, String)} reads a resource attribute. */
   public static boolean isKey(String key) {
-    return LABELS.contains(AttributeNaming.label(key));
+    return LABELS.containsValue(AttributeNaming.label(key));
+  }
+
+  ServiceId serviceId() {
+    return new ServiceId(serviceNamespace, service);
+  }
+
+  /** By default, a pod's host name is its own name. */
+  String podOrHost() {
+    return pod.isEmpty() ? host : pod;
+  }
+
+  /** Whether its host is known without the metrics of its pod. */
+  boolean namesHost() {
+    return !node.isEmpty() && !cluster.isEmpty();
+  }
+
+  /**
+   * Whether it may belong to the host or pod with this name. Without a node, only metrics can show
+   * that.
+   */
+  boolean mayConcern(String name) {
+    return node.isEmpty()
+        || podOrHost().equals(name)
+        || HostInventory.shortName(node).equals(HostInventory.shortName(name));
   }
 
   /** Whether it has no attribute that could lead to a host. */
@@ -78,7 +125,7 @@ public record Placement(
   /** Only the attributes that determine the host. */
   public Placement machine() {
     return node.isEmpty()
-        ? new Placement("", host, "", namespace, pod, cluster)
-        : new Placement("", "", node, "", "", cluster);
+        ? new Placement("", host, "", namespace, pod, cluster, "", "")
+        : new Placement("", "", node, "", "", cluster, "", "");
   }
 }

@@ -1,6 +1,11 @@
 package io.heliograph.analysis.host;
 
+import static io.heliograph.analysis.host.PlacementSummary.MINUTE_NANOS;
+
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
 import com.google.common.math.LongMath;
+import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.feature.QueryContext;
 import io.heliograph.query.records.line.RecordLabels;
@@ -9,15 +14,18 @@ import io.heliograph.query.shard.Partials;
 import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.storage.page.Bytes;
+import io.heliograph.storage.rollup.RollupReader;
 import io.heliograph.storage.rollup.RollupResult;
 import io.heliograph.storage.rollup.Rollups;
-import io.heliograph.storage.rollup.TimeSteps;
 import io.heliograph.storage.search.TimeRange;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
@@ -28,8 +36,10 @@ final class Placements {
 
   /**
    * @param environment empty for all
+   * @param name selects the placements that may concern a host or pod; empty for all. A shard of
+   *     064b7a6 ignores it
    */
-  record Request(TimeRange range, String environment) {}
+  record Request(TimeRange range, String environment, String name) {}
 
   /**
    * @param warnings the reasons why the result is incomplete
@@ -39,8 +49,14 @@ final class Placements {
   static final ShardCall<Request, Found> READ =
       ShardCall.of("hosts.placements", Request.class, Found.class, Placements::read);
 
-  /** Whole minutes are the slices of {@link PlacementRollup}. */
-  static final long MINUTE_NANOS = TimeUnit.MINUTES.toNanos(1);
+  /** Parsing the resources of 5,000 pods would be most of the work of each query. */
+  private static final Cache<Map.Entry<Bytes, String>, Optional<Placement>> PARSED =
+      CacheBuilder.newBuilder()
+          .maximumWeight(ProcessBudget.OF_THIS_PROCESS.resultCacheBytes() / 8)
+          .weigher((Map.Entry<Bytes, String> key, Optional<Placement> _) ->
+              500 + 2 * key.getKey().length() + key.getValue().length())
+          .expireAfterAccess(Duration.ofMinutes(5))
+          .build();
 
   private static final long WINDOW_NANOS = 15 * MINUTE_NANOS;
 
@@ -63,22 +79,24 @@ final class Placements {
    * The placements in the minute of a time and the 15 minutes before, in {@link Placement#ORDER}.
    *
    * @param environment empty for all
+   * @param name the host or pod that they must {@linkplain Placement#mayConcern concern}; empty for
+   *     all
    * @param warnings receives the reasons why the result is incomplete
    */
   NavigableSet<Placement> at(
-      Call call, long unixMillis, String environment, Collection<String> warnings) {
+      Call call, long unixMillis, String environment, String name, Collection<String> warnings) {
     long time = TimeUnit.MILLISECONDS.toNanos(unixMillis);
-    return in(call, TimeRange.closed(time - WINDOW_NANOS, time), environment, warnings);
+    return in(call, TimeRange.closed(time - WINDOW_NANOS, time), environment, name, warnings);
   }
 
   /** As {@link #at}, for the minutes that a range touches. */
   NavigableSet<Placement> in(
-      Call call, TimeRange times, String environment, Collection<String> warnings) {
+      Call call, TimeRange times, String environment, String name, Collection<String> warnings) {
     TimeRange range =
         new TimeRange(
             Math.max(1, times.startUnixNanos() / MINUTE_NANOS * MINUTE_NANOS),
             LongMath.saturatedMultiply(times.lastUnixNanos() / MINUTE_NANOS + 1, MINUTE_NANOS));
-    Request request = new Request(range, environment);
+    Request request = new Request(range, environment, name);
     List<Found> parts =
         shards
             .allIfKnown(call, READ, request)
@@ -97,23 +115,29 @@ final class Placements {
   private static Found read(LocalShard shard, Call call, Request request) {
     Set<Bytes> resources = new HashSet<>();
     List<String> warnings = new ArrayList<>();
-    for (Rollups rollups : List.of(shard.traces().rollups(), shard.logs().rollups())) {
-      RollupResult<Set<Bytes>> result =
-          rollups.read(
-              call.scope(),
-              PlacementRollup.INSTANCE,
-              TimeSteps.whole(request.range),
-              call.budget());
-      result.steps().values().forEach(resources::addAll);
-      warnings.addAll(result.warnings());
+    for (PlacementRollup kind : PlacementRollup.values()) {
+      Rollups rollups =
+          kind == PlacementRollup.SPANS ? shard.traces().rollups() : shard.logs().rollups();
+      try (RollupReader reader = rollups.reader(call.scope(), call.budget())) {
+        RollupResult<PlacementSummary> result =
+            reader.readParts(kind, request.range, PlacementSummary::read);
+        result.steps().values().forEach(summary -> resources.addAll(summary.resources()));
+        warnings.addAll(result.warnings());
+      }
     }
     resources.removeIf(
         resource -> !call.scope().services().containsResource(resource.unsafeArray()));
     call.budget().reserve(resources.stream().mapToLong(Bytes::length).sum());
     return new Found(
         resources.stream()
-            .flatMap(resource -> Placement.of(resource, request.environment).stream())
+            .flatMap(resource -> parse(resource, request.environment).stream())
+            .filter(one -> request.name.isEmpty() || one.mayConcern(request.name))
             .toList(),
         warnings);
+  }
+
+  private static Optional<Placement> parse(Bytes resource, String environment) {
+    Map.Entry<Bytes, String> key = Map.entry(resource, environment);
+    return PARSED.asMap().computeIfAbsent(key, _ -> Placement.of(resource, environment));
   }
 }

@@ -60,7 +60,7 @@ final class ScannedPlacements {
             io.heliograph.api.v1.TimeRange.newBuilder()
                 .setStartUnixNano(range.startUnixNanos())
                 .setEndUnixNano(range.endUnixNanos()))
-        .setStepNanos(Placements.MINUTE_NANOS)
+        .setStepNanos(PlacementSummary.MINUTE_NANOS)
         .build();
   }
 

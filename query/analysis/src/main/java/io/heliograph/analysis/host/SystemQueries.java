@@ -48,7 +48,8 @@ final class SystemQueries {
 
   /** Reads one series per reporter, and a short range of one core for those without memory. */
   static String lastSeen(HostPromql all, Duration range) {
-    HostPromql q = all.groupedBy(Label.CLUSTER, Label.NODE, Label.HOST, Label.POD, "job");
+    HostPromql q =
+        all.groupedBy(Label.CLUSTER, Label.NODE, Label.HOST, Label.POD, Label.ZONE, "job");
     Stream<String> memory =
         BYTES.stream()
             .map(unit ->

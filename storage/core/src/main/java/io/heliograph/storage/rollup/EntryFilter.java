@@ -66,7 +66,7 @@ public final class EntryFilter {
   }
 
   /** Whether the filter matches every row of an entry. */
-  boolean matchesAll(SummaryEntry entry) {
+  public boolean matchesAll(SummaryEntry entry) {
     return evaluate(
             filter, leaf -> matchesExamples(leaf, entry) ? Match.YES : byValues(leaf, entry))
         == Match.YES;

@@ -21,6 +21,7 @@ import java.util.Queue;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ObjIntConsumer;
@@ -57,21 +58,55 @@ public final class RollupReader implements AutoCloseable {
    * the budget runs out, the result is partial and has a warning.
    */
   public <S> RollupResult<S> read(RollupKind<S> kind, TimeSteps steps) {
+    return readWith(
+        kind,
+        steps,
+        sums ->
+            select(
+                kind,
+                steps.range(),
+                kind.pages(),
+                slice -> StepSlice.of(slice, steps, slice.tables()),
+                slice -> StepSlice.nearest(slice, steps, slice.tables()),
+                slice -> {
+                  budget.decoding(slice.sizeBytes());
+                  new KindFormat<>(kind).decode(slice.tables(), at(sums, slice.step(), kind));
+                }));
+  }
+
+  /**
+   * Summarizes a range as one step, for a kind that can read a part of a slice.
+   *
+   * @param part returns the summary of a slice's rows in a range; empty if it cannot separate them
+   */
+  public <S> RollupResult<S> readParts(
+      RollupKind<S> kind, TimeRange range, BiFunction<TimeSlice, TimeRange, Optional<S>> part) {
+    return readWith(
+        kind,
+        TimeSteps.whole(range),
+        sums ->
+            select(
+                kind,
+                range,
+                kind.pages(),
+                slice -> {
+                  budget.decoding(slice.tables().getFirst().sizeBytes());
+                  return part.apply(slice, range);
+                },
+                slice -> part.apply(slice, TimeRange.ALL),
+                summary -> kind.merge(at(sums, 0, kind), summary)));
+  }
+
+  /**
+   * @param slices adds the stored slices to the sums, and returns the rows that are left
+   */
+  private <S> RollupResult<S> readWith(
+      RollupKind<S> kind, TimeSteps steps, Function<Map<Integer, S>, RestOfPages> slices) {
     SortedMap<Integer, S> sums = new TreeMap<>();
     Queue<Map<Integer, S>> partials = new ConcurrentLinkedQueue<>();
     List<String> warnings = new ArrayList<>();
     try {
-      RestOfPages rest =
-          select(
-              kind,
-              steps.range(),
-              kind.pages(),
-              slice -> StepSlice.of(slice, steps, slice.tables()),
-              slice -> StepSlice.nearest(slice, steps, slice.tables()),
-              slice -> {
-                budget.decoding(slice.sizeBytes());
-                new KindFormat<>(kind).decode(slice.tables(), at(sums, slice.step(), kind));
-              });
+      RestOfPages rest = slices.apply(sums);
       PageScan scan = snapshot.scan(rest, steps.range(), ScanOrder.NEWEST_FIRST, budget);
       snapshot.sweepByWorker(scan, () -> scanner(kind, steps, rest, partials));
     } catch (SearchBudgetExceededException e) {
