@@ -42,6 +42,7 @@ import io.heliograph.tracestore.catalogue.Listing;
 import io.heliograph.tracestore.catalogue.RedCatalogue;
 import io.heliograph.tracestore.catalogue.RedRequest;
 import io.heliograph.tracestore.catalogue.RedSums;
+import io.heliograph.tracestore.catalogue.RollupValues;
 import io.heliograph.tracestore.catalogue.ServiceCount;
 import io.heliograph.tracestore.catalogue.Services;
 import io.heliograph.tracestore.copy.CopiedExtents;
@@ -560,7 +561,18 @@ public final class TraceStore implements AutoCloseable {
    */
   public Listing<AttributeValueCount> attributeValues(
       TenantScope scope, AttributeValueRequest request, SearchBudget budget) {
-    return attributeValues(scope, request, _ -> Optional.empty(), budget);
+    ServiceView view = serviceRollups.view(scope.tenant());
+    return read(
+        scope,
+        budget,
+        reads -> {
+          Optional<Listing<AttributeValueCount>> counted =
+              sampled.isPresent() || reads.snapshot().isThinned(request.range())
+                  ? Optional.empty()
+                  : RollupValues.list(new RedReads(view, 0, reads, false, sampled), request);
+          return counted.orElseGet(
+              () -> AttributeValues.list(reads, request, _ -> Optional.empty()));
+        });
   }
 
   /** As above, with the {@linkplain SampledSpans#weights weights} of a sample. */

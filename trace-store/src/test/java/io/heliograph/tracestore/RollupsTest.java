@@ -11,12 +11,15 @@ import io.heliograph.storage.filter.Value;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.testkit.Seeds;
 import io.heliograph.testkit.fs.FaultFileSystem;
+import io.heliograph.tracestore.catalogue.AttributeValueCount;
+import io.heliograph.tracestore.catalogue.AttributeValueRequest;
 import io.heliograph.tracestore.catalogue.Listing;
 import io.heliograph.tracestore.catalogue.OperationSeries;
 import io.heliograph.tracestore.catalogue.ServiceRequests;
 import io.heliograph.tracestore.catalogue.SpanChoice;
 import io.heliograph.tracestore.red.Red;
 import io.heliograph.tracestore.red.Steps;
+import io.heliograph.tracestore.rollup.ReleasedRollups;
 import io.opentelemetry.proto.trace.v1.Span;
 import io.opentelemetry.proto.trace.v1.Status;
 import io.opentelemetry.proto.trace.v1.TracesData;
@@ -31,6 +34,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -206,6 +210,65 @@ class RollupsTest {
     store.store().rollups().save();
     store.reopen();
     assertThat(check(Optional.empty(), aligned)).isZero();
+  }
+
+  /** Two minutes, in whose slices of 10 s each span has a key of its own. */
+  private void sendManyKeys() {
+    for (int from : List.of(40, 50, 60, 70)) {
+      send("shop-" + from, 1_000, seconds(from, from + 10), i -> "operation-" + i);
+    }
+    closePartition();
+    store.rollUp();
+  }
+
+  private int checkSteps(int seconds) {
+    return check(Optional.empty(), new Steps(seconds(0, 120), seconds * SECOND));
+  }
+
+  @Test
+  void manyKeys_keepTheirNarrowestSlicesForADay_andTheirMinutesAfterwards() {
+    sendManyKeys();
+    assertThat(checkSteps(10)).isZero();
+
+    store.pass(Duration.ofHours(25));
+    store.rollUp();
+
+    assertThat(checkSteps(60)).isZero();
+    assertThat(checkSteps(10)).isPositive();
+  }
+
+  @Test
+  void wideRollupOfARelease_isRebuiltWithItsNarrowSlices() throws IOException {
+    sendManyKeys();
+    ReleasedRollups.dropLargeParts(files.path("/traces"), rollupFiles().getFirst());
+    store.reopen();
+    assertThat(checkAll()).isZero();
+    assertThat(checkSteps(60)).isPositive();
+
+    store.rollUp();
+
+    assertThat(checkSteps(10)).isZero();
+  }
+
+  @Test
+  void valuesOfNames_needAScan_onlyAboveTheCardinalityLimit() {
+    AttributeValueRequest request =
+        new AttributeValueRequest(NAME, TimeRange.ALL, Filter.ALL, "GET", 10);
+    Supplier<Listing<AttributeValueCount>> values =
+        () ->
+            store.read(budget ->
+                store.store().attributeValues(TenantScope.all(TestStore.TENANT), request, budget));
+    send("shop", 30, seconds(0, 20), i -> i < 20 ? "GET /" : "POST /");
+    closePartition();
+    store.rollUp();
+    assertThat(values.get().entries())
+        .containsExactly(new AttributeValueCount(Value.of("GET /"), 20));
+    assertThat(values.get().outcome().statistics().pagesDecoded()).isZero();
+
+    send("storefront", 2_100, seconds(0, 20), i -> "GET /products/" + i);
+    closePartition();
+    store.rollUp();
+    assertThat(values.get().entries()).hasSize(2_101);
   }
 
   @Test

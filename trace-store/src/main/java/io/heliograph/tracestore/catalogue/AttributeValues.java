@@ -142,12 +142,12 @@ public final class AttributeValues {
 
   private void add(TypedValue typed, long spanCount) {
     Value value = typed.toConstant();
-    String text = text(value);
-    if (text.contains(request.contains())) {
-      if (!counts.containsKey(value)) {
-        reads.reserve(VALUE_BYTES + 2L * text.length());
-      }
+    if (request.contains().isEmpty() || text(value).contains(request.contains())) {
+      int known = counts.size();
       counts.merge(value, spanCount, Long::sum);
+      if (counts.size() > known) {
+        reads.reserve(VALUE_BYTES + 2L * text(value).length());
+      }
     }
   }
 

@@ -265,6 +265,12 @@ public final class RedCatalogue {
     return listing(series(choice, new Steps(range, 0), false, Optional.empty()).toList());
   }
 
+  /** As {@link #operationTotals(SpanChoice, TimeRange)}, for some operations. */
+  public Listing<OperationSeries> operationTotals(
+      SpanChoice choice, Set<Operation> only, TimeRange range) {
+    return listing(series(choice, new Steps(range, 0), false, Optional.of(only)).toList());
+  }
+
   /**
    * Returns the calls between services in {@code range}, most frequent first.
    *

@@ -89,6 +89,7 @@ public sealed interface RedRequest {
                                   withWork && spans.isLateError())),
               choice.filter(),
               Candidates.allOf(pages),
+              service.map(Set::of).or(() -> services).orElse(Set.of()),
               key ->
                   key.isOverflow()
                       && (needsAllNames || name.isPresent())
@@ -174,6 +175,7 @@ public sealed interface RedRequest {
               },
               filter.orElse(Filter.ALL),
               wanted.map(ByOperation::ofService).orElse(Candidates.ALL),
+              wanted.map(Set::of).orElse(services),
               key -> key.role() == SpanRole.UNKNOWN && jobs.contains(key.service()));
       return RedSums.read(reads, query, origins);
     }

@@ -2,11 +2,13 @@ package io.heliograph.tracestore.rollup;
 
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.index.Candidates;
+import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.search.RowMask;
 import io.heliograph.tracestore.red.RedKey;
 import io.heliograph.tracestore.red.Steps;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -19,8 +21,10 @@ import java.util.function.Predicate;
  * @param filter an ad hoc condition on each span. Unless it is {@link Filter#ALL}, no rollup is
  *     used
  * @param pages an index condition that all pages with wanted spans meet
- * @param mustScan whether a key lacks details that the query needs. A rollup with such a key is not
- *     used
+ * @param services the plain names outside which {@code group} skips all operations, or none if
+ *     there is no such set
+ * @param mustScan whether a key without a name or role lacks details that the query needs. A rollup
+ *     with such a key is not used
  */
 public record RedQuery<G>(
     RedTable table,
@@ -28,11 +32,12 @@ public record RedQuery<G>(
     Function<RedKey, Optional<G>> group,
     Filter filter,
     Candidates pages,
+    Set<Bytes> services,
     Predicate<RedKey.Spans> mustScan) {
 
   /** A query that rollups can always serve. */
   public RedQuery(RedTable table, Steps steps, Function<RedKey, Optional<G>> group) {
-    this(table, steps, group, Filter.ALL, Candidates.ALL, _ -> false);
+    this(table, steps, group, Filter.ALL, Candidates.ALL, Set.of(), _ -> false);
   }
 
   /**
@@ -49,6 +54,7 @@ public record RedQuery<G>(
                 : Optional.empty(),
         filter,
         table == RedTable.SPANS ? Candidates.allOf(List.of(pages, mask.pages())) : pages,
+        services,
         mustScan.and(key -> key.isVisibleIn(mask.scope())));
   }
 }

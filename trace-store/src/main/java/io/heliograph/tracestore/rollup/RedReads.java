@@ -27,7 +27,6 @@ import io.heliograph.tracestore.page.SpanSampler;
 import io.heliograph.tracestore.read.ReadOutcome;
 import io.heliograph.tracestore.read.TraceReads;
 import io.heliograph.tracestore.red.Red;
-import io.heliograph.tracestore.red.RedKey;
 import io.heliograph.tracestore.red.RedSink;
 import io.heliograph.tracestore.span.SpanFields;
 import io.heliograph.tracestore.span.SpanFilter;
@@ -212,8 +211,7 @@ public final class RedReads {
 
   private boolean lacksDetails(ServiceHeader header, RedQuery<?> query) {
     return (withNamespaces && !header.hasNamespaces())
-        || header.keys().stream()
-            .anyMatch(key -> key instanceof RedKey.Spans spans && query.mustScan().test(spans));
+        || KeyIndex.of(header).imprecise().stream().anyMatch(query.mustScan());
   }
 
   /**

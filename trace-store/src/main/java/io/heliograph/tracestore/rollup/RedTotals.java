@@ -9,6 +9,7 @@ import io.heliograph.tracestore.red.Red;
 import io.heliograph.tracestore.red.RedKey;
 import io.heliograph.tracestore.red.RedSink;
 import io.heliograph.tracestore.red.StepSums;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -75,11 +76,16 @@ final class RedTotals<G> implements RedSink {
   void add(RollupPlan<ServiceHeader, StepSlice> plan) {
     List<RedKey> keys = plan.header().keys();
     RedSink.Series[] byNumber = new RedSink.Series[keys.size()];
+    BitSet wanted = KeyIndex.of(plan.header()).operationsOf(query.services());
+    boolean wantsAll = query.services().isEmpty();
     for (StepSlice whole : plan.slices()) {
       budget.decoding(whole.sizeBytes());
       Cells.addTo(
           whole.tables().getFirst(),
           number -> {
+            if (!wantsAll && !wanted.get(number)) {
+              return null;
+            }
             if (byNumber[number] == null) {
               byNumber[number] = of(keys.get(number));
             }

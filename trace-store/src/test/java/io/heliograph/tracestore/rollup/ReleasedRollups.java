@@ -1,5 +1,8 @@
 package io.heliograph.tracestore.rollup;
 
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.encoding.CheckedFile;
 import io.heliograph.storage.rollup.FrozenRollups;
 import io.heliograph.storage.rollup.Rollup;
 import io.heliograph.storage.rollup.RollupDirectory;
@@ -13,11 +16,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Gives a store's service rollups the contents of version 2: no roles, and no generation. */
+/** Rewrites service rollups as earlier releases wrote them. */
 public final class ReleasedRollups {
 
   private ReleasedRollups() {}
 
+  /** Gives all rollups the contents of version 2: no roles, and no generation. */
   public static void downgrade(Path store) throws IOException {
     RollupDirectory<ServiceHeader> rollups = ServiceRollups.files(store, new FrozenRollups(store));
     Path root = RollupDirectory.beside(store, "-rollups");
@@ -35,6 +39,32 @@ public final class ReleasedRollups {
         }
       }
     }
+  }
+
+  /** Prunes a file as 064b7a6 did, and gives its header the form 1. */
+  public static void dropLargeParts(Path store, Path file) throws IOException {
+    RollupDirectory<ServiceHeader> rollups = ServiceRollups.files(store, new FrozenRollups(store));
+    Path partition = store.resolve(rollups.root().relativize(file));
+    rollups.write(
+        partition,
+        rollups.read(Map.of(), partition, one -> Optional.of(one.prune(0.5).load())).orElseThrow());
+    byte[] bytes = Files.readAllBytes(file);
+    ByteInput in = new ByteInput(bytes);
+    CheckedFile checked = ServiceFormat.INSTANCE.current();
+    byte[] directory =
+        checked.encode(checked.decode(file, in.bytes(in.u32()), ReleasedRollups::withFirstForm));
+    System.arraycopy(directory, 0, bytes, Integer.BYTES, directory.length);
+    Files.write(file, bytes);
+  }
+
+  private static ByteOutput withFirstForm(ByteInput in) {
+    ByteOutput out = new ByteOutput(in.remaining());
+    out.varint(in.varint());
+    out.bytes(in.bytes(2 * Long.BYTES));
+    out.varint(in.varint());
+    out.u8(Math.min(1, in.u8()));
+    out.bytes(in.bytes(in.remaining()));
+    return out;
   }
 
   private static RedKey withoutRole(RedKey key) {

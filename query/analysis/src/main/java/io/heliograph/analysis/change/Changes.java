@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 
@@ -198,11 +199,12 @@ public final class Changes {
             Map.<Operation, Long>of(),
             () -> {
               List<String> warnings = new ArrayList<>();
+              Set<Operation> examined = operations.examined(query.limit());
               OnsetSearch search =
                   new OnsetSearch(
                       query.ranges().range(),
                       time -> {
-                        Found<List<OperationSeries>> found = reads.probe(time);
+                        Found<List<OperationSeries>> found = reads.probe(time, examined);
                         warnings.addAll(found.warnings());
                         return OperationChanges.byOperation(found.value());
                       });

@@ -11,7 +11,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The operations that have more errors or higher latency than at some time in the last day. A fault
@@ -91,9 +94,7 @@ final class DegradedOperations {
    */
   Map<Operation, Long> since(int limit, OnsetSearch search) {
     Map<Operation, Long> since = new HashMap<>();
-    healthyAt.entrySet().stream()
-        .sorted(Comparator.comparingLong(entry -> -red(entry.getKey()).spanCount()))
-        .limit(limit)
+    busiest(limit)
         .forEach(entry -> {
           int index = entry.getValue();
           EarlierRange healthy = times.get(index);
@@ -110,6 +111,17 @@ final class DegradedOperations {
               .ifPresent(time -> since.put(entry.getKey(), time));
         });
     return since;
+  }
+
+  /** The operations that {@link #since} examines. */
+  Set<Operation> examined(int limit) {
+    return busiest(limit).map(Map.Entry::getKey).collect(Collectors.toSet());
+  }
+
+  private Stream<Map.Entry<Operation, Integer>> busiest(int limit) {
+    return healthyAt.entrySet().stream()
+        .sorted(Comparator.comparingLong(entry -> -red(entry.getKey()).spanCount()))
+        .limit(limit);
   }
 
   private Red red(Operation operation) {

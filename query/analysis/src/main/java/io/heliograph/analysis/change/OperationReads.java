@@ -9,15 +9,20 @@ import io.heliograph.storage.estimate.Estimation;
 import io.heliograph.storage.estimate.Read;
 import io.heliograph.storage.estimate.SampledRows;
 import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.catalogue.Listing;
+import io.heliograph.tracestore.catalogue.Operation;
 import io.heliograph.tracestore.catalogue.OperationSeries;
 import io.heliograph.tracestore.catalogue.SpanChoice;
+import io.heliograph.tracestore.red.Steps;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Reads the RED metrics of a query's operations from the service rollups. Each bound that is inside
@@ -34,8 +39,14 @@ final class OperationReads {
   /** The width of the narrowest slices. */
   private static final long SLICE_NANOS = Duration.ofSeconds(10).toNanos();
 
-  /** The number of stored spans per slice from which traffic is high. */
-  static final long BUSY_SLICE_SPANS = 20_000;
+  /** A wide rollup keeps its slices of a minute for longer than the narrowest ones. */
+  private static final long MINUTE_NANOS = Duration.ofMinutes(1).toNanos();
+
+  /** A range of this length loses little if its bounds are rounded to minutes. */
+  private static final long LONG_RANGE_NANOS = 3 * MINUTE_NANOS;
+
+  /** The number of stored spans per slice from which traffic is high. They fill about a page. */
+  static final long BUSY_SLICE_SPANS = 4_000;
 
   /** A sample with 20,000 matches stands for millions of spans, which no scan reads in a second. */
   private static final Estimation.Plan PLAN =
@@ -118,13 +129,47 @@ final class OperationReads {
 
   /** Reads about the given range, for its ratios and durations but not for its counts. */
   Found<List<OperationSeries>> probe(TimeRange range) {
+    return whole(probed(range));
+  }
+
+  /** As {@link #probe(TimeRange)}, but other operations than the given ones may be missing. */
+  Found<List<OperationSeries>> probe(TimeRange range, Set<OperationChanges.Operation> operations) {
+    if (filtered.isPresent()) {
+      return probe(range);
+    }
+    Set<Operation> only =
+        operations.stream()
+            .map(
+                one -> new Operation(Bytes.utf8(one.service()), Bytes.utf8(one.name()), one.kind()))
+            .collect(Collectors.toSet());
+    var found =
+        traces.red(query.call()).operationTotals(query.selection().spans(), only, probed(range));
+    return Found.of(found.entries(), found.outcome().warnings());
+  }
+
+  /**
+   * The bounds of the requested range are not rounded to minutes, because a fault may begin there.
+   */
+  private TimeRange probed(TimeRange range) {
     TimeRange aligned = aligned(range);
-    return whole(aligned.equals(range) || isBusy.get() ? aligned : range);
+    if (ComparedRanges.lengthNanos(range) >= LONG_RANGE_NANOS) {
+      TimeRange requested = query.ranges().range();
+      aligned =
+          new TimeRange(
+              range.equals(requested)
+                  ? aligned.startUnixNanos()
+                  : Math.ceilDiv(range.startUnixNanos(), MINUTE_NANOS) * MINUTE_NANOS,
+              range.endUnixNanos() >= requested.endUnixNanos()
+                  ? aligned.endUnixNanos()
+                  : range.endUnixNanos() / MINUTE_NANOS * MINUTE_NANOS);
+    }
+    return aligned.equals(range) || isBusy.get() ? aligned : range;
   }
 
   /** At high traffic, moves a baseline back by less than a slice, so that it ends with one. */
   TimeRange shifted(TimeRange baseline) {
-    long shift = Math.floorMod(baseline.endUnixNanos(), SLICE_NANOS);
+    boolean isLong = ComparedRanges.lengthNanos(baseline) >= LONG_RANGE_NANOS;
+    long shift = Math.floorMod(baseline.endUnixNanos(), isLong ? MINUTE_NANOS : SLICE_NANOS);
     return shift == 0 || shift > baseline.startUnixNanos() || !isBusy.get()
         ? baseline
         : new TimeRange(baseline.startUnixNanos() - shift, baseline.endUnixNanos() - shift);
@@ -151,7 +196,23 @@ final class OperationReads {
   /** Counts all of the tenant's spans, because the selected ones share their pages. */
   private boolean isBusy() {
     TimeRange range = aligned(query.ranges().range());
-    long spans = spans(read(SpanChoice.of(Optional.empty(), Optional.empty()), range));
+    long end = range.endUnixNanos() / MINUTE_NANOS * MINUTE_NANOS;
+    // The last minute usually decides, at a fraction of the cost.
+    return (ComparedRanges.lengthNanos(range) >= LONG_RANGE_NANOS
+            && isBusyIn(new TimeRange(end - MINUTE_NANOS, end)))
+        || isBusyIn(range);
+  }
+
+  private boolean isBusyIn(TimeRange range) {
+    long spans =
+        traces
+            .red(query.call())
+            .serviceOverview(Optional.empty(), new Steps(range, 0))
+            .services()
+            .entries()
+            .stream()
+            .mapToLong(one -> one.stored().spanCount())
+            .sum();
     return (double) spans * SLICE_NANOS / ComparedRanges.lengthNanos(range) >= BUSY_SLICE_SPANS;
   }
 

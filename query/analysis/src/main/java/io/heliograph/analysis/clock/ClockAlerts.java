@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
@@ -63,7 +64,8 @@ public final class ClockAlerts {
     int stepsPerWindow = (int) Math.ceilDiv(window - WINDOW_STEPS, step);
     long start = TimeUnit.MILLISECONDS.toNanos(ends.start()) - stepsPerWindow * step;
     TimeRange range = new TimeRange(start, TimeUnit.MILLISECONDS.toNanos(ends.end()));
-    HostClocks clocks = offsets.read(call, new CallScan.Request(range, step, ""));
+    HostClocks clocks =
+        offsets.read(call, new CallScan.Request(range, step, ""), Optional.of(List.of(host, peer)));
     warnings.addAll(clocks.warnings());
     List<ValueSeries> series = new ArrayList<>();
     for (Pair pair : clocks.pairs(host, peer)) {

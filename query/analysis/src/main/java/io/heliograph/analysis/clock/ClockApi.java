@@ -14,8 +14,8 @@ import io.heliograph.query.call.Rpcs;
 import io.heliograph.query.feature.QueryContext;
 import io.heliograph.query.feature.QueryFeature;
 import io.heliograph.storage.search.TimeRange;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** Implements {@code ClockService}. Thread-safe. */
@@ -26,11 +26,6 @@ public final class ClockApi implements BindableService {
   private static final int STEPS_MAX = 11_000;
   private static final long SAMPLE_SPANS = 300_000;
   private static final long RANGE_DEFAULT_NANOS = TimeUnit.MINUTES.toNanos(15);
-
-  private static final Comparator<ClockOffset> WORST_FIRST =
-      Comparator.comparingLong(ClockOffset::getDisagreementNanos)
-          .thenComparingInt(ClockOffset::getStateValue)
-          .reversed();
 
   private final QueryContext context;
   private final ClockOffsets offsets;
@@ -60,20 +55,20 @@ public final class ClockApi implements BindableService {
     long step = stepNanos(request.getStepNanos(), range);
     long spansMax = request.getAccuracy() == Accuracy.ACCURACY_UNSPECIFIED ? 0 : SAMPLE_SPANS;
     var scan = new CallScan.Request(range, step, request.getEnvironment(), List.of(), spansMax);
-    HostClocks clocks = offsets.read(call, scan);
+    HostClocks clocks =
+        offsets.read(call, scan, Optional.of(List.of(request.getHost(), request.getPeer())));
+    List<HostClocks.Pair> pairs = clocks.pairs(request.getHost(), request.getPeer());
     List<ClockOffset> found =
         request.getPeer().isEmpty()
-            ? clocks.pairs(request.getHost(), "").stream().map(clocks::direct).toList()
+            ? clocks.worst(pairs, limit)
             : List.of(clocks.withWindows(request.getHost(), request.getPeer()));
     var statistics = ApiConversions.statistics(clocks.warnings(), call.budget().statistics());
     return ListClockOffsetsResponse.newBuilder()
         .addAllOffsets(
             found.stream()
-                .sorted(WORST_FIRST)
-                .limit(limit)
                 .map(one -> request.getWithWindows() ? one : one.toBuilder().clearWindows().build())
                 .toList())
-        .setTotalCount(found.size())
+        .setTotalCount(request.getPeer().isEmpty() ? pairs.size() : 1)
         .setCallsWithoutHost(clocks.callsWithoutHost())
         .setStatistics(ApiConversions.sampledIf(clocks.isSampled(), statistics))
         .build();

@@ -23,6 +23,7 @@ import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
@@ -69,6 +70,13 @@ public final class ClockOffsets {
   }
 
   HostClocks read(Call call, CallScan.Request request) {
+    return read(call, request, Optional.empty());
+  }
+
+  /**
+   * @param requested the names that will be looked up, if they are known
+   */
+  HostClocks read(Call call, CallScan.Request request, Optional<List<String>> requested) {
     Set<String> warnings = new LinkedHashSet<>();
     var known = shards.allIfKnown(call, SCAN, request);
     if (known.isEmpty()) {
@@ -82,7 +90,8 @@ public final class ClockOffsets {
       machines.add(one.key().caller());
       machines.add(one.key().callee());
     }
-    HostNames names = hosts.read(call, request.range(), machines, request.environment(), warnings);
+    HostNames names =
+        hosts.read(call, request.range(), machines, requested, request.environment(), warnings);
     boolean isSampled = parts.stream().anyMatch(Found::isSampled);
     return new HostClocks(request, new Found(calls, List.copyOf(warnings), isSampled), names);
   }

@@ -6,6 +6,7 @@ import io.heliograph.analysis.host.HostNames;
 import io.heliograph.analysis.host.HostNames.Name;
 import io.heliograph.api.v1.ClockOffset;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -36,7 +37,7 @@ public final class HostClocks {
   private final ClockOffsets.Found found;
 
   /** The steps of each pair, whose hosts are sorted. */
-  private final Map<Pair, NavigableMap<Integer, Evidence>> steps = new TreeMap<>(Pair.ORDER);
+  private final Map<Pair, NavigableMap<Integer, Evidence>> steps = new HashMap<>();
 
   private final Supplier<OffsetPaths> paths = Suppliers.memoize(this::newPaths);
   private long callsWithoutHost;
@@ -130,13 +131,32 @@ public final class HostClocks {
 
   private OffsetPaths newPaths() {
     OffsetPaths all = new OffsetPaths();
-    steps.forEach((pair, own) -> all.add(pair.host, pair.peer, OffsetHistory.of(own).bound()));
+    pairs("", "")
+        .forEach(pair -> all.add(pair.host, pair.peer, OffsetHistory.of(steps(pair)).bound()));
     return all;
   }
 
-  /** The result of a pair's own calls. */
-  ClockOffset direct(Pair pair) {
-    return new OffsetMessages(pair.host, pair.peer, scan).direct(OffsetHistory.of(steps(pair)));
+  /**
+   * The results of the pairs whose own calls disagree most. 300 nodes have up to 45,000 pairs, so
+   * only these get a message.
+   */
+  List<ClockOffset> worst(List<Pair> pairs, int limit) {
+    record Ranked(
+        OffsetMessages messages, OffsetHistory history, long disagreementNanos, int state) {}
+    return pairs.stream()
+        .map(pair -> {
+          OffsetMessages messages = new OffsetMessages(pair.host, pair.peer, scan);
+          OffsetHistory history = OffsetHistory.of(steps(pair));
+          return new Ranked(
+              messages, history, history.disagreementNanos(), messages.state(history).getNumber());
+        })
+        .sorted(
+            Comparator.comparingLong(Ranked::disagreementNanos)
+                .thenComparingInt(Ranked::state)
+                .reversed())
+        .limit(limit)
+        .map(one -> one.messages.direct(one.history))
+        .toList();
   }
 
   /**
@@ -149,6 +169,7 @@ public final class HostClocks {
     List<Name> hosts = names.find(host);
     List<Name> peers = names.find(peer);
     return steps.keySet().stream()
+        .sorted(Pair.ORDER)
         .map(pair ->
             !hosts.contains(pair.host) && hosts.contains(pair.peer) ? pair.reversed() : pair)
         .filter(pair -> host.isEmpty() || hosts.contains(pair.host))

@@ -31,21 +31,12 @@ record OffsetMessages(Name host, Name peer, CallScan.Request scan) {
     Evidence total = history.total();
     Optional<Window> contradiction = history.contradiction();
     long disagreement = history.disagreementNanos();
-    Optional<String> suspicion =
-        suspicion(peer, total.peerEnds()).or(() -> suspicion(host, total.hostEnds()));
-    State state;
-    if (disagreement > 0) {
-      state = State.STATE_DISAGREE;
-    } else if (contradiction.isPresent()) {
-      state = State.STATE_CONTRADICTORY;
-    } else {
-      state = suspicion.isPresent() ? State.STATE_SUSPECTED : State.STATE_CONSISTENT;
-    }
+    State state = state(history);
     String summary =
         (disagreement > 0 ? disagreement(disagreement) : "")
             + contradiction.map(this::contradiction).orElseGet(() -> describe(history.bound()))
             + (history.hasChanged() ? " The offset changed during the range." : "")
-            + (state == State.STATE_SUSPECTED ? suspicion.orElseThrow() : "");
+            + (state == State.STATE_SUSPECTED ? suspicion(total).orElseThrow() : "");
     ClockOffset.Builder message =
         message(history.bound(), state)
             .setDisagreementNanos(disagreement)
@@ -57,6 +48,17 @@ record OffsetMessages(Name host, Name peer, CallScan.Request scan) {
         .ifPresent(sample -> message.setTraceId(sample.trace().toString()));
     history.windows().forEach(window -> message.addWindows(window(window, history.bound(window))));
     return message.build();
+  }
+
+  /** The state in {@link #direct}. */
+  State state(OffsetHistory history) {
+    if (history.disagreementNanos() > 0) {
+      return State.STATE_DISAGREE;
+    }
+    if (history.contradiction().isPresent()) {
+      return State.STATE_CONTRADICTORY;
+    }
+    return suspicion(history.total()).isPresent() ? State.STATE_SUSPECTED : State.STATE_CONSISTENT;
   }
 
   /** The result of a path through other hosts. */
@@ -144,6 +146,10 @@ record OffsetMessages(Name host, Name peer, CallScan.Request scan) {
     return "No offset fits the calls from %s: a clock changed, or spans have wrong times."
         .formatted(
             Instant.EPOCH.plusNanos(startOf(window.firstStep())).truncatedTo(ChronoUnit.SECONDS));
+  }
+
+  private Optional<String> suspicion(Evidence total) {
+    return suspicion(peer, total.peerEnds()).or(() -> suspicion(host, total.hostEnds()));
   }
 
   private static Optional<String> suspicion(Name server, Evidence.Ends ends) {

@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
 final class TableClocks {
 
   private static final String RUNTIME_VERSION = "process.runtime.version";
+  private static final String JAVA_8 = "1.8.0";
 
   /** With the placement, these resource attributes identify a process and its clock. */
   private static final Set<String> PROCESS_KEYS =
@@ -48,9 +49,15 @@ final class TableClocks {
               .map(Placement::machine)
               .map(machines::applyAsInt)
               .orElse(NO_MACHINE),
-          RecordLabels.stream(resource)
+          isJava8(resource));
+    }
+
+    /** The search of the bytes avoids parsing most resources. */
+    private static boolean isJava8(Bytes resource) {
+      return resource.utf8().contains(JAVA_8)
+          && RecordLabels.stream(resource)
               .get(AttributeNaming.label(RUNTIME_VERSION))
-              .startsWith("1.8.0"));
+              .startsWith(JAVA_8);
     }
   }
 

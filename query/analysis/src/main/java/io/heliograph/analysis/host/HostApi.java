@@ -19,13 +19,11 @@ import io.heliograph.query.feature.QueryContext;
 import io.heliograph.query.feature.QueryFeature;
 import java.time.InstantSource;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Implements {@code HostService}. Thread-safe. */
@@ -80,7 +78,7 @@ public final class HostApi implements BindableService {
     HostInventory inventory =
         request.getPods()
             ? seen.withAllPods()
-            : seen.withPods(podNames(placed.stream().filter(one -> !one.namesHost())));
+            : seen.withPods(SeenTargets.podNames(placed.stream().filter(one -> !one.namesHost())));
     placed.forEach(inventory::addService);
     String service = call.scope().services().names().get().idOf(request.getService()).name();
     List<HostEntry> matching =
@@ -114,7 +112,7 @@ public final class HostApi implements BindableService {
     long time =
         time(request, range, find(seen.withPods(Set.of(name)), request).stream().findFirst());
     Set<Placement> placed = placements.at(call, time, request.getEnvironment(), name, warnings);
-    Set<String> podNames = podNames(placed.stream());
+    Set<String> podNames = SeenTargets.podNames(placed.stream());
     podNames.add(name);
     seen.podNamesOn(name).forEach(podNames::add);
     HostInventory inventory = seen.withPods(podNames);
@@ -134,13 +132,6 @@ public final class HostApi implements BindableService {
         .addAllPods(pods.stream().sorted(order("", true)).map(HostEntry::toRow).toList())
         .setStatistics(ApiConversions.statistics(List.copyOf(warnings), call.budget().statistics()))
         .build();
-  }
-
-  private static Set<String> podNames(Stream<Placement> placements) {
-    return placements
-        .map(Placement::podOrHost)
-        .filter(name -> !name.isEmpty())
-        .collect(Collectors.toCollection(HashSet::new));
   }
 
   /** The hosts, or else the pods, that a request can mean. The most likely one is first. */

@@ -20,9 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -121,16 +119,7 @@ final class HostMetrics {
     SourceUsage(HostSource source, Collection<HostTarget> targets, EvaluationSteps steps) {
       this.source = source;
       this.steps = steps;
-      Labels selection = targets.size() == 1 ? targets.iterator().next().identity() : Labels.EMPTY;
-      Set<String> names =
-          targets.stream()
-              .map(target -> target.identity().get(source.nameLabel()))
-              .collect(Collectors.toSet());
-      this.byMeasure =
-          source.queries(
-              source
-                  .promql(environment, selection, Duration.ZERO)
-                  .where(HostPromql.oneOf(source.nameLabel(), names)));
+      this.byMeasure = source.queries(source.promql(environment, targets, Duration.ZERO));
     }
 
     /** The usage at the first step. */
@@ -213,8 +202,7 @@ final class HostMetrics {
 
   private List<String> chartQueries(HostTarget target, HostMeasure measure, EvaluationSteps steps) {
     HostSource source = target.source();
-    HostPromql q =
-        source.promql(environment, target.identity(), Duration.ofMillis(steps.interval()));
+    HostPromql q = source.promql(environment, List.of(target), Duration.ofMillis(steps.interval()));
     return source.queries(q).get(measure).stream()
         .map(query -> query.ofHost(q, source.nameLabel()))
         .toList();

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** Identifies hosts as {@link HostApi} does, for other analyses. Confined to the call's thread. */
@@ -49,6 +50,7 @@ public final class HostNames {
      * Reads the hosts and pods that have metrics, spans or log records in a range.
      *
      * @param wanted the placements that will be passed to {@link #of}
+     * @param names those that will be passed to {@link #find}; empty if they are not known yet
      * @param environment empty for all
      * @param warnings receives the reasons why the result is incomplete
      */
@@ -56,17 +58,19 @@ public final class HostNames {
         Call call,
         TimeRange range,
         Collection<Placement> wanted,
+        Optional<List<String>> names,
         String environment,
         Collection<String> warnings) {
-      HostInventory inventory =
+      SeenTargets seen =
           new HostMetrics(queries, call, environment, warnings)
               .seen(
                   TimeUnit.NANOSECONDS.toMillis(range.startUnixNanos()),
-                  TimeUnit.NANOSECONDS.toMillis(range.endUnixNanos()))
-              .withAllPods();
+                  TimeUnit.NANOSECONDS.toMillis(range.endUnixNanos()));
       NavigableSet<Placement> all = placements.in(call, range, environment, "", warnings);
       all.addAll(wanted);
-      return new HostNames(inventory, all);
+      Set<String> pods = SeenTargets.podNames(all.stream().filter(one -> !one.namesHost()));
+      names.orElse(List.of()).stream().filter(name -> !name.isEmpty()).forEach(pods::add);
+      return new HostNames(names.isPresent() ? seen.withPods(pods) : seen.withAllPods(), all);
     }
   }
 

@@ -9,6 +9,7 @@ import io.heliograph.promql.series.Labels;
 import io.heliograph.syntax.Literals;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -139,16 +140,22 @@ enum HostSource {
   }
 
   /**
-   * @param selection the identity of one target; empty for all
+   * @param targets at least one. The labels that they share select the series, such as the node of
+   *     its pods
    * @param step the interval between evaluations; zero for an instant query
    */
-  HostPromql promql(String environment, Labels selection, Duration step) {
+  HostPromql promql(String environment, Collection<HostTarget> targets, Duration step) {
     List<String> shared = new ArrayList<>();
-    if (!selection.equals(Labels.EMPTY)) {
-      identity.forEach(label -> shared.add(label + "=" + Literals.quoted(selection.get(label))));
-    }
+    Labels first = targets.iterator().next().identity();
+    List<String> common =
+        identity.stream()
+            .filter(label ->
+                targets.stream()
+                    .allMatch(one -> one.identity().get(label).equals(first.get(label))))
+            .toList();
+    common.forEach(label -> shared.add(label + "=" + Literals.quoted(first.get(label))));
     present.stream()
-        .filter(label -> selection.get(label).isEmpty())
+        .filter(label -> !common.contains(label))
         .forEach(label -> shared.add(label + "!=\"\""));
     absent.forEach(label -> shared.add(label + "=\"\""));
     shared.addAll(HostPromql.environment(environment));

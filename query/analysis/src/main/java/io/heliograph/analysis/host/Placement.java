@@ -1,13 +1,17 @@
 package io.heliograph.analysis.host;
 
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
+import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.query.promql.AttributeNaming;
 import io.heliograph.query.records.line.RecordLabels;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.wire.trace.EnvironmentKeys;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +51,15 @@ public record Placement(
           Stream.concat(KEYS.stream(), EnvironmentKeys.ALL.stream()).iterator(),
           AttributeNaming::label);
 
+  /** Parsing the resources of 5,000 pods would be most of the work of each query. */
+  private static final Cache<Map.Entry<Bytes, String>, Optional<Placement>> PARSED =
+      CacheBuilder.newBuilder()
+          .maximumWeight(ProcessBudget.OF_THIS_PROCESS.resultCacheBytes() / 4)
+          .weigher((Map.Entry<Bytes, String> key, Optional<Placement> _) ->
+              500 + 2 * key.getKey().length() + key.getValue().length())
+          .expireAfterAccess(Duration.ofMinutes(5))
+          .build();
+
   /** More specific placements first, because the others may refer to their pods and nodes. */
   static final Comparator<Placement> ORDER =
       Comparator.comparing(Placement::cluster, Comparator.reverseOrder())
@@ -80,6 +93,12 @@ public record Placement(
    * @param environment empty for all
    */
   public static Optional<Placement> of(Bytes resource, String environment) {
+    return PARSED
+        .asMap()
+        .computeIfAbsent(Map.entry(resource, environment), _ -> parse(resource, environment));
+  }
+
+  private static Optional<Placement> parse(Bytes resource, String environment) {
     Labels labels = RecordLabels.stream(resource);
     UnaryOperator<String> attribute = key -> labels.get(LABELS.getOrDefault(key, key));
     return environment.isEmpty()

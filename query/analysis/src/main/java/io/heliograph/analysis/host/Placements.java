@@ -2,10 +2,7 @@ package io.heliograph.analysis.host;
 
 import static io.heliograph.analysis.host.PlacementSummary.MINUTE_NANOS;
 
-import com.google.common.cache.Cache;
-import com.google.common.cache.CacheBuilder;
 import com.google.common.math.LongMath;
-import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.feature.QueryContext;
 import io.heliograph.query.records.line.RecordLabels;
@@ -18,14 +15,11 @@ import io.heliograph.storage.rollup.RollupReader;
 import io.heliograph.storage.rollup.RollupResult;
 import io.heliograph.storage.rollup.Rollups;
 import io.heliograph.storage.search.TimeRange;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableSet;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
@@ -48,15 +42,6 @@ final class Placements {
 
   static final ShardCall<Request, Found> READ =
       ShardCall.of("hosts.placements", Request.class, Found.class, Placements::read);
-
-  /** Parsing the resources of 5,000 pods would be most of the work of each query. */
-  private static final Cache<Map.Entry<Bytes, String>, Optional<Placement>> PARSED =
-      CacheBuilder.newBuilder()
-          .maximumWeight(ProcessBudget.OF_THIS_PROCESS.resultCacheBytes() / 8)
-          .weigher((Map.Entry<Bytes, String> key, Optional<Placement> _) ->
-              500 + 2 * key.getKey().length() + key.getValue().length())
-          .expireAfterAccess(Duration.ofMinutes(5))
-          .build();
 
   private static final long WINDOW_NANOS = 15 * MINUTE_NANOS;
 
@@ -130,14 +115,9 @@ final class Placements {
     call.budget().reserve(resources.stream().mapToLong(Bytes::length).sum());
     return new Found(
         resources.stream()
-            .flatMap(resource -> parse(resource, request.environment).stream())
+            .flatMap(resource -> Placement.of(resource, request.environment).stream())
             .filter(one -> request.name.isEmpty() || one.mayConcern(request.name))
             .toList(),
         warnings);
-  }
-
-  private static Optional<Placement> parse(Bytes resource, String environment) {
-    Map.Entry<Bytes, String> key = Map.entry(resource, environment);
-    return PARSED.asMap().computeIfAbsent(key, _ -> Placement.of(resource, environment));
   }
 }

@@ -6,10 +6,12 @@ import io.heliograph.promql.series.Labels;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -31,6 +33,14 @@ final class SeenTargets {
     this.environment = environment;
     this.range = range;
     this.evaluator = evaluator;
+  }
+
+  /** The names under which placements can refer to pods, as a mutable set. */
+  static Set<String> podNames(Stream<Placement> placements) {
+    return placements
+        .map(Placement::podOrHost)
+        .filter(name -> !name.isEmpty())
+        .collect(Collectors.toCollection(HashSet::new));
   }
 
   /** All hosts and pods. */

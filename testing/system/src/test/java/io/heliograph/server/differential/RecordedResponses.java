@@ -33,6 +33,7 @@ public final class RecordedResponses {
           "span_condition",
           "burn",
           "covered",
+          "zone",
           "hidden_services",
           "burn_reason");
 
