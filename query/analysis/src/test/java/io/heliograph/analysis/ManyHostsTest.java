@@ -5,6 +5,8 @@ import static io.heliograph.query.Telemetry.START_UNIX_NANOS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.grpc.Metadata;
+import io.grpc.stub.MetadataUtils;
 import io.heliograph.api.v1.GetHostRequest;
 import io.heliograph.api.v1.GetHostResponse;
 import io.heliograph.api.v1.Host;
@@ -120,6 +122,20 @@ class ManyHostsTest {
                   .toList());
       assertThat(response.getStatistics().getPagesDecoded()).isZero();
     }
+  }
+
+  @Test
+  void filter_keepsTheNodesThatRunANamespace() {
+    Metadata headers = new Metadata();
+    headers.put(
+        Metadata.Key.of("x-heliograph-filter", Metadata.ASCII_STRING_MARSHALLER),
+        "namespace=team-1");
+
+    assertThat(
+            list(hosts().withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers)), 65)
+                .getHostsList())
+        .extracting(Host::getName)
+        .containsExactly("node-1", "node-5", "node-9");
   }
 
   @Test

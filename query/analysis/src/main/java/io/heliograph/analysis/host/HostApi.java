@@ -8,12 +8,14 @@ import io.heliograph.api.v1.HostServiceGrpc;
 import io.heliograph.api.v1.ListHostsRequest;
 import io.heliograph.api.v1.ListHostsResponse;
 import io.heliograph.api.v1.TimeRange;
+import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.promql.evaluation.EvaluationSteps;
 import io.heliograph.query.alert.AlertQueries;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.CallRunner;
+import io.heliograph.query.call.CallScope;
 import io.heliograph.query.call.Rpcs;
 import io.heliograph.query.feature.QueryContext;
 import io.heliograph.query.feature.QueryFeature;
@@ -81,10 +83,12 @@ public final class HostApi implements BindableService {
             : seen.withPods(SeenTargets.podNames(placed.stream().filter(one -> !one.namesHost())));
     placed.forEach(inventory::addService);
     String service = call.scope().services().names().get().idOf(request.getService()).name();
+    ServiceScope selected = CallScope.filter();
     List<HostEntry> matching =
         (request.getPods() ? inventory.pods() : inventory.hosts())
             .stream()
                 .filter(entry -> entry.contains(request.getContains()))
+                .filter(entry -> selected.isAll() || entry.runsAnyOf(selected))
                 .filter(entry -> request.getService().isEmpty() || entry.runs(service))
                 .toList();
     metrics.addUsage(matching, range.end);
