@@ -95,11 +95,18 @@ public final class FilterTranslator {
   }
 
   private static Filter comparison(Condition condition, Field field, String path) {
+    String text = condition.getValue().getStringValue();
+    boolean isQualified = condition.getIntrinsic().equals("service") && text.contains("/");
     return switch (condition.getComparison()) {
       case COMPARISON_EXISTS -> Filter.exists(field);
-      case COMPARISON_EQUAL -> Filter.equal(field, value(condition, path));
+      case COMPARISON_EQUAL ->
+          isQualified
+              ? Filter.ofServices(List.of(text))
+              : Filter.equal(field, value(condition, path));
       case COMPARISON_NOT_EQUAL ->
-          Filter.compare(field, Filter.Comparison.NOT_EQUAL, value(condition, path));
+          isQualified
+              ? Filter.and(Filter.exists(field), Filter.not(Filter.ofServices(List.of(text))))
+              : Filter.compare(field, Filter.Comparison.NOT_EQUAL, value(condition, path));
       case COMPARISON_LESS,
           COMPARISON_LESS_OR_EQUAL,
           COMPARISON_GREATER,

@@ -42,7 +42,7 @@ final class LabelCondition implements RequiredParts {
     this.isAccepted =
         new MemoizedTest(id -> {
           labels.step(column.text(id));
-          return matcher.test().test(column.text(id));
+          return matcher.test().test("", column.text(id));
         });
     // No term leads to the series that lack a label.
     this.cost =
@@ -116,19 +116,21 @@ final class LabelCondition implements RequiredParts {
 
   boolean matches(int series) {
     int id = column.id(series);
-    return isAccepted.test(id)
-        || (namespace != null && matchesQualified(namespace.text(namespace.id(series)), id));
+    return namespace == null
+        ? isAccepted.test(id)
+        : matchesQualified(namespace.text(namespace.id(series)), id);
   }
 
   /** Tests a resource, given the columns of {@code target_info}. */
   boolean matchesResource(int ordinal) {
     int id = column.idOfResource(ordinal);
-    return isAccepted.test(id)
-        || (namespace != null
-            && matchesQualified(namespace.text(namespace.idOfResource(ordinal)), id));
+    return namespace == null
+        ? isAccepted.test(id)
+        : matchesQualified(namespace.text(namespace.idOfResource(ordinal)), id);
   }
 
   private boolean matchesQualified(String qualifier, int id) {
-    return matcher.test().test(qualifier + "/" + column.text(id));
+    labels.step(qualifier + column.text(id));
+    return matcher.test().test(qualifier, column.text(id));
   }
 }

@@ -51,7 +51,7 @@ final class MetricMatcher {
     this.isWantedName =
         matchers.isEmpty()
             ? _ -> true
-            : name -> matchers.stream().allMatch(one -> one.test().test(name));
+            : name -> matchers.stream().allMatch(one -> one.test().test("", name));
     this.isEligible = isEligible;
     this.beginnings =
         matchers.stream()

@@ -10,19 +10,20 @@ import io.heliograph.regex.RegexMatcher;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 
 /**
  * A matcher, prepared for testing many values and for finding them in an index. Confined to one
  * thread.
  *
+ * @param test takes the namespace, or an empty string, and the value
  * @param literals all values that the label of a matching series can have, if they are known
  * @param prefix the beginning of every matching value
  * @param namespaceLabel see {@link SeriesMatcher#namespaceLabel}
  */
 record ValueMatcher(
     String label,
-    Predicate<String> test,
+    BiPredicate<String, String> test,
     Optional<Set<String>> literals,
     String prefix,
     String namespaceLabel) {
@@ -40,30 +41,41 @@ record ValueMatcher(
     if (!isRegex
         || new LabelMatcher("", LabelMatcher.Kind.REGEX, matcher.value()).texts().isPresent()) {
       Optional<Set<String>> literals =
-          namespace.isEmpty() ? matcher.texts() : withEnds(Set.of(matcher.value()), '/');
-      return new ValueMatcher(matcher.name(), matcher.condition(), literals, "", namespace);
+          namespace.isEmpty()
+              ? matcher.texts()
+              : matcher.texts().flatMap(texts -> withEnds(texts, '/'));
+      return new ValueMatcher(
+          matcher.name(),
+          SeriesMatcher.withNamespace(matcher, matcher.condition()),
+          literals,
+          "",
+          namespace);
     }
     Regex regex = Regex.compile(matcher.value());
     RegexMatcher automaton = regex.matcher();
+    boolean hasTerms = isPositive && namespace.isEmpty();
     return new ValueMatcher(
         matcher.name(),
-        text -> {
-          byte[] utf8 = text.getBytes(UTF_8);
-          return automaton.matches(utf8, 0, utf8.length) == isPositive;
-        },
-        isPositive ? regex.texts(LITERALS_MAX).map(Set::copyOf) : Optional.empty(),
-        isPositive ? regex.prefix() : "",
-        "");
+        SeriesMatcher.withNamespace(
+            matcher,
+            text -> {
+              byte[] utf8 = text.getBytes(UTF_8);
+              return automaton.matches(utf8, 0, utf8.length) == isPositive;
+            }),
+        hasTerms ? regex.texts(LITERALS_MAX).map(Set::copyOf) : Optional.empty(),
+        hasTerms ? regex.prefix() : "",
+        namespace);
   }
 
   static ValueMatcher oneOf(String label, Set<String> values) {
-    return new ValueMatcher(label, values::contains, Optional.of(values), "", "");
+    return new ValueMatcher(
+        label, (_, value) -> values.contains(value), Optional.of(values), "", "");
   }
 
   /** Whether a series with this value of the label can match, given the right namespace. */
   boolean mayMatch(String value) {
     return namespaceLabel.isEmpty()
-        ? test.test(value)
+        ? test.test("", value)
         : literals.map(known -> known.contains(value)).orElse(true);
   }
 

@@ -155,7 +155,12 @@ public record MetricSelector(String written, List<LabelMatcher> matchers) {
   public boolean mayCountSpansOf(String service) {
     return metric().orElse("traces_").startsWith("traces_")
         && (service.isEmpty()
-            || matchersOn(SERVICE).allMatch(matcher -> matcher.condition().test(service)));
+            || matchersOn(SERVICE).allMatch(matcher -> maySelect(matcher, service)));
+  }
+
+  /** Omissions are counted by plain name. */
+  private static boolean maySelect(LabelMatcher matcher, String name) {
+    return matcher.condition().test(name) || matcher.value().endsWith("/" + name);
   }
 
   /**
