@@ -2,6 +2,7 @@ package io.heliograph.alertingruntime.detection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Maps;
 import io.heliograph.alertingruntime.incident.Incidents;
 import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.detection.Operation;
@@ -23,6 +24,10 @@ class NamesakeDetectionTest {
   private static final long DAY = 86_400;
 
   private DetectionFixture server;
+
+  /** Of the 900 calls of web per step, those in the namespace shop. */
+  private int movedWebCalls;
+
   private long now = TwoServices.START;
 
   @BeforeEach
@@ -45,8 +50,10 @@ class NamesakeDetectionTest {
       for (long last = Math.min(end, now + 3_600); now < last; now += Step.SECONDS) {
         errors.forEach(
             (namespace, count) -> series.in(namespace).spans(now, SERVE, 200 - count, count, 8));
-        var _ =
-            series.in("").spans(now, new Operation("web", "GET /", "SPAN_KIND_SERVER"), 900, 0, 8);
+        Operation web = new Operation("web", "GET /", "SPAN_KIND_SERVER");
+        Maps.filterValues(
+                Map.of("", 900 - movedWebCalls, "shop", movedWebCalls), calls -> calls > 0)
+            .forEach((namespace, calls) -> series.in(namespace).spans(now, web, calls, 0, 8));
       }
       server.receive(series, now);
     }
@@ -65,6 +72,38 @@ class NamesakeDetectionTest {
     receive(60, Map.of("shop", 20));
 
     assertThat(notified()).containsExactly("api");
+  }
+
+  @Test
+  void deploy_that_adds_a_namespace_is_no_silence_and_keeps_the_baselines()
+      throws InterruptedException {
+    server.traces.addService(DetectionFixture.TENANT, new ServiceId("", "web"));
+    receive(60, Map.of("shop", 0));
+    server.traces.addService(DetectionFixture.TENANT, new ServiceId("shop", "web"));
+    for (movedWebCalls = 300; movedWebCalls < 900; movedWebCalls += 300) {
+      receive(120, Map.of("shop", 0));
+      server.restart(false);
+    }
+    receive(900, Map.of("shop", 0));
+
+    assertThat(notified()).isEmpty();
+    assertThat(server.detection().trainedServices(DetectionFixture.TENANT))
+        .containsOnly("api", "shop/web");
+  }
+
+  @Test
+  void namesake_that_runs_beside_a_service_does_not_hide_its_later_silence()
+      throws InterruptedException {
+    server.traces.addService(DetectionFixture.TENANT, new ServiceId("", "web"));
+    receive(60, Map.of("shop", 0));
+    server.traces.addService(DetectionFixture.TENANT, new ServiceId("shop", "web"));
+    movedWebCalls = 1;
+    receive(3_700, Map.of("shop", 0));
+
+    movedWebCalls = 900;
+    receive(180, Map.of("shop", 0));
+
+    assertThat(notified()).containsExactly("/web");
   }
 
   @Test

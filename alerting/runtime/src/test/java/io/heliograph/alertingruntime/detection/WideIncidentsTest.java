@@ -72,7 +72,7 @@ class WideIncidentsTest {
         List.of(changed),
         START + seconds,
         new ServiceVersions(),
-        new WorkFindings(List.of(), ServiceNames.NONE, null));
+        new WorkFindings(List.of(), ServiceNames.NONE, null, _ -> false));
     return writer.flush(true);
   }
 

@@ -11,14 +11,20 @@ import io.heliograph.detection.detector.Detector;
 import io.heliograph.wire.trace.SpanWork;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Removes the findings that are not about a service's work: those of probes, of waiting polls, of
  * housekeeping, and of operations that users ignore. The detector scores these too, so that a
  * user's correction changes no score. Confined to the detector's thread.
+ *
+ * @param hasMoved whether a finding is about traffic that a deploy has moved to a namespace
  */
 public record WorkFindings(
-    List<StateCorrection> corrections, ServiceNames names, Detector detector) {
+    List<StateCorrection> corrections,
+    ServiceNames names,
+    Detector detector,
+    Predicate<Finding> hasMoved) {
 
   /** Classifies an operation by its name. Span metrics do not say which spans are roots. */
   private static SpanWork workOf(Operation operation) {
@@ -40,6 +46,9 @@ public record WorkFindings(
   }
 
   private boolean isOfWork(Finding finding) {
+    if (hasMoved.test(finding)) {
+      return false;
+    }
     Operation operation = finding.operation();
     return corrections.stream()
         .filter(one ->

@@ -2,7 +2,6 @@ package io.heliograph.alertingruntime.detection.scoring;
 
 import com.google.common.collect.BiMap;
 import com.google.common.collect.HashBiMap;
-import com.google.common.collect.Maps;
 import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.base.tenant.ServiceId;
@@ -19,6 +18,7 @@ import java.util.TreeMap;
  */
 final class ScoredServices {
   private final BiMap<String, ServiceId> ids = HashBiMap.create();
+  private final NamespaceMoves moves = new NamespaceMoves(ids);
   private ServiceNames known = ServiceNames.NONE;
 
   /** The names of the last {@link #update}. */
@@ -26,9 +26,8 @@ final class ScoredServices {
     return known;
   }
 
-  /** A view, by name. */
-  BiMap<String, ServiceId> ids() {
-    return Maps.unmodifiableBiMap(ids);
+  NamespaceMoves moves() {
+    return moves;
   }
 
   /**
@@ -85,6 +84,7 @@ final class ScoredServices {
           out.string(id.namespace());
           out.string(id.name());
         });
+    moves.encode(out);
   }
 
   static ScoredServices decode(ByteInput in) {
@@ -92,6 +92,7 @@ final class ScoredServices {
     for (int remaining = in.count(); remaining > 0; remaining--) {
       decoded.ids.put(in.string(), new ServiceId(in.string(), in.string()));
     }
+    decoded.moves.decode(in);
     return decoded;
   }
 }

@@ -273,9 +273,7 @@ public final class TenantDetection {
   private void score(long endUnixSeconds) {
     long start = scoredUnixSeconds;
     Collection<SeenStep> read;
-
     try (SearchBudget budget = SearchBudget.unlimited(memory, System::nanoTime)) {
-
       read = steps.read(start, endUnixSeconds, Filter.ALL, Filter.ALL, budget);
     } catch (CapacityExceededException e) {
       slice.halve(endUnixSeconds - start);
@@ -296,6 +294,7 @@ public final class TenantDetection {
       while (decided < due.size() && due.get(decided).unixSeconds() <= seen.unixSeconds()) {
         detectors.decide(due.get(decided++));
       }
+      rename(services.moves().step(seen, detectors.active()));
       incidents.enqueue(
           detectors.step(entries.step(seen), history, services::isAmbiguous),
           seen.unixSeconds() + Step.SECONDS,
@@ -315,7 +314,8 @@ public final class TenantDetection {
   }
 
   private WorkFindings work() {
-    return new WorkFindings(corrections.all(tenant), services.known(), detectors.active());
+    return new WorkFindings(
+        corrections.all(tenant), services.known(), detectors.active(), services.moves()::explains);
   }
 
   /** Adds the steps in which nothing was received, from the tenant's first step on. */
