@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.base.Splitter;
 import com.google.protobuf.ByteString;
 import io.grpc.Channel;
+import io.heliograph.api.v1.Comparison;
+import io.heliograph.api.v1.CorrectStateRequest;
 import io.heliograph.api.v1.CorrelationServiceGrpc;
 import io.heliograph.api.v1.DetectionServiceGrpc;
 import io.heliograph.api.v1.DocumentKey;
@@ -22,6 +24,8 @@ import io.heliograph.api.v1.ListStatesRequest;
 import io.heliograph.api.v1.MetricServiceGrpc;
 import io.heliograph.api.v1.PutDocumentRequest;
 import io.heliograph.api.v1.QueryRequest;
+import io.heliograph.api.v1.SearchTracesRequest;
+import io.heliograph.api.v1.StateCorrection;
 import io.heliograph.api.v1.StateServiceGrpc;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.api.v1.TraceServiceGrpc;
@@ -39,6 +43,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
@@ -266,6 +271,22 @@ class NamesakesTest {
         .containsExactlyInAnyOrder("api billing", "api shop");
     assertThat(series("traces_spanmetrics_calls_total{service=\"billing/api\"}"))
         .containsExactly("api billing");
+    Map.of(
+            "!=\"shop/api\"",
+            "billing",
+            "=~\"shop/api|x\"",
+            "shop",
+            "=~\"sh.p/.*\"",
+            "shop",
+            "!~\"shop/.+\"",
+            "billing")
+        .forEach((matcher, namespace) ->
+            assertThat(
+                    series(
+                        "traces_spanmetrics_calls_total{service=\"api\", service" + matcher + "}"))
+                .as(matcher)
+                .containsExactly("api " + namespace));
+    assertThat(series("traces_spanmetrics_calls_total{service=~\"/.+\"}")).isEmpty();
     restrictTo(List.of("billing/*"), List.of("billing/*"));
     assertThat(series("traces_spanmetrics_calls_total")).containsExactly("api billing");
     assertThat(series("traces_service_graph_request_total")).containsExactly("api billing");
@@ -287,6 +308,44 @@ class NamesakesTest {
 
     assertThat(found.getRootCause().getBaselineTraceCount()).isEqualTo(210);
     assertThat(found.getRootCause().getSuspects(0).getService()).isEqualTo("shop/pay");
+  }
+
+  @Test
+  void search_selects_the_traces_of_one_namesake() {
+    SearchTracesRequest.Builder request =
+        SearchTracesRequest.newBuilder().setRange(RANGE).setLimit(1_000);
+    request
+        .getFilterBuilder()
+        .getConditionBuilder()
+        .setIntrinsic("service")
+        .setComparison(Comparison.COMPARISON_EQUAL)
+        .getValueBuilder()
+        .setStringValue("billing/api");
+
+    assertThat(
+            TraceServiceGrpc.newBlockingStub(channel).searchTraces(request.build()).getTracesList())
+        .hasSize(210);
+  }
+
+  @Test
+  void correction_does_not_apply_to_a_later_namesake() {
+    send(0, resource("billing", "pay"), 10, resource("shop", "web"));
+    cluster.tick();
+    var correction =
+        StateCorrection.newBuilder()
+            .setService("pay")
+            .setOperation("serve")
+            .setTreatment(StateCorrection.Treatment.TREATMENT_IGNORED);
+    var _ =
+        StateServiceGrpc.newBlockingStub(channel)
+            .correctState(CorrectStateRequest.newBuilder().setCorrection(correction).build());
+
+    send(0, resource("shop", "pay"), 10, resource("shop", "web"));
+    cluster.tick();
+
+    assertThat(states("pay"))
+        .contains("shop/pay STATE_FAILING")
+        .doesNotContain("billing/pay STATE_NORMAL");
   }
 
   @Test
@@ -336,6 +395,7 @@ class NamesakesTest {
         "job=api | billing/api shop/api",
         "service=api service_namespace=billing | billing/api",
         "job=shop/web | web",
+        "service=api job=shop/api | shop/api",
         "job=billing/web | billing/web",
         "job=shop/old | shop/old",
         "job=shop/unseen | unseen",

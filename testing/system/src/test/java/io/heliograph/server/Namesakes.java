@@ -1,6 +1,7 @@
 package io.heliograph.server;
 
 import com.google.protobuf.ByteString;
+import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.base.time.UnixNanos;
 import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
 import io.opentelemetry.proto.common.v1.AnyValue;
@@ -47,6 +48,28 @@ final class Namesakes {
           addSpan(scope, namespace + "/" + name, second);
         }
       }
+    }
+    return request.build();
+  }
+
+  /** A request every five seconds of one service, such as {@code shop/api} or {@code /api}. */
+  static ExportTraceServiceRequest requests(
+      String service, int fromSecond, int toSecond, boolean fail) {
+    ServiceId id = ServiceId.ofQualified(service).getFirst();
+    ExportTraceServiceRequest.Builder request = ExportTraceServiceRequest.newBuilder();
+    ResourceSpans.Builder resource = request.addResourceSpansBuilder();
+    resource
+        .getResourceBuilder()
+        .addAttributes(text("service.namespace", id.namespace()))
+        .addAttributes(text("service.name", id.name()));
+    ScopeSpans.Builder scope = resource.addScopeSpansBuilder();
+    for (int second = fromSecond; second < toSecond; second += REQUEST_INTERVAL_SECONDS) {
+      Span.Builder span =
+          span(service, second, 10).setName("POST /orders").setKind(Span.SpanKind.SPAN_KIND_SERVER);
+      span.getStatusBuilder()
+          .setCode(
+              fail ? Status.StatusCode.STATUS_CODE_ERROR : Status.StatusCode.STATUS_CODE_UNSET);
+      scope.addSpans(span);
     }
     return request.build();
   }

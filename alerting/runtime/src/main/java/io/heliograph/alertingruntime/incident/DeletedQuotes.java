@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Splitter;
 import com.google.common.collect.Sets;
 import io.heliograph.analysis.errors.ErrorDocuments;
+import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.consumer.RowDeletion;
 import io.heliograph.documentstore.Document;
 import io.heliograph.documentstore.DocumentFilter;
@@ -20,6 +21,7 @@ import io.heliograph.storage.rollup.SummaryEntry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,7 +60,8 @@ public final class DeletedQuotes implements DocumentFilter {
   private static final String LABELS = "/incident/rule/labels/";
   private static final Map<Signal, String> LANGUAGES =
       Map.of(Signal.TRACES, "traceql", Signal.LOGS, "logql", Signal.METRICS, "promql");
-  private static final Pattern NAME = Pattern.compile(".*/(service|principal|rule/\\w+)");
+  private static final Pattern NAME =
+      Pattern.compile(".*/(service|ruleService|identit(y|ies)/\\w+|principal|rule/\\w+)");
 
   /** From the first quotation mark to the last, because a message can have its own. */
   private static final Pattern QUOTE = Pattern.compile("(?s)(?<!\\w)([\"'])(.+)\\1");
@@ -115,6 +118,7 @@ public final class DeletedQuotes implements DocumentFilter {
         || root.findPath("startUnixNano").asLong() - BASELINE_NANOS >= deletion.endUnixNanos()) {
       return document.json();
     }
+    Map<String, SummaryEntry> services = services(root);
     List<Text> texts = new ArrayList<>();
     collect(root, "", texts);
     boolean isRuleOfSignal =
@@ -122,7 +126,7 @@ public final class DeletedQuotes implements DocumentFilter {
     List<String> deleted =
         texts.stream()
             .filter(text -> isRuleOfSignal || !text.path.startsWith(LABELS))
-            .flatMap(this::deletedParts)
+            .flatMap(text -> deletedParts(text, services))
             .filter(part -> !part.isEmpty() && !part.equals(SliceDeletion.MASK))
             .distinct()
             .sorted(Comparator.comparingInt(String::length).reversed())
@@ -153,7 +157,20 @@ public final class DeletedQuotes implements DocumentFilter {
     }
   }
 
-  private Stream<String> deletedParts(Text text) {
+  /** The resource attributes behind the names in a document, which can be qualified. */
+  private static Map<String, SummaryEntry> services(JsonNode root) {
+    Map<String, SummaryEntry> services = new HashMap<>();
+    for (JsonNode identity : root.findParents("shownAs")) {
+      services.put(
+          identity.path("shownAs").asText(),
+          new SummaryEntry()
+              .withService(identity.path("name").asText())
+              .withResource(ServiceId.NAMESPACE, identity.path("namespace").asText()));
+    }
+    return services;
+  }
+
+  private Stream<String> deletedParts(Text text, Map<String, SummaryEntry> services) {
     if (text.path.startsWith(LABELS)) {
       return isDeletedLabel(text) ? Stream.of(text.value) : Stream.empty();
     }
@@ -161,7 +178,8 @@ public final class DeletedQuotes implements DocumentFilter {
       return Stream.empty();
     }
     String service = text.parent.path("service").asText();
-    SummaryEntry ofService = new SummaryEntry().withService(service);
+    SummaryEntry ofService =
+        services.getOrDefault(service, new SummaryEntry().withService(service));
     if (text.isValue()) {
       return Stream.of(text.value)
           .filter(value -> filter.finds(ofService, text.sources().orElseThrow(), value));

@@ -85,6 +85,34 @@ class DeletedQuotesTest {
   }
 
   @Test
+  void deletionByService_findsTheQuotesOfOneNamesake() throws InterruptedException {
+    Incident.Builder incident = detected();
+    for (String namespace : List.of("shop", "billing")) {
+      incident
+          .addFindingsBuilder()
+          .setService(namespace + "/api")
+          .setSubject("marlin of " + namespace);
+      incident
+          .addIdentitiesBuilder()
+          .setShownAs(namespace + "/api")
+          .setNamespace(namespace)
+          .setName("api");
+    }
+    write(incident);
+
+    delete(
+        Signal.LOGS,
+        Filter.and(
+            Filter.ofServices(List.of("api")),
+            Filter.ofServices(List.of("shop/api")),
+            new Filter.Word(BODY, "marlin")));
+
+    assertThat(read().getFindingsList())
+        .extracting(IncidentFinding::getSubject)
+        .containsExactly(MESSAGE, "(deleted)", "marlin of billing");
+  }
+
+  @Test
   void deletionOfOtherText_changesNothing() throws InterruptedException {
     write(detected());
 

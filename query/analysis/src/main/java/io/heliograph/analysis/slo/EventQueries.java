@@ -5,6 +5,7 @@ import io.heliograph.analysis.slo.objective.Objective;
 import io.heliograph.api.v1.QueriedSeries;
 import io.heliograph.api.v1.QueryRequest;
 import io.heliograph.api.v1.QueryResponse;
+import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.query.cache.CachedPromql;
 import io.heliograph.query.cache.CachedTraceql;
 import io.heliograph.query.call.Call;
@@ -105,6 +106,11 @@ final class EventQueries {
   boolean occursInSteps(Indicator.Count query, long start, long end, long step) {
     return runs(Math.floorDiv(start, step) * step, Math.ceilDiv(end, step) * step, step).stream()
         .anyMatch(run -> query(call, query, run.first, step, run.steps).getSeriesCount() > 0);
+  }
+
+  /** The services that the queries can read. */
+  ServiceNames services() {
+    return call.scope().services().visibleNames();
   }
 
   /** The events of consecutive steps. Both bounds are multiples of the step. */

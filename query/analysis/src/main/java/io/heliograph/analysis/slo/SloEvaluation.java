@@ -131,6 +131,7 @@ final class SloEvaluation {
         .setUncertain(checks.isUncertain())
         .addAllNotices(checks.notices())
         .addAllNotices(SloNotices.of(objective, retention, age))
+        .addAllNotices(SloNotices.ofNamesakes(objective, queries.services()))
         .addAllNotices(queries.infos())
         .build();
   }

@@ -12,6 +12,7 @@ import io.heliograph.analysis.slo.objective.MetricSelector;
 import io.heliograph.analysis.slo.objective.Objective;
 import io.heliograph.analysis.slo.objective.RequestSelection;
 import io.heliograph.api.v1.MetricOmission;
+import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.query.call.CallShards;
 import io.heliograph.syntax.GoNumbers;
 import java.time.Duration;
@@ -71,6 +72,16 @@ final class SloNotices {
       }
     }
     return notices;
+  }
+
+  /** A plain name selects all namesakes, also one that appeared after the SLO was saved. */
+  static List<String> ofNamesakes(Objective objective, ServiceNames names) {
+    List<String> counted = names.resolve(objective.slo().getService());
+    return objective.slo().hasRequests() && counted.size() > 1
+        ? List.of(
+            "The SLO counts the requests of %d services with this name, in different namespaces. To count only one, set its service to a name such as %s or %s."
+                .formatted(counted.size(), counted.getFirst(), counted.getLast()))
+        : List.of();
   }
 
   /** Describes the late spans and dropped points that selectors would have read in a range. */

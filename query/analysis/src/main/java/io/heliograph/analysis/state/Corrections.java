@@ -5,9 +5,11 @@ import io.heliograph.api.v1.IncidentLabel;
 import io.heliograph.api.v1.StateCorrection;
 import io.heliograph.api.v1.StateCorrection.Treatment;
 import io.heliograph.api.v1.StateCorrections;
+import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.query.call.ApiErrors;
+import io.heliograph.query.call.CallScope;
 import io.heliograph.query.call.Principal;
 import io.heliograph.query.detection.IncidentStates;
 import io.heliograph.query.document.DocumentChanges;
@@ -95,9 +97,11 @@ public final class Corrections {
   }
 
   /** Saves a correction, or throws INVALID_ARGUMENT. */
-  void put(String tenant, StateCorrection given) throws InterruptedException {
+  void put(String tenant, StateCorrection requested) throws InterruptedException {
     DocumentRequests.checkWritable(tenant);
-    check(given);
+    check(requested);
+    ServiceNames known = CallScope.current().services().names().get();
+    StateCorrection given = qualified(requested, known);
     var _ =
         documents.change(
             tenant,
@@ -105,7 +109,7 @@ public final class Corrections {
             Principal.current(),
             before -> {
               List<StateCorrection> all = new ArrayList<>(before.getCorrectionsList());
-              all.removeIf(one -> names(one).equals(names(given)));
+              all.removeIf(one -> replaces(given, one, known));
               all.add(given);
               // An acceptance has no effect once its fault is older than all history.
               all.removeIf(one ->
@@ -118,6 +122,21 @@ public final class Corrections {
               }
               return StateCorrections.newBuilder().addAllCorrections(all).build();
             });
+  }
+
+  /**
+   * A correction of the only {@code api} must not apply to a later namesake. A service without a
+   * namespace keeps its plain name, so that its corrections outlast a deploy that adds one.
+   */
+  private static StateCorrection qualified(StateCorrection given, ServiceNames known) {
+    ServiceId id = known.idOf(given.getService());
+    return id.namespace().isEmpty() ? given : given.toBuilder().setService(id.qualified()).build();
+  }
+
+  private static boolean replaces(StateCorrection given, StateCorrection old, ServiceNames known) {
+    return known.resolve(given.getService()).containsAll(known.resolve(old.getService()))
+        && given.getOperation().equals(old.getOperation())
+        && given.getEnvironment().equals(old.getEnvironment());
   }
 
   private static List<String> names(StateCorrection one) {

@@ -12,6 +12,7 @@ import io.heliograph.api.v1.Note;
 import io.heliograph.api.v1.NoteServiceGrpc;
 import io.heliograph.api.v1.UpdateNoteRequest;
 import io.heliograph.api.v1.UpdateNoteResponse;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.base.time.UnixNanos;
 import io.heliograph.documentstore.DocumentChange;
 import io.heliograph.documentstore.DocumentKey;
@@ -64,12 +65,15 @@ public final class NoteApi implements BindableService {
       throws InterruptedException {
     DocumentRequests.checkWritable(tenant);
     long now = UnixNanos.of(clock.instant());
-    String json = json(NoteRequests.created(request, now));
+    String json =
+        json(
+            NoteRequests.created(request, now),
+            NoteSubject.of(request.getService(), CallScope.current()));
     UUID id = DocumentRequests.requestId(request.getRequestId());
     DocumentKey key = DocumentKey.ofNote(id.toString().replace("-", ""));
     DocumentVersion saved =
         changes.make(tenant, new DocumentChange(key, 0, Principal.current(), json), id);
-    return CreateNoteResponse.newBuilder().setNote(read(tenant, saved)).build();
+    return CreateNoteResponse.newBuilder().setNote(read(saved)).build();
   }
 
   private UpdateNoteResponse update(String tenant, UpdateNoteRequest request)
@@ -80,8 +84,8 @@ public final class NoteApi implements BindableService {
             request.getId(),
             request.getBaseVersion(),
             Principal.current(),
-            newest -> json(NoteRequests.updated(read(tenant, newest), request)));
-    return UpdateNoteResponse.newBuilder().setNote(read(tenant, saved)).build();
+            newest -> updated(tenant, newest, request));
+    return UpdateNoteResponse.newBuilder().setNote(read(saved)).build();
   }
 
   private DeleteNoteResponse delete(String tenant, DeleteNoteRequest request)
@@ -124,24 +128,37 @@ public final class NoteApi implements BindableService {
     }
   }
 
-  private static boolean isVisible(DocumentVersion note) {
-    return Notes.isInScope(
-        StoredNote.of(note).map(StoredNote::service).orElse(""), CallScope.current());
+  private String updated(String tenant, DocumentVersion newest, UpdateNoteRequest request) {
+    Note before = read(newest);
+    Note after = NoteRequests.updated(before, request);
+    return json(
+        after,
+        after.getService().equals(before.getService())
+            ? notes.subject(tenant, StoredNote.of(newest).orElseThrow())
+            : NoteSubject.of(after.getService(), CallScope.current()));
   }
 
-  private static String json(Note note) {
-    if (!Notes.isInScope(note.getService(), CallScope.current())) {
+  private boolean isVisible(DocumentVersion version) {
+    TenantScope scope = CallScope.current();
+    return scope.isAll()
+        || StoredNote.of(version)
+            .filter(note -> notes.subject(scope.tenant(), note).isIn(scope))
+            .isPresent();
+  }
+
+  private static String json(Note note, NoteSubject subject) {
+    if (!subject.isIn(CallScope.current())) {
       throw ApiErrors.denied("service: a note must name a service of the caller's teams");
     }
-    return StoredNote.json(note);
+    return StoredNote.json(note.toBuilder().setService(subject.written()).build(), subject.id());
   }
 
-  private Note read(String tenant, DocumentVersion version) {
+  private Note read(DocumentVersion version) {
     if (!isVisible(version)) {
       throw missing(version.key());
     }
     return StoredNote.of(version)
-        .flatMap(note -> notes.read(tenant, note))
+        .flatMap(note -> notes.read(CallScope.current(), note))
         .orElseThrow(() -> missing(version.key()));
   }
 

@@ -1,20 +1,25 @@
 package io.heliograph.query.document;
 
+import com.google.common.collect.MapMaker;
 import io.heliograph.api.v1.ListNotesRequest;
 import io.heliograph.api.v1.ListNotesResponse;
 import io.heliograph.api.v1.Note;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.base.file.StorageException;
+import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.documentstore.DocumentStore;
+import io.heliograph.documentstore.DocumentVersion;
 import io.heliograph.query.call.ApiErrors;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
-/** Finds notes. Filtering happens in memory; only the returned notes are read. Thread-safe. */
+/**
+ * Finds notes. Filtering happens in memory; a note is read once for its service, and whenever it is
+ * returned. Thread-safe.
+ */
 public final class Notes {
 
   private static final int DEFAULT_NOTES = 200;
@@ -25,6 +30,10 @@ public final class Notes {
           .reversed()
           .thenComparing(note -> note.version().key());
 
+  /** An entry lasts as long as a store retains its version. */
+  private static final Map<DocumentVersion, NoteSubject> SUBJECTS =
+      new MapMaker().weakKeys().makeMap();
+
   private final DocumentStore store;
 
   public Notes(DocumentStore store) {
@@ -33,7 +42,7 @@ public final class Notes {
 
   /** Handles {@code ListNotes}. A corrupt note is skipped and named in a warning. */
   public ListNotesResponse list(TenantScope scope, ListNotesRequest request) {
-    String tenant = scope.tenant();
+
     int limit = ApiErrors.limit("limit", request.getLimit(), DEFAULT_NOTES, MAX_NOTES);
     List<StoredNote> found = find(scope, request);
     TimeRange range = request.getRange();
@@ -44,7 +53,7 @@ public final class Notes {
             .addAllWarnings(store.warnings(range.getStartUnixNano(), end));
     for (StoredNote note : found.subList(0, Math.min(limit, found.size()))) {
       try {
-        read(tenant, note).ifPresent(result::addNotes);
+        read(scope, note).ifPresent(result::addNotes);
       } catch (StorageException e) {
         result.addWarnings("The note " + note.version().key().name() + " can't be read.");
       }
@@ -53,33 +62,46 @@ public final class Notes {
   }
 
   private List<StoredNote> find(TenantScope scope, ListNotesRequest request) {
-    Set<String> services = new HashSet<>(request.getServicesList());
-    for (String name : request.getServicesList()) {
-      scope
-          .services()
-          .names()
-          .get()
-          .find(name)
-          .forEach(id -> services.addAll(List.of(id.name(), id.qualified())));
-    }
     return store
         .notes(scope.tenant())
         .flatMap(version -> StoredNote.of(version).stream())
-        .filter(note -> note.overlaps(request.getRange()) && note.appliesTo(services))
-        .filter(note -> isInScope(note.service(), scope))
+        .filter(note -> note.overlaps(request.getRange()))
+        .filter(note -> isListed(note, scope, request.getServicesList()))
         .sorted(LATEST_FIRST)
         .toList();
   }
 
-  /** A note for all services can be about any of them, so no team has it. */
-  static boolean isInScope(String service, TenantScope scope) {
-    return scope.isAll() || (!service.isEmpty() && scope.services().contains(service));
+  private boolean isListed(StoredNote note, TenantScope scope, List<String> services) {
+    NoteSubject subject = subject(scope.tenant(), note);
+    ServiceNames names = scope.services().names().get();
+    return subject.isIn(scope)
+        && (services.isEmpty()
+            || services.stream().anyMatch(text -> subject.isSelectedBy(text, names)));
+  }
+
+  /** A corrupt note has only its written name, by which it can be reported and deleted. */
+  NoteSubject subject(String tenant, StoredNote note) {
+    try {
+      return SUBJECTS.computeIfAbsent(
+          note.version(),
+          _ -> new NoteSubject(note.service(), json(tenant, note).flatMap(StoredNote::identity)));
+    } catch (StorageException e) {
+      return new NoteSubject(note.service(), Optional.empty());
+    }
   }
 
   /** Empty if the version has just been replaced by newer ones. */
-  Optional<Note> read(String tenant, StoredNote note) {
+  Optional<Note> read(TenantScope scope, StoredNote note) {
+    return json(scope.tenant(), note)
+        .flatMap(json ->
+            Optional.of(new NoteSubject(note.service(), StoredNote.identity(json)))
+                .filter(subject -> subject.isIn(scope))
+                .map(subject -> note.with(json, subject.shown(scope.services().names().get()))));
+  }
+
+  private Optional<String> json(String tenant, StoredNote note) {
     return store
         .read(tenant, note.version().key(), note.version().version())
-        .map(document -> note.with(document.json()));
+        .map(document -> document.json());
   }
 }

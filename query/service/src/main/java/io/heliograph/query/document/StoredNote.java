@@ -7,9 +7,9 @@ import com.google.protobuf.util.JsonFormat;
 import com.google.protobuf.util.Values;
 import io.heliograph.api.v1.Note;
 import io.heliograph.api.v1.TimeRange;
+import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.documentstore.DocumentVersion;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * The part of a note that the document store keeps in memory. The service is stored as the
@@ -19,6 +19,9 @@ import java.util.Set;
  * @param endUnixNanos 0 for a note on a single point in time
  */
 record StoredNote(DocumentVersion version, long startUnixNanos, long endUnixNanos) {
+
+  private static final String NAMESPACE = "serviceNamespace";
+  private static final String NAME = "serviceName";
 
   /** Empty for a document that has no times. */
   static Optional<StoredNote> of(DocumentVersion version) {
@@ -36,13 +39,16 @@ record StoredNote(DocumentVersion version, long startUnixNanos, long endUnixNano
   }
 
   /** The JSON of a note's document. */
-  static String json(Note note) {
-    Struct members =
+  static String json(Note note, Optional<ServiceId> service) {
+    Struct.Builder members =
         Struct.newBuilder()
             .putFields("title", Values.of(note.getService()))
             .putFields("folder", Values.of(note.getStartUnixNano() + " " + note.getEndUnixNano()))
-            .putFields("text", Values.of(note.getText()))
-            .build();
+            .putFields("text", Values.of(note.getText()));
+    service.ifPresent(id ->
+        members
+            .putFields(NAMESPACE, Values.of(id.namespace()))
+            .putFields(NAME, Values.of(id.name())));
     try {
       return JsonFormat.printer().omittingInsignificantWhitespace().print(members);
     } catch (InvalidProtocolBufferException e) {
@@ -54,9 +60,11 @@ record StoredNote(DocumentVersion version, long startUnixNanos, long endUnixNano
     return version.title();
   }
 
-  /** Whether the note applies to one of the services, or to all. An empty set matches any note. */
-  boolean appliesTo(Set<String> services) {
-    return services.isEmpty() || service().isEmpty() || services.contains(service());
+  /** Empty if the note's service was unknown or ambiguous, or if a release stored the note. */
+  static Optional<ServiceId> identity(String json) {
+    return Optional.of(member(json, NAME))
+        .filter(name -> !name.isEmpty())
+        .map(name -> new ServiceId(member(json, NAMESPACE), name));
   }
 
   boolean overlaps(TimeRange range) {
@@ -67,12 +75,12 @@ record StoredNote(DocumentVersion version, long startUnixNanos, long endUnixNano
   }
 
   /** The whole note, with the text of its document's JSON. */
-  Note with(String json) {
+  Note with(String json, String shownService) {
     return Note.newBuilder()
         .setId(version.key().name())
         .setVersion(version.version())
-        .setText(text(json))
-        .setService(service())
+        .setText(member(json, "text"))
+        .setService(shownService)
         .setStartUnixNano(startUnixNanos)
         .setEndUnixNano(endUnixNanos)
         .setPrincipal(version.principal())
@@ -80,13 +88,13 @@ record StoredNote(DocumentVersion version, long startUnixNanos, long endUnixNano
         .build();
   }
 
-  private static String text(String json) {
+  private static String member(String json, String name) {
     Struct.Builder members = Struct.newBuilder();
     try {
       JsonFormat.parser().merge(json, members);
     } catch (InvalidProtocolBufferException e) {
       throw new IllegalStateException("a document with a folder is not a JSON object", e);
     }
-    return members.getFieldsOrDefault("text", Value.getDefaultInstance()).getStringValue();
+    return members.getFieldsOrDefault(name, Value.getDefaultInstance()).getStringValue();
   }
 }

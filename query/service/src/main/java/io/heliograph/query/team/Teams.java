@@ -144,7 +144,10 @@ public final class Teams {
     if (!call.scope().isAll() && !call.scope().services().teams().contains(team)) {
       throw ApiErrors.denied("team: not one of the caller's teams");
     }
-    return new Call(scope(call.tenant(), team), call.budget(), call.mayUseCache(), call.shards());
+    ServiceScope services =
+        scope(call.tenant(), team).services().knowing(call.scope().services().names());
+    return new Call(
+        new TenantScope(call.tenant(), services), call.budget(), call.mayUseCache(), call.shards());
   }
 
   /** Whether an alert can set the state of a service. A team's rule can name any service. */
