@@ -3,7 +3,7 @@
 demo_usage() {
   cat <<'END'
 Usage: heliograph demo [--fault] [--burst] [--rate N] [--seed N] [--duration TIME]
-                       [--history TIME] [--control HOST:PORT]
+                       [--history TIME] [--control HOST:PORT] [--fleet [SERVICES]]
 
 Starts a server on ./data/demo and a small trading system that sends to it.
 
@@ -14,6 +14,8 @@ Starts a server on ./data/demo and a small trading system that sends to it.
   --duration TIME      stop after 90s, 5m or 1h (runs until Ctrl-C)
   --history TIME       first send this much of the past, quickly (24h if ./data/demo is new, else none)
   --control HOST:PORT  where scenarios are switched (127.0.0.1:4320)
+  --fleet [SERVICES]   simulate 60 to 600 services (600) instead, on ./data/demo-fleet, with 30m of
+                       history and six faults in rotation
 
 While it runs:  curl -X POST http://127.0.0.1:4320/fault/on   (or /fault/off)
                 curl -X POST http://127.0.0.1:4320/burst/on   (or /burst/off)
@@ -30,7 +32,10 @@ run_demo() {
   require_open_server demo
   require_java
   build_all
-  data=$PWD/data/demo
+  case " $* " in
+    *" --fleet"*) data=$PWD/data/demo-fleet ;;
+    *) data=$PWD/data/demo ;;
+  esac
   log=$data/server.log
   choose_history "$@"
   mkdir -p "$data"
@@ -45,11 +50,12 @@ run_demo() {
   watch_demo
 }
 
-# Backfill one day of history into a new server, so that anomaly detection has baselines.
+# Backfill history into a new server, so that anomaly detection has baselines.
 choose_history() {
   history=
   case " $* " in
     *" --history"*) ;;
+    *" --fleet"*) [ -d "$data/traces" ] || history=30m ;;
     *) [ -d "$data/traces" ] || history=24h ;;
   esac
 }

@@ -1,5 +1,7 @@
 package io.heliograph.demo;
 
+import io.heliograph.demo.fleet.Fleet;
+import io.heliograph.demo.fleet.FleetShape;
 import io.heliograph.demo.trading.Scenarios;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -64,6 +66,15 @@ public final class Demo implements Callable<Integer> {
           "traces per second outside bursts, at the start; then it follows the time of day."
               + " Up to 10 ticks per second are added (default: ${DEFAULT-VALUE})")
   private double tracesPerSecond;
+
+  @Option(
+      names = "--fleet",
+      arity = "0..1",
+      fallbackValue = "600",
+      paramLabel = "SERVICES",
+      description =
+          "simulate a fleet of 60 to 600 services (600) instead, with its own rate, seed 1, and six faults in rotation")
+  private @Nullable Integer fleetServices;
 
   @Option(names = "--fault", description = "start with the fault scenario on")
   private boolean isFaultOn;
@@ -140,6 +151,7 @@ public final class Demo implements Callable<Integer> {
           command.commandLine(),
           "--rate: " + tracesPerSecond + " (expected: above 0 and at most 5000)");
     }
+    Fleet fleet = fleetServices == null ? null : buildFleet(fleetServices);
     PrintWriter out = command.commandLine().getOut();
     PrintWriter err = command.commandLine().getErr();
     if (readyUrl != null && !ServerReadiness.await(readyUrl, READY_TIMEOUT)) {
@@ -149,24 +161,48 @@ public final class Demo implements Callable<Integer> {
     if (announcement != null) {
       out.println(announcement);
     }
-    if (sloServer != null) {
+    if (sloServer != null && fleet == null) {
       createSlos(sloServer, err);
     }
-    Scenarios scenarios = Scenarios.of(isFaultOn, isBurstOn);
+    Scenarios scenarios = Scenarios.of(isFaultOn || fleet != null, isBurstOn);
     try (ScenarioControl switches = ScenarioControl.open(controlAddress(), scenarios)) {
-      long usedSeed = seed == null ? new SplittableRandom().nextLong() : seed;
-      out.println(
-          "demo: %.0f traces/s to %s, seed %d".formatted(tracesPerSecond, endpoint, usedSeed));
+      Workload load =
+          fleet == null ? tradingLoad(scenarios, out) : fleetLoad(fleet, scenarios, out);
       out.println("demo: the fault scenario is " + switches.describe(scenarios.fault()));
       out.println("demo: the burst is " + switches.describe(scenarios.burst()));
       out.flush();
-      return run(new Load(endpoints(), tracesPerSecond, usedSeed, scenarios), out, err);
+      return run(load, out, err);
     } catch (IOException e) {
       err.println(
           "demo: --control %s: %s (expected: a free local address)"
               .formatted(controlAddress(), e.getMessage()));
       return 1;
     }
+  }
+
+  private Fleet buildFleet(int services) {
+    try {
+      // A random seed would give the services other operations after each restart.
+      return Fleet.of(FleetShape.of(seed == null ? 1 : seed, services));
+    } catch (IllegalArgumentException e) {
+      throw new ParameterException(spec().commandLine(), "--fleet: " + e.getMessage(), e);
+    }
+  }
+
+  private Workload fleetLoad(Fleet fleet, Scenarios scenarios, PrintWriter out) {
+    boolean hasRate = spec().commandLine().getParseResult().hasMatchedOption("--rate");
+    double rate = hasRate ? tracesPerSecond : fleet.tracesPerSecond();
+    out.println(
+        "demo: %.0f traces/s from %d services to %s, seed %d"
+            .formatted(rate, fleet.shape().services(), endpoint, fleet.shape().seed()));
+    return new FleetLoad(fleet, endpoints(), rate, scenarios, out);
+  }
+
+  private Workload tradingLoad(Scenarios scenarios, PrintWriter out) {
+    long usedSeed = seed == null ? new SplittableRandom().nextLong() : seed;
+    out.println(
+        "demo: %.0f traces/s to %s, seed %d".formatted(tracesPerSecond, endpoint, usedSeed));
+    return new Load(endpoints(), tracesPerSecond, usedSeed, scenarios);
   }
 
   private static void createSlos(URI server, PrintWriter err) throws InterruptedException {
@@ -181,7 +217,7 @@ public final class Demo implements Callable<Integer> {
     return Stream.concat(Stream.of(endpoint), fallbacks.stream()).toList();
   }
 
-  private int run(Load load, PrintWriter out, PrintWriter err) throws InterruptedException {
+  private int run(Workload load, PrintWriter out, PrintWriter err) throws InterruptedException {
     CountDownLatch ended = new CountDownLatch(1);
     Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(load, ended), "stop"));
     try {
@@ -198,7 +234,8 @@ public final class Demo implements Callable<Integer> {
     }
   }
 
-  private static void sendHistory(Load load, Duration length, PrintWriter out) {
+  private static void sendHistory(Workload load, Duration length, PrintWriter out)
+      throws ExportFailedException, InterruptedException {
     long startNanoTime = System.nanoTime();
     out.println("demo: sending the history first");
     out.flush();
@@ -210,7 +247,7 @@ public final class Demo implements Callable<Integer> {
   }
 
   /** Stops the load and waits for it to flush its telemetry before the process exits. */
-  private static void stop(Load load, CountDownLatch ended) {
+  private static void stop(Workload load, CountDownLatch ended) {
     load.stop();
     try {
       ended.await(STOP_SECONDS_MAX, TimeUnit.SECONDS);

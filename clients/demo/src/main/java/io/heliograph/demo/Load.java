@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>Run by one thread; any thread may stop it.
  */
-final class Load {
+final class Load implements Workload {
   private static final Duration STEP = Duration.ofMillis(100);
   private static final Duration DRAIN_MAX = Duration.ofSeconds(2);
   private static final Duration REJECTION_TIMEOUT = Duration.ofSeconds(30);
@@ -39,17 +39,13 @@ final class Load {
     this.scenarios = scenarios;
   }
 
-  /** Makes {@link #run} return soon. */
-  void stop() {
+  @Override
+  public void stop() {
     isStopped = true;
   }
 
-  /**
-   * Backfills history of the given length, unless stopped earlier.
-   *
-   * @return the number of spans sent
-   */
-  long sendHistory(Duration length) {
+  @Override
+  public long sendHistory(Duration length) {
     return new Backfill(
             endpoints.getFirst(), tracesPerSecond, ~seed, () -> unixNanos(Instant.now()))
         .send(length, () -> isStopped);
@@ -58,7 +54,8 @@ final class Load {
   /**
    * Runs until stopped or until the duration has elapsed, then drains in-flight work and flushes.
    */
-  void run(Duration duration) throws ExportFailedException {
+  @Override
+  public void run(Duration duration) throws ExportFailedException {
     long startUnixNanos = unixNanos(Instant.now());
     ExportWatch watch = new ExportWatch(System::nanoTime);
     Simulation simulation =

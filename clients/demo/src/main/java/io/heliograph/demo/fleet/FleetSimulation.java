@@ -2,6 +2,8 @@ package io.heliograph.demo.fleet;
 
 import io.heliograph.demo.simulation.RandomValues;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -46,6 +48,10 @@ public final class FleetSimulation {
             fleet, new RandomValues(seeds.bits()), startUnixNanos - Duration.ofHours(1).toNanos());
     this.plan = new FaultPlan(fleet, deployments, new RandomValues(seeds.bits()));
     this.nowUnixNanos = startUnixNanos;
+  }
+
+  public static FleetSimulation startingAt(Fleet fleet, Instant start) {
+    return new FleetSimulation(fleet, ChronoUnit.NANOS.between(Instant.EPOCH, start));
   }
 
   public Fleet fleet() {

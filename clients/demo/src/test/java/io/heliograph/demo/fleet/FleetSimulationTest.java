@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -29,6 +30,7 @@ class FleetSimulationTest {
   }
 
   @Test
+  @Tag("slow")
   void the_largest_fleet_has_the_documented_shape() {
     FleetSimulation simulation = new FleetSimulation(LARGE, START);
 
