@@ -17,6 +17,10 @@ interface Plan {
   readonly extraStops: readonly Stop[];
   /** Receives recording.json and the screenshots. */
   readonly directory: string;
+  /** The bearer token of all requests; empty without authentication. */
+  readonly token: string;
+  /** If false, only the extra stops are opened. */
+  readonly opensRoutes: boolean;
 }
 
 const PLAN = process.env.HELIOGRAPH_PAGES_PLAN;
@@ -24,14 +28,17 @@ const PLAN = process.env.HELIOGRAPH_PAGES_PLAN;
 const PAGE_TIMEOUT_MILLIS = 120_000;
 
 test.runIf(PLAN)("records every page", { timeout: 0 }, async () => {
-  const { url, search, extraStops, directory } = JSON.parse(PLAN!) as Plan;
+  const { url, search, extraStops, directory, token, opensRoutes } = JSON.parse(PLAN!) as Plan;
   const browser = await openBrowser({ width: 1400, height: 800 }, false);
   try {
+    if (token) {
+      await browser.context.setExtraHTTPHeaders({ authorization: `Bearer ${token}` });
+    }
     // A user's browser has the shared scripts and fonts in its cache. This page reads no telemetry.
     await recordLoad(await browser.blankTab(), `${url}/file`, PAGE_TIMEOUT_MILLIS);
     const tour = new PageTour(search, extraStops);
     const pages = [];
-    for (const { name, path } of tour) {
+    for (const { name, path } of opensRoutes ? tour : extraStops) {
       const page = await browser.blankTab();
       const load = await recordLoad(page, url + path, PAGE_TIMEOUT_MILLIS);
       pages.push({ name, ...load });

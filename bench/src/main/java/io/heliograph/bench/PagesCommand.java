@@ -4,11 +4,13 @@ import io.heliograph.bench.data.RequestItemCount;
 import io.heliograph.bench.pages.Day;
 import io.heliograph.bench.pages.Documents;
 import io.heliograph.bench.pages.FirstLoads;
+import io.heliograph.bench.pages.FleetPages;
 import io.heliograph.bench.pages.Recording;
 import io.heliograph.bench.pages.Truth;
 import io.heliograph.bench.result.RunEnvironment;
 import io.heliograph.bench.result.Verdict;
 import io.heliograph.bench.server.ServerUnderTest;
+import io.heliograph.demo.fleet.FleetShape;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,11 +26,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Opens every page of the UI over a day of data. */
+/** Opens every page of the UI over a day of data, or for a large fleet. */
 @Command(
     name = "pages",
     description =
-        "Every page of the UI in Chromium, over a day of data. Exits with 1 if a page fails or shows a wrong total.",
+        "Every page of the UI in Chromium, over a day of data or for a large fleet. Exits with 1 if a page fails, shows a wrong total or misses a bound.",
     mixinStandardHelpOptions = true)
 final class PagesCommand implements Callable<Integer> {
 
@@ -62,6 +64,9 @@ final class PagesCommand implements Callable<Integer> {
   @ArgGroup(exclusive = false)
   private @Nullable Filled filled;
 
+  @ArgGroup(exclusive = false)
+  private @Nullable FleetOptions fleet;
+
   @Option(
       names = "--traces",
       paramLabel = "N",
@@ -91,6 +96,9 @@ final class PagesCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
+    if (fleet != null) {
+      return measureFleet(fleet);
+    }
     Truth standard = options.isQuick() ? QUICK : FULL;
     Truth size =
         new Truth(
@@ -117,16 +125,45 @@ final class PagesCommand implements Callable<Integer> {
     return measure(data, day, "from otlpload, seed " + options.seed());
   }
 
+  private int measureFleet(FleetOptions chosen) throws IOException, InterruptedException {
+    if (filled != null || traces != null || records != null) {
+      throw new IllegalArgumentException(
+          "--fleet generates its own data; omit --data-dir, --traces and --records");
+    }
+    if (!chosen.isFullSize()) {
+      options.markPartial();
+    }
+    FleetShape shape = chosen.shape(options);
+    Duration history = chosen.history(options);
+    RunEnvironment environment =
+        options.runEnvironment(
+            "%d minutes of %d simulated services, seed %d"
+                .formatted(history.toMinutes(), shape.services(), shape.seed()));
+    Verdict verdict =
+        new FleetPages(
+                BenchOptions.server(),
+                options.workDirectory("pages-fleet"),
+                serverOptions(),
+                options.chromium("pages-fleet"),
+                history,
+                chosen.exceptions(),
+                options.isQuick())
+            .measure(shape);
+    options.write("pages-fleet", "Every page of a large fleet", environment, verdict.sections());
+    return verdict.isMet() ? 0 : 1;
+  }
+
+  private List<String> serverOptions() {
+    return settings.stream().map(setting -> "--set=" + setting).toList();
+  }
+
   private int measure(Path data, Day day, String origin) throws IOException, InterruptedException {
     RunEnvironment environment =
         options.runEnvironment("%s to %s, %s".formatted(day.from(), day.to(), origin));
     Verdict verdict = new Verdict();
     try (ServerUnderTest server =
         ServerUnderTest.start(
-            BenchOptions.server(),
-            options.keptDirectory("pages-server"),
-            data,
-            settings.stream().map(setting -> "--set=" + setting).toList())) {
+            BenchOptions.server(), options.keptDirectory("pages-server"), data, serverOptions())) {
       server.awaitCaughtUp();
       server.awaitAllApplied();
       Documents.put(server);

@@ -14,8 +14,17 @@ import java.util.Map;
  *
  * @param ui the UI's source directory, with its libraries installed
  * @param directory receives the recording and a screenshot of each page; it is emptied first
+ * @param token the bearer token of all requests; empty without authentication
  */
-public record Chromium(Path ui, Path directory) {
+public record Chromium(Path ui, Path directory, String token) {
+  public Chromium(Path ui, Path directory) {
+    this(ui, directory, "");
+  }
+
+  /** Returns a browser with this token, whose output goes to a subdirectory. */
+  Chromium session(String name, String userToken) {
+    return new Chromium(ui, directory.resolve(name.replaceAll("\\W+", "-")), userToken);
+  }
 
   /**
    * A page in addition to the routes, in the state after a user's input.
@@ -27,22 +36,44 @@ public record Chromium(Path ui, Path directory) {
   /** Records the pages of the server at {@code url} over a fixed time range. */
   public Recording record(String url, Instant from, Instant to)
       throws IOException, InterruptedException {
-    return record(url, "?from=" + from + "&to=" + to, List.of());
+    return record(url, "?from=" + from + "&to=" + to, List.of(), true);
   }
 
   /** Records the pages over the UI's default time range, which ends now. */
   public Recording recordPresent(String url, List<Search> searches)
       throws IOException, InterruptedException {
-    return record(url, "", searches);
+    return record(url, "", searches, true);
   }
 
-  private Recording record(String url, String search, List<Search> searches)
+  /** Records the pages from a time such as {@code now-1h} until now. */
+  Recording recordSince(String url, String from) throws IOException, InterruptedException {
+    return record(url, "?from=" + from + "&to=now", List.of(), true);
+  }
+
+  /** Records only the page with this path and query string. */
+  RecordedPage recordOne(String url, String path) throws IOException, InterruptedException {
+    return record(url, "", List.of(new Search(path, path)), false).pages().getFirst();
+  }
+
+  private Recording record(String url, String search, List<Search> searches, boolean opensRoutes)
       throws IOException, InterruptedException {
-    DirectoryTree.delete(directory);
+    DirectoryTree.delete(Files.createDirectories(directory));
     Path output = Files.createDirectories(directory).toAbsolutePath();
     ObjectMapper json = new ObjectMapper();
     Map<String, Object> plan =
-        Map.of("url", url, "search", search, "extraStops", searches, "directory", "" + output);
+        Map.of(
+            "url",
+            url,
+            "search",
+            search,
+            "extraStops",
+            searches,
+            "directory",
+            "" + output,
+            "token",
+            token,
+            "opensRoutes",
+            opensRoutes);
     ProcessBuilder npm =
         new ProcessBuilder("npm", "run", "--silent", "bench", "--", "bench/pages.bench.ts")
             .directory(ui.toFile())

@@ -8,7 +8,7 @@ import io.heliograph.bench.server.ServerUnderTest;
 import io.heliograph.client.HeliographClient;
 import java.util.List;
 
-/** The SLOs and the dashboard that give their pages something to show from otlpload's data. */
+/** The SLOs and the dashboard that give their pages something to show . */
 public final class Documents {
 
   private static final List<String> SLO_SERVICES = List.of("api-gateway", "web-bff", "portfolio");
@@ -19,17 +19,21 @@ public final class Documents {
         {"title": "Failures", "at": [0, 0, 12, 6], "queries": [
           {"language": "traceql", "text": "{ status = error } | rate() by (resource.service.name)"}]},
         {"title": "Logs", "at": [12, 0, 12, 6], "show": "logs", "queries": [
-          {"language": "search", "text": "service:ledger"}]}]}
+          {"language": "search", "text": "service:SERVICE"}]}]}
       """;
 
   private Documents() {}
 
-  /** Creates the documents, unless an earlier run has. */
+  /** Creates the documents for otlpload's data, unless an earlier run has. */
   public static void put(ServerUnderTest server) {
     try (HeliographClient client = server.client()) {
-      SLO_SERVICES.forEach(service -> put(client, "slo", service, sloOf(service)));
-      put(client, "dashboard", "trading", DASHBOARD);
+      put(client, SLO_SERVICES, "ledger");
     }
+  }
+
+  static void put(HeliographClient client, List<String> sloServices, String loggingService) {
+    sloServices.forEach(service -> put(client, "slo", service, sloOf(service)));
+    put(client, "dashboard", "trading", DASHBOARD.replace("SERVICE", loggingService));
   }
 
   private static String sloOf(String service) {
@@ -39,7 +43,7 @@ public final class Documents {
         .formatted(service);
   }
 
-  private static void put(HeliographClient client, String kind, String name, String json) {
+  static void put(HeliographClient client, String kind, String name, String json) {
     try {
       var _ =
           client.putDocument(

@@ -32,13 +32,20 @@ public final class PageReplay implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   private final String url;
+  private final String token;
   private final ExecutorService connections = Executors.newFixedThreadPool(CONNECTIONS);
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
   /** Takes the URL of the server's query port. */
   public PageReplay(String url) {
+    this(url, "");
+  }
+
+  /** Sends a bearer token with each request, unless it is empty. */
+  PageReplay(String url, String token) {
     this.url = url;
+    this.token = token;
   }
 
   /** Loads the page over the time range of the recording. */
@@ -75,6 +82,9 @@ public final class PageReplay implements AutoCloseable {
     String body = TimeShift.apply(recorded.body(), shift);
     HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url + path)).timeout(TIMEOUT);
     recorded.headers().forEach(request::header);
+    if (!token.isEmpty()) {
+      request.header("authorization", "Bearer " + token);
+    }
     if (!body.isEmpty()) {
       request.POST(HttpRequest.BodyPublishers.ofString(body));
     }

@@ -135,6 +135,11 @@ public final class ServerUnderTest implements AutoCloseable {
     return new GrpcTarget(grpcPort, connections);
   }
 
+  /** Returns the base URL of OTLP/HTTP. */
+  public URI otlpHttp() {
+    return URI.create("http://" + address(httpPort));
+  }
+
   public int grpcPort() {
     return grpcPort;
   }
