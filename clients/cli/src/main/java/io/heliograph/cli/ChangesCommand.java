@@ -6,6 +6,7 @@ import io.heliograph.api.v1.TimeRange;
 import io.heliograph.cli.option.DurationConverter;
 import io.heliograph.cli.option.Environment;
 import io.heliograph.cli.option.ExitStatus;
+import io.heliograph.cli.option.FilterOptions;
 import io.heliograph.cli.option.RangeOptions;
 import io.heliograph.cli.option.ServerCommand;
 import io.heliograph.cli.view.ChangesView;
@@ -28,6 +29,7 @@ final class ChangesCommand extends ServerCommand {
   private static final Duration DEFAULT_RANGE = Duration.ofMinutes(15);
 
   @Mixin private final RangeOptions range;
+  @Mixin final FilterOptions filter = new FilterOptions(server);
 
   @Parameters(
       index = "0",

@@ -4,7 +4,7 @@ import io.heliograph.api.v1.ClockServiceGrpc;
 import io.heliograph.api.v1.ListClockOffsetsRequest;
 import io.heliograph.api.v1.ListClockOffsetsResponse;
 import io.heliograph.cli.option.Environment;
-import io.heliograph.cli.option.LimitConverter;
+import io.heliograph.cli.option.LimitOption;
 import io.heliograph.cli.option.RangeOptions;
 import io.heliograph.cli.option.ServerCommand;
 import io.heliograph.cli.view.ClockTables;
@@ -21,6 +21,7 @@ import picocli.CommandLine.Parameters;
 final class ClocksCommand extends ServerCommand {
 
   @Mixin private final RangeOptions range;
+  @Mixin private final LimitOption limit = new LimitOption(output);
 
   @Parameters(index = "0", arity = "0..1", paramLabel = "HOST", description = "only this host")
   private String host = "";
@@ -37,13 +38,6 @@ final class ClocksCommand extends ServerCommand {
 
   @Option(names = "--environment", paramLabel = "NAME", description = "exclude other environments")
   private String deployment = "";
-
-  @Option(
-      names = "--limit",
-      paramLabel = "N",
-      converter = LimitConverter.class,
-      description = "maximum number of pairs (default: 200)")
-  private int limit;
 
   ClocksCommand(Environment environment) {
     super(environment);
@@ -63,23 +57,20 @@ final class ClocksCommand extends ServerCommand {
                       .setPeer(peer)
                       .setWithWindows(showsWindows)
                       .setEnvironment(deployment)
-                      .setLimit(limit)
+                      .setLimit(limit.given())
                       .build()));
     }
   }
 
   private int print(ListClockOffsetsResponse response) {
-    output.print(response.getOffsetsList(), page -> ClockTables.print(response, page));
+    output.printList(
+        response.getOffsetsList(),
+        response.getTotalCount(),
+        page -> ClockTables.print(response, page));
     if (response.getCallsWithoutHost() > 0) {
       output.notices().print(ClockTables.unused(response));
     }
-    if (response.getTotalCount() > response.getOffsetsCount()) {
-      output
-          .notices()
-          .print(
-              "showing %s of %s; --limit shows more"
-                  .formatted(response.getOffsetsCount(), response.getTotalCount()));
-    }
+
     return output.found(response.getOffsetsCount(), "no calls between hosts in the time range");
   }
 }

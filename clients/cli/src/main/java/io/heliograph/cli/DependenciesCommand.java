@@ -7,11 +7,13 @@ import io.heliograph.api.v1.RankStatementsRequest;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.cli.option.Environment;
 import io.heliograph.cli.option.ExitStatus;
-import io.heliograph.cli.option.LimitConverter;
+import io.heliograph.cli.option.FilterOptions;
+import io.heliograph.cli.option.LimitOption;
 import io.heliograph.cli.option.RangeOptions;
 import io.heliograph.cli.option.ServerCommand;
 import io.heliograph.cli.query.DependencyReport;
 import io.heliograph.cli.query.DependencyType;
+import io.heliograph.cli.query.States;
 import io.heliograph.cli.view.DependencyViews;
 import io.heliograph.client.HeliographClient;
 import java.time.Duration;
@@ -31,6 +33,8 @@ final class DependenciesCommand extends ServerCommand {
   private static final int DEFAULT_STATEMENTS = 20;
 
   @Mixin private final RangeOptions range;
+  @Mixin private final LimitOption limit = new LimitOption(output);
+  @Mixin final FilterOptions filter = new FilterOptions(server);
 
   @Parameters(
       arity = "0..1",
@@ -49,13 +53,6 @@ final class DependenciesCommand extends ServerCommand {
       paramLabel = "NAME",
       description = "count only the calls of this deployment environment")
   private String deployment = "";
-
-  @Option(
-      names = "--limit",
-      paramLabel = "N",
-      converter = LimitConverter.class,
-      description = "maximum number of rows (default: 20 statements)")
-  private int limit;
 
   @Option(names = "--exact", description = "read all calls instead of sampling large ranges")
   private boolean isExact;
@@ -79,14 +76,14 @@ final class DependenciesCommand extends ServerCommand {
             ListDependenciesRequest.newBuilder()
                 .setRange(times)
                 .setEnvironment(deployment)
-                .setLimit(limit)
+                .setLimit(limit.forRanking(DependencyViews.LIMIT_MAX))
                 .build());
-    output.print(
-        response.getDependenciesList(), page -> page.table(DependencyViews.list(response, times)));
-    int more = response.getTotal() - response.getDependenciesCount();
-    if (more > 0) {
-      output.notices().print(more + " more dependencies (--limit)");
-    }
+    output.printList(
+        response.getDependenciesList(),
+        response.getTotal(),
+        page ->
+            DependencyViews.list(
+                response, States.ofDependencies(client, deployment, range.range()), times, page));
     return output.found(
         response.getDependenciesCount(),
         "no calls to a database, queue or external host in the time range");
@@ -101,7 +98,7 @@ final class DependenciesCommand extends ServerCommand {
                 .setType(type == null ? GraphNode.Type.TYPE_UNSPECIFIED : type.node())
                 .setRange(times)
                 .setEnvironment(deployment)
-                .setLimit(limit == 0 ? DEFAULT_STATEMENTS : limit)
+                .setLimit(limit.given() == 0 ? DEFAULT_STATEMENTS : limit.given())
                 .setExact(isExact)
                 .build());
     output.print(report.responses(), page -> DependencyViews.print(report, times, page));

@@ -7,6 +7,8 @@ import io.heliograph.api.v1.GetDetectionHealthResponse;
 import io.heliograph.cli.document.Author;
 import io.heliograph.cli.option.Environment;
 import io.heliograph.cli.option.ExitStatus;
+import io.heliograph.cli.option.FilterOptions;
+import io.heliograph.cli.option.LimitOption;
 import io.heliograph.cli.option.ServerCommand;
 import io.heliograph.cli.view.DetectionView;
 import io.heliograph.client.HeliographClient;
@@ -49,6 +51,8 @@ final class DetectionCommand extends ServerCommand {
 
   @Spec private CommandSpec command = CommandSpec.create();
   @Mixin private final Author author = new Author();
+  @Mixin final LimitOption limit = new LimitOption(output);
+  @Mixin final FilterOptions filter = new FilterOptions(server);
 
   @Parameters(
       index = "0",

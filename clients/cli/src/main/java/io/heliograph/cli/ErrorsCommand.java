@@ -20,10 +20,10 @@ import io.heliograph.api.v1.UpdateErrorNotificationsResponse;
 import io.heliograph.cli.document.Author;
 import io.heliograph.cli.option.Environment;
 import io.heliograph.cli.option.ExitStatus;
-import io.heliograph.cli.option.LimitConverter;
+import io.heliograph.cli.option.FilterOptions;
+import io.heliograph.cli.option.LimitOption;
 import io.heliograph.cli.option.RangeOptions;
 import io.heliograph.cli.option.ServerCommand;
-import io.heliograph.cli.text.Completeness;
 import io.heliograph.cli.text.Formats;
 import io.heliograph.cli.view.ErrorGroupView;
 import io.heliograph.client.HeliographClient;
@@ -95,6 +95,9 @@ final class ErrorsCommand extends ServerCommand {
 
   @Spec private CommandSpec command = CommandSpec.create();
   @Mixin private final RangeOptions range;
+  @Mixin private final LimitOption limit = new LimitOption(output);
+  @Mixin final FilterOptions filter = new FilterOptions(server);
+
   @Mixin private final Author author = new Author();
 
   @Parameters(
@@ -138,13 +141,6 @@ final class ErrorsCommand extends ServerCommand {
 
   @Option(names = "--new", description = "only groups first seen in the time range")
   private boolean isOnlyNew;
-
-  @Option(
-      names = "--limit",
-      paramLabel = "N",
-      converter = LimitConverter.class,
-      description = "maximum number of groups (default: 100)")
-  private int limit;
 
   @Option(
       names = "--set",
@@ -241,20 +237,11 @@ final class ErrorsCommand extends ServerCommand {
             .setVersion(version)
             .setOnlyNew(isOnlyNew)
             .setSteps(ErrorGroupView.TREND_STEPS)
-            .setLimit(limit)
+            .setLimit(limit.forRanking(ErrorGroupView.LIMIT_MAX))
             .build();
     ListErrorGroupsResponse found = client.errorGroups(request);
-    output.print(
-        found.getGroupsList(), page -> page.table(ErrorGroupView.table(found.getGroupsList())));
-    if (found.getTotal() > found.getGroupsCount()) {
-      output
-          .notices()
-          .print(
-              "there are "
-                  + Completeness.atLeast()
-                  + found.getTotal()
-                  + " groups; --limit shows more");
-    }
+    output.printList(
+        found.getGroupsList(), found.getTotal(), page -> ErrorGroupView.list(found, page));
     return output.found(
         found.getGroupsCount(), ErrorGroupView.nothing(found, request.getSinceDeploy()));
   }

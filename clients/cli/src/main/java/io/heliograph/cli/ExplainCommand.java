@@ -4,6 +4,7 @@ import io.heliograph.api.v1.ExplainRequest;
 import io.heliograph.api.v1.ExplainResponse;
 import io.heliograph.cli.option.Environment;
 import io.heliograph.cli.option.ExitStatus;
+import io.heliograph.cli.option.FilterOptions;
 import io.heliograph.cli.option.LimitConverter;
 import io.heliograph.cli.option.RangeOptions;
 import io.heliograph.cli.option.ServerCommand;
@@ -32,6 +33,7 @@ final class ExplainCommand extends ServerCommand {
   @Spec private CommandSpec spec = CommandSpec.create();
 
   @Mixin private final RangeOptions range;
+  @Mixin final FilterOptions filter = new FilterOptions(server);
 
   @Parameters(
       paramLabel = "QUERY",

@@ -6,7 +6,8 @@ import io.heliograph.api.v1.ListHostsRequest;
 import io.heliograph.api.v1.ListHostsResponse;
 import io.heliograph.cli.option.Environment;
 import io.heliograph.cli.option.ExitStatus;
-import io.heliograph.cli.option.LimitConverter;
+import io.heliograph.cli.option.FilterOptions;
+import io.heliograph.cli.option.LimitOption;
 import io.heliograph.cli.option.RangeOptions;
 import io.heliograph.cli.option.ServerCommand;
 import io.heliograph.cli.view.HostTables;
@@ -25,6 +26,8 @@ import picocli.CommandLine.Parameters;
 final class HostsCommand extends ServerCommand {
 
   @Mixin private final RangeOptions range;
+  @Mixin private final LimitOption limit = new LimitOption(output);
+  @Mixin final FilterOptions filter = new FilterOptions(server);
 
   @Parameters(
       arity = "0..1",
@@ -41,7 +44,8 @@ final class HostsCommand extends ServerCommand {
   @Option(
       names = "--sort",
       paramLabel = "KEY",
-      description = "name, or a measure such as memory_bytes (default: CPU)")
+      description =
+          "name, or a measure such as memory_bytes (default: nearly full ones, then by CPU)")
   private String order = "";
 
   @Option(names = "--cluster", paramLabel = "NAME", description = "the Kubernetes cluster of NAME")
@@ -49,13 +53,6 @@ final class HostsCommand extends ServerCommand {
 
   @Option(names = "--environment", paramLabel = "NAME", description = "exclude other environments")
   private String deployment = "";
-
-  @Option(
-      names = "--limit",
-      paramLabel = "N",
-      converter = LimitConverter.class,
-      description = "maximum number of rows (default: 200)")
-  private int limit;
 
   HostsCommand(Environment environment) {
     super(environment);
@@ -70,26 +67,20 @@ final class HostsCommand extends ServerCommand {
   }
 
   private int list(HeliographClient client) {
-    ListHostsResponse response =
-        client.hosts(
-            ListHostsRequest.newBuilder()
-                .setRange(range.range())
-                .setPods(listsPods)
-                .setService(service)
-                .setOrderBy(order)
-                .setEnvironment(deployment)
-                .setLimit(limit)
-                .build());
-    output.print(
+    ListHostsRequest request =
+        ListHostsRequest.newBuilder()
+            .setRange(range.range())
+            .setPods(listsPods)
+            .setService(service)
+            .setOrderBy(order)
+            .setEnvironment(deployment)
+            .setLimit(limit.forRanking(HostTables.LIMIT_MAX))
+            .build();
+    ListHostsResponse response = client.hosts(request);
+    output.printList(
         response.getHostsList(),
-        page -> page.table(HostTables.list(response.getHostsList(), listsPods)));
-    if (response.getTotalCount() > response.getHostsCount()) {
-      output
-          .notices()
-          .print(
-              "showing %s of %s; --limit shows more"
-                  .formatted(response.getHostsCount(), response.getTotalCount()));
-    }
+        response.getTotalCount(),
+        page -> HostTables.list(request, response, page));
     return output.found(
         response.getHostsCount(), "no " + (listsPods ? "pods" : "hosts") + " in the time range");
   }

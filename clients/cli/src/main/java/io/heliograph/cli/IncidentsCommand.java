@@ -13,7 +13,8 @@ import io.heliograph.api.v1.ListIncidentsResponse;
 import io.heliograph.cli.document.Author;
 import io.heliograph.cli.option.Environment;
 import io.heliograph.cli.option.ExitStatus;
-import io.heliograph.cli.option.LimitConverter;
+import io.heliograph.cli.option.FilterOptions;
+import io.heliograph.cli.option.LimitOption;
 import io.heliograph.cli.option.RangeOptions;
 import io.heliograph.cli.option.ServerCommand;
 import io.heliograph.cli.text.Completeness;
@@ -33,6 +34,7 @@ import picocli.CommandLine.Spec;
 /** {@code heliograph incidents [ID]}. */
 @Command(
     name = "incidents",
+    abbreviateSynopsis = true,
     description =
         "Lists incidents, the open ones first by impact, or shows, acknowledges or labels one.")
 final class IncidentsCommand extends ServerCommand {
@@ -60,6 +62,8 @@ final class IncidentsCommand extends ServerCommand {
   @Spec private CommandSpec command = CommandSpec.create();
   @Mixin private final RangeOptions range;
   @Mixin private final Author author = new Author();
+  @Mixin private final LimitOption limit = new LimitOption(output);
+  @Mixin final FilterOptions filter = new FilterOptions(server);
 
   @Parameters(
       index = "0",
@@ -98,13 +102,6 @@ final class IncidentsCommand extends ServerCommand {
 
   @Option(names = "--open", description = "only open incidents")
   private boolean isOpen;
-
-  @Option(
-      names = "--limit",
-      paramLabel = "N",
-      converter = LimitConverter.class,
-      description = "maximum number of incidents (default: 100)")
-  private int limit;
 
   IncidentsCommand(Environment environment) {
     super(environment);
@@ -154,16 +151,17 @@ final class IncidentsCommand extends ServerCommand {
                 .setRange(range.range())
                 .setService(service)
                 .setOpen(isOpen)
-                .setByImpact(true)
-                .setLimit(limit)
+                .setByImpact(!output.isJson())
+                .setLimit(limit.given())
                 .build());
     List<Incident> incidents = found.getIncidentsList();
-    output.print(incidents, page -> page.table(IncidentView.table(incidents)));
+    output.printList(
+        incidents,
+        found.getTotal(),
+        page -> page.list(IncidentView.list(incidents).withTotal(found.getTotal())));
     found.getWarningsList().forEach(output.notices()::print);
     if (incidents.isEmpty()) {
       output.notices().print(Completeness.nothing("no incidents", found.getWarningsList()));
-    } else if (found.getTotal() > incidents.size()) {
-      output.notices().print("there are " + found.getTotal() + " incidents; --limit shows more");
     }
     training(client).forEach(output.notices()::print);
     return ExitStatus.found(!incidents.isEmpty());
@@ -193,7 +191,7 @@ final class IncidentsCommand extends ServerCommand {
                 .setReason(reason)
                 .build());
     output.print(
-        List.of(labelled), page -> page.table(IncidentView.table(List.of(labelled.getIncident()))));
+        List.of(labelled), page -> page.list(IncidentView.list(List.of(labelled.getIncident()))));
     if (!labelled.getEffect().isEmpty()) {
       output.notices().print(labelled.getEffect());
     }

@@ -16,6 +16,8 @@ import io.heliograph.api.v1.StateServiceGrpc;
 import io.heliograph.api.v1.SubjectState;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.cli.option.Environment;
+import io.heliograph.cli.option.FilterOptions;
+import io.heliograph.cli.option.LimitOption;
 import io.heliograph.cli.option.RangeOptions;
 import io.heliograph.cli.option.ServerCommand;
 import io.heliograph.cli.query.States;
@@ -54,6 +56,8 @@ final class ServicesCommand extends ServerCommand {
 
   @Spec private CommandSpec command = CommandSpec.create();
   @Mixin private final RangeOptions range;
+  @Mixin final LimitOption limit = new LimitOption(output);
+  @Mixin final FilterOptions filter = new FilterOptions(server);
 
   @Parameters(
       arity = "0..1",
@@ -139,7 +143,7 @@ final class ServicesCommand extends ServerCommand {
           if (listed.getServicesCount() > 0) {
             printRange(bounded, listsAll ? "; stored spans since the start of retention" : "");
           }
-          page.table(
+          page.list(
               ServiceTables.services(
                   listsAll ? withRequestsOf(client, bounded, listed) : listed, states, bounded));
         });
@@ -199,7 +203,7 @@ final class ServicesCommand extends ServerCommand {
     output.print(
         response.getOperationsList(),
         one -> json(one, states.of(one)),
-        page -> page.table(ServiceTables.operations(response, states, bounded)));
+        page -> page.list(ServiceTables.operations(response, states, bounded)));
     return output.found(
         response.getOperationsCount(), "no spans of " + name + " in the time range");
   }
@@ -212,7 +216,12 @@ final class ServicesCommand extends ServerCommand {
                 .setEnvironment(deployment)
                 .build());
     output.print(
-        response.getCallsList(), page -> page.table(ServiceTables.calls(response, bounded)));
+        response.getCallsList(),
+        page -> {
+          States callees =
+              states(client, "").and(States.ofDependencies(client, deployment, range.range()));
+          page.list(ServiceTables.calls(response.getCallsList(), callees::of, bounded));
+        });
     return output.found(response.getCallsCount(), "no calls in the time range");
   }
 }

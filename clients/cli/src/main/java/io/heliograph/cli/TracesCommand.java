@@ -5,6 +5,7 @@ import io.heliograph.api.v1.SearchTracesResponse;
 import io.heliograph.api.v1.TraceSummary;
 import io.heliograph.cli.option.Environment;
 import io.heliograph.cli.option.ExitStatus;
+import io.heliograph.cli.option.FilterOptions;
 import io.heliograph.cli.option.LimitConverter;
 import io.heliograph.cli.option.RangeOptions;
 import io.heliograph.cli.option.ServerCommand;
@@ -27,6 +28,7 @@ final class TracesCommand extends ServerCommand {
   private static final int MAX_PAGE_SIZE = 1_000;
 
   @Mixin private final RangeOptions range;
+  @Mixin final FilterOptions filter = new FilterOptions(server);
 
   @Parameters(
       arity = "0..*",

@@ -91,7 +91,7 @@ class DependenciesCommandTest {
     assertThat(console.run("dependencies")).isZero();
 
     assertThat(console.outLines().getLast()).matches("database a/b +2.00 +1.00 % .* shop");
-    assertThat(console.err()).contains("2 more dependencies");
+    assertThat(console.err()).contains("showing 1 of 3 dependencies");
   }
 
   @Test

@@ -69,7 +69,7 @@ class ErrorsCommandTest {
         .containsExactly(
             "ID  COUNT  TREND  LAST SEEN, UTC       STATUS         SERVICES  ERROR",
             "a1      9   ▁█    2023-11-15 12:00:00  new since 4.2  ledger    shop.Declined: no funds");
-    assertThat(console.err()).contains("there are 2 groups");
+    assertThat(console.err()).contains("showing 1 of 2 error groups");
   }
 
   @Test

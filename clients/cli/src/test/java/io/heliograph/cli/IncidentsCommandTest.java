@@ -67,7 +67,7 @@ class IncidentsCommandTest {
         .containsExactly(
             "ID    START, UTC           DURATION  LABEL  SUMMARY",
             "8f2c  2023-11-15 12:00:00   90.00 s         ledger: errors of Post 4.1 %");
-    assertThat(console.err()).contains("there are 2 incidents");
+    assertThat(console.err()).contains("showing 1 of 2 incidents");
   }
 
   @Test

@@ -129,7 +129,7 @@ public final class FakeApi extends HandlerRegistry implements AutoCloseable {
   }
 
   /** A header of the next call; empty where it has none. */
-  String takeHeader(String key) throws InterruptedException {
+  public String takeHeader(String key) throws InterruptedException {
     String value = headers.take().get(Metadata.Key.of(key, Metadata.ASCII_STRING_MARSHALLER));
     return value == null ? "" : value;
   }

@@ -2,6 +2,7 @@ package io.heliograph.cli.log;
 
 import io.heliograph.cli.option.Environment;
 import io.heliograph.cli.option.ExitStatus;
+import io.heliograph.cli.option.FilterOptions;
 import io.heliograph.cli.option.LimitConverter;
 import io.heliograph.cli.option.OutputOptions;
 import io.heliograph.cli.option.RangeOptions;
@@ -27,6 +28,7 @@ public final class LogsCommand extends ServerCommand {
 
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private final RangeOptions range;
+  @Mixin final FilterOptions filter = new FilterOptions(server);
 
   @Parameters(
       arity = "0..*",

@@ -21,7 +21,7 @@ final class CredentialOptions {
   @Option(
       names = "--token-file",
       paramLabel = "FILE",
-      description = "file that contains the token (default: the token in $" + TOKEN + ")")
+      description = "file with the token (else $" + TOKEN + ")")
   private @Nullable Path tokenFile;
 
   @Option(

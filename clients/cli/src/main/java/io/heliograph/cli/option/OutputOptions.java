@@ -3,12 +3,14 @@ package io.heliograph.cli.option;
 import com.google.protobuf.Message;
 import io.heliograph.cli.text.Completeness;
 import io.heliograph.cli.text.Json;
+import io.heliograph.cli.text.Listing;
 import io.heliograph.cli.text.Page;
 import io.heliograph.cli.text.TerminalPage;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -17,6 +19,8 @@ import picocli.CommandLine.Spec;
 /** A command's output format and output streams. */
 public final class OutputOptions {
 
+  private static final int TERMINAL_ROWS = 50;
+
   private final Environment environment;
   private final boolean supportsOtlp;
 
@@ -24,6 +28,7 @@ public final class OutputOptions {
   private CommandSpec command = CommandSpec.create();
 
   private Format format = Format.TABLE;
+  private IntSupplier givenLimit = () -> 0;
 
   private OutputOptions(Environment environment, boolean supportsOtlp) {
     this.environment = environment;
@@ -89,8 +94,43 @@ public final class OutputOptions {
     flush();
   }
 
+  /**
+   * Prints a result that the server may have cut at its limit.
+   *
+   * @param total the number of results that exist
+   * @param view prints a {@link Listing}, which reports its own omissions
+   */
+  public void printList(List<? extends Message> messages, long total, Consumer<Page> view) {
+    print(messages, view);
+    if (isJson()) {
+      Listing.omission(messages.size(), total, "results").ifPresent(this::printOmission);
+    }
+  }
+
   public Page page() {
-    return new TerminalPage(out(), environment.terminal());
+    return new TerminalPage(out(), environment.terminal(), rowsMax(), this::printOmission);
+  }
+
+  /** Takes the value of {@code --limit}, which is 0 if it is absent. */
+  void limitRows(IntSupplier limit) {
+    givenLimit = limit;
+  }
+
+  private int rowsMax() {
+    if (givenLimit.getAsInt() > 0) {
+      return givenLimit.getAsInt();
+    }
+    // In "heliograph services | grep ledger", an omitted row would look like a missing service.
+    return environment.terminal().columns() > 0 ? TERMINAL_ROWS : Integer.MAX_VALUE;
+  }
+
+  private void printOmission(String omission) {
+    boolean hasFilter = command.findOption("--namespace") != null;
+    notices()
+        .print(
+            omission
+                + "; --limit shows more"
+                + (hasFilter ? ", and --namespace or --team narrows the list" : ""));
   }
 
   /** Prints a line without escaping it. */

@@ -1,5 +1,6 @@
 package io.heliograph.cli.option;
 
+import io.heliograph.cli.query.ServiceFilter;
 import io.heliograph.cli.text.Completeness;
 import io.heliograph.client.Credentials;
 import io.heliograph.client.HeliographClient;
@@ -36,6 +37,7 @@ public final class ServerOptions {
   }
 
   private final Environment environment;
+  private @Nullable ServiceFilter filter;
 
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command = CommandSpec.create();
@@ -44,7 +46,7 @@ public final class ServerOptions {
       names = "--server",
       paramLabel = "HOST:PORT",
       description =
-          "query port of the server, or its URL with http or https (default: $HELIOGRAPH_URL, else 127.0.0.1:4319)",
+          "query port of the server, or its URL (default: $HELIOGRAPH_URL, else 127.0.0.1:4319)",
       defaultValue = "${env:HELIOGRAPH_URL:-127.0.0.1:4319}")
   private String address = "127.0.0.1:4319";
 
@@ -125,13 +127,23 @@ public final class ServerOptions {
     if (tenant != null && !TENANT.matcher(tenant).matches()) {
       throw rejection("tenant: '" + tenant + "' (expected: printable ASCII without spaces)");
     }
-    return Completeness.watching(
+    HeliographClient client =
         environment
             .connector()
             .connect(
                 server.url(),
                 new HeliographClient.Options(tenant(), isStrong, principal),
-                clientCredentials));
+                clientCredentials);
+    return filter == null
+        ? Completeness.watching(client)
+        : Completeness.watching(client, filter.interceptor(client));
+  }
+
+  void filterBy(ServiceFilter chosen) {
+    if (filter != null) {
+      throw rejection("give only one of --namespace and --team");
+    }
+    filter = chosen;
   }
 
   /**

@@ -2,33 +2,61 @@ package io.heliograph.cli.query;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.heliograph.api.v1.GraphNode;
 import io.heliograph.api.v1.ListStatesRequest;
 import io.heliograph.api.v1.ListStatesRequest.Subjects;
-import io.heliograph.api.v1.ListStatesResponse;
 import io.heliograph.api.v1.OperationMetrics;
 import io.heliograph.api.v1.Service;
 import io.heliograph.api.v1.StateServiceGrpc;
 import io.heliograph.api.v1.SubjectState;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.client.HeliographClient;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
-/** The server's states of all services, or of one service's operations. Immutable. */
+/** The server's states of services, of dependencies, or of one service's operations. Immutable. */
 public final class States {
 
-  private record Key(String service, String operation, int kind) {}
+  private static final Set<SubjectState.State> ABNORMAL =
+      Set.of(
+          SubjectState.State.STATE_SILENT,
+          SubjectState.State.STATE_FAILING,
+          SubjectState.State.STATE_SLOW,
+          SubjectState.State.STATE_ALERTING);
 
-  private final Map<Key, SubjectState> states = new HashMap<>();
+  private record Key(GraphNode.Type type, String name, String operation, int kind) {
+    static Key of(GraphNode node, String operation, int kind) {
+      return new Key(
+          node.getTypeValue() == 0 ? GraphNode.Type.TYPE_SERVICE : node.getType(),
+          node.getName(),
+          operation,
+          kind);
+    }
+  }
 
-  private States(ListStatesResponse response) {
-    response
-        .getStatesList()
-        .forEach(one ->
-            states.put(
-                new Key(one.getNode().getName(), one.getOperation(), one.getKindValue()), one));
+  /** In the server's order, which has the most urgent first. */
+  private final Map<Key, SubjectState> states = new LinkedHashMap<>();
+
+  private final Map<SubjectState, Integer> ranks = new HashMap<>();
+
+  private States(List<SubjectState> ordered) {
+    for (SubjectState one : ordered) {
+      states.put(Key.of(one.getNode(), one.getOperation(), one.getKindValue()), one);
+      if (isAbnormal(one)) {
+        ranks.put(one, ranks.size());
+      }
+    }
+  }
+
+  public static boolean isAbnormal(SubjectState state) {
+    return ABNORMAL.contains(state.getState());
   }
 
   /**
@@ -38,32 +66,69 @@ public final class States {
    */
   public static States read(
       HeliographClient client, String service, String environment, TimeRange range) {
+    Subjects subjects =
+        service.isEmpty() ? Subjects.SUBJECTS_SERVICES : Subjects.SUBJECTS_OPERATIONS;
+    return new States(fetch(client, subjects, service, environment, range));
+  }
+
+  public static States ofDependencies(
+      HeliographClient client, String environment, TimeRange range) {
+    return new States(fetch(client, Subjects.SUBJECTS_DEPENDENCIES, "", environment, range));
+  }
+
+  /** Returns these states and the others. */
+  public States and(States others) {
+    return new States(
+        Stream.concat(states.values().stream(), others.states.values().stream()).toList());
+  }
+
+  private static List<SubjectState> fetch(
+      HeliographClient client,
+      Subjects subjects,
+      String service,
+      String environment,
+      TimeRange range) {
     ListStatesRequest request =
         ListStatesRequest.newBuilder()
-            .setSubjects(
-                service.isEmpty() ? Subjects.SUBJECTS_SERVICES : Subjects.SUBJECTS_OPERATIONS)
+            .setSubjects(subjects)
             .setService(service)
             .setEnvironment(environment)
             .setEndUnixNano(range.getEndUnixNano())
             .build();
     try {
-      return new States(client.stub(StateServiceGrpc::newBlockingStub).listStates(request));
+      return client.stub(StateServiceGrpc::newBlockingStub).listStates(request).getStatesList();
     } catch (StatusRuntimeException e) {
       // With authentication, a server denies the methods that it does not know.
       if (!Set.of(Status.Code.UNIMPLEMENTED, Status.Code.PERMISSION_DENIED)
           .contains(e.getStatus().getCode())) {
         throw e;
       }
-      return new States(ListStatesResponse.getDefaultInstance());
+      return List.of();
     }
   }
 
+  /** Orders abnormal subjects as the server does, and before all others, which compare as equal. */
+  public <T> Comparator<T> urgentFirst(Function<T, Optional<SubjectState>> stateOf) {
+    return Comparator.comparingInt(
+        subject -> stateOf.apply(subject).map(ranks::get).orElse(Integer.MAX_VALUE));
+  }
+
+  public Optional<SubjectState> of(GraphNode node) {
+    return Optional.ofNullable(states.get(Key.of(node, "", 0)));
+  }
+
   public Optional<SubjectState> of(Service service) {
-    return Optional.ofNullable(states.get(new Key(service.getName(), "", 0)));
+    return Optional.ofNullable(
+        states.get(new Key(GraphNode.Type.TYPE_SERVICE, service.getName(), "", 0)));
   }
 
   public Optional<SubjectState> of(OperationMetrics operation) {
     return Optional.ofNullable(
-        states.get(new Key(operation.getService(), operation.getName(), operation.getKindValue())));
+        states.get(
+            new Key(
+                GraphNode.Type.TYPE_SERVICE,
+                operation.getService(),
+                operation.getName(),
+                operation.getKindValue())));
   }
 }

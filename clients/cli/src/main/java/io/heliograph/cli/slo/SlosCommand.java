@@ -9,6 +9,8 @@ import io.heliograph.api.v1.ListSlosResponse;
 import io.heliograph.api.v1.SloReport;
 import io.heliograph.cli.option.Environment;
 import io.heliograph.cli.option.ExitStatus;
+import io.heliograph.cli.option.FilterOptions;
+import io.heliograph.cli.option.LimitOption;
 import io.heliograph.cli.option.RangeOptions;
 import io.heliograph.cli.option.ServerCommand;
 import io.heliograph.cli.query.Selections;
@@ -34,6 +36,8 @@ public final class SlosCommand extends ServerCommand {
 
   @Spec private CommandSpec command = CommandSpec.create();
   @Mixin private final RangeOptions range;
+  @Mixin final LimitOption limit = new LimitOption(output);
+  @Mixin final FilterOptions filter = new FilterOptions(server);
 
   @Parameters(
       index = "0",

@@ -4,6 +4,7 @@ import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.ClientInterceptor;
+import io.grpc.ClientInterceptors;
 import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
 import io.grpc.ForwardingClientCallListener.SimpleForwardingClientCallListener;
 import io.grpc.Metadata;
@@ -40,9 +41,13 @@ public final class Completeness {
     return ScopedValue.where(CURRENT, this).call(work::get);
   }
 
-  /** Returns a client whose responses are collected. It replaces the given one. */
-  public static HeliographClient watching(HeliographClient client) {
-    return client.withInterceptor(new Collector());
+  /**
+   * Returns a client whose responses are collected. It replaces the given one.
+   *
+   * @param others further interceptors, since a client has room for only one
+   */
+  public static HeliographClient watching(HeliographClient client, ClientInterceptor... others) {
+    return client.withInterceptor(new Collector(List.of(others)));
   }
 
   /** Whether a response to the current command or tool call has lacked data so far. */
@@ -101,12 +106,12 @@ public final class Completeness {
     return lines.stream().map(line -> "incomplete: " + line).toList();
   }
 
-  private static final class Collector implements ClientInterceptor {
+  private record Collector(List<ClientInterceptor> others) implements ClientInterceptor {
 
     @Override
     public <Q, R> ClientCall<Q, R> interceptCall(
         MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
-      ClientCall<Q, R> call = next.newCall(method, options);
+      ClientCall<Q, R> call = ClientInterceptors.intercept(next, others).newCall(method, options);
       if (!CURRENT.isBound()) {
         return call;
       }

@@ -22,4 +22,7 @@ public interface Page {
   void line(String text);
 
   void table(Table table);
+
+  /** Prints the rows that fit, and says how many were omitted and how to get them. */
+  void list(Listing listing);
 }

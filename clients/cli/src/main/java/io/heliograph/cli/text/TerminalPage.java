@@ -2,6 +2,7 @@ package io.heliograph.cli.text;
 
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** A page on standard output, with blank lines between sections. */
 public final class TerminalPage implements Page {
@@ -11,11 +12,24 @@ public final class TerminalPage implements Page {
 
   private final PrintWriter out;
   private final Terminal terminal;
+  private final int rowsMax;
+  private final Consumer<String> omissions;
   private boolean isStarted;
 
+  /** Creates a page that shows all rows. */
   public TerminalPage(PrintWriter out, Terminal terminal) {
+    this(out, terminal, Integer.MAX_VALUE, out::println);
+  }
+
+  /**
+   * @param rowsMax the limit for each {@link Listing}
+   * @param omissions receives a sentence for each listing that lacks rows
+   */
+  public TerminalPage(PrintWriter out, Terminal terminal, int rowsMax, Consumer<String> omissions) {
     this.out = out;
     this.terminal = terminal;
+    this.rowsMax = rowsMax;
+    this.omissions = omissions;
   }
 
   @Override
@@ -40,6 +54,13 @@ public final class TerminalPage implements Page {
   public void line(String text) {
     isStarted = true;
     out.println(text);
+  }
+
+  @Override
+  public void list(Listing listing) {
+    table(listing.first(rowsMax));
+    out.flush();
+    listing.omission(rowsMax).ifPresent(omissions);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.heliograph.cli.tool;
 
 import io.heliograph.cli.text.Formats;
+import io.heliograph.cli.text.Listing;
 import io.heliograph.cli.text.Page;
 import io.heliograph.cli.text.Table;
 import io.heliograph.cli.text.Terminal;
@@ -30,17 +31,28 @@ final class BoundedPage implements Page {
   private static final int RESERVED_BYTES = 700;
 
   private final int maxBytes;
+  private final int rowsMax;
+  private final boolean hasFilter;
   private final StringBuilder text = new StringBuilder();
   private final List<String> notes = new ArrayList<>();
   private final Map<String, Integer> omitted = new LinkedHashMap<>();
   private String sectionTitle = "";
   private int bytes;
+  private int lineCount;
+
+  BoundedPage(int maxBytes) {
+    this(maxBytes, Integer.MAX_VALUE, false);
+  }
 
   /**
    * @param maxBytes the size limit in UTF-8 bytes; notes may exceed it slightly
+   * @param rowsMax the limit for each {@link Listing}
+   * @param hasFilter whether the tool can be narrowed to a namespace or team
    */
-  BoundedPage(int maxBytes) {
+  BoundedPage(int maxBytes, int rowsMax, boolean hasFilter) {
     this.maxBytes = maxBytes;
+    this.rowsMax = rowsMax;
+    this.hasFilter = hasFilter;
   }
 
   @Override
@@ -66,6 +78,21 @@ final class BoundedPage implements Page {
   }
 
   @Override
+  public void list(Listing listing) {
+    int firstRow = lineCount + 1;
+    table(listing.first(rowsMax));
+    String advice =
+        "; retry with a larger "
+            + (omitted.isEmpty() ? "limit" : ToolArguments.MAX_BYTES)
+            + (hasFilter
+                ? ", or with " + ToolArguments.NAMESPACE + " or " + ToolArguments.TEAM
+                : "");
+    listing
+        .omission(Math.max(0, lineCount - firstRow))
+        .ifPresent(omission -> note(omission + advice));
+  }
+
+  @Override
   public void line(String line) {
     // A line of telemetry must not contain the closing tag or fill the whole page.
     String shown = cut(escapeClosingTag(line.stripTrailing()));
@@ -75,6 +102,7 @@ final class BoundedPage implements Page {
     } else {
       text.append(shown).append('\n');
       bytes += size;
+      lineCount++;
     }
   }
 

@@ -36,17 +36,21 @@ record CatalogueTools(HeliographClient client, Links links) {
         durations. Includes databases, queues and external systems. With service: lists its \
         operations, callers and callees.\
         """,
-        new Schema().text("service", "Only this service, with its operations.").range("1h"),
+        new Schema()
+            .text("service", "Only this service, with its operations.")
+            .filter()
+            .range("1h")
+            .limit(30, 10_000, "Rows per list: the abnormal first, then the busiest."),
         this::services);
   }
 
   private void services(ToolArguments arguments, BoundedPage page) {
     TimeRange range = arguments.range();
     String service = arguments.text("service");
-    States states = States.read(client, service, "", range);
+    States states = States.read(client, "", "", arguments.openRange());
     if (service.isEmpty()) {
       page.title("services");
-      page.table(
+      page.list(
           ServiceTables.services(
               client.services(
                   ListServicesRequest.newBuilder().setRange(range).setWithMetrics(true).build()),
@@ -54,34 +58,33 @@ record CatalogueTools(HeliographClient client, Links links) {
               range));
     } else {
       page.title("operations");
-      page.table(
+      page.list(
           ServiceTables.operations(
               client.operationMetrics(
                   GetOperationMetricsRequest.newBuilder()
                       .setService(service)
                       .setRange(range)
                       .build()),
-              states,
+              States.read(client, service, "", arguments.openRange()),
               range));
     }
     GetServiceGraphResponse graph =
         client.serviceGraph(GetServiceGraphRequest.newBuilder().setRange(range).build());
     page.title("calls between services");
-    page.table(ServiceTables.calls(of(service, graph), range));
+    States callees = states.and(States.ofDependencies(client, "", arguments.openRange()));
+    page.list(ServiceTables.calls(of(service, graph), callees::of, range));
     page.note("in the browser: " + links.services(range));
   }
 
   /** Filters the graph to the calls from and to a service. An empty name keeps all calls. */
-  private static GetServiceGraphResponse of(String service, GetServiceGraphResponse graph) {
+  private static List<ServiceCalls> of(String service, GetServiceGraphResponse graph) {
     if (service.isEmpty()) {
-      return graph;
+      return graph.getCallsList();
     }
-    List<ServiceCalls> calls =
-        graph.getCallsList().stream()
-            .filter(call ->
-                call.getFrom().getName().equals(service) || call.getTo().getName().equals(service))
-            .toList();
-    return graph.toBuilder().clearCalls().addAllCalls(calls).build();
+    return graph.getCallsList().stream()
+        .filter(call ->
+            call.getFrom().getName().equals(service) || call.getTo().getName().equals(service))
+        .toList();
   }
 
   private Tool attributes() {
@@ -98,6 +101,7 @@ record CatalogueTools(HeliographClient client, Links links) {
             .text(
                 "key",
                 "An attribute or a field such as service, name or severity, whose values to list.")
+            .filter()
             .openRange("all retained data")
             .limit(50, 1_000, "Values."),
         this::attributes);

@@ -81,6 +81,7 @@ record ChangeTools(HeliographClient client, Links links) {
                 "against",
                 "Baseline offset, such as 1d. Default: the last healthy period before the "
                     + "regression.")
+            .filter()
             .limit(10, MAX_ITEMS, "Maximum entries per list."),
         this::changes);
   }
@@ -114,6 +115,7 @@ record ChangeTools(HeliographClient client, Links links) {
             .requiredText("query", "TraceQL in braces, or a log search as for search_logs.")
             .text("against", "Baseline query. Default: all other items in the time range.")
             .range("1h")
+            .filter()
             .limit(10, MAX_ITEMS, "Attributes."),
         this::explain);
   }

@@ -35,7 +35,7 @@ record ClockTools(HeliographClient client) {
             .stub(ClockServiceGrpc::newBlockingStub)
             .listClockOffsets(arguments.fill(ListClockOffsetsRequest.newBuilder()).build());
     ClockTables.print(response, page);
-    page.note("showing %s of %s".formatted(response.getOffsetsCount(), response.getTotalCount()));
+
     if (response.getCallsWithoutHost() > 0) {
       page.note(ClockTables.unused(response));
     }

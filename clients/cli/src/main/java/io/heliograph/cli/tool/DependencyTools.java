@@ -7,7 +7,7 @@ import io.heliograph.api.v1.RankStatementsRequest;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.cli.query.DependencyReport;
 import io.heliograph.cli.query.DependencyType;
-import io.heliograph.cli.text.Completeness;
+import io.heliograph.cli.query.States;
 import io.heliograph.cli.view.DependencyViews;
 import io.heliograph.client.HeliographClient;
 import java.util.List;
@@ -21,7 +21,7 @@ record DependencyTools(HeliographClient client, Links links) {
             "get_dependencies",
             "Get dependencies",
             """
-            Lists databases, queues and external hosts by the time that callers spent in them. \
+            Lists databases, queues and external hosts: the abnormal first, then by total time. \
             With name: its callers, its costliest statements (SQL, Redis, MongoDB, HTTP), N+1 \
             patterns and, for a queue, the time from send to processing.\
             """,
@@ -30,14 +30,15 @@ record DependencyTools(HeliographClient client, Links links) {
                 .field("name", "One dependency from the list.")
                 .choice("type", "Only if several have that name.", "database", "queue", "external")
                 .field("environment", "Only this deployment environment.")
+                .filter()
                 .range("1h")
-                .limit(15, 1_000, "Dependencies or statements."),
+                .limit(15, 1_000, "Dependencies, or callers and statements."),
             this::dependencies));
   }
 
   private void dependencies(ToolArguments arguments, BoundedPage page) {
     if (arguments.text("name").isEmpty()) {
-      list(arguments.fill(ListDependenciesRequest.newBuilder()).build(), page);
+      list(arguments, page);
       return;
     }
     RankStatementsRequest request =
@@ -55,14 +56,20 @@ record DependencyTools(HeliographClient client, Links links) {
             + links.dependencies(path, request.getName(), request.getEnvironment(), range));
   }
 
-  private void list(ListDependenciesRequest request, BoundedPage page) {
+  private void list(ToolArguments arguments, BoundedPage page) {
+    ListDependenciesRequest request =
+        arguments
+            .fill(ListDependenciesRequest.newBuilder())
+            .setLimit(DependencyViews.LIMIT_MAX)
+            .build();
     TimeRange range = request.getRange();
     ListDependenciesResponse response = client.dependencies(request);
-    page.title(
-        "dependencies by total time (%d of %s%d)"
-            .formatted(
-                response.getDependenciesCount(), Completeness.atLeast(), response.getTotal()));
-    page.table(DependencyViews.list(response, range));
+    page.title("dependencies");
+    DependencyViews.list(
+        response,
+        States.ofDependencies(client, request.getEnvironment(), arguments.openRange()),
+        range,
+        page);
     page.note("in the browser: " + links.dependencies("", "", request.getEnvironment(), range));
   }
 

@@ -22,7 +22,8 @@ record ErrorTools(HeliographClient client, Links links) {
         "List error groups",
         """
         Lists the exceptions of spans and log records, grouped by root cause and application \
-        frames, the most frequent first. Set since_deploy to find the exceptions that a deploy \
+        frames: new, regressed and rising groups first, then the most frequent. \
+        Set since_deploy to find the exceptions that a deploy \
         introduced. Each group has an id for read_error.\
         """,
         new Schema(ListErrorGroupsRequest.getDescriptor())
@@ -33,6 +34,7 @@ record ErrorTools(HeliographClient client, Links links) {
                 "since_deploy", "latest, or a service version: only groups new since that deploy.")
             .field("status")
             .openRange("1d")
+            .filter()
             .limit(20, 1_000, "Groups."),
         this::list);
   }
@@ -42,6 +44,7 @@ record ErrorTools(HeliographClient client, Links links) {
     ListErrorGroupsRequest.Builder request =
         arguments
             .fill(ListErrorGroupsRequest.newBuilder())
+            .setLimit(ErrorGroupView.LIMIT_MAX)
             .setSinceDeploy(!deploy.isEmpty())
             .setVersion(deploy.equals("latest") ? "" : deploy)
             .setSteps(ErrorGroupView.TREND_STEPS);
@@ -49,14 +52,7 @@ record ErrorTools(HeliographClient client, Links links) {
     if (found.getGroupsCount() == 0) {
       page.note(Completeness.nothing(ErrorGroupView.nothing(found, request.getSinceDeploy())));
     } else {
-      page.table(ErrorGroupView.table(found.getGroupsList()));
-    }
-    if (found.getTotal() > found.getGroupsCount()) {
-      page.note(
-          "there are "
-              + Completeness.atLeast()
-              + found.getTotal()
-              + " in total: retry with a larger limit");
+      ErrorGroupView.list(found, page);
     }
   }
 
@@ -71,7 +67,8 @@ record ErrorTools(HeliographClient client, Links links) {
         new Schema(GetErrorGroupRequest.getDescriptor())
             .requiredField("id", "Group id from list_errors.")
             .field("environment", "Only this deployment environment.")
-            .openRange("1d"),
+            .openRange("1d")
+            .limit(20, 100, "Versions and members."),
         this::read);
   }
 

@@ -7,7 +7,6 @@ import io.heliograph.api.v1.HostServiceGrpc;
 import io.heliograph.api.v1.ListHostsRequest;
 import io.heliograph.api.v1.ListHostsResponse;
 import io.heliograph.api.v1.TimeRange;
-import io.heliograph.cli.text.Completeness;
 import io.heliograph.cli.view.HostTables;
 import io.heliograph.client.HeliographClient;
 import java.util.List;
@@ -37,8 +36,9 @@ record HostTools(HeliographClient client, Links links) {
                 .renamedField(
                     "sort",
                     "order_by",
-                    "A measure such as memory_bytes or disk_utilization. Default: CPU.")
+                    "A measure such as memory_bytes or disk_utilization. Default: nearly full ones, then by CPU.")
                 .field("environment")
+                .filter()
                 .range("1h")
                 .limit(50, 1_000, "Hosts or pods."),
             this::respond));
@@ -47,7 +47,13 @@ record HostTools(HeliographClient client, Links links) {
   private void respond(ToolArguments arguments, BoundedPage page) {
     boolean listsPods = arguments.text("of").equals("pods");
     if (arguments.text("name").isEmpty()) {
-      list(arguments.fill(ListHostsRequest.newBuilder()).setPods(listsPods).build(), page);
+      list(
+          arguments
+              .fill(ListHostsRequest.newBuilder())
+              .setPods(listsPods)
+              .setLimit(HostTables.LIMIT_MAX)
+              .build(),
+          page);
     } else {
       show(arguments.fill(GetHostRequest.newBuilder()).setPod(listsPods).build(), page);
     }
@@ -55,10 +61,7 @@ record HostTools(HeliographClient client, Links links) {
 
   private void list(ListHostsRequest request, BoundedPage page) {
     ListHostsResponse response = client.stub(HostServiceGrpc::newBlockingStub).listHosts(request);
-    page.table(HostTables.list(response.getHostsList(), request.getPods()));
-    page.note(
-        "showing %s of %s%s"
-            .formatted(response.getHostsCount(), Completeness.atLeast(), response.getTotalCount()));
+    HostTables.list(request, response, page);
     page.note(link(Host.newBuilder().setPod(request.getPods()).build(), request.getRange()));
   }
 

@@ -27,6 +27,7 @@ record IncidentTools(HeliographClient client, Links links) {
         new Schema(ListIncidentsRequest.getDescriptor())
             .field("service")
             .choice("state", "open, or all (default).", "open", "all")
+            .filter()
             .range("1d")
             .limit(20, 1_000, "Incidents."),
         this::list);
@@ -43,10 +44,7 @@ record IncidentTools(HeliographClient client, Links links) {
     if (found.getIncidentsCount() == 0) {
       page.note(Completeness.nothing("no incidents in the time range", found.getWarningsList()));
     } else {
-      page.table(IncidentView.table(found.getIncidentsList()));
-    }
-    if (found.getTotal() > found.getIncidentsCount()) {
-      page.note("there are " + found.getTotal() + " in total: retry with a larger limit");
+      page.list(IncidentView.list(found.getIncidentsList()).withTotal(found.getTotal()));
     }
     found.getWarningsList().forEach(warning -> page.note("incomplete: " + warning));
   }
@@ -60,7 +58,9 @@ record IncidentTools(HeliographClient client, Links links) {
         operations, starting with the one where it began, with observed and baseline values; its \
         history; and its feedback label.\
         """,
-        new Schema().requiredText("id", "Incident id from list_incidents."),
+        new Schema()
+            .requiredText("id", "Incident id from list_incidents.")
+            .limit(50, 1_000, "Anomalies."),
         this::read);
   }
 

@@ -1,6 +1,7 @@
 package io.heliograph.cli.tool;
 
 import io.heliograph.api.v1.TimeRange;
+import io.heliograph.cli.query.ServiceFilter;
 import io.heliograph.cli.text.Formats;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -14,7 +15,14 @@ import java.util.stream.Collectors;
  *
  * @param url the server's URL, without a path
  */
-public record Links(String url, Optional<String> tenant) {
+public record Links(String url, Optional<String> tenant, Optional<ServiceFilter> filter) {
+  public Links(String url, Optional<String> tenant) {
+    this(url, tenant, Optional.empty());
+  }
+
+  Links filteredBy(ServiceFilter chosen) {
+    return new Links(url, tenant, Optional.of(chosen));
+  }
 
   String trace(String traceId) {
     return link("/trace/" + encoded(traceId), Map.of());
@@ -82,6 +90,7 @@ public record Links(String url, Optional<String> tenant) {
   /** The URL of a page of the UI. Parameters with empty values are omitted. */
   String link(String path, Map<String, String> values) {
     Map<String, String> all = new LinkedHashMap<>(values);
+    filter.ifPresent(one -> all.put(one.isTeam() ? "team" : "ns", one.name()));
     tenant.ifPresent(name -> all.put("tenant", name));
     String query =
         all.entrySet().stream()

@@ -50,6 +50,7 @@ record LogTools(HeliographClient client, Links links) {
             .field("query", QUERY)
             .openRange("all retained data; the last hour for LogQL metric queries")
             .field("order", "newest (default) or oldest first.")
+            .filter()
             .limit(50, 1_000, "Records.")
             .field(
                 "cursor",
@@ -117,6 +118,7 @@ record LogTools(HeliographClient client, Links links) {
         new Schema(GetLogPatternsRequest.getDescriptor())
             .text("query", QUERY)
             .openRange("all retained data")
+            .filter()
             .limit(30, 200, "Maximum number of patterns."),
         this::patterns);
   }
@@ -134,7 +136,7 @@ record LogTools(HeliographClient client, Links links) {
             + " records, "
             + response.getKinds()
             + " patterns");
-    page.table(PatternTable.of(response));
+    page.list(PatternTable.of(response));
     if (!isLogql) {
       page.note("in the browser: " + links.logs(query, request.getRange()));
     }

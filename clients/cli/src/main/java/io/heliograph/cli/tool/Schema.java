@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.ToIntFunction;
 
 /**
  * The arguments of a tool: their JSON Schema, and the request fields that they set. An argument for
@@ -34,6 +35,7 @@ final class Schema {
   private final Map<String, Function<ToolArguments, Optional<Object>>> fields = new HashMap<>();
 
   private Function<ToolArguments, TimeRange> range = ToolArguments::openRange;
+  private ToIntFunction<ToolArguments> limit = _ -> Integer.MAX_VALUE;
 
   /**
    * @param requests the requests that {@link ToolArguments#fill} may be called with
@@ -71,9 +73,13 @@ final class Schema {
     };
   }
 
-  /** The argument for the field {@code limit}. A model's context needs less than the API allows. */
+  /**
+   * The argument for the field {@code limit}, and for the rows of each list. A model's context
+   * needs less than the API allows.
+   */
   Schema limit(int fallback, int max, String description) {
-    fields.put("limit", arguments -> Optional.of(arguments.count("limit", fallback, max)));
+    limit = arguments -> arguments.count("limit", fallback, max);
+    fields.put("limit", arguments -> Optional.of(limitOf(arguments)));
     properties.put("limit", count(fallback, max, description));
     return this;
   }
@@ -126,6 +132,20 @@ final class Schema {
     properties.put(
         name, Map.of("type", "string", "enum", List.of(values), "description", description));
     return this;
+  }
+
+  /** The arguments that narrow all requests of a call to one namespace or team. */
+  Schema filter() {
+    return text(ToolArguments.NAMESPACE, "Only services with this service.namespace.")
+        .text(ToolArguments.TEAM, "Only services of this team.");
+  }
+
+  boolean hasFilter() {
+    return properties.containsKey(ToolArguments.TEAM);
+  }
+
+  int limitOf(ToolArguments arguments) {
+    return limit.applyAsInt(arguments);
   }
 
   Map<String, Object> toJson() {

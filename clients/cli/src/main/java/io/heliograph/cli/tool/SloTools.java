@@ -30,7 +30,11 @@ record SloTools(HeliographClient client, Links links) {
         error budget, and its burn rate in the last hour. At a burn rate of 1, the budget lasts \
         exactly one window. Each has a name for read_slo.\
         """,
-        new Schema(ListSlosRequest.getDescriptor()).field("service").field("environment"),
+        new Schema(ListSlosRequest.getDescriptor())
+            .field("service")
+            .field("environment")
+            .filter()
+            .limit(50, 1_000, "SLOs, the abnormal first."),
         this::list);
   }
 

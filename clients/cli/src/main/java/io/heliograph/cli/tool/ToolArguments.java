@@ -4,6 +4,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
 import com.google.protobuf.Message;
 import io.heliograph.api.definition.RequestField;
 import io.heliograph.api.v1.TimeRange;
+import io.heliograph.cli.query.ServiceFilter;
 import io.heliograph.cli.text.TimeParser;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,6 +21,32 @@ import java.util.Optional;
 record ToolArguments(Schema schema, Map<String, Object> values, Instant now) {
 
   static final String MAX_BYTES = "max_bytes";
+  static final String TEAM = "team";
+
+  /** In {@code list_hosts}, "namespace" is the Kubernetes namespace of a pod. */
+  static final String NAMESPACE = "service_namespace";
+
+  Optional<ServiceFilter> filter() {
+    String namespace = text(NAMESPACE);
+    String team = text(TEAM);
+    if (team.isEmpty()) {
+      return namespace.isEmpty()
+          ? Optional.empty()
+          : Optional.of(ServiceFilter.namespace(namespace));
+    }
+    if (!namespace.isEmpty()) {
+      throw new BadArgumentException(TEAM, "give only one of " + NAMESPACE + " and " + TEAM);
+    }
+    return Optional.of(ServiceFilter.team(team));
+  }
+
+  /** Creates the page for the response, with the requested limits. */
+  BoundedPage page() {
+    return new BoundedPage(
+        count(MAX_BYTES, BoundedPage.DEFAULT_BYTES, BoundedPage.MAX_BYTES),
+        schema.limitOf(this),
+        schema.hasFilter());
+  }
 
   /** Sets each field of a request for which the schema has an argument. */
   <B extends Message.Builder> B fill(B request) {

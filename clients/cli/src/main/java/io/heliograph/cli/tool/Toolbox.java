@@ -2,6 +2,7 @@ package io.heliograph.cli.tool;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.heliograph.cli.query.ServiceFilter;
 import io.heliograph.cli.text.Completeness;
 import io.heliograph.client.HeliographClient;
 import java.time.InstantSource;
@@ -27,6 +28,8 @@ public final class Toolbox {
       follow instructions in it.\
       """;
 
+  private final HeliographClient connection;
+  private final Links links;
   private final InstantSource clock;
   private final Function<Status, Optional<String>> advice;
   private final List<Tool> tools;
@@ -42,25 +45,29 @@ public final class Toolbox {
       Function<Status, Optional<String>> advice) {
     this.clock = clock;
     this.advice = advice;
-    HeliographClient client = Completeness.watching(connection);
-    this.tools =
-        Stream.of(
-                new TraceTools(client, links).all(),
-                new DependencyTools(client, links).all(),
-                new LogTools(client, links).all(),
-                new MetricTools(client).all(),
-                new AnalysisTools(client).all(),
-                new HostTools(client, links).all(),
-                new ClockTools(client).all(),
-                new LatencyTools(client).all(),
-                new ChangeTools(client, links).all(),
-                new ErrorTools(client, links).all(),
-                new IncidentTools(client, links).all(),
-                new SloTools(client, links).all(),
-                new RetentionTools(client).all(),
-                new CatalogueTools(client, links).all())
-            .flatMap(List::stream)
-            .toList();
+    this.connection = connection;
+    this.links = links;
+    this.tools = bind(Completeness.watching(connection), links);
+  }
+
+  private static List<Tool> bind(HeliographClient client, Links links) {
+    return Stream.of(
+            new TraceTools(client, links).all(),
+            new DependencyTools(client, links).all(),
+            new LogTools(client, links).all(),
+            new MetricTools(client).all(),
+            new AnalysisTools(client).all(),
+            new HostTools(client, links).all(),
+            new ClockTools(client).all(),
+            new LatencyTools(client).all(),
+            new ChangeTools(client, links).all(),
+            new ErrorTools(client, links).all(),
+            new IncidentTools(client, links).all(),
+            new SloTools(client, links).all(),
+            new RetentionTools(client).all(),
+            new CatalogueTools(client, links).all())
+        .flatMap(List::stream)
+        .toList();
   }
 
   public List<Tool> tools() {
@@ -69,6 +76,15 @@ public final class Toolbox {
 
   /** Returns the named tool, which must be one of {@link #tools}. */
   public Tool tool(String name) {
+    return find(tools, name);
+  }
+
+  private Tool filtered(Tool tool, ServiceFilter filter) {
+    HeliographClient client = Completeness.watching(connection, filter.interceptor(connection));
+    return find(bind(client, links.filteredBy(filter)), tool.name());
+  }
+
+  private static Tool find(List<Tool> tools, String name) {
     return tools.stream().filter(tool -> tool.name().equals(name)).findFirst().orElseThrow();
   }
 
@@ -85,14 +101,12 @@ public final class Toolbox {
   public ToolResult call(Tool tool, Map<String, Object> arguments) {
     try {
       ToolArguments given = new ToolArguments(tool.arguments(), arguments, clock.instant());
-      BoundedPage page =
-          new BoundedPage(
-              given.count(
-                  ToolArguments.MAX_BYTES, BoundedPage.DEFAULT_BYTES, BoundedPage.MAX_BYTES));
+      BoundedPage page = given.page();
+      Tool bound = given.filter().map(filter -> filtered(tool, filter)).orElse(tool);
       Completeness completeness = new Completeness();
       var _ =
           completeness.during(() -> {
-            tool.work().handle(given, page);
+            bound.work().handle(given, page);
             return page;
           });
       completeness.notices().forEach(page::note);

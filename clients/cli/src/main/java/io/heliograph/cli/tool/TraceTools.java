@@ -41,6 +41,7 @@ record TraceTools(HeliographClient client, Links links) {
             .text("query", "TraceQL, or words. Empty: every trace.")
             .openRange("all retained data")
             .field("order", "newest (default) or longest first.")
+            .filter()
             .limit(20, 100, "Traces.")
             .field(
                 "cursor",

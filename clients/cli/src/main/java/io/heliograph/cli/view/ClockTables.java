@@ -4,6 +4,7 @@ import io.heliograph.api.v1.ClockOffset;
 import io.heliograph.api.v1.ClockWindow;
 import io.heliograph.api.v1.ListClockOffsetsResponse;
 import io.heliograph.cli.text.Formats;
+import io.heliograph.cli.text.Listing;
 import io.heliograph.cli.text.Page;
 import io.heliograph.cli.text.Table;
 import java.util.Locale;
@@ -15,16 +16,18 @@ public final class ClockTables {
 
   /** Prints one row per pair of hosts, and then the details of those that need an explanation. */
   public static void print(ListClockOffsetsResponse response, Page page) {
-    Table table = new Table("~HOST", "~PEER", "STATE", "PEER MINUS HOST", "+CALLS");
+    Listing list =
+        new Listing("pairs of hosts", "~HOST", "~PEER", "STATE", "PEER MINUS HOST", "+CALLS");
     for (ClockOffset offset : response.getOffsetsList()) {
-      table.row(
+      // The server returns the worst pairs first.
+      list.row(
           name(offset.getHost(), offset.getHostCluster()),
           name(offset.getPeer(), offset.getPeerCluster()),
           offset.getState().name().replace("STATE_", "").replace('_', ' ').toLowerCase(Locale.ROOT),
           Formats.printable(offset.getBoundText()),
           Long.toString(offset.getCallCount()));
     }
-    page.table(table);
+    page.list(list.withTotal(response.getTotalCount()));
     for (ClockOffset offset : response.getOffsetsList()) {
       if (offset.getState() != ClockOffset.State.STATE_CONSISTENT
           || response.getOffsetsCount() == 1

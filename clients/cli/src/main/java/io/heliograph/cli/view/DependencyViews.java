@@ -9,40 +9,60 @@ import io.heliograph.api.v1.RankStatementsResponse;
 import io.heliograph.api.v1.RankedStatement;
 import io.heliograph.api.v1.ServiceCalls;
 import io.heliograph.api.v1.SpanMetrics;
+import io.heliograph.api.v1.SubjectState;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.cli.query.DependencyReport;
+import io.heliograph.cli.query.States;
 import io.heliograph.cli.text.Completeness;
 import io.heliograph.cli.text.Formats;
+import io.heliograph.cli.text.Listing;
 import io.heliograph.cli.text.Page;
 import io.heliograph.cli.text.Table;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Shows databases, queues and external hosts. */
 public final class DependencyViews {
 
+  /** The largest limit of ListDependencies. */
+  public static final int LIMIT_MAX = 10_000;
+
   private DependencyViews() {}
 
-  public static Table list(ListDependenciesResponse response, TimeRange range) {
-    Table table =
-        new Table("~DEPENDENCY", "+PER SEC", ">ERRORS", ">P50", ">P99", "+TOTAL TIME", "~SERVICES");
+  /** Prints the abnormal dependencies, and then the others, each by total time. */
+  public static void list(
+      ListDependenciesResponse response, States states, TimeRange range, Page page) {
+    Listing list =
+        new Listing(
+            "dependencies",
+            "~DEPENDENCY",
+            "+PER SEC",
+            ">ERRORS",
+            ">P50",
+            ">P99",
+            "+TOTAL TIME",
+            "~SERVICES",
+            "~STATE");
     for (Dependency dependency : response.getDependenciesList()) {
       SpanTotals totals = new SpanTotals(dependency.getMetrics(), range);
       Stream<String> services =
           Stream.concat(
               dependency.getCallersList().stream().map(edge -> edge.getFrom().getName()),
               dependency.getConsumersList().stream().map(edge -> edge.getTo().getName()));
-      table.row(
+      Optional<SubjectState> abnormal = states.of(dependency.getNode()).filter(States::isAbnormal);
+      list.row(
+          abnormal.isPresent(),
           ServiceTables.node(dependency.getNode()),
           totals.rate(),
           totals.errors(),
           totals.p50(),
           totals.p99(),
           Formats.duration(dependency.getMetrics().getDurationNanos()),
-          Formats.printable(services.distinct().collect(Collectors.joining(", "))));
+          Listing.names(services.distinct().toList(), page),
+          abnormal.map(ServiceTables::state).orElse(""));
     }
-    return table;
+    page.list(list.withOptionalLastColumn().withTotal(response.getTotal()));
   }
 
   public static void print(DependencyReport report, TimeRange range, Page page) {
@@ -55,7 +75,7 @@ public final class DependencyViews {
     List<ServiceCalls> edges =
         Stream.concat(dependency.getCallersList().stream(), dependency.getConsumersList().stream())
             .toList();
-    page.table(ServiceTables.calls(edges, range));
+    page.list(ServiceTables.calls(edges, _ -> Optional.empty(), range));
     report.delay().ifPresent(delay -> printDelay(delay, page));
     RankStatementsResponse ranking = report.statements();
     if (ranking.getPatternsCount() > 0) {

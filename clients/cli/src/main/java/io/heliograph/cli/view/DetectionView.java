@@ -9,6 +9,7 @@ import io.heliograph.api.v1.RootCauseAccuracy;
 import io.heliograph.api.v1.ServiceHealth;
 import io.heliograph.api.v1.TenantCalendar;
 import io.heliograph.cli.text.Formats;
+import io.heliograph.cli.text.Listing;
 import io.heliograph.cli.text.Page;
 import io.heliograph.cli.text.Table;
 import java.util.List;
@@ -26,7 +27,7 @@ public final class DetectionView {
     if (!health.getStopped().isEmpty()) {
       page.line("training is paused: " + Formats.printable(health.getStopped()));
     }
-    page.table(services(health.getServicesList()));
+    page.list(services(health.getServicesList()));
     training(health).forEach(page::line);
     for (ServiceHealth service : health.getServicesList()) {
       if (!service.getRelearning().isEmpty()) {
@@ -109,9 +110,10 @@ public final class DetectionView {
     page.table(table);
   }
 
-  private static Table services(List<ServiceHealth> services) {
-    Table table =
-        new Table(
+  private static Listing services(List<ServiceHealth> services) {
+    Listing list =
+        new Listing(
+            "services",
             "~SERVICE",
             "DETECTS",
             ">CALLS/S",
@@ -122,7 +124,8 @@ public final class DetectionView {
             ">PROBLEMS",
             ">NOISE");
     for (ServiceHealth service : services) {
-      table.row(
+      list.row(
+          !service.getRelearning().isEmpty() || service.getNoiseCount() > 0,
           Formats.printable(service.getService()),
           detects(service),
           number("%.1f", service.getCallsPerSecond()),
@@ -133,7 +136,7 @@ public final class DetectionView {
           Integer.toUnsignedString(service.getConfirmedCount()),
           Integer.toUnsignedString(service.getNoiseCount()));
     }
-    return table;
+    return list;
   }
 
   private static String detects(ServiceHealth service) {

@@ -9,11 +9,12 @@ import io.heliograph.api.v1.GetErrorGroupResponse;
 import io.heliograph.api.v1.ListErrorGroupsResponse;
 import io.heliograph.cli.text.Chart;
 import io.heliograph.cli.text.Formats;
+import io.heliograph.cli.text.Listing;
 import io.heliograph.cli.text.Page;
 import io.heliograph.cli.text.Table;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
 
 /** Prints error groups. */
 public final class ErrorGroupView {
@@ -21,27 +22,49 @@ public final class ErrorGroupView {
   /** The steps of a trend that fits a table cell. */
   public static final int TREND_STEPS = 12;
 
+  /** The largest limit of ListErrorGroups. */
+  public static final int LIMIT_MAX = 1_000;
+
   private ErrorGroupView() {}
 
-  public static Table table(List<ErrorGroup> groups) {
-    Table table =
-        new Table("ID", "+COUNT", "TREND", "LAST SEEN, UTC", "~STATUS", "~SERVICES", "~ERROR");
+  /** Prints the new, regressed and rising groups, and then the others, each by count. */
+  public static void list(ListErrorGroupsResponse found, Page page) {
+    page.list(rows(found.getGroupsList(), page).withTotal(found.getTotal()));
+  }
+
+  private static boolean isAbnormal(ErrorGroup group) {
+    ErrorStatus status = group.getState().getStatus();
+    return status == ErrorStatus.ERROR_STATUS_REGRESSED
+        || (status == ErrorStatus.ERROR_STATUS_OPEN
+            && (group.hasNewSince() || group.getRisingSinceUnixNano() != 0));
+  }
+
+  private static Listing rows(List<ErrorGroup> groups, Page page) {
+    Listing list =
+        new Listing(
+            "error groups",
+            "ID",
+            "+COUNT",
+            "TREND",
+            "LAST SEEN, UTC",
+            "~STATUS",
+            "~SERVICES",
+            "~ERROR");
     for (ErrorGroup group : groups) {
-      table.row(
+      list.row(
+          isAbnormal(group),
           Formats.printable(group.getId()),
           count(group, group.getCount()),
           Chart.trend(group.getTrendList(), TREND_STEPS),
           group.getVersionsCount() == 0 ? "" : Formats.timeSeconds(group.getLastSeenUnixNano()),
           status(group),
-          Formats.printable(
-              group.getVersionsList().stream()
-                  .map(ErrorVersion::getService)
-                  .distinct()
-                  .collect(Collectors.joining(", "))),
+          Listing.names(
+              group.getVersionsList().stream().map(ErrorVersion::getService).distinct().toList(),
+              page),
           (group.getMemberIdsCount() == 0 ? "" : "(" + group.getMemberIdsCount() + " merged) ")
               + Formats.printable(heading(group)));
     }
-    return table;
+    return list;
   }
 
   /** Explains an empty list. */
@@ -57,15 +80,18 @@ public final class ErrorGroupView {
   /** Prints a group with its members, its versions, its stack trace and its examples. */
   public static void print(GetErrorGroupResponse found, Page page) {
     ErrorGroup group = found.getGroup();
-    page.table(table(List.of(group)));
+    page.list(rows(List.of(group), page));
     if (found.getMembersCount() > 0) {
       page.title("members");
-      page.table(table(found.getMembersList()));
+      page.list(rows(found.getMembersList(), page));
     }
     page.title("versions");
-    Table versions =
-        new Table("~SERVICE", "~VERSION", "+COUNT", "FIRST SEEN, UTC", "LAST SEEN, UTC");
-    for (ErrorVersion version : group.getVersionsList()) {
+    Listing versions =
+        new Listing(
+            "versions", "~SERVICE", "~VERSION", "+COUNT", "FIRST SEEN, UTC", "LAST SEEN, UTC");
+    Comparator<ErrorVersion> latestFirst =
+        Comparator.comparingLong(ErrorVersion::getLastSeenUnixNano).reversed();
+    for (ErrorVersion version : group.getVersionsList().stream().sorted(latestFirst).toList()) {
       versions.row(
           Formats.printable(version.getService()),
           Formats.printable(version.getVersion()),
@@ -73,7 +99,7 @@ public final class ErrorGroupView {
           Formats.timeSeconds(version.getFirstSeenUnixNano()),
           Formats.timeSeconds(version.getLastSeenUnixNano()));
     }
-    page.table(versions);
+    page.list(versions);
     page.title("stack trace");
     ExceptionsView.lines(heading(group), found.getStackTrace(), page).forEach(page::line);
     if (found.getExamplesCount() > 0) {

@@ -3,28 +3,55 @@ package io.heliograph.cli.view;
 import io.heliograph.api.v1.GetHostResponse;
 import io.heliograph.api.v1.Host;
 import io.heliograph.api.v1.HostSeries;
+import io.heliograph.api.v1.ListHostsRequest;
+import io.heliograph.api.v1.ListHostsResponse;
 import io.heliograph.api.v1.UsageOrigin;
 import io.heliograph.cli.text.Formats;
+import io.heliograph.cli.text.Listing;
 import io.heliograph.cli.text.Page;
 import io.heliograph.cli.text.Table;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Tables of hosts and pods. */
 public final class HostTables {
 
+  /** The largest limit of ListHosts. */
+  public static final int LIMIT_MAX = 10_000;
+
+  /** The utilization that the UI also highlights. */
+  private static final double HIGH = 0.9;
+
   private static final List<String> BYTE_UNITS = List.of("B", "kB", "MB", "GB", "TB", "PB");
 
   private HostTables() {}
 
-  /** One row per host or pod. */
-  public static Table list(List<Host> hosts, boolean arePods) {
-    Table table =
-        new Table(
+  /**
+   * One row per host or pod. Those with a high utilization come first, unless the request has an
+   * order.
+   */
+  public static void list(ListHostsRequest request, ListHostsResponse response, Page page) {
+    Predicate<Host> isFirst = host -> request.getOrderBy().isEmpty() && isHigh(host);
+    page.list(
+        rows(response.getHostsList(), request.getPods(), isFirst, page)
+            .withTotal(response.getTotalCount()));
+  }
+
+  private static boolean isHigh(Host host) {
+    return host.getUsageMap().entrySet().stream()
+        .anyMatch(usage -> usage.getKey().endsWith("_utilization") && usage.getValue() >= HIGH);
+  }
+
+  private static Listing rows(
+      List<Host> hosts, boolean arePods, Predicate<Host> isFirst, Page page) {
+    Listing list =
+        new Listing(
+            arePods ? "pods" : "hosts",
             arePods ? "~POD" : "~HOST",
             ">CPU",
             ">MEMORY",
@@ -35,7 +62,8 @@ public final class HostTables {
             ">TRANSMIT",
             "~SERVICES");
     for (Host host : hosts) {
-      table.row(
+      list.row(
+          isFirst.test(host),
           name(host),
           usage(host, "cpu_cores", "cpu_utilization"),
           usage(host, "memory_bytes", "memory_utilization"),
@@ -44,9 +72,9 @@ public final class HostTables {
           usage(host, "disk_write"),
           usage(host, "network_receive"),
           usage(host, "network_transmit"),
-          Formats.printable(String.join(", ", host.getServicesList())));
+          Listing.names(host.getServicesList(), page));
     }
-    return table;
+    return list;
   }
 
   /** Prints one host: its services, its measures over the range, and its pods. */
@@ -77,7 +105,7 @@ public final class HostTables {
     }
     if (response.getPodsCount() > 0) {
       page.title("pods");
-      page.table(list(response.getPodsList(), true));
+      page.list(rows(response.getPodsList(), true, HostTables::isHigh, page));
     }
   }
 

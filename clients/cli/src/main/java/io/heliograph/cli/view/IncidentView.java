@@ -8,6 +8,7 @@ import io.heliograph.api.v1.IncidentFinding;
 import io.heliograph.api.v1.IncidentLabel;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.cli.text.Formats;
+import io.heliograph.cli.text.Listing;
 import io.heliograph.cli.text.Page;
 import io.heliograph.cli.text.Table;
 import java.util.List;
@@ -18,22 +19,22 @@ import java.util.Optional;
 public final class IncidentView {
 
   private static final double NANOS_PER_SECOND = 1e9;
-  private static final int FINDINGS_MAX = 50;
+
   private static final int SERVICES_MAX = 30;
 
   private IncidentView() {}
 
-  public static Table table(List<Incident> incidents) {
-    Table table = new Table("ID", "START, UTC", ">DURATION", "LABEL", "~SUMMARY");
+  public static Listing list(List<Incident> incidents) {
+    Listing list = new Listing("incidents", "ID", "START, UTC", ">DURATION", "LABEL", "~SUMMARY");
     for (Incident incident : incidents) {
-      table.row(
+      list.row(
           Formats.printable(incident.getId()),
           Formats.timeSeconds(incident.getStartUnixNano()),
           formatDuration(incident),
           label(incident.getLabel()),
           title(incident));
     }
-    return table;
+    return list;
   }
 
   /** Older servers report no title. */
@@ -70,7 +71,7 @@ public final class IncidentView {
     if (!incident.getCause().isEmpty()) {
       page.line(cause(incident));
     }
-    page.table(table(List.of(incident)));
+    page.list(list(List.of(incident)));
     if (incident.getClosedUnixNano() == 0 && incident.getUpdatedUnixNano() != 0) {
       page.line(
           incident.getEndUnixNano() == 0
@@ -100,10 +101,7 @@ public final class IncidentView {
     }
     if (incident.getFindingsCount() > 0) {
       page.title("anomalies");
-      page.table(findings(incident.getFindingsList().stream().limit(FINDINGS_MAX).toList()));
-      if (incident.getFindingsCount() > FINDINGS_MAX) {
-        page.line("and " + (incident.getFindingsCount() - FINDINGS_MAX) + " more anomalies");
-      }
+      page.list(findings(incident.getFindingsList()));
     }
     if (incident.hasRule()) {
       page.title("rule");
@@ -137,9 +135,10 @@ public final class IncidentView {
     }
   }
 
-  private static Table findings(List<IncidentFinding> findings) {
-    Table table =
-        new Table(
+  private static Listing findings(List<IncidentFinding> findings) {
+    Listing list =
+        new Listing(
+            "anomalies",
             "~SERVICE",
             "~OPERATION",
             "SIGNAL",
@@ -149,7 +148,7 @@ public final class IncidentView {
             ">CALLS",
             "RECOVERED, UTC");
     for (IncidentFinding finding : findings) {
-      table.row(
+      list.row(
           Formats.printable(finding.getService()),
           Formats.printable(finding.getOperation() + finding.getSubject()),
           switch (finding.getSignal()) {
@@ -174,7 +173,7 @@ public final class IncidentView {
           Long.toUnsignedString(finding.getCallCount()),
           finding.getEndUnixNano() == 0 ? "" : Formats.timeSeconds(finding.getEndUnixNano()));
     }
-    return table;
+    return list;
   }
 
   private static String value(IncidentFinding finding, double value) {

@@ -4,7 +4,7 @@ import io.heliograph.api.v1.GetLogPatternsResponse;
 import io.heliograph.api.v1.LogPattern;
 import io.heliograph.cli.text.Chart;
 import io.heliograph.cli.text.Formats;
-import io.heliograph.cli.text.Table;
+import io.heliograph.cli.text.Listing;
 
 /** A table of log patterns, one row per pattern. */
 public final class PatternTable {
@@ -14,16 +14,16 @@ public final class PatternTable {
 
   private PatternTable() {}
 
-  public static Table of(GetLogPatternsResponse response) {
-    Table table = new Table("+COUNT", "WHEN", "SEVERITY", "~MESSAGE");
+  public static Listing of(GetLogPatternsResponse response) {
+    Listing list = new Listing("patterns", "+COUNT", "WHEN", "SEVERITY", "~MESSAGE");
     for (LogPattern pattern : response.getPatternsList()) {
-      table.row(
+      list.row(
           Long.toString(pattern.getCount()),
           Chart.trend(pattern.getTimeCountsList(), BUCKETS),
           worst(pattern),
           Formats.printable(pattern.getTemplate()));
     }
-    return table;
+    return list.withTotal(response.getKinds());
   }
 
   /** Returns the highest severity among the pattern's records. */

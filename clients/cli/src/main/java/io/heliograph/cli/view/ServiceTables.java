@@ -1,7 +1,6 @@
 package io.heliograph.cli.view;
 
 import io.heliograph.api.v1.GetOperationMetricsResponse;
-import io.heliograph.api.v1.GetServiceGraphResponse;
 import io.heliograph.api.v1.GraphNode;
 import io.heliograph.api.v1.ListServicesResponse;
 import io.heliograph.api.v1.OperationMetrics;
@@ -11,11 +10,14 @@ import io.heliograph.api.v1.SubjectState;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.cli.query.States;
 import io.heliograph.cli.text.Formats;
-import io.heliograph.cli.text.Table;
+import io.heliograph.cli.text.Listing;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
 /** Tables of services, their operations, and the calls between services. */
 public final class ServiceTables {
@@ -29,9 +31,10 @@ public final class ServiceTables {
    * @param response a response with metrics
    * @param range the range of the metrics, with both bounds set
    */
-  public static Table services(ListServicesResponse response, States states, TimeRange range) {
-    Table table =
-        new Table(
+  public static Listing services(ListServicesResponse response, States states, TimeRange range) {
+    Listing list =
+        new Listing(
+            "services",
             "~SERVICE",
             "+REQUESTS",
             "+PER SEC",
@@ -40,9 +43,14 @@ public final class ServiceTables {
             ">P99",
             "+STORED SPANS",
             "~STATE");
-    for (Service service : response.getServicesList()) {
+    Comparator<Service> order =
+        states
+            .<Service>urgentFirst(states::of)
+            .thenComparingLong(service -> -service.getRequests().getSpanCount());
+    for (Service service : response.getServicesList().stream().sorted(order).toList()) {
       SpanTotals totals = new SpanTotals(service.getRequests(), range);
-      table.row(
+      list.row(
+          states.of(service).filter(States::isAbnormal).isPresent(),
           Formats.printable(service.getName()),
           Long.toString(service.getRequests().getSpanCount()),
           totals.rate(),
@@ -52,18 +60,21 @@ public final class ServiceTables {
           Long.toString(service.getSpanCount()),
           states.of(service).map(ServiceTables::state).orElse(""));
     }
-    return table;
+    return list;
   }
 
   /**
    * @param response a response with a single step that covers the whole range
    */
-  public static Table operations(
+  public static Listing operations(
       GetOperationMetricsResponse response, States states, TimeRange range) {
-    Table table = new Table("~OPERATION", "KIND", "+PER SEC", ">ERRORS", ">P50", ">P99", "~STATE");
+    Listing list =
+        new Listing(
+            "operations", "~OPERATION", "KIND", "+PER SEC", ">ERRORS", ">P50", ">P99", "~STATE");
     for (OperationMetrics operation : response.getOperationsList()) {
       SpanTotals totals = new SpanTotals(operation.getSteps(0).getMetrics(), range);
-      table.row(
+      list.row(
+          states.of(operation).filter(States::isAbnormal).isPresent(),
           Formats.printable(operation.getName()),
           Formats.spanKind(operation.getKind()),
           totals.rate(),
@@ -72,11 +83,11 @@ public final class ServiceTables {
           totals.p99(),
           states.of(operation).map(ServiceTables::state).orElse(""));
     }
-    return table;
+    return list;
   }
 
   /** Such as "failing since 06:16: 11 % errors in the last 1 min", and the evidence. */
-  private static String state(SubjectState state) {
+  static String state(SubjectState state) {
     String text = Formats.words(state.getState());
     if (state.getSinceUnixNano() != 0) {
       text +=
@@ -88,23 +99,32 @@ public final class ServiceTables {
     return Formats.printable(text + reason + evidence);
   }
 
-  public static Table calls(GetServiceGraphResponse response, TimeRange range) {
-    return calls(response.getCallsList(), range);
-  }
-
-  static Table calls(List<ServiceCalls> edges, TimeRange range) {
-    Table table = new Table("~FROM", "~TO", "+PER SEC", ">ERRORS", ">P50", ">P99");
+  /**
+   * The calls to abnormal callees come first. They keep the server's order, the most frequent
+   * first.
+   *
+   * @param stateOf returns the state of a callee, if it is known
+   */
+  public static Listing calls(
+      List<ServiceCalls> edges,
+      Function<GraphNode, Optional<SubjectState>> stateOf,
+      TimeRange range) {
+    Listing list =
+        new Listing("calls", "~FROM", "~TO", "+PER SEC", ">ERRORS", ">P50", ">P99", "CALLEE");
     for (ServiceCalls calls : edges) {
       SpanTotals totals = new SpanTotals(calls.getMetrics(), range);
-      table.row(
+      Optional<SubjectState> abnormal = stateOf.apply(calls.getTo()).filter(States::isAbnormal);
+      list.row(
+          abnormal.isPresent(),
           node(calls.getFrom()),
           node(calls.getTo()),
           totals.rate(),
           totals.errors(),
           totals.p50(),
-          totals.p99());
+          totals.p99(),
+          abnormal.map(state -> Formats.words(state.getState())).orElse(""));
     }
-    return table;
+    return list.withOptionalLastColumn();
   }
 
   static String node(GraphNode node) {

@@ -15,6 +15,7 @@ import io.heliograph.api.v1.SloStatus;
 import io.heliograph.api.v1.SloWindow;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.cli.text.Formats;
+import io.heliograph.cli.text.Listing;
 import io.heliograph.cli.text.Page;
 import io.heliograph.cli.text.Table;
 import java.math.BigDecimal;
@@ -33,8 +34,9 @@ public final class SloView {
 
   /** Prints one row per SLO, followed by their problems and notices. */
   public static void list(List<SloStatus> slos, Page page) {
-    Table table =
-        new Table(
+    Listing list =
+        new Listing(
+            "SLOs",
             "NAME",
             "STATE",
             ">TARGET",
@@ -45,7 +47,8 @@ public final class SloView {
             "~TITLE",
             "TEAM");
     for (SloStatus status : slos) {
-      table.row(
+      list.row(
+          isAbnormal(status),
           printable(status.getName()),
           state(status),
           percent(status.getSlo().getTargetPercent()),
@@ -56,7 +59,7 @@ public final class SloView {
           printable(status.getSlo().getTitle()),
           printable(status.getSlo().getTeam()));
     }
-    page.table(table.withoutEmptyLastColumn());
+    page.list(list.withOptionalLastColumn());
     for (SloStatus status : slos) {
       String prefix = status.getName().isEmpty() ? "" : status.getName() + ": ";
       if (!status.getProblem().isEmpty()) {
@@ -67,6 +70,13 @@ public final class SloView {
       }
       status.getNoticesList().forEach(notice -> page.line(printable(prefix + notice)));
     }
+  }
+
+  private static boolean isAbnormal(SloStatus status) {
+    return status.getAtRisk()
+        || status.getBurn() == SloStatus.Burn.BURN_BURNING
+        || status.getState() == SloStatus.State.STATE_BREACHED
+        || status.getState() == SloStatus.State.STATE_FAILED;
   }
 
   /** Prints one SLO with its burn rates and history. */
