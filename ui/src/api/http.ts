@@ -68,6 +68,8 @@ export class HttpClient {
   readonly environment: string = "";
   /** Such as `team=payments`, with the name URL-encoded; empty for all services. */
   readonly filter: string = "";
+  /** The age that a response may have, so that the server can share it among viewers. See `sharing`. */
+  readonly maxAgeSeconds: number = 0;
 
   /** @param principal the caller's self-declared name, if any */
   constructor(
@@ -189,6 +191,8 @@ export class HttpClient {
     }
     if (this.bypassCache) {
       headers.set("cache-control", "no-cache");
+    } else if (this.maxAgeSeconds > 0) {
+      headers.set("cache-control", `max-age=${this.maxAgeSeconds}`);
     }
     const response = await fetch(BASE_PATH + path, { ...init, headers }).catch((cause: unknown) => {
       if (cause instanceof DOMException && cause.name === "AbortError") {

@@ -1,6 +1,7 @@
-import { useState } from "react";
+import { useMemo, useState } from "react";
+import { sharing } from "../api/sharing";
 import { isEmpty } from "../api/status";
-import { useSession } from "../app/session";
+import { SessionClient, useSession } from "../app/session";
 import { Button } from "../controls/Button";
 import { Failure, LoadingBar } from "../controls/states";
 import { Overview } from "./Overview";
@@ -10,7 +11,8 @@ import { useLiveStatus } from "./StatusLights";
 /** Whether anything is wrong now. An empty server shows how to send data instead. */
 export function HomePage() {
   const { data, dataUpdatedAt, error, refetch } = useLiveStatus();
-  const { nowMillis, refresh } = useSession();
+  const { http, nowMillis, rangeText, refresh } = useSession();
+  const shared = useMemo(() => sharing(http), [http]);
   // The instructions stay until the next refresh, because the user may still be following them.
   const [emptyMillis, setEmptyMillis] = useState<number>();
   if (data && isEmpty(data) && emptyMillis !== nowMillis) {
@@ -35,6 +37,8 @@ export function HomePage() {
       )}
     </SendDataPage>
   ) : (
-    <Overview status={data} fetchedMillis={dataUpdatedAt} />
+    <SessionClient http={rangeText.to === "now" ? shared : http}>
+      <Overview status={data} fetchedMillis={dataUpdatedAt} />
+    </SessionClient>
   );
 }

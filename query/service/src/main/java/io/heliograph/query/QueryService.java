@@ -17,6 +17,7 @@ import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
 import io.grpc.protobuf.services.HealthStatusManager;
 import io.grpc.protobuf.services.ProtoReflectionServiceV1;
+import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.logindex.LogIndex;
 import io.heliograph.metricstore.MetricStore;
@@ -36,6 +37,7 @@ import io.heliograph.query.call.CheckedRequests;
 import io.heliograph.query.call.QueryLoad;
 import io.heliograph.query.call.ReadInterceptor;
 import io.heliograph.query.call.ReadWatermark;
+import io.heliograph.query.call.SharedResponses;
 import io.heliograph.query.detection.Detection;
 import io.heliograph.query.detection.DetectionApi;
 import io.heliograph.query.detection.IncidentStates;
@@ -202,6 +204,8 @@ public final class QueryService implements AutoCloseable {
                 shard.admin,
                 new AdminApi.Reports(shard.plans, shard.slow, usage)));
     Teams teams = new Teams(stores.documents());
+    SharedResponses shared =
+        new SharedResponses(ProcessBudget.OF_THIS_PROCESS.sharedResponsesBytes(), clock);
     List<ServerServiceDefinition> services =
         Streams.concat(
                 shard.features.stream().map(feature -> feature.api().apply(context)),
@@ -214,7 +218,8 @@ public final class QueryService implements AutoCloseable {
                     api,
                     shard.backups,
                     new ReadInterceptor(
-                        stores.shards().local().traces()::serviceNames, teams::scope)))
+                        stores.shards().local().traces()::serviceNames, teams::scope),
+                    shared))
             .map(api -> ServerInterceptors.intercept(api, server.access().gates()))
             .toList();
     String name = "query-" + UUID.randomUUID();

@@ -44,6 +44,7 @@ public final class CallBridge {
           "x-heliograph-peer");
 
   private final Channel channel;
+  private final SharedJson json = new SharedJson();
 
   /**
    * @param channel an in-process channel to the services
@@ -77,12 +78,7 @@ public final class CallBridge {
   public <ReqT extends Message, RespT extends Message> HttpResponse unary(
       ServiceRequestContext context, MethodDescriptor<ReqT, RespT> method, ReqT request) {
     return unary(
-        context,
-        method,
-        request,
-        message ->
-            HttpResponse.of(
-                HttpStatus.OK, MediaType.JSON_UTF_8, HttpData.wrap(MessageJson.write(message))));
+        context, method, request, message -> json.toResponse(context.request().headers(), message));
   }
 
   /** Makes a unary call and responds in the given format. */

@@ -1,0 +1,42 @@
+import type { HttpClient } from "./http";
+
+const MAX_AGE_SECONDS = 10;
+const PERIOD_NANOS = BigInt(MAX_AGE_SECONDS * 1e9);
+
+/** The request fields that follow the viewer's clock. */
+interface Timed {
+  readonly endUnixNano?: string;
+  readonly stepNanos?: string;
+  readonly range?: { readonly startUnixNano?: string; readonly endUnixNano?: string };
+}
+
+/**
+ * A client for a page that shows the present to many viewers. The server shares a response only among identical
+ * requests, so ranges are widened: viewers at 12:00:03 and 12:00:08 both request the time 12:00:10.
+ */
+export function sharing(http: HttpClient): HttpClient {
+  const client: HttpClient = Object.create(http, { maxAgeSeconds: { value: MAX_AGE_SECONDS } });
+  const call: HttpClient["call"] = (method, request, signal) =>
+    client.call(method, rounded(request as Timed) as typeof request, signal);
+  return Object.create(client, { call: { value: call } });
+}
+
+function rounded(request: Timed): Timed {
+  const { endUnixNano, range, stepNanos = "0" } = request;
+  // Another range would move the steps.
+  if (stepNanos !== "0") {
+    return request;
+  }
+  return {
+    ...request,
+    endUnixNano: floor(endUnixNano, PERIOD_NANOS - 1n),
+    range: range && {
+      startUnixNano: floor(range.startUnixNano, 0n),
+      endUnixNano: floor(range.endUnixNano, PERIOD_NANOS - 1n),
+    },
+  };
+}
+
+function floor(time: string | undefined, addedNanos: bigint): string | undefined {
+  return time && String(((BigInt(time) + addedNanos) / PERIOD_NANOS) * PERIOD_NANOS);
+}
