@@ -52,8 +52,10 @@ public final class DurationHistogram {
     long[] rounded = new long[end - first];
     double below = zeroCount;
     for (int bucket = first; bucket < end; bucket++) {
-      rounded[bucket - first] = Math.round(below + count(bucket)) - Math.round(below);
-      below += count(bucket);
+      if (count(bucket) != 0) {
+        rounded[bucket - first] = Math.round(below + count(bucket)) - Math.round(below);
+        below += count(bucket);
+      }
     }
     return rounded;
   }

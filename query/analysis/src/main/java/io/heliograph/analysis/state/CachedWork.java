@@ -4,26 +4,21 @@ import com.google.common.collect.Maps;
 import io.heliograph.analysis.state.WorkSlice.Content;
 import io.heliograph.analysis.state.WorkSlice.SeriesKey;
 import io.heliograph.analysis.state.WorkSlice.SliceId;
-import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.tracestore.catalogue.Listing;
-import io.heliograph.tracestore.catalogue.OperationSeries.Step;
 import io.heliograph.tracestore.catalogue.ServiceBatch;
 import io.heliograph.tracestore.catalogue.WorkSelection;
 import io.heliograph.tracestore.catalogue.WorkSeries;
 import io.heliograph.tracestore.read.ReadOutcome;
-import io.heliograph.tracestore.red.Red;
 import io.heliograph.tracestore.red.Steps;
 import io.heliograph.wire.trace.SpanWork;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 
 /**
  * Provides the same work as {@link StoredWork}, but sums it from slices.
@@ -87,18 +82,17 @@ final class CachedWork implements WorkSource {
   }
 
   @Override
-  public Listing<WorkSeries> read(
+  public Listing<Completed> read(
       Optional<String> environment, ServiceBatch batch, WorkSelection selection, Steps steps) {
     List<SliceId> ids = ids(steps, batch);
     slices.load(ids);
-    Sums sums = new Sums(steps, key -> isSelected(key, environment, selection));
+    SliceSums sums = new SliceSums(timeline, steps, key -> isSelected(key, environment, selection));
     ids.forEach(id -> slices.slice(id).forEach(batch, sums));
     slices.used(ids);
     SearchBudget budget = stored.call().budget();
-    budget.reserve(sums.bytes);
     List<String> warnings =
         ids.stream().flatMap(id -> slices.warnings(id).stream()).distinct().toList();
-    return new Listing<>(sums.series(), new ReadOutcome(warnings, budget.statistics()));
+    return new Listing<>(sums.finish(budget), new ReadOutcome(warnings, budget.statistics()));
   }
 
   private boolean isSelected(SeriesKey key, Optional<String> environment, WorkSelection selection) {
@@ -108,42 +102,5 @@ final class CachedWork implements WorkSource {
     return environment.orElse(labels.environment()).equals(labels.environment())
         && (!unwanted.contains(labels.work()) || selection.corrected().contains(labels.name()))
         && (scope.isAll() || scope.services().contains(stored.names().idOf(labels.service())));
-  }
-
-  /** Adds up cells by series and step. */
-  private static final class Sums implements WorkSlice.Visitor {
-
-    private final Steps steps;
-    private final Predicate<SeriesKey> isSelected;
-    private final IdentityHashMap<SeriesKey, Optional<List<Step>>> byKey = new IdentityHashMap<>();
-    private long bytes;
-
-    Sums(Steps steps, Predicate<SeriesKey> isSelected) {
-      this.steps = steps;
-      this.isSelected = isSelected;
-    }
-
-    @Override
-    public void visit(SeriesKey key, long startUnixNanos, ByteInput red) {
-      Optional<List<Step>> selected = byKey.computeIfAbsent(key, this::select);
-      if (selected.isPresent()) {
-        List<Step> sums = selected.get();
-        long start = steps.startUnixNanos(steps.of(startUnixNanos));
-        if (sums.isEmpty() || sums.getLast().startUnixNanos() != start) {
-          sums.add(new Step(start, new Red(more -> bytes += more)));
-        }
-        sums.getLast().red().include(red);
-      }
-    }
-
-    private Optional<List<Step>> select(SeriesKey key) {
-      return isSelected.test(key) ? Optional.of(new ArrayList<>()) : Optional.empty();
-    }
-
-    List<WorkSeries> series() {
-      List<WorkSeries> all = new ArrayList<>();
-      byKey.forEach((key, sums) -> sums.map(key::series).ifPresent(all::add));
-      return all;
-    }
   }
 }

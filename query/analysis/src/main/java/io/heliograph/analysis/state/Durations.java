@@ -31,6 +31,39 @@ final class Durations {
     this.total = sum;
   }
 
+  static Durations sum(Durations[] all) {
+    int first = Integer.MAX_VALUE;
+    int end = 0;
+    for (Durations one : all) {
+      if (one.weights.length > 0) {
+        first = Math.min(first, one.offset);
+        end = Math.max(end, one.offset + one.weights.length);
+      }
+    }
+    first = Math.min(first, end);
+    double[] sum = new double[end - first];
+    double zeros = 0;
+    for (Durations one : all) {
+      zeros += one.zeros;
+      for (int i = 0; i < one.weights.length; i++) {
+        sum[one.offset - first + i] += one.weights[i];
+      }
+    }
+    return new Durations(first, sum, zeros);
+  }
+
+  /** Whether every quantile is certain to be at least {@code min}, and below {@code max}. */
+  boolean isWithin(long min, long max) {
+    int first = offset - DurationBuckets.MIN;
+    return weights.length > 0
+        && (zeros > 0 ? 0 : NANOS[first]) >= min
+        && NANOS[first + weights.length - 1] < max;
+  }
+
+  long sizeBytes() {
+    return 48L + (long) Double.BYTES * weights.length;
+  }
+
   /** The sum of both, after multiplying the weights of each. */
   Durations plus(double factor, Durations other, double otherFactor) {
     int first =

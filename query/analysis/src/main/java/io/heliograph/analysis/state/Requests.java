@@ -32,10 +32,19 @@ record Requests(long start, long end, Share errors, Durations durations) {
     return steps.stream().reduce(none(start, end), (sum, step) -> sum.plus(1, step, end));
   }
 
-  /** Adds more spans of the same step. */
-  Requests plus(Requests other) {
-    return new Requests(
-        start, end, errors.plus(other.errors), durations.plus(1, other.durations, 1));
+  /** Adds up the pieces of one step. */
+  static Requests ofStep(List<Requests> pieces) {
+    Requests first = pieces.getFirst();
+    if (pieces.size() == 1) {
+      return first;
+    }
+    Share errors = Share.NONE;
+    Durations[] durations = new Durations[pieces.size()];
+    for (int i = 0; i < durations.length; i++) {
+      errors = errors.plus(pieces.get(i).errors);
+      durations[i] = pieces.get(i).durations;
+    }
+    return new Requests(first.start, first.end, errors, Durations.sum(durations));
   }
 
   /**

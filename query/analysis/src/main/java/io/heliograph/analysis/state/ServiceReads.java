@@ -2,6 +2,7 @@ package io.heliograph.analysis.state;
 
 import static java.util.Objects.requireNonNull;
 
+import io.heliograph.analysis.state.WorkSource.Completed;
 import io.heliograph.api.v1.StateCorrection.Treatment;
 import io.heliograph.api.v1.SubjectState.State;
 import io.heliograph.tracestore.catalogue.ServiceBatch;
@@ -33,9 +34,9 @@ final class ServiceReads {
       Set.of(SpanWork.NONE, SpanWork.PROBE, SpanWork.EMPTY_POLL);
 
   /** Fractions of long spans are summed, so another order could change a figure's last digits. */
-  private static final Comparator<WorkSeries> ORDER =
-      Comparator.comparingInt(WorkSeries::kind)
-          .thenComparing(one -> Timeline.areLateErrors(one.steps().getFirst().red()));
+  private static final Comparator<Completed> ORDER =
+      Comparator.comparingInt((Completed one) -> one.labels().kind())
+          .thenComparing(Completed::hasLateErrors);
 
   private final Reading reading;
   private final Timeline timeline;
@@ -102,7 +103,7 @@ final class ServiceReads {
       Set<String> plain =
           wanted.stream().map(reading.stored::plainName).collect(Collectors.toSet());
       series(new ServiceBatch(plain, false), skipped, timeline.week).stream()
-          .filter(one -> wanted.contains(one.service()))
+          .filter(one -> wanted.contains(one.labels().service()))
           .forEach(this::add);
     }
   }
@@ -118,7 +119,8 @@ final class ServiceReads {
   /** The services with runs in the last days that the day does not have. */
   private Set<String> rareJobs() {
     Set<String> services = new HashSet<>();
-    for (WorkSeries one : series(batch, ONLY_RUNS, timeline.lastDays)) {
+    for (Completed runs : series(batch, ONLY_RUNS, timeline.lastDays)) {
+      WorkSeries one = runs.labels();
       ServiceWork work = subjects.get(Subject.service(one.service()).in(one.environment()));
       if (one.work() == SpanWork.RUN && (work == null || !work.has(operation(one)))) {
         services.add(one.service());
@@ -127,23 +129,23 @@ final class ServiceReads {
     return services;
   }
 
-  private List<WorkSeries> series(
+  private List<Completed> series(
       ServiceBatch services, Map<String, Set<SpanWork>> unwanted, Steps steps) {
     WorkSelection selection =
         new WorkSelection(reading.corrections.operations(), Map.copyOf(unwanted));
     return reading
         .entries(source.read(reading.environment, services, selection, steps), steps)
         .stream()
-        .filter(one -> !one.steps().isEmpty())
         .sorted(ORDER)
         .toList();
   }
 
-  private void add(WorkSeries series) {
+  private void add(Completed work) {
+    WorkSeries series = work.labels();
     subjects
         .computeIfAbsent(
             Subject.service(series.service()).in(series.environment()), reading::newWork)
-        .add(operation(series), timeline.completed(series.steps(), false));
+        .add(operation(series), work.pieces());
   }
 
   private ServiceWork.Operation operation(WorkSeries series) {

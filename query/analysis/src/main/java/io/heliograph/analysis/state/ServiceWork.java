@@ -19,6 +19,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +46,7 @@ final class ServiceWork {
   private static final long HOUSEKEEPING_MAX = Duration.ofSeconds(1).toNanos();
   private static final long CHORE_MAX = Duration.ofMillis(100).toNanos();
   private static final long PROBE_MAX = Duration.ofMillis(5).toNanos();
+  private static final Pattern PROBE_NAME = Pattern.compile("(GET|HEAD)( [^{:*]*)?");
 
   /** The name under which the internal spans are kept that are steps of other work. */
   static final String INTERNAL = "internal";
@@ -173,13 +175,11 @@ final class ServiceWork {
   }
 
   private Optional<Part> partOf(Operation operation, List<Requests> pieces) {
-    boolean hasMessages =
-        operations.keySet().stream().anyMatch(one -> one.work == SpanWork.MESSAGE);
     return switch (operation.work) {
       case PROBE, EMPTY_POLL -> pooled(WorkKind.IGNORED);
       case MESSAGE -> pooled(WorkKind.MESSAGES);
       case RECEIVE, POLL ->
-          hasMessages
+          operations.keySet().stream().anyMatch(one -> one.work == SpanWork.MESSAGE)
               ? Optional.of(new Part(WorkKind.AUXILIARY, operation.name))
               : pooled(operation.work == SpanWork.POLL ? WorkKind.POLLS : WorkKind.MESSAGES);
       case REQUEST ->
@@ -215,15 +215,19 @@ final class ServiceWork {
   }
 
   private Optional<Part> ofRequests(Operation operation, List<Requests> pieces) {
+    boolean hasProbeName = PROBE_NAME.matcher(operation.name).matches();
+    // Most operations have no span that is fast or slow enough, which saves finding their median.
+    long fastest = hasProbeName ? PROBE_MAX : 0;
+    if (operation.isCorrected
+        || pieces.stream().allMatch(one -> one.durations().isWithin(fastest, STREAM_MIN))) {
+      return pooled(WorkKind.REQUESTS);
+    }
     long usual = usualNanos(pieces);
-    if (usual >= STREAM_MIN && !operation.isCorrected) {
+    if (usual >= STREAM_MIN) {
       return pooled(WorkKind.STREAMS);
     }
-    boolean mayBeProbe =
-        usual < PROBE_MAX
-            && !operation.isCorrected
-            && operation.name.matches("(GET|HEAD)( [^{:*]*)?");
-    return mayBeProbe
+    return usual < PROBE_MAX
+            && hasProbeName
             && Schedule.interval(timeline.steps(pieces)) >= MINUTE / 30
             && samples(one -> isWork(one) && !one.equals(operation)) >= Requests.FEW
         ? Optional.of(new Part(WorkKind.AUXILIARY, operation.name))

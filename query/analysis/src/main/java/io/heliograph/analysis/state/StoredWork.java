@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Reads work from the rollups of all shards, within a call's scope. Confined to its thread. */
-record StoredWork(Traces traces, Call call, ServiceNames names) implements WorkSource {
+record StoredWork(Traces traces, Call call, ServiceNames names) {
 
   private static final int HOUR_PAGES_MAX = 64;
 
@@ -28,8 +28,20 @@ record StoredWork(Traces traces, Call call, ServiceNames names) implements WorkS
     return traces.red(call, names);
   }
 
-  @Override
-  public Listing<WorkSeries> read(
+  WorkSource in(Timeline timeline) {
+    return (environment, batch, selection, steps) -> {
+      Listing<WorkSeries> found = read(environment, batch, selection, steps);
+      return new Listing<>(
+          found.entries().stream()
+              .map(one ->
+                  new WorkSource.Completed(
+                      one, Timeline.hasLateErrors(one), timeline.completed(one.steps(), false)))
+              .toList(),
+          found.outcome());
+    };
+  }
+
+  Listing<WorkSeries> read(
       Optional<String> environment, ServiceBatch batch, WorkSelection selection, Steps steps) {
     Optional<String> only =
         batch.isRest() || batch.names().size() > 1

@@ -4,13 +4,16 @@ import static io.heliograph.analysis.state.RequestHistory.MINUTE;
 
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.catalogue.OperationSeries.Step;
+import io.heliograph.tracestore.catalogue.WorkSeries;
 import io.heliograph.tracestore.red.DurationBuckets;
 import io.heliograph.tracestore.red.DurationHistogram;
 import io.heliograph.tracestore.red.Red;
 import io.heliograph.tracestore.red.RedKey;
 import io.heliograph.tracestore.red.Steps;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -68,7 +71,11 @@ final class Timeline {
   }
 
   /** Whether all spans are long and have failed. Rollups sum such spans separately. */
-  static boolean areLateErrors(Red red) {
+  static boolean hasLateErrors(WorkSeries series) {
+    return series.steps().stream().allMatch(one -> areLateErrors(one.red()));
+  }
+
+  private static boolean areLateErrors(Red red) {
     return red.storedErrorCount() == red.storedSpanCount()
         && red.durations().zeroCount() == 0
         && red.durations().offset() >= FIRST_LONG_BUCKET;
@@ -102,40 +109,43 @@ final class Timeline {
    */
   List<Requests> completed(List<Step> steps, boolean failLast) {
     List<Requests> pieces = new ArrayList<>();
-    for (Step step : steps) {
-      Requests started = stepAt(step.startUnixNanos());
-      DurationHistogram histogram = step.red().durations();
-      long[] counts = histogram.counts();
-      int shortBuckets = Math.clamp(FIRST_LONG_BUCKET - histogram.offset(), 0, counts.length);
-      double[] shortCounts = new double[shortBuckets];
-      double longCount = 0;
-      for (int i = 0; i < counts.length; i++) {
-        if (i < shortBuckets) {
-          shortCounts[i] = (double) counts[i];
-        } else {
-          longCount += (double) counts[i];
-        }
-      }
-      Share all = Requests.errorsOf(step.red());
-      double shortCount = Math.max(0, all.count() - longCount);
-      double longErrors =
-          failLast ? Math.min(all.bad(), longCount) : Math.max(0, all.bad() - shortCount);
-      if (shortCount > 0) {
-        Share errors =
-            all.times(shortCount / all.count()).withRatio((all.bad() - longErrors) / shortCount);
-        Durations durations =
-            new Durations(histogram.offset(), shortCounts, (double) histogram.zeroCount());
-        pieces.add(new Requests(started.start(), started.end(), errors, durations));
-      }
-      for (int i = shortBuckets; i < counts.length; i++) {
-        if (counts[i] > 0) {
-          Share errors =
-              all.times((double) counts[i] / all.count()).withRatio(longErrors / longCount);
-          move(started, histogram.offset() + i, errors, pieces);
-        }
+    steps.forEach(step -> complete(step, failLast, pieces));
+    return pieces;
+  }
+
+  /** Adds the pieces of one step to a list. They do not refer to the step. */
+  void complete(Step step, boolean failLast, List<Requests> pieces) {
+    Requests started = stepAt(step.startUnixNanos());
+    DurationHistogram histogram = step.red().durations();
+    long[] counts = histogram.counts();
+    int shortBuckets = Math.clamp(FIRST_LONG_BUCKET - histogram.offset(), 0, counts.length);
+    double[] shortCounts = new double[shortBuckets];
+    double longCount = 0;
+    for (int i = 0; i < counts.length; i++) {
+      if (i < shortBuckets) {
+        shortCounts[i] = (double) counts[i];
+      } else {
+        longCount += (double) counts[i];
       }
     }
-    return pieces;
+    Share all = Requests.errorsOf(step.red());
+    double shortCount = Math.max(0, all.count() - longCount);
+    double longErrors =
+        failLast ? Math.min(all.bad(), longCount) : Math.max(0, all.bad() - shortCount);
+    if (shortCount > 0) {
+      Share errors =
+          all.times(shortCount / all.count()).withRatio((all.bad() - longErrors) / shortCount);
+      Durations durations =
+          new Durations(histogram.offset(), shortCounts, (double) histogram.zeroCount());
+      pieces.add(new Requests(started.start(), started.end(), errors, durations));
+    }
+    for (int i = shortBuckets; i < counts.length; i++) {
+      if (counts[i] > 0) {
+        Share errors =
+            all.times((double) counts[i] / all.count()).withRatio(longErrors / longCount);
+        move(started, histogram.offset() + i, errors, pieces);
+      }
+    }
   }
 
   /** Spreads the spans of a bucket evenly over the times at which they can have ended. */
@@ -160,8 +170,12 @@ final class Timeline {
    * requests show.
    */
   List<Requests> steps(List<Requests> pieces) {
+    Map<Long, List<Requests>> byStart = new HashMap<>();
+    for (Requests piece : pieces) {
+      byStart.computeIfAbsent(piece.start(), _ -> new ArrayList<>()).add(piece);
+    }
     SortedMap<Long, Requests> steps = new TreeMap<>();
-    pieces.forEach(one -> steps.merge(one.start(), one, Requests::plus));
+    byStart.forEach((start, parts) -> steps.put(start, Requests.ofStep(parts)));
     Requests latest = steps.remove(end);
     if (latest != null) {
       steps.putIfAbsent(

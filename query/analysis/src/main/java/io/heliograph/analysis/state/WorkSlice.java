@@ -18,7 +18,7 @@ import java.util.Set;
  */
 final class WorkSlice {
 
-  /** What a slice holds. */
+  /** The work that a slice holds. */
   enum Content {
     /** All work of all services. */
     ALL,
@@ -56,17 +56,13 @@ final class WorkSlice {
     private static final Interner<SeriesKey> ALL = Interners.newWeakInterner();
 
     static SeriesKey of(String plainName, WorkSeries series) {
-      boolean isLate = series.steps().stream().allMatch(one -> Timeline.areLateErrors(one.red()));
-      return ALL.intern(new SeriesKey(plainName, with(series, List.of()), isLate));
+      return ALL.intern(
+          new SeriesKey(plainName, withoutSteps(series), Timeline.hasLateErrors(series)));
     }
 
-    WorkSeries series(List<Step> steps) {
-      return with(labels, steps);
-    }
-
-    private static WorkSeries with(WorkSeries one, List<Step> steps) {
+    private static WorkSeries withoutSteps(WorkSeries one) {
       return new WorkSeries(
-          one.environment(), one.service(), one.name(), one.kind(), one.work(), steps);
+          one.environment(), one.service(), one.name(), one.kind(), one.work(), List.of());
     }
 
     long sizeBytes() {

@@ -36,7 +36,7 @@ public final class WorkStates {
   public record Abnormal(List<SubjectState> states, boolean isComplete, int activeCount) {}
 
   /** The services that are decoded from the history at a time. */
-  private static final int BATCH_SIZE = 100;
+  private static final int BATCH_SIZE = 50;
 
   private final Shards shards;
   private final Traces traces;
@@ -203,6 +203,8 @@ public final class WorkStates {
         stored,
         selected,
         Integer.MAX_VALUE,
-        batch -> judge.apply(new ServiceReads(reading, stored, batch).read(periods)));
+        batch ->
+            judge.apply(
+                new ServiceReads(reading, stored.in(reading.timeline), batch).read(periods)));
   }
 }
