@@ -12,6 +12,7 @@ import io.heliograph.analysis.host.PlacementRollup;
 import io.heliograph.analysis.latency.LatencyApi;
 import io.heliograph.analysis.slo.SloApi;
 import io.heliograph.analysis.state.StateApi;
+import io.heliograph.analysis.state.WorkHistories;
 import io.heliograph.logindex.LogIndex;
 import io.heliograph.logindex.pattern.PatternRollup;
 import io.heliograph.query.feature.QueryFeature;
@@ -19,6 +20,7 @@ import io.heliograph.storage.rollup.RollupKind;
 import io.heliograph.tracestore.dependency.StatementRollup;
 import io.heliograph.tracestore.search.TraceIdRollup;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** The features of this module. */
 public final class Analyses {
@@ -47,6 +49,11 @@ public final class Analyses {
 
   /** Returns the features of a server. */
   public static List<QueryFeature> features() {
+    return features(WorkHistories::new);
+  }
+
+  /** Returns the features of a server whose background checks share the history of states. */
+  public static List<QueryFeature> features(Supplier<WorkHistories> histories) {
     return List.of(
         ClockApi.feature(),
         CorrelationApi.feature(),
@@ -56,6 +63,6 @@ public final class Analyses {
         LatencyApi.feature(),
         ServiceGroupApi.feature(),
         SloApi.feature(),
-        StateApi.feature());
+        StateApi.feature(histories));
   }
 }

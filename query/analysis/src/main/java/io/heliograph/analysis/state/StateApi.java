@@ -53,10 +53,6 @@ public final class StateApi implements BindableService {
     this.calls = context.calls();
   }
 
-  public static QueryFeature feature() {
-    return feature(WorkHistories::new);
-  }
-
   /**
    * @param histories called for each service that is created
    */
