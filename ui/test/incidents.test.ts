@@ -2,7 +2,14 @@ import type { Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { FixtureServer } from "./fixture/server";
 import { tradingStore } from "./fixture/store";
-import { DIST, hasChromium, openBrowser, settle, type OpenBrowser } from "./support/browser";
+import {
+  DIST,
+  hasChromium,
+  openBrowser,
+  screenshot,
+  settle,
+  type OpenBrowser,
+} from "./support/browser";
 import { allowStatus } from "./support/console";
 import { outOfReach } from "./support/reach";
 
@@ -175,6 +182,43 @@ describe.skipIf(!hasChromium)("incidents", () => {
     await button("Undo").click();
   });
 
+  test("a wide incident leads with its cause, and a merged one's link opens it", async () => {
+    const title = "customer-db is slow: 550 services and 31 % of entry requests affected";
+    const services = ["ledger", ...Array.from({ length: 549 }, (_, i) => `billing-worker-${i}`)];
+    await page.route(/(GetIncident|ListIncidents)$/, async (route) => {
+      const postData = route.request().postData()?.replace("merged-1", "ledger-1");
+      const json = await (await route.fetch({ postData })).json();
+      const incident = json.incident ?? json.incidents[0];
+      Object.assign(incident, {
+        title,
+        services,
+        origin: { kind: "KIND_DEPENDENCY", name: "customer-db" },
+        cause: "The likely root cause is customer-db",
+        rootCause: undefined,
+        findings: services.map((service) => ({ ...incident.findings[0], service })),
+      });
+      await route.fulfill({ json });
+    });
+    const impact = page.getByRole("region", { name: "Affected operations" });
+    for (const colorScheme of ["dark", "light"] as const) {
+      await page.emulateMedia({ colorScheme });
+      await page.goto(server.url);
+      await page.getByRole("status", { name: "State" }).getByText(title).waitFor();
+      await screenshot(page, `wide-home-${colorScheme}`);
+      await page.goto(`${server.url}/incidents/merged-1`);
+      await page.getByText("was merged into this one").waitFor();
+      await impact.getByText("Show 544 more").waitFor();
+      await settle(page);
+      await screenshot(page, `wide-incident-${colorScheme}`);
+    }
+    expect(await impact.innerText()).not.toContain("started here");
+    await button("and 538 more").click();
+    await impact.getByRole("link", { name: "billing-worker-548" }).waitFor();
+    await button("Silence").click();
+    await page.getByText("Mute notifications about this incident").waitFor();
+    await page.unrouteAll({ behavior: "wait" });
+  });
+
   test("a silence is made from the incident", async () => {
     await openIncident();
     await button("Silence").click();
@@ -305,10 +349,10 @@ describe.skipIf(!hasChromium)("incidents", () => {
     expect(await page.locator('[aria-label="Affected operations"] b.errorText').count()).toBe(0);
   });
 
-  test("the banner lists an anomaly before its alerts, and critical alerts first", async () => {
+  test("the banner follows the server's ranking", async () => {
     await page.route(/DetectionService\/ListIncidents$/, async (route) => {
       const json = await (await route.fetch()).json();
-      const alerts = ["Orders warning", "Logins warning", "Orders critical"].map((id) => {
+      const alerts = ["Orders critical", "Orders warning", "Logins warning"].map((id) => {
         const [slo, severity] = id.split(" ");
         return {
           ...json.incidents[1],
@@ -317,7 +361,9 @@ describe.skipIf(!hasChromium)("incidents", () => {
           rule: { name: `SLO: ${slo}`, labels: { slo, severity } },
         };
       });
-      await route.fulfill({ json: { incidents: [...alerts, json.incidents[0]] } });
+      const ranked = [json.incidents[0], ...alerts];
+      const incidents = route.request().postDataJSON().byImpact ? ranked : ranked.toReversed();
+      await route.fulfill({ json: { incidents } });
     });
     await page.goto(`${server.url}/map`);
     const lines = page.getByRole("region", { name: "Open incidents" }).getByRole("link");

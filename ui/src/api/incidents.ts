@@ -32,14 +32,17 @@ export function isShared({ rule, summary }: Incident): boolean {
   return !rule && summary.includes("a service outside your scope");
 }
 
-/** The newest first. Without a range, those that are open now. */
+/** The newest first. Without a range, those that are open now, ranked by impact. */
 export async function listIncidents(
   http: HttpClient,
   range: ResolvedRange | undefined,
   limit: number,
   signal?: AbortSignal,
 ) {
-  const request = { ...(range ? { range: timeRangeJson(range) } : { open: true }), limit };
+  const request = {
+    ...(range ? { range: timeRangeJson(range) } : { open: true, byImpact: true }),
+    limit,
+  };
   const list = readListIncidentsResponse(
     await http.call("DetectionService/ListIncidents", request, signal),
   );

@@ -13,7 +13,15 @@ const services = (...states: readonly HealthState[]) =>
       ];
     }),
   );
-const incidents = (state: "ongoing" | "recovering", silence = "") => [{ state, silence }];
+const incidents = (state: "ongoing" | "recovering", silence = "") => [
+  { state, silence, title: "db is slow: 74 services affected", origin: undefined, services: [] },
+];
+const ofDatabase = (silence = "") => [
+  {
+    ...incidents("ongoing", silence)[0],
+    origin: { kind: "dependency", name: "db", signal: "duration" } as const,
+  },
+];
 const CALM: Observed = {
   services: services("normal", "normal"),
   incidents: [],
@@ -29,6 +37,12 @@ test.each<[string, string, Partial<Observed>]>([
   ["error", "4 services failing since 00:06", { services: services(...Array(4).fill("failing")) }],
   ["error", "1 ongoing incident", { incidents: incidents("ongoing"), services: undefined }],
   ["error", "s1 alerting since 00:08", { services: services("silent", "alerting") }],
+  [
+    "error",
+    "db is slow: 74 services affected",
+    { incidents: ofDatabase(), services: services("failing") },
+  ],
+  ["warn", "1 silenced incident", { incidents: ofDatabase("night") }],
   ["warn", "s0 slow since 00:09", { services: services("slow", "normal") }],
   ["warn", "1 silenced incident", { incidents: incidents("ongoing", "deploy") }],
   ["warn", "1 SLO burning error budget", { slos: [{ state: "met", burn: "burning" }] }],

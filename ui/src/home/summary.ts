@@ -2,7 +2,7 @@ import type { Incident } from "../api/incidents";
 import type { SloStatus } from "../api/slos";
 import type { Health, HealthState } from "../api/states";
 import { plainText } from "../controls/plainText";
-import { ABNORMAL, isAbnormal, stateText, toneOf } from "../services/health";
+import { isAbnormal, stateText, toneOf } from "../services/health";
 
 /** Home's line of state. */
 export interface Summary {
@@ -12,13 +12,15 @@ export interface Summary {
   readonly details: readonly string[];
 }
 
+type OpenIncident = Pick<Incident, "state" | "silence" | "title" | "origin" | "services">;
+
 export interface Observed {
   /** The most urgent first; undefined if they could not be loaded. */
   readonly services: ReadonlyMap<string, Health> | undefined;
   /** Whether the services' figures lack some spans. */
   readonly isPartial: boolean;
-  /** The open incidents; undefined if they could not be loaded. */
-  readonly incidents: readonly Pick<Incident, "state" | "silence">[] | undefined;
+  /** The open incidents, ranked by impact; undefined if they could not be loaded. */
+  readonly incidents: readonly OpenIncident[] | undefined;
   readonly slos: readonly Pick<SloStatus, "state" | "burn">[];
 }
 
@@ -45,6 +47,15 @@ function stateStatement(services: readonly Health[]): Statement[] {
   return shown ? [[true, tone, `${subject} ${stateText(shown)}`]] : [];
 }
 
+/** The title of the first incident, if a list of its services would not show its cause. */
+function causeStatement(first: OpenIncident | undefined): Statement[] {
+  if (!first?.origin || first.state !== "ongoing" || first.silence !== "") {
+    return [];
+  }
+  const isWide = first.origin.kind !== "service" || first.services.length > NAMED_MAX;
+  return [[isWide, "error", plainText(first.title)]];
+}
+
 /** Names the worst current problem. Reports health only if everything could be checked. */
 export function summaryOf({ services, isPartial, incidents, slos }: Observed): Summary {
   const all = [...(services?.values() ?? [])];
@@ -61,9 +72,10 @@ export function summaryOf({ services, isPartial, incidents, slos }: Observed): S
   const normal = inState("normal").length + inState("recovered").length;
   const [unknown, idle] = [inState("unknown").length, inState("idle").length];
   const normalText = `${counted(normal, "service")} normal`;
-  const abnormal = ABNORMAL.flatMap(named);
+  const abnormal = [...new Set(all.filter(isAbnormal).map((one) => one.state))].flatMap(named);
 
   const statements: readonly Statement[] = [
+    ...causeStatement(incidents?.[0]),
     ...abnormal.filter(([, tone]) => tone === "error"),
     [ongoing > 0, "error", counted(ongoing, "ongoing incident")],
     ...abnormal.filter(([, tone]) => tone === "warn"),

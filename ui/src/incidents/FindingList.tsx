@@ -1,4 +1,4 @@
-import { useState } from "react";
+import { useState, type ReactNode } from "react";
 import type { IncidentFinding } from "../api/incidents";
 import { Button } from "../controls/Button";
 import { plainText } from "../controls/plainText";
@@ -10,27 +10,33 @@ import css from "./incidents.module.css";
 
 interface FindingListProps {
   readonly findings: readonly IncidentFinding[];
-  /** Whether the origin may be a hidden service, whose findings are missing. */
-  readonly isOriginHidden: boolean;
+  /** The service in which the fault started, unless that is hidden or no service. */
+  readonly origin: string | undefined;
+  /** The heading, with the affected services. */
+  readonly children: ReactNode;
   readonly chosen: number;
   readonly choose: (place: number) => void;
 }
 
 const SHOWN = 6;
+const SERVICES_SHOWN = 6;
 
 /** The incident's anomalies, the origin's first and each service's worst first. The selected one is on the chart. */
-export function FindingList({ findings, isOriginHidden, chosen, choose }: FindingListProps) {
+export function FindingList({ findings, origin, chosen, choose, children }: FindingListProps) {
   const [isExpanded, setExpanded] = useState(false);
-  const services = [...new Set(findings.map((one) => one.service || "all services"))];
-  // Each service keeps its worst anomaly, so that those of one service do not hide the others.
+  const services = new Set(
+    [...new Set(findings.map((one) => one.service))].slice(0, SERVICES_SHOWN),
+  );
+  // The first services keep their worst anomalies, so that those of one service do not hide the others.
   const isShown = (one: IncidentFinding, index: number) =>
-    isExpanded || index < SHOWN || index === chosen || one.service !== findings[index - 1].service;
+    isExpanded ||
+    index < SHOWN ||
+    index === chosen ||
+    (one.service !== findings[index - 1].service && services.has(one.service));
   const hidden = findings.length - findings.filter(isShown).length;
   return (
     <section aria-label="Affected operations">
-      <h2>
-        Impact <span className="text3 cut">{plainText(services.join(", "))}</span>
-      </h2>
+      {children}
       <div className={`${css.finding} ${css.columns}`}>
         <span>Operation</span>
         <span>Signal</span>
@@ -60,8 +66,8 @@ export function FindingList({ findings, isOriginHidden, chosen, choose }: Findin
                 {one.signal.startsWith("call_") && <span className="text3">to</span>}
                 <b className="cut">{plainText(partOf(one))}</b>
                 {one.withinBaseline && <small className="text2">now within the baseline</small>}
-                {index === 0 &&
-                  !isOriginHidden &&
+                {one.service === origin &&
+                  findings[index - 1]?.service !== origin &&
                   findings.some(({ service }) => service !== one.service) && (
                     <small className="text3">started here</small>
                   )}

@@ -2,17 +2,18 @@ import { useQuery } from "@tanstack/react-query";
 import { Link, useNavigate, useParams, useSearch } from "@tanstack/react-router";
 import { lazy, Suspense, useMemo } from "react";
 import { ApiError } from "../api/http";
-import { getIncident, isShared, type IncidentHistory } from "../api/incidents";
+import { getIncident, isShared, type Incident, type IncidentHistory } from "../api/incidents";
 import { useKeys } from "../app/keys";
 import { keepShared, type SharedSearch } from "../app/search";
 import { SessionRange, useSession } from "../app/session";
 import controls from "../controls/controls.module.css";
-import { Failure, LoadingBar, Message } from "../controls/states";
+import { Failure, LoadingBar, Message, Strip } from "../controls/states";
 import { StatusBar } from "../controls/StatusBar";
 import { traceCondition } from "../explain/condition";
 import type { Selection } from "../explain/selection";
 import { spanset } from "../query/traceql";
 import { formatIso, formatWall } from "../time/format";
+import { AffectedServices } from "./AffectedServices";
 import { DeployMarks } from "./DeployMarks";
 import { Evidence } from "./Evidence";
 import { FindingChart } from "./FindingChart";
@@ -49,7 +50,14 @@ export function IncidentPage() {
     refetchInterval: ({ state }) => (state.data?.incident.closed === 0n ? REFRESH_MILLIS : false),
   });
   if (result.data) {
-    return <Shown history={result.data} nowMillis={result.dataUpdatedAt} shared={shared} />;
+    return (
+      <>
+        {result.data.incident.id !== id && (
+          <Strip>The incident {id} had the same cause, and was merged into this one.</Strip>
+        )}
+        <Shown history={result.data} nowMillis={result.dataUpdatedAt} shared={shared} />
+      </>
+    );
   }
   if (result.error instanceof ApiError && result.error.isNotFound) {
     return (
@@ -94,7 +102,13 @@ function Shown({ history: { incident, events }, nowMillis, shared }: ShownProps)
   const services = [...new Set([suspect?.service ?? "", service])].filter((one) => one !== "");
   const errors = useIncidentErrors(incident.id, services, during);
   const marks = (
-    <DeployMarks findings={findings} recorded={errors.data?.deploys ?? []} range={around} />
+    <DeployMarks
+      findings={findings.filter(
+        (one) => services.includes(one.service) || one.service === originService(incident),
+      )}
+      recorded={errors.data?.deploys ?? []}
+      range={around}
+    />
   );
   // Links keep the incident's time range.
   const then = { ...shared, from: formatIso(during.start), to: formatIso(during.end) };
@@ -125,7 +139,7 @@ function Shown({ history: { incident, events }, nowMillis, shared }: ShownProps)
       <div className={css.content}>
         <IncidentHeader
           incident={incident}
-          service={findings.at(0)?.service ?? service}
+          service={(incident.origin ? incident.services.at(0) : findings.at(0)?.service) ?? service}
           nowMillis={nowMillis}
           shared={shared}
         />
@@ -147,10 +161,12 @@ function Shown({ history: { incident, events }, nowMillis, shared }: ShownProps)
             {findings.length > 0 && (
               <FindingList
                 findings={findings}
-                isOriginHidden={isShared(incident) || rootCause?.suspects[0]?.outsideScope === true}
+                origin={originService(incident)}
                 chosen={place}
                 choose={choose}
-              />
+              >
+                <AffectedServices incident={incident} shared={then} />
+              </FindingList>
             )}
             {rootCause && <IncidentCause cause={rootCause} shared={shared} />}
             {services.length > 0 && (
@@ -192,7 +208,7 @@ function Shown({ history: { incident, events }, nowMillis, shared }: ShownProps)
                   })
                 }
               >
-                {rootCause && <CauseFeedback incident={incident} />}
+                {(rootCause ?? incident.origin) && <CauseFeedback incident={incident} />}
               </Verdicts>
             </aside>
           )}
@@ -208,6 +224,17 @@ function Shown({ history: { incident, events }, nowMillis, shared }: ShownProps)
       </StatusBar>
     </div>
   );
+}
+
+/** The incidents of earlier versions have no origin, and list its findings first. */
+function originService(incident: Incident): string | undefined {
+  const { origin, rootCause, findings } = incident;
+  if (origin) {
+    return origin.kind === "service" ? origin.name : undefined;
+  }
+  return isShared(incident) || rootCause?.suspects[0]?.outsideScope
+    ? undefined
+    : findings[0].service;
 }
 
 /**

@@ -10,6 +10,8 @@ import { useChanges } from "../services/useServices";
 import { formatClock, formatWall } from "../time/format";
 import css from "./incidents.module.css";
 
+const VERSIONS_SHOWN = 5;
+
 interface RelatedDataProps {
   readonly service: string;
   readonly findings: readonly IncidentFinding[];
@@ -38,7 +40,7 @@ export function RelatedData({ service, findings, events, shared, explain }: Rela
               Explain
             </Button>
           </h2>
-          {[...versions.values()].map((one) => (
+          {[...versions.values()].slice(0, VERSIONS_SHOWN).map((one) => (
             <p key={one.service}>
               <Link
                 {...deployLink({ ...one, time: one.versionStart }, shared)}
@@ -49,6 +51,9 @@ export function RelatedData({ service, findings, events, shared, explain }: Rela
               <span className="text2">since {formatClock(one.versionStart)}</span>
             </p>
           ))}
+          {versions.size > VERSIONS_SHOWN && (
+            <p className="text3">and {versions.size - VERSIONS_SHOWN} more deploys</p>
+          )}{" "}
           <Patterns service={service} shared={shared} />
         </section>
       )}

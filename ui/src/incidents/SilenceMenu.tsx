@@ -35,15 +35,17 @@ export function SilenceMenu({
   const [isOpen, setOpen] = useState(false);
   const { team, toAcknowledge } = useIncidentOwners(incident);
   const owner = useOwner("write", { services: team ? [] : [service], stored: team });
+  // A silence for one of the affected services would not cover the others.
+  const isOfService = (incident.origin?.kind ?? "service") === "service";
   const change = useChange(async (nanos: number) => {
     const { rule } = incident;
     const labels: Readonly<Record<string, string>> = rule
       ? { ...rule.labels, alertname: rule.name }
-      : { alertname: LEARNED_NAME, service };
+      : { alertname: LEARNED_NAME, ...(isOfService ? { service } : { incident_id: incident.id }) };
     await saveAlertDocument(http, "alert-silence", {
       ...owner.member,
       ...silenceOf(
-        rule?.name ?? (service || "All incidents"),
+        rule?.name ?? (isOfService ? service || "All incidents" : `Incident ${incident.id}`),
         labels,
         unixNanosOfMillis(Date.now()),
         nanos,
@@ -72,9 +74,11 @@ export function SilenceMenu({
         Mute notifications about{" "}
         {incident.rule
           ? "this alert"
-          : service === ""
-            ? "all detected incidents"
-            : `incidents that start in ${plainText(service)}`}{" "}
+          : !isOfService
+            ? "this incident"
+            : service === ""
+              ? "all detected incidents"
+              : `incidents that start in ${plainText(service)}`}{" "}
         for
       </p>
       {!team && <OwnerField owner={owner} />}

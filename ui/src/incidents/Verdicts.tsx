@@ -38,7 +38,7 @@ const RULE_EFFECTS: Readonly<Record<IncidentVerdict, string>> = {
   noise: "False positive. The rule is not modified; consider adjusting its threshold.",
 };
 
-function effectOf(verdict: IncidentVerdict, { rule }: Incident, service: string): string {
+function effectOf(verdict: IncidentVerdict, { rule, services }: Incident, service: string): string {
   if (rule) {
     return RULE_EFFECTS[verdict];
   }
@@ -48,7 +48,7 @@ function effectOf(verdict: IncidentVerdict, { rule }: Incident, service: string)
     case "expected":
       return "Intended change. The new level becomes the baseline.";
     case "noise":
-      return `False positive. Raises the alert threshold of ${service || "the service"} for four weeks.`;
+      return `False positive. Raises the alert threshold of ${services.length > 1 ? "the anomalous services" : service || "the service"} for four weeks.`;
   }
 }
 

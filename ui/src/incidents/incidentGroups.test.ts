@@ -16,9 +16,9 @@ const all = [
 const ids = (service?: string) =>
   groupsOf(all, service).map(({ title, incidents }) => [title, ...incidents.map((one) => one.id)]);
 
-test("each incident is listed once: ongoing, then recovered, then resolved", () => {
+test("each incident is listed once: the open ones as the server ranks them, then the resolved", () => {
   expect(ids()).toEqual([
-    ["Open", "rule", "old", "recovered"],
+    ["Open", "old", "recovered", "rule"],
     ["Resolved", "closing"],
   ]);
 });

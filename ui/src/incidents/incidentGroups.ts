@@ -7,7 +7,7 @@ interface IncidentGroup {
 }
 
 /**
- * Open incidents, the ongoing ones first, and then resolved ones; each newest first.
+ * Open incidents in the server's ranking, and then resolved ones, newest first.
  *
  * @param all may have an incident twice, from requests before and after it was resolved
  */
@@ -15,12 +15,17 @@ export function groupsOf(all: readonly Incident[], service: string | undefined):
   const byId = new Map(
     [...all].sort((a, b) => Number(a.closed - b.closed)).map((one) => [one.id, one]),
   );
-  const isOngoing = (one: Incident) => Number(one.state === "ongoing");
-  const shown = [...byId.values()]
-    .filter((one) => service === undefined || one.services.includes(service))
-    .sort((a, b) => isOngoing(b) - isOngoing(a) || Number(b.start - a.start));
+
+  const shown = [...byId.values()].filter(
+    (one) => service === undefined || one.services.includes(service),
+  );
   return [
     { title: "Open", incidents: shown.filter((one) => one.closed === 0n) },
-    { title: "Resolved", incidents: shown.filter((one) => one.closed > 0n) },
+    {
+      title: "Resolved",
+      incidents: shown
+        .filter((one) => one.closed > 0n)
+        .toSorted((a, b) => Number(b.start - a.start)),
+    },
   ].filter((one) => one.incidents.length > 0);
 }

@@ -10,7 +10,9 @@ export function useIncidentOwners(incident: Incident) {
   const isMember = isScoped(useIdentity(), "write", useSession().http.tenant);
   const { rule, findings } = incident;
   const team = isMember ? rule?.labels.heliograph_team : undefined;
-  const services = rule ? [rule.labels.service ?? ""] : findings.map((one) => one.service);
+  const services = rule
+    ? [rule.labels.service ?? ""]
+    : [...incident.services, ...findings.map((one) => one.service)];
   const ofAll = team ?? missingOwner(services);
   const hasOwn = !team && services.some((one) => missingOwner([one]) === undefined);
   return {
