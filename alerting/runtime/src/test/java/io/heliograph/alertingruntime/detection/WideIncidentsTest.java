@@ -24,12 +24,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The detector's wide and merging incidents, from their documents to the API. */
+@Tag("slow")
 class WideIncidentsTest {
 
   private static final TenantScope ALL = TenantScope.all(TENANT);
@@ -97,6 +99,9 @@ class WideIncidentsTest {
     for (IncidentWriter writer : List.of(first, second)) {
       step(writer, 10, open("a", 0, 2), closed(open("b", 1, 1), 10, "a"));
     }
+    assertThat(get(ALL, "a").getServicesCount())
+        .as("a service joins together with its incident")
+        .isEqualTo(1 + get(ALL, "a").getMergedIdsCount());
     writesLeft = Integer.MAX_VALUE;
     leader = 2;
     assertThat(second.flush(true)).isTrue();

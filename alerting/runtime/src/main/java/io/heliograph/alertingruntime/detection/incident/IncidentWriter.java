@@ -62,7 +62,7 @@ public final class IncidentWriter {
   /** The latest state of each incident that this detector has open, by its ID. */
   private final Map<String, Incident> locallyOpen = new HashMap<>();
 
-  /** The merges that are not yet stored, oldest first. They follow the survivors' updates. */
+  /** The merges that are not yet stored, oldest first. */
   private final List<Merge> waitingMerges = new ArrayList<>();
 
   /**
@@ -251,8 +251,13 @@ public final class IncidentWriter {
       return waiting.isEmpty() && waitingMerges.isEmpty();
     }
     try {
-      writeUpdates();
+      // A survivor that had the services of a merged incident before its ID would page their teams
+      // again.
       writeMerges();
+      writeUpdates();
+      // Some survivors have only now got a document.
+      writeMerges();
+      waitingMerges.clear();
     } catch (StatusRuntimeException e) {
       if (clusterRole.isLeader()) {
         log.warn("storing incidents of tenant {} failed; will retry: {}", tenant, e.getMessage());
@@ -292,7 +297,6 @@ public final class IncidentWriter {
           .ifPresent(survivor -> written.add(survivor.getId()));
     }
     merges.finish(tenant).forEach(survivor -> written.add(survivor.getId()));
-    waitingMerges.clear();
   }
 
   /** A survivor can itself merge before it is stored. */
