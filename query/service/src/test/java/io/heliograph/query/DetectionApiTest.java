@@ -104,14 +104,32 @@ class DetectionApiTest {
                 .setEnvironment("staging")
                 .setEntryRequestRatio(0.9),
             Incident.newBuilder().setId("ended").setEndUnixNano(1).setEntryRequestRatio(0.9),
+            Incident.newBuilder().setId("alert").setRule(FiredRule.getDefaultInstance()),
+            Incident.newBuilder()
+                .setId("critical")
+                .setRule(FiredRule.newBuilder().putLabels("severity", "critical")),
             Incident.newBuilder().setId("many").addAllServices(List.of("x", "y")),
             Incident.newBuilder().setId("requests").setEntryRequestRatio(0.3))
         .forEach(one -> fixture.server.detection.put(one.build()));
     ListIncidentsRequest.Builder ranked = ListIncidentsRequest.newBuilder().setByImpact(true);
 
-    assertThat(list(ranked)).containsExactly("requests", "many", "b", "staging", "ended", "c", "a");
+    assertThat(list(ranked))
+        .containsExactly(
+            "requests", "many", "b", "critical", "alert", "staging", "ended", "c", "a");
     assertThat(list(ranked.setLimit(1))).containsExactly("requests");
     assertThat(list(ranked.setService("y"))).containsExactly("many");
+  }
+
+  @Test
+  void namespace_selects_the_incidents_that_affect_any_of_its_services() {
+    Incident.Builder wide =
+        Incident.newBuilder().setId("wide").addServices("ledger").addServices("cart");
+    wide.addIdentitiesBuilder().setShownAs("cart").setNamespace("shop").setName("cart");
+    fixture.server.detection.put(wide.build());
+    detection =
+        fixture.stub(DetectionServiceBlockingStub.class, "x-heliograph-filter", "namespace=shop");
+
+    assertThat(list(ListIncidentsRequest.newBuilder())).containsExactly("wide");
   }
 
   @Test

@@ -33,6 +33,7 @@ import io.heliograph.detection.detector.Detector;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.detection.Detection;
 import io.heliograph.query.detection.ExpectationQuery;
+import io.heliograph.query.detection.IncidentStates;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneId;
@@ -71,7 +72,14 @@ public final class DetectionQueries implements Detection {
 
   @Override
   public List<GetIncidentResponse> incidents(TenantScope scope) {
+    return incidentsSince(scope, 0);
+  }
+
+  /** Each page polls the open incidents, so the others are dropped before the scope is applied. */
+  @Override
+  public List<GetIncidentResponse> incidentsSince(TenantScope scope, long unixNanos) {
     return incidents.all(scope.tenant()).stream()
+        .filter(stored -> IncidentStates.wasOpenAfter(stored.getIncident(), unixNanos))
         .flatMap(stored -> visible(scope, stored).stream())
         .toList();
   }

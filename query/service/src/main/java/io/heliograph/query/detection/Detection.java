@@ -29,6 +29,13 @@ public interface Detection {
    */
   List<GetIncidentResponse> incidents(TenantScope scope);
 
+  /** Only the incidents that were not resolved before a time. */
+  default List<GetIncidentResponse> incidentsSince(TenantScope scope, long unixNanos) {
+    return incidents(scope).stream()
+        .filter(one -> IncidentStates.wasOpenAfter(one.getIncident(), unixNanos))
+        .toList();
+  }
+
   /** Adds the title and the cause to one of the {@link #incidents}. */
   Incident described(Incident incident);
 

@@ -103,9 +103,10 @@ public final class DetectionApi implements BindableService {
     Comparator<Incident> order =
         request.getByImpact() ? IncidentOrder.BY_IMPACT : IncidentOrder.NEWEST_FIRST;
     List<Incident> found =
-        detection.incidents(CallScope.current()).stream()
+        detection.incidentsSince(CallScope.current(), incidentFilter.earliestResolution()).stream()
             .map(GetIncidentResponse::getIncident)
             .filter(incident -> incidentFilter.has(incident, names))
+            .filter(incident -> IncidentFilter.concerns(incident, CallScope.filter(), names))
             .sorted(order)
             .toList();
     List<Incident> listed = found.stream().limit(limit).map(detection::described).toList();

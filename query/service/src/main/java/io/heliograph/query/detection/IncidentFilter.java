@@ -4,6 +4,7 @@ import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.ListIncidentsRequest;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.base.tenant.ServiceNames;
+import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.query.call.ApiErrors;
 
 /**
@@ -25,10 +26,20 @@ record IncidentFilter(long startUnixNanos, long endUnixNanos, String service, bo
         range.getStartUnixNano(), range.getEndUnixNano(), request.getService(), request.getOpen());
   }
 
+  /** Whether an incident concerns a namespace or team. Missing telemetry concerns all of them. */
+  static boolean concerns(Incident incident, ServiceScope group, ServiceNames names) {
+    return group.isAll()
+        || incident.getFindingsList().stream().anyMatch(one -> one.getService().isEmpty())
+        || IncidentStates.services(incident, names).stream()
+            .anyMatch(IncidentServices.scope(incident, group)::contains);
+  }
+
+  long earliestResolution() {
+    return isOpen ? Long.MAX_VALUE : startUnixNanos;
+  }
+
   boolean has(Incident incident, ServiceNames names) {
-    long closed = incident.getClosedUnixNano();
-    return (!isOpen || closed == 0)
-        && (closed == 0 || closed >= startUnixNanos)
+    return IncidentStates.wasOpenAfter(incident, earliestResolution())
         && (endUnixNanos == 0 || incident.getStartUnixNano() < endUnixNanos)
         && (service.isEmpty()
             || IncidentStates.services(incident, names).stream()

@@ -75,6 +75,11 @@ public final class IncidentStates {
             .allMatch(one -> end(incident, one) != Long.MAX_VALUE);
   }
 
+  /** Whether an incident is open, or was resolved at or after a time. */
+  public static boolean wasOpenAfter(Incident incident, long unixNanos) {
+    return incident.getClosedUnixNano() == 0 || incident.getClosedUnixNano() >= unixNanos;
+  }
+
   /** The end of an incident's problem; {@link Long#MAX_VALUE} while it lasts. */
   public static long end(Incident incident) {
     return incident.getEndUnixNano() == 0 ? Long.MAX_VALUE : incident.getEndUnixNano();
