@@ -42,7 +42,12 @@ public final class Outcomes {
     logDurationSquares += weight * other.logDurationSquares;
   }
 
-  /** Replaces each sum, in a fixed order. This decays, writes or reads them. */
+  /** Multiplies all sums. */
+  public void decay(double factor) {
+    add(this, factor - 1);
+  }
+
+  /** Replaces each sum, in a fixed order. This writes or reads them. */
   public void replaceAll(DoubleUnaryOperator replacement) {
     observations = replacement.applyAsDouble(observations);
     requests = replacement.applyAsDouble(requests);

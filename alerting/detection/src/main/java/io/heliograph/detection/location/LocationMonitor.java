@@ -18,8 +18,7 @@ import java.util.function.Predicate;
 
 /**
  * Keeps the recent requests and the baseline of each pod, and runs the {@link LocationComparison}
- * in each step. An anomaly does not alert: it explains the symptoms of services. Confined to one
- * thread.
+ * on them. An anomaly does not alert: it explains the symptoms of services. Confined to one thread.
  */
 public final class LocationMonitor {
   /** The share of the recent requests that moves to the baseline in each step. */
@@ -42,15 +41,20 @@ public final class LocationMonitor {
   private final List<LocationAnomaly> anomalies = new ArrayList<>();
   private int trainedSteps;
 
-  /** Adds the next step, which may be empty. */
-  public void step(Step step) {
+  /**
+   * Adds the next step, which may be empty.
+   *
+   * @param hasSymptoms whether there is anything to explain. The comparison takes 20 ms for 5,000
+   *     pods, so otherwise it runs only to end an anomaly
+   */
+  public void step(Step step, boolean hasSymptoms) {
     groups.values().forEach(this::age);
     groups.values().removeIf(group -> group.now().isEmpty() && group.before().isEmpty());
     if (!step.placements().isEmpty()) {
       observe(step);
       trainedSteps = Math.min(TRAINING_STEPS, trainedSteps + 1);
     }
-    if (trainedSteps == TRAINING_STEPS) {
+    if (trainedSteps == TRAINING_STEPS && (hasSymptoms || !anomalies.isEmpty())) {
       compare();
       ages.replaceAll((_, steps) -> steps + 1);
     }
@@ -75,14 +79,14 @@ public final class LocationMonitor {
                 .anyMatch(
                     location -> ages.getOrDefault(location, ANOMALY_STEPS_MAX) < ANOMALY_STEPS_MAX);
     if (!isFrozen) {
-      group.before().replaceAll(sum -> sum * BASELINE_DECAY);
+      group.before().decay(BASELINE_DECAY);
       group.before().add(group.now(), AGING);
     }
-    group.now().replaceAll(sum -> sum * (1 - AGING));
+    group.now().decay(1 - AGING);
   }
 
   private void observe(Step step) {
-    Map<Operation, Step.Placement> placements = new HashMap<>();
+    Map<Operation, Step.Placement> placements = HashMap.newHashMap(step.placements().size());
     step.placements().forEach(one -> placements.put(one.instance(), one));
     for (Step.Counts counts : step.counts()) {
       Step.Placement pod = placements.get(counts.operation());

@@ -34,7 +34,7 @@ record LocationState(State state) {
     PodGroup.Key key =
         new PodGroup.Key(
             state.of(group.key().service()),
-            state.of(group.key().environment()),
+            state.verbatim(group.key().environment()),
             state.all(group.key().locations(), () -> BLANK, this::location));
     group.now().replaceAll(state::of);
     group.before().replaceAll(state::of);
@@ -42,7 +42,8 @@ record LocationState(State state) {
   }
 
   private Location location(Location location) {
-    return new Location(constant(location.kind(), Location.Kind.ALL), state.of(location.name()));
+    return new Location(
+        constant(location.kind(), Location.Kind.ALL), state.verbatim(location.name()));
   }
 
   private Set<String> services(Set<String> services) {
