@@ -12,8 +12,10 @@ public final class Outcomes {
   private double requests;
   private double errors;
 
-  /** The sum of each observation's squared errors, divided by its requests. */
+  /* The sums of these products give the variance of the errors. */
   private double errorSquares;
+  private double requestSquares;
+  private double errorsTimesRequests;
 
   private double logDurations;
   private double logDurationSquares;
@@ -27,7 +29,9 @@ public final class Outcomes {
     observations++;
     requests += count;
     errors += failed;
-    errorSquares += failed * failed / count;
+    errorSquares += failed * failed;
+    requestSquares += count * count;
+    errorsTimesRequests += failed * count;
     logDurations += logDuration;
     logDurationSquares += logDuration * logDuration;
   }
@@ -38,6 +42,8 @@ public final class Outcomes {
     requests += weight * other.requests;
     errors += weight * other.errors;
     errorSquares += weight * other.errorSquares;
+    requestSquares += weight * other.requestSquares;
+    errorsTimesRequests += weight * other.errorsTimesRequests;
     logDurations += weight * other.logDurations;
     logDurationSquares += weight * other.logDurationSquares;
   }
@@ -53,6 +59,8 @@ public final class Outcomes {
     requests = replacement.applyAsDouble(requests);
     errors = replacement.applyAsDouble(errors);
     errorSquares = replacement.applyAsDouble(errorSquares);
+    requestSquares = replacement.applyAsDouble(requestSquares);
+    errorsTimesRequests = replacement.applyAsDouble(errorsTimesRequests);
     logDurations = replacement.applyAsDouble(logDurations);
     logDurationSquares = replacement.applyAsDouble(logDurationSquares);
   }
@@ -92,7 +100,9 @@ public final class Outcomes {
   /** The number of requests that fail together: 20 if each span stands for 20 requests. */
   double errorDispersion() {
     double ratio = mean(Effect.ERRORS);
-    double binomial = observations * ratio * (1 - ratio);
-    return binomial < 1e-9 ? 1 : Math.max(1, (errorSquares - errors * ratio) / binomial);
+    double variance =
+        errorSquares - 2 * ratio * errorsTimesRequests + ratio * ratio * requestSquares;
+    double binomial = requests * ratio * (1 - ratio);
+    return binomial < 1e-9 ? 1 : Math.max(1, variance / binomial);
   }
 }
