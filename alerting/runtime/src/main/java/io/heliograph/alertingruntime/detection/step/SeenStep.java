@@ -15,6 +15,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BinaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The values of the span metrics in one step. The order of all collections is independent of the
@@ -31,12 +32,15 @@ public final class SeenStep {
       Comparator.comparing(Step.Deploy::service).thenComparing(Step.Deploy::version);
 
   private final long unixSeconds;
-  private final SortedMap<Operation, Step.Counts> counts = new TreeMap<>();
+  private final Map<Operation, Step.Counts> counts = new HashMap<>();
   private final SortedMap<Operation, Use> uses = new TreeMap<>();
   private final SortedSet<Step.Call> calls = new TreeSet<>(CALLS);
   private final SortedSet<Step.Deploy> versions = new TreeSet<>(VERSIONS);
   private final Map<Operation, Step.Placement> placements = new HashMap<>();
   private boolean isIncomplete;
+
+  /** The counts are sorted once, since several series add to each. Null after a change. */
+  private @Nullable List<Step.Counts> sorted;
 
   /** The sums of a resource's points. */
   private record Use(double used, double limit) {}
@@ -80,6 +84,7 @@ public final class SeenStep {
   private void add(Step.Counts added) {
     if (added.spans() >= 0 && Double.isFinite(added.sumLogMillis())) {
       counts.merge(added.operation(), added, Step.Counts::plus);
+      sorted = null;
     }
   }
 
@@ -105,7 +110,11 @@ public final class SeenStep {
 
   /** The counts of all roles, in the order of their operations. */
   public Collection<Step.Counts> counts() {
-    return counts.values();
+    if (sorted == null) {
+      sorted =
+          counts.values().stream().sorted(Comparator.comparing(Step.Counts::operation)).toList();
+    }
+    return sorted;
   }
 
   /** The resources whose use and limit were both measured. */
