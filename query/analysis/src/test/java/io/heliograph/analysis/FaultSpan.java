@@ -31,6 +31,7 @@ final class FaultSpan {
   private double delayMillis;
   private double timeoutMillis = Double.MAX_VALUE;
   private String errorLog = "";
+  private String loggedException = "";
 
   private FaultSpan(String name, SpanKind kind, FaultSpan... children) {
     span.setName(name).setKind(kind);
@@ -85,6 +86,12 @@ final class FaultSpan {
         .setName("exception")
         .addAttributes(text("exception.message", message))
         .addAttributes(text("exception.stacktrace", stackTrace));
+    return this;
+  }
+
+  /** Records an exception as a log record, at the severity of a client's failure. */
+  FaultSpan logsException(String message) {
+    loggedException = message;
     return this;
   }
 
@@ -185,6 +192,17 @@ final class FaultSpan {
                   .setParentSpanId(parent)
                   .setStartTimeUnixNano(start)
                   .setEndTimeUnixNano(end));
+      if (!node.loggedException.isEmpty()) {
+        logs.addResourceLogsBuilder()
+            .setResource(resource)
+            .addScopeLogsBuilder()
+            .addLogRecordsBuilder()
+            .setTimeUnixNano(end)
+            .setSeverityNumber(SeverityNumber.SEVERITY_NUMBER_WARN)
+            .setTraceId(trace)
+            .setSpanId(id)
+            .addAttributes(text("exception.message", node.loggedException));
+      }
       if (!node.errorLog.isEmpty()) {
         logs.addResourceLogsBuilder()
             .setResource(resource)

@@ -12,6 +12,7 @@ import static io.heliograph.analysis.FaultSpan.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.api.v1.CorrelationServiceGrpc.CorrelationServiceBlockingStub;
+import io.heliograph.api.v1.FindRootCauseRequest;
 import io.heliograph.api.v1.RootCause;
 import io.heliograph.api.v1.Suspect;
 import io.heliograph.ingestlog.Signal;
@@ -19,6 +20,7 @@ import io.heliograph.query.QueryFixture;
 import java.nio.file.Path;
 import java.util.function.IntFunction;
 import java.util.function.IntToDoubleFunction;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -41,6 +43,7 @@ class RootCauseOutageTest {
   private static int tenants;
 
   private final String tenant = "tenant-" + tenants++;
+  private final FindRootCauseRequest.Builder request = CauseStory.request();
 
   @BeforeAll
   static void open() {
@@ -72,7 +75,7 @@ class RootCauseOutageTest {
     fixture.tick();
     return fixture
         .stub(CorrelationServiceBlockingStub.class, "x-scope-orgid", tenant)
-        .findRootCause(CauseStory.request().build())
+        .findRootCause(request.build())
         .getRootCause();
   }
 
@@ -593,7 +596,7 @@ class RootCauseOutageTest {
                             .raises(
                                 "No resource",
                                 "PoolException: No resource\n\tat A.b(A.java:1)\nCaused by: java.net.ConnectException: Connection refused\n"))))
-        .isEqualTo("visits cannot reach it: \"cannot book: Connection refused\"");
+        .isEqualTo("visits cannot reach it: \"cannot book: No resource: Connection refused\"");
   }
 
   @Test
@@ -672,6 +675,69 @@ class RootCauseOutageTest {
     assertThat(cause.getSummary())
         .startsWith("The likely root cause is zone \"zone-1\": 2 services are slow there");
     assertThat(cause.getShared().getServicesList()).containsExactly("portal", "visits");
+  }
+
+  @Test
+  void zone_isFoundFromAServiceThatSharesNoTraceWithItsOtherServices() {
+    request.setService("service-0");
+    IntFunction<FaultSpan> healthy = i -> server("service-" + i % 2, "work").on(i % 3);
+
+    RootCause cause =
+        analyse(healthy, i -> i % 3 == 1 ? healthy.apply(i).fails("disk error") : healthy.apply(i));
+
+    assertThat(cause.getSummary()).contains("zone \"zone-1\": 2 services fail there", "disk error");
+  }
+
+  @Test
+  void zoneWhoseCallsAreSlow_isBlamedInsteadOfTheirDatabase() {
+    RootCause cause =
+        analyse(
+            i -> server("service-" + i % 4, "work", slots(i)).on(i % 3),
+            i -> server("service-" + i % 4, "work", slots(i).takes(i % 3 == 1 ? 90 : 2)).on(i % 3));
+
+    assertThat(cause.getSummary()).contains("zone \"zone-1\": the calls of 4 services are slow");
+  }
+
+  @Test
+  void serviceThatIsDown_isNotBlamedOnAnotherOneThatOnlySharesItsCaller() {
+    request.setService("visits");
+    IntFunction<String> callee = i -> i % 3 == 0 ? "visits" : "rooms";
+
+    RootCause cause =
+        analyse(
+            i ->
+                server(
+                    "portal",
+                    callee.apply(i),
+                    call(callee.apply(i), server(callee.apply(i), "get"))),
+            i ->
+                server("portal", callee.apply(i), call(callee.apply(i)).fails("refused"))
+                    .fails(""));
+
+    assertThat(cause.getSuspectsList())
+        .extracting(Suspect::getService)
+        .startsWith("visits")
+        .doesNotContain("rooms");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "false, '', pool exhausted",
+    "true, '', pool exhausted",
+    "false, Unhandled exception of type: Error, password authentication failed",
+    "true, Unhandled exception of type: Error, password authentication failed"
+  })
+  void exceptionOfACaller_clearsTheDatabase_howeverItIsRecorded(
+      boolean isLogged, String status, String message) {
+    UnaryOperator<FaultSpan> record =
+        span -> isLogged ? span.logsException(message) : span.raises(message, "");
+
+    assertThat(
+            change(
+                "visits",
+                i -> portal(visits(slots(i))),
+                i -> portal(visits(record.apply(slots(i).fails(status))))))
+        .contains(message);
   }
 
   @Test

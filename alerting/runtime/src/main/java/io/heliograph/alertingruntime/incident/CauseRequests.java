@@ -2,6 +2,7 @@ package io.heliograph.alertingruntime.incident;
 
 import com.google.common.collect.Range;
 import io.heliograph.analysis.cause.RootCauses;
+import io.heliograph.api.v1.Evidence;
 import io.heliograph.api.v1.FindRootCauseRequest;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.IncidentFinding;
@@ -101,21 +102,31 @@ final class CauseRequests {
 
   /**
    * Runs a request. If the traces of the worst service show no clear cause, all traces may show one
-   * in another service of the incident.
+   * in another service of the incident. If all traces show another fault than the incident's
+   * origin, those of the worst service are analysed.
    */
   static RootCause run(
       Incident incident,
       FindRootCauseRequest request,
       Function<FindRootCauseRequest, RootCause> analysis) {
     RootCause cause = analysis.apply(request);
+    if (request.getService().isEmpty()) {
+      return worst(incident)
+          .filter(_ -> !DetectedCauses.isAbout(cause, incident))
+          .map(worst -> analysis.apply(request.toBuilder().setService(worst.getService()).build()))
+          .filter(narrower -> !narrower.getWeak())
+          .orElse(cause);
+    }
     List<String> services = Incidents.services(incident);
     if (!cause.getWeak() || services.size() < 2) {
       return cause;
     }
     RootCause wider = analysis.apply(request.toBuilder().clearService().build());
     if (!wider.getWeak()
-        && wider.getSuspects(0).getDetailsList().stream()
-            .anyMatch(evidence -> services.contains(evidence.getService()))) {
+        && Stream.concat(
+                wider.getShared().getServicesList().stream(),
+                wider.getSuspects(0).getDetailsList().stream().map(Evidence::getService))
+            .anyMatch(services::contains)) {
       return wider;
     }
     // The wider analysis may have missed the cause for lack of data.
@@ -152,7 +163,7 @@ final class CauseRequests {
             endedFaults(all.get()));
     return Optional.of(
         FindRootCauseRequest.newBuilder()
-            .setService(worst.getService())
+            .setService(DetectedCauses.service(incident, worst))
             .setRange(range(ranges.start(), ranges.end()))
             .setBaseline(range(ranges.baselineStart(), ranges.baselineEnd()))
             .build());

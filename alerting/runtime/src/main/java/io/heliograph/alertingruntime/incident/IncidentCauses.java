@@ -6,6 +6,7 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import io.heliograph.alerting.notification.CauseLookup.Cause;
 import io.heliograph.alertingruntime.health.BackgroundCheck;
 import io.heliograph.alertingruntime.health.CheckHealth;
+import io.heliograph.analysis.cause.ExpectedCause;
 import io.heliograph.api.text.CauseSentence;
 import io.heliograph.api.v1.FindRootCauseRequest;
 import io.heliograph.api.v1.FiredRule;
@@ -68,7 +69,7 @@ public final class IncidentCauses implements AutoCloseable {
   @FunctionalInterface
   public interface Analysis {
     /** Marks a result that rests on partial data. */
-    RootCause run(String tenant, FindRootCauseRequest request);
+    RootCause run(String tenant, FindRootCauseRequest request, ExpectedCause expected);
 
     default ServiceNames names(String tenant) {
       return ServiceNames.NONE;
@@ -80,7 +81,7 @@ public final class IncidentCauses implements AutoCloseable {
     }
   }
 
-  private record Job(String tenant, FindRootCauseRequest request) {}
+  private record Job(String tenant, FindRootCauseRequest request, ExpectedCause expected) {}
 
   private record Due(Job job, Incident incident) {}
 
@@ -104,6 +105,10 @@ public final class IncidentCauses implements AutoCloseable {
 
   /** When each analysis that has run may be repeated for an incident. */
   private final Cache<Map.Entry<Job, String>, Instant> attempted;
+
+  /** The name of each incident's origin at its last analysis. */
+  private final Cache<IncidentKey, String> origins =
+      CacheBuilder.newBuilder().maximumSize(REMEMBERED_MAX).build();
 
   /** The open incidents that have been analysed, by the same keys. */
   private volatile Map<Object, Incident> analysed = Map.of();
@@ -244,8 +249,14 @@ public final class IncidentCauses implements AutoCloseable {
             incidents.stream(tenant)
                 .flatMap(incident ->
                     CauseRequests.due(
-                        incident, () -> incidents.stream(tenant), () -> analysis.names(tenant), now)
-                        .map(request -> new Due(new Job(tenant, request), incident))
+                        withoutObsoleteCause(tenant, incident),
+                        () -> incidents.stream(tenant),
+                        () -> analysis.names(tenant),
+                        now)
+                        .map(request ->
+                            new Due(
+                                new Job(tenant, request, DetectedCauses.expected(incident)),
+                                incident))
                         .stream()))
         .filter(due ->
             !attempted
@@ -261,6 +272,19 @@ public final class IncidentCauses implements AutoCloseable {
         .toList();
   }
 
+  /** A merge can change an incident's origin. The analysis is then repeated once, without delay. */
+  private Incident withoutObsoleteCause(String tenant, Incident incident) {
+    boolean isObsolete =
+        incident.getClosedUnixNano() == 0
+            && incident.hasRootCause()
+            && !DetectedCauses.isAbout(incident.getRootCause(), incident)
+            && !incident
+                .getOrigin()
+                .getName()
+                .equals(origins.getIfPresent(new IncidentKey(tenant, incident.getId())));
+    return isObsolete ? incident.toBuilder().clearRootCause().build() : incident;
+  }
+
   private Stream<String> tenants() {
     return StreamSupport.stream(incidents.tenants().spliterator(), false);
   }
@@ -270,7 +294,9 @@ public final class IncidentCauses implements AutoCloseable {
     ids.forEach(id -> attempted.put(Map.entry(job, id), clock.instant().plus(FAILURE_BACKOFF)));
     RootCause cause;
     try {
-      cause = CauseRequests.run(first, job.request, request -> analysis.run(job.tenant, request));
+      cause =
+          CauseRequests.run(
+              first, job.request, request -> analysis.run(job.tenant, request, job.expected));
     } catch (RuntimeException e) {
       health.failed(BackgroundCheck.ROOT_CAUSES, job.tenant, e);
       return false;
@@ -278,6 +304,7 @@ public final class IncidentCauses implements AutoCloseable {
     health.succeeded(BackgroundCheck.ROOT_CAUSES, job.tenant);
     for (String id : ids) {
       attempted.put(Map.entry(job, id), repeatAt(first, cause));
+      origins.put(new IncidentKey(job.tenant, id), first.getOrigin().getName());
       var _ =
           incidents.change(
               job.tenant, id, "", known -> CauseUpdates.analysed(known, cause, clock.instant()));

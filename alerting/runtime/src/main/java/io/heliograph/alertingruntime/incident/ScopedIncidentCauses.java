@@ -2,8 +2,11 @@ package io.heliograph.alertingruntime.incident;
 
 import io.heliograph.analysis.cause.ScopedCauses;
 import io.heliograph.api.v1.Incident;
+import io.heliograph.api.v1.IncidentFinding;
 import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.query.detection.AlertServices;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Restricts the root cause of an incident, and a user's label of it, to a scope. */
 public final class ScopedIncidentCauses {
@@ -15,7 +18,12 @@ public final class ScopedIncidentCauses {
     // A team's rule can name any service, and the analysis then reads that service's traces.
     String analysed = AlertServices.service(incident, scope.names().get()).orElse("");
     if (incident.hasRootCause() && (analysed.isEmpty() || scope.contains(analysed))) {
-      visible.setRootCause(ScopedCauses.restrict(incident.getRootCause(), scope));
+      Set<String> called =
+          incident.getFindingsList().stream()
+              .filter(one -> scope.contains(one.getService()))
+              .map(IncidentFinding::getSubject)
+              .collect(Collectors.toSet());
+      visible.setRootCause(ScopedCauses.restrict(incident.getRootCause(), scope, called));
     }
     if (incident.hasRootCauseLabel()) {
       String cause = incident.getRootCauseLabel().getService();

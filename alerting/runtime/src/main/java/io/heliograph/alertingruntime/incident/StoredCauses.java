@@ -3,6 +3,7 @@ package io.heliograph.alertingruntime.incident;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import io.grpc.StatusRuntimeException;
+import io.heliograph.analysis.cause.ExpectedCause;
 import io.heliograph.analysis.cause.RootCauses;
 import io.heliograph.api.v1.FindRootCauseRequest;
 import io.heliograph.api.v1.RootCause;
@@ -97,14 +98,14 @@ public final class StoredCauses implements IncidentCauses.Analysis {
   }
 
   @Override
-  public RootCause run(String tenant, FindRootCauseRequest request) {
+  public RootCause run(String tenant, FindRootCauseRequest request, ExpectedCause expected) {
     CallShards shards = new CallShards(CallShards.Policy.COMPLETE);
     boolean isIndexed = awaitIndexing(request, INDEXING_TIMEOUT) && awaitShards(shards);
     try (SearchBudget budget =
         new SearchBudget(LIMITS, new MemoryBudget(MEMORY_BYTES), System::nanoTime)) {
       RootCause cause =
           new RootCauses(stores.shards(), new Notes(stores.documents()))
-              .find(new Call(TenantScope.all(tenant), budget, false, shards), request)
+              .find(new Call(TenantScope.all(tenant), budget, false, shards), request, expected)
               .getRootCause();
       return withoutFalseSilence(
           isIndexed ? cause : RootCauses.marked(cause, MissingData.MISSING_DATA_NOT_INDEXED));

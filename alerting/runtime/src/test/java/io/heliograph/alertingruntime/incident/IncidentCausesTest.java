@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grpc.Status;
 import io.heliograph.alerting.notification.CauseLookup.Cause;
 import io.heliograph.alertingruntime.health.CheckHealth;
+import io.heliograph.analysis.cause.ExpectedCause;
 import io.heliograph.analysis.cause.RootCauses;
 import io.heliograph.api.v1.FindRootCauseRequest;
 import io.heliograph.api.v1.FiredRule;
@@ -12,10 +13,12 @@ import io.heliograph.api.v1.GetIncidentResponse;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.IncidentEvent;
 import io.heliograph.api.v1.IncidentFinding;
+import io.heliograph.api.v1.IncidentOrigin;
 import io.heliograph.api.v1.RootCause;
 import io.heliograph.api.v1.RootCause.MissingData;
 import io.heliograph.api.v1.Suspect;
 import io.heliograph.api.v1.TimeRange;
+import io.heliograph.base.location.Location;
 import io.heliograph.base.log.LogPosition;
 import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.base.tenant.ServiceScope;
@@ -51,6 +54,7 @@ class IncidentCausesTest {
 
   private final VirtualClock clock = new VirtualClock(START);
   private final List<FindRootCauseRequest> requests = new ArrayList<>();
+  private final List<ExpectedCause> expectations = new ArrayList<>();
 
   private DocumentStore documents;
   private Incidents incidents;
@@ -72,7 +76,9 @@ class IncidentCausesTest {
     IncidentCauses.Analysis analysis =
         new IncidentCauses.Analysis() {
           @Override
-          public RootCause run(String tenant, FindRootCauseRequest request) {
+          public RootCause run(
+              String tenant, FindRootCauseRequest request, ExpectedCause expected) {
+            expectations.add(expected);
             RootCause cause = analyse(request);
             return isIndexed
                 ? cause
@@ -164,6 +170,40 @@ class IncidentCausesTest {
     assertThat(incidents.find(TENANT, "a").orElseThrow().getEventsList())
         .extracting(IncidentEvent::getText)
         .containsExactly("opened", "likely root cause: risk");
+  }
+
+  private void mergeUnder(IncidentOrigin.Kind kind, String name) throws InterruptedException {
+    Incident.Builder merged = incidents.find(TENANT, "a").orElseThrow().getIncident().toBuilder();
+    merged.addFindingsBuilder().setService("cart");
+    merged.getOriginBuilder().setKind(kind).setName(name);
+    open("a", merged);
+  }
+
+  @Test
+  void newOrigin_isAnalysedAtOnce_andOnlyOnceIfTheTracesDisagree() throws Exception {
+    detect("a");
+    causes.analyseNext();
+    mergeUnder(IncidentOrigin.Kind.KIND_ZONE, "eu-1b");
+
+    assertThat(lookAfter(Duration.ofSeconds(5))).isTrue();
+    assertThat(lookAfter(Duration.ofSeconds(5))).isFalse();
+
+    assertThat(requests)
+        .extracting(FindRootCauseRequest::getService)
+        .containsExactly("shop", "", "shop");
+    assertThat(expectations)
+        .endsWith(new ExpectedCause.In(new Location(Location.Kind.ZONE, "eu-1b")));
+  }
+
+  @Test
+  void newOrigin_thatTheStoredAnalysisNames_needsNoOther() throws Exception {
+    detect("a");
+    causes.analyseNext();
+    mergeUnder(IncidentOrigin.Kind.KIND_SERVICE, "risk");
+
+    assertThat(lookAfter(Duration.ofSeconds(5))).isFalse();
+    assertThat(lookAfter(Duration.ofMinutes(3))).isTrue();
+    assertThat(requests.getLast().getService()).isEqualTo("risk");
   }
 
   @Test

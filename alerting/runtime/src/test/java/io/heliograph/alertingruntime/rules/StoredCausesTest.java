@@ -3,6 +3,7 @@ package io.heliograph.alertingruntime.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.alertingruntime.incident.StoredCauses;
+import io.heliograph.analysis.cause.ExpectedCause;
 import io.heliograph.api.v1.FindRootCauseRequest;
 import io.heliograph.api.v1.RootCause;
 import io.heliograph.api.v1.TimeRange;
@@ -95,7 +96,7 @@ class StoredCausesTest {
         server.span("shop", second, second + 1);
       }
 
-      assertThat(causes.run("default", request).getSummary())
+      assertThat(causes.run("default", request, ExpectedCause.NONE).getSummary())
           .startsWith("Based on partly indexed data, no root cause was found (");
       assertThat(causes.isIndexed(request)).isFalse();
 
@@ -106,7 +107,7 @@ class StoredCausesTest {
       watermark.acknowledged = 200;
 
       assertThat(causes.isIndexed(request)).isTrue();
-      RootCause complete = causes.run("default", request);
+      RootCause complete = causes.run("default", request, ExpectedCause.NONE);
       assertThat(complete.getMissingData())
           .isEqualTo(RootCause.MissingData.MISSING_DATA_UNSPECIFIED);
       assertThat(complete.getTraceCount()).isPositive();

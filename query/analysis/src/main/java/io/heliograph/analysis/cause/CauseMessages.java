@@ -37,10 +37,11 @@ final class CauseMessages {
             .setSampled(!samples.now().isComplete())
             .setRankingVersion(Ranking.VERSION)
             .setService(query.request().getService());
+    // A location has evidence of its own, even if that of each service is weak.
     findings
         .shared()
-        .filter(shared -> shared.getAttribute().isEmpty() || !cause.getWeak())
-        .ifPresent(cause::setShared);
+        .ifPresent(shared ->
+            cause.setShared(shared).setWeak(cause.getWeak() && shared.getAttribute().isEmpty()));
     return cause.setSummary(CauseSentence.of(cause.build()).inUtc()).build();
   }
 

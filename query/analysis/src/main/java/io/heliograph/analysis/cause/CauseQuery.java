@@ -4,7 +4,11 @@ import io.heliograph.analysis.change.ChangeSelection;
 import io.heliograph.api.v1.GetChangesRequest;
 import io.heliograph.api.v1.GetChangesResponse;
 import io.heliograph.api.v1.OperationChange;
+import io.heliograph.base.location.Location;
+import io.heliograph.storage.attribute.Level;
+import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.filter.Value;
 import io.heliograph.storage.search.TimeRange;
 import java.time.Duration;
 import java.util.List;
@@ -16,18 +20,32 @@ import java.util.Optional;
  * @param changes has the ranges and the changed operations
  * @param among only these spans can select a trace
  */
-record CauseQuery(GetChangesRequest request, GetChangesResponse changes, Filter among) {
+record CauseQuery(
+    GetChangesRequest request, GetChangesResponse changes, Filter among, ExpectedCause expected) {
 
   /** An onset time is known to about this precision. */
   private static final long RANGE_NANOS_MIN = Duration.ofMinutes(1).toNanos();
 
   CauseQuery(GetChangesRequest request, GetChangesResponse changes) {
-    this(request, changes, Filter.ALL);
+    this(request, changes, Filter.ALL, ExpectedCause.NONE);
+  }
+
+  CauseQuery expecting(ExpectedCause cause) {
+    return new CauseQuery(request, changes, among, cause);
+  }
+
+  /** Selects the spans of all services in a location. */
+  Filter spansIn(Location location) {
+    return Filter.and(
+        environment(),
+        Filter.equal(
+            Field.attribute(Level.RESOURCE, location.kind().attribute()),
+            Value.of(location.name())));
   }
 
   /** The same query for the traces of some services. Its conditions test no other spans. */
   CauseQuery among(List<String> services) {
-    return new CauseQuery(request, changes, Filter.ofServices(services));
+    return new CauseQuery(request, changes, Filter.ofServices(services), expected);
   }
 
   /** The requested range, without a healthy start that would dilute the evidence. */
@@ -75,7 +93,8 @@ record CauseQuery(GetChangesRequest request, GetChangesResponse changes, Filter 
     return new CauseQuery(
         request.toBuilder().setService(service).setOperation(operation).clearResource().build(),
         changes,
-        among);
+        among,
+        expected);
   }
 
   /** The operation that changed most, according to all spans. */

@@ -1,16 +1,19 @@
 package io.heliograph.analysis.cause;
 
+import com.google.common.collect.Sets;
 import io.heliograph.analysis.cause.evidence.Affected;
 import io.heliograph.analysis.cause.evidence.Clue;
 import io.heliograph.analysis.cause.evidence.Clues;
 import io.heliograph.analysis.cause.evidence.Concentration;
+import io.heliograph.analysis.cause.evidence.Confidence;
+import io.heliograph.analysis.cause.evidence.LocationClues;
 import io.heliograph.analysis.cause.evidence.Ranking;
 import io.heliograph.analysis.cause.evidence.Ranking.Ranked;
 import io.heliograph.analysis.cause.evidence.ResourceClues;
-import io.heliograph.analysis.cause.evidence.SharedLocation;
 import io.heliograph.analysis.cause.sample.Attribute;
 import io.heliograph.analysis.cause.sample.Instance;
 import io.heliograph.analysis.cause.sample.LogSample;
+import io.heliograph.analysis.cause.sample.LoggedExceptions;
 import io.heliograph.analysis.cause.sample.RangeSample;
 import io.heliograph.analysis.cause.sample.SampledSpan;
 import io.heliograph.analysis.cause.sample.SpanKey;
@@ -20,6 +23,7 @@ import io.heliograph.api.v1.ListNotesRequest;
 import io.heliograph.api.v1.OperationChange;
 import io.heliograph.api.v1.SeriesChange;
 import io.heliograph.api.v1.SharedCause;
+import io.heliograph.base.location.Location;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.ParallelParts;
 import io.heliograph.query.call.ParallelParts.Found;
@@ -29,11 +33,13 @@ import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.red.GraphNode;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -89,7 +95,8 @@ final class Investigation {
   }
 
   Findings run() {
-    Samples samples = withCallers(withBaseline(sample(query, query.baseline())));
+    Samples own = withBaseline(sample(query, query.baseline()));
+    Samples samples = withExceptions(withCallers(own));
     Clues main = withLogs(samples);
     Set<String> services =
         main.instances().stream().map(Instance::service).collect(Collectors.toSet());
@@ -97,27 +104,75 @@ final class Investigation {
     rareChange(samples).ifPresent(rare -> clues.addAll(focusedClues(rare, samples)));
     clues.addAll(notes());
     if (query.isNarrowed()) {
+      // The callers' traces also have services that never shared a trace with the requested one.
+      Set<String> unrelated = Sets.difference(services(samples.before), services(own.before));
+      clues.removeIf(
+          clue -> clue.suspect().isService() && unrelated.contains(clue.suspect().name()));
       clues.removeIf(clue ->
           !services.contains(clue.evidence().getService())
               && !clue.evidence().getService().equals(query.request().getService()));
     }
     Set<Instance> suspected = suspected(main.instances(), Ranking.of(clues, services.size()));
     clues.addAll(ResourceClues.find(series(samples.baseline(), suspected).value(), suspected));
-    List<Ranked> ranking = Ranking.of(clues, services.size());
+    List<Ranked> ranking = expectedFirst(Ranking.of(clues, services.size()));
     Optional<SharedCause> silence = query.isNarrowed() ? Optional.empty() : main.totalSilence();
     if (silence.isPresent()) {
       // Only the single origin of all traces could have silenced the other services.
       return new Findings(samples, ranking.size() == 1 ? ranking : List.of(), silence);
     }
-    return new Findings(
-        samples, ranking, SharedLocation.find(ranking, main.instanceSpans(), this::attributes));
+    LocationSearch locations =
+        new LocationSearch(query, main.locations(), location -> through(location, samples));
+    return new Findings(samples, ranking, locations.find(ranking));
+  }
+
+  private static Set<String> services(SpanSample sample) {
+    return sample.traces().stream()
+        .flatMap(trace -> trace.spans().stream())
+        .map(span -> span.type().service())
+        .collect(Collectors.toSet());
+  }
+
+  private List<Ranked> expectedFirst(List<Ranked> ranking) {
+    Predicate<Ranked> isConfirmed =
+        one ->
+            !one.node().isService()
+                && query.expected().equals(new ExpectedCause.Dependency(one.node().name()))
+                && Confidence.isStrongAlone(one);
+    return ranking.stream().sorted(Comparator.comparing(isConfirmed.negate()::test)).toList();
+  }
+
+  private Optional<LocationClues> through(Location location, Samples main) {
+    return !query.isNarrowed() && main.now.isComplete()
+        ? Optional.empty()
+        : Optional.of(focused(query.spansIn(location), main).withoutLogs().locations());
+  }
+
+  private Samples withExceptions(Samples samples) {
+    if (query.request().getWithoutLogs()) {
+      return samples;
+    }
+    Part<LoggedExceptions> before = exceptions(samples.before);
+    LoggedExceptions now = exceptions(samples.now).value();
+    // Against a baseline without its records, the type of each normal failure would look new.
+    boolean withTypes = !before.value().areMissingFor(samples.before);
+    return new Samples(
+        now.addTo(samples.now, withTypes), before.value().addTo(samples.before, withTypes));
+  }
+
+  private Part<LoggedExceptions> exceptions(SpanSample sample) {
+    return begin(
+        LoggedExceptions.NONE, () -> LoggedExceptions.read(sources.logs().shards(), call, sample));
   }
 
   /** Log records are left to the main sample: few of the sampled ones belong to these traces. */
   private List<Clue> focusedClues(OperationChange operation, Samples main) {
     Filter filter = query.focusedOn(operation.getService(), operation.getName()).spans();
+    return focused(filter, main).withoutLogs().ofSamples();
+  }
+
+  private Samples focused(Filter filter, Samples main) {
     Part<SpanSample> before = focused(filter, main.before);
-    return new Samples(focused(filter, main.now).value(), before.value()).withoutLogs().ofSamples();
+    return withExceptions(new Samples(focused(filter, main.now).value(), before.value()));
   }
 
   private Part<SpanSample> focused(Filter filter, SpanSample main) {

@@ -30,6 +30,7 @@ import io.heliograph.storage.budget.SearchBudget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Runs root-cause analyses. Thread-safe. */
 public final class RootCauses {
@@ -55,8 +56,14 @@ public final class RootCauses {
 
   /** Handles a FindRootCause request. */
   public FindRootCauseResponse find(Call call, FindRootCauseRequest request) {
+    return find(call, request, ExpectedCause.NONE);
+  }
+
+  /** The same for an incident whose cause anomaly detection has found. */
+  public FindRootCauseResponse find(
+      Call call, FindRootCauseRequest request, ExpectedCause expected) {
     int limit = ApiErrors.limit("limit", request.getLimit(), DEFAULT_SUSPECTS, SUSPECTS_MAX);
-    GetChangesResponse changes = analyse(call, query(call, request), limit);
+    GetChangesResponse changes = analyse(call, query(call, request).expecting(expected), limit);
     return FindRootCauseResponse.newBuilder()
         .setRootCause(changes.getRootCause())
         .setStatistics(changes.getStatistics())
@@ -114,7 +121,13 @@ public final class RootCauses {
     GetChangesResponse all = investigate(unscoped, query.among(visible), limit);
     RootCause cause =
         ScopedCauses.withEvidence(
-            ScopedCauses.restrict(all.getRootCause(), call.scope().services()), own.getRootCause());
+            ScopedCauses.restrict(
+                all.getRootCause(),
+                call.scope().services(),
+                own.getSuspectsList().stream()
+                    .map(Suspect::getService)
+                    .collect(Collectors.toSet())),
+            own.getRootCause());
     if (!all.getStatistics().getComplete()) {
       // The original warnings can name hidden metrics.
       call.shards().warn("root cause: the ranking lacks some data; try a shorter time range");

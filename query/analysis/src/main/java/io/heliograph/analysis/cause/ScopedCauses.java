@@ -5,7 +5,9 @@ import io.heliograph.api.v1.Evidence;
 import io.heliograph.api.v1.GraphNode;
 import io.heliograph.api.v1.RootCause;
 import io.heliograph.api.v1.Suspect;
+import io.heliograph.base.location.Location;
 import io.heliograph.base.tenant.ServiceScope;
+import java.util.Set;
 
 /**
  * Restricts the result of an analysis of all services to a scope. Only the ranking remains: a
@@ -40,7 +42,10 @@ public final class ScopedCauses {
     return cause.setSummary(CauseSentence.of(cause.build()).inUtc()).build();
   }
 
-  public static RootCause restrict(RootCause cause, ServiceScope scope) {
+  /**
+   * @param called dependencies that services in the scope are known to call
+   */
+  public static RootCause restrict(RootCause cause, ServiceScope scope, Set<String> called) {
     if (scope.isAll()) {
       return cause;
     }
@@ -55,14 +60,17 @@ public final class ScopedCauses {
             .setBaselineTraceCount(cause.getBaselineTraceCount())
             .setService(scope.contains(cause.getService()) ? cause.getService() : "");
     if (cause.hasShared()) {
+      boolean isVersion =
+          cause.getShared().getAttribute().equals(Location.Kind.VERSION.attribute());
       boolean isSilence = cause.getShared().getAttribute().isEmpty();
       visible
           .getSharedBuilder()
-          .setSubject(isSilence ? "common to all services" : "a zone or host")
+          .setSubject(
+              isSilence ? "common to all services" : isVersion ? "a version" : "a zone or host")
           .setChange(isSilence ? cause.getShared().getChange() : "several services are affected");
     }
     for (Suspect suspect : cause.getSuspectsList()) {
-      Suspect restricted = restrict(suspect, scope);
+      Suspect restricted = restrict(suspect, scope, called);
       if (!restricted.getOutsideScope()
           || visible.getSuspectsList().stream().noneMatch(Suspect::getOutsideScope)) {
         visible.addSuspects(restricted);
@@ -72,25 +80,28 @@ public final class ScopedCauses {
   }
 
   /**
-   * A dependency, such as a database, is in the scope if a service in the scope gave evidence of
-   * it.
+   * A dependency, such as a database, is in the scope if a service in the scope calls it, or gave
+   * evidence of it.
    */
-  private static Suspect restrict(Suspect suspect, ServiceScope scope) {
+  private static Suspect restrict(Suspect suspect, ServiceScope scope, Set<String> called) {
 
     Suspect.Builder visible =
         Suspect.newBuilder().setWeak(suspect.getWeak()).setConfidence(suspect.getConfidence());
     boolean isService =
         suspect.getType() == GraphNode.Type.TYPE_SERVICE
             || suspect.getType() == GraphNode.Type.TYPE_UNSPECIFIED;
-    if (isService
-        ? !scope.contains(suspect.getService())
-        : suspect.getDetailsList().stream().noneMatch(one -> isVisible(one, scope))) {
+    boolean hasEvidence =
+        isService
+            ? scope.contains(suspect.getService())
+            : suspect.getDetailsList().stream().anyMatch(one -> isVisible(one, scope));
+    if (!hasEvidence && (isService || !called.contains(suspect.getService()))) {
       return visible.setService(OUTSIDE).setOutsideScope(true).build();
     }
+    // The score measures the evidence, so only the teams that gave some see it.
     return visible
         .setService(suspect.getService())
         .setType(suspect.getType())
-        .setScore(suspect.getScore())
+        .setScore(hasEvidence ? suspect.getScore() : 0)
         .build();
   }
 

@@ -124,7 +124,7 @@ final class CallClues {
         });
   }
 
-  private static boolean hasServerSpan(SpanNode call) {
+  static boolean hasServerSpan(SpanNode call) {
     return !call.isProducer() && call.callee().isPresent();
   }
 
@@ -171,7 +171,7 @@ final class CallClues {
   }
 
   /** Subtracts durations, not timestamps, so the offset between two clocks has no effect. */
-  private static long transitNanos(SpanNode call) {
+  static long transitNanos(SpanNode call) {
     long nanos = call.span.durationNanos();
     for (SpanNode child : call.children) {
       nanos -=

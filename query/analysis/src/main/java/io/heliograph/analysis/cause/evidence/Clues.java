@@ -6,7 +6,6 @@ import io.heliograph.analysis.cause.sample.Instance;
 import io.heliograph.analysis.cause.sample.RangeSample;
 import io.heliograph.analysis.cause.sample.SampledRecord;
 import io.heliograph.analysis.cause.sample.Slices;
-import io.heliograph.analysis.cause.sample.SpanKey;
 import io.heliograph.analysis.cause.sample.SpanSample;
 import io.heliograph.api.v1.Note;
 import io.heliograph.api.v1.SharedCause;
@@ -67,12 +66,8 @@ public final class Clues {
     return instances;
   }
 
-  /** One span of each instance that handled a sampled request in the range. */
-  public Map<Instance, SpanKey> instanceSpans() {
-    return requests.now().stream()
-        .map(ServiceRequest::entry)
-        .collect(
-            Collectors.toMap(span -> span.type().instance(), SpanNode::key, (first, _) -> first));
+  public LocationClues locations() {
+    return new LocationClues(requests);
   }
 
   /** Present if several services have all stopped sending spans. */

@@ -36,6 +36,12 @@ record Compared<T>(List<T> now, List<T> before) {
         now.stream().filter(test).toList(), before.stream().filter(test).toList());
   }
 
+  Compared<T> plus(Compared<T> other) {
+    return new Compared<>(
+        Stream.concat(now.stream(), other.now.stream()).toList(),
+        Stream.concat(before.stream(), other.before.stream()).toList());
+  }
+
   Compared<T> limit(int size) {
     return new Compared<>(now.stream().limit(size).toList(), before.stream().limit(size).toList());
   }

@@ -38,11 +38,16 @@ public final class Confidence {
     double logOdds =
         INTERCEPT
             + SCORE * Math.log(suspect.score())
-            + DEFICIT * Math.log(first.score() / suspect.score())
+            + DEFICIT * Math.log(Math.max(1, first.score() / suspect.score()))
             + BREADTH * suspect.term(Term.BREADTH)
             + (isShared ? 0 : NOISE * suspect.term(Term.NOISE));
     boolean hasSymptom = suspect.clues().stream().anyMatch(Clue::isSymptom);
     return Math.min(hasSymptom ? MAX : WITHOUT_SYMPTOM_MAX, 1 / (1 + Math.exp(-logOdds)));
+  }
+
+  /** Whether a suspect would be a likely root cause if there were no stronger one. */
+  public static boolean isStrongAlone(Ranked suspect) {
+    return !isWeak(of(suspect, suspect, false));
   }
 
   public static boolean isWeak(double confidence) {

@@ -65,6 +65,8 @@ final class ErrorLogClues {
     Map<String, Map<Bytes, String>> patterns =
         Map.copyOf(
             Maps.transformValues(records.groupBy(SampledRecord::service), ErrorLogClues::patterns));
+    Map<String, Compared<ServiceRequest>> byService =
+        requests.groupBy(one -> one.entry().service());
     List<Clue> clues = new ArrayList<>();
     records
         .groupBy(record ->
@@ -85,7 +87,8 @@ final class ErrorLogClues {
                     .filter(message -> message.length() >= MESSAGE_LENGTH_MIN)
                     .orElse("");
             Clue.Text text = text(key.pattern, exception, patternRecords, now, before);
-            double inherited = inheritedShare(key.service, requests);
+            Compared<ServiceRequest> own = byService.get(key.service);
+            double inherited = own == null ? 0 : inheritedShare(own);
             Clue clue =
                 Clue.ofService(key.service, (1 - INHERITED_DISCOUNT * inherited) * strength, text);
             clues.add(dependencies.blame(clue, exception.isEmpty() ? key.pattern : exception));
@@ -95,8 +98,7 @@ final class ErrorLogClues {
   }
 
   /** The share of a service's failures that come from dependencies, if those have increased. */
-  private static double inheritedShare(String service, Compared<ServiceRequest> all) {
-    Compared<ServiceRequest> own = all.filter(one -> one.entry().service().equals(service));
+  private static double inheritedShare(Compared<ServiceRequest> own) {
     ShareShift shift =
         ShareShift.of(own, ServiceRequest::entry, ServiceRequest::hasFailedDependency);
     long failed =

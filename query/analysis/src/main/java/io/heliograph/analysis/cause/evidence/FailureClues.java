@@ -100,7 +100,7 @@ final class FailureClues {
     return deployedCallee(failed).map(clue.after(explanation)::against).orElse(clue);
   }
 
-  private static boolean originates(ServiceRequest request, Predicate<SpanNode> hasProblem) {
+  static boolean originates(ServiceRequest request, Predicate<SpanNode> hasProblem) {
     for (SpanNode span : request.spans()) {
       if (hasProblem.test(span) && !CallFailure.isInterrupted(span)) {
         return !request.hasFailedDependency();

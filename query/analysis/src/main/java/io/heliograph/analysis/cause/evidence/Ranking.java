@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 public final class Ranking {
 
   /** Increase it with each change of the evidence, the terms or their weights. */
-  public static final int VERSION = 2;
+  public static final int VERSION = 3;
 
   /** The strength that a resource metric can have without a slowdown of the same suspect. */
   private static final double UNSUPPORTED_RESOURCE_STRENGTH_MAX = 0.5;

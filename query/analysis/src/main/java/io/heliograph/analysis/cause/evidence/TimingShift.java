@@ -33,7 +33,7 @@ record TimingShift(Compared<Timing> times, double deviations, boolean isTail, lo
   private static final int PRIOR_BLOCKS = 2;
 
   /** Differences below this fraction of the span's duration do not matter to its caller. */
-  private static final double FLOOR = 0.05;
+  static final double FLOOR = 0.05;
 
   /** The variance of the logarithm that a small sample is assumed to have. */
   private static final double PRIOR_VARIANCE = 0.25;

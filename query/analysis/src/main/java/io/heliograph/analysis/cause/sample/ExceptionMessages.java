@@ -22,6 +22,13 @@ final class ExceptionMessages {
     return AttributeStrings.firstLine(messages.at(row));
   }
 
+  /** Joins a span's status message, which may name only a class, and its exception's message. */
+  static String joined(String status, String message) {
+    return status.contains(message)
+        ? status
+        : message.contains(status) ? message : status + ": " + message;
+  }
+
   /** Adds the innermost cause of a row's exception to a message, since wrappers often hide it. */
   String withCause(String message, int row) {
     String stackTrace = stackTraces.at(row);

@@ -1,21 +1,49 @@
 package io.heliograph.analysis.cause.sample;
 
+import io.heliograph.base.location.Location;
 import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.base.tenant.ServiceNames;
 import java.util.Collection;
+import java.util.List;
+import java.util.Map;
 
 /**
  * The process that sent a span. Attributes that it did not send are empty.
  *
  * @param id its {@code service.instance.id}
  * @param namespace empty once its service has the name that users see
+ * @param places the names of its node, zone and wider locations, by attribute; empty from a shard
+ *     whose release does not send them
  */
 public record Instance(
-    String service, String id, String pod, String host, String version, String namespace) {
+    String service,
+    String id,
+    String pod,
+    String host,
+    String version,
+    String namespace,
+    String environment,
+    Map<String, String> places) {
 
   Instance named(ServiceNames names) {
     return new Instance(
-        names.nameOf(new ServiceId(namespace, service)), id, pod, host, version, "");
+        names.nameOf(new ServiceId(namespace, service)),
+        id,
+        pod,
+        host,
+        version,
+        "",
+        environment,
+        places);
+  }
+
+  public List<Location> locations() {
+    return Location.allOf(kind ->
+        switch (kind) {
+          case HOST -> host;
+          case VERSION -> version;
+          case REGION, CLUSTER, ZONE, NODE -> places.getOrDefault(kind.attribute(), "");
+        });
   }
 
   public static final String ID_KEY = "service.instance.id";

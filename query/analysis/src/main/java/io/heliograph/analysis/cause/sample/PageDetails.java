@@ -117,7 +117,7 @@ final class PageDetails {
     Integer event = failures.get().events.get(row);
     return event == null
         ? status
-        : exceptions.withCause(status.isEmpty() ? exceptions.message(event) : status, event);
+        : exceptions.withCause(ExceptionMessages.joined(status, exceptions.message(event)), event);
   }
 
   private FailureColumns failureColumns() {

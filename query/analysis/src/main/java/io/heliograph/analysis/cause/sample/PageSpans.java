@@ -1,8 +1,11 @@
 package io.heliograph.analysis.cause.sample;
 
 import com.google.common.base.Suppliers;
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Interner;
 import com.google.common.collect.Interners;
+import com.google.common.collect.Maps;
+import io.heliograph.base.location.Location.Kind;
 import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.exceptions.ExceptionAttributes;
 import io.heliograph.storage.attribute.AttributeColumns;
@@ -13,12 +16,15 @@ import io.heliograph.tracestore.page.PagePeerAttributes;
 import io.heliograph.tracestore.page.SpanPage;
 import io.heliograph.tracestore.red.GraphNode;
 import io.heliograph.wire.Slice;
+import io.heliograph.wire.trace.EnvironmentKeys;
 import io.heliograph.wire.trace.SpanPeer;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Converts the rows of a page to sampled spans. Confined to the thread that reads the page. */
@@ -29,6 +35,9 @@ final class PageSpans {
 
   /** About a year. Keeps sums of times from overflowing. */
   private static final long DURATION_NANOS_MAX = 1L << 55;
+
+  private static final List<String> PLACES =
+      Stream.of(Kind.REGION, Kind.CLUSTER, Kind.ZONE, Kind.NODE).map(Kind::attribute).toList();
 
   private record TypeKey(
       int resource, int name, int kind, GraphNode peer, boolean isFailed, String exception) {}
@@ -72,13 +81,34 @@ final class PageSpans {
     String[] hosts = AttributeStrings.byRow(resources, Instance.HOST_KEY);
     String[] versions = AttributeStrings.byRow(resources, Instance.VERSION_KEY);
     String[] namespaces = resources.firstStrings(ServiceId.NAMESPACE);
+    List<String[]> environments =
+        EnvironmentKeys.ALL.stream().map(resources::firstStrings).toList();
+    Map<String, String[]> places = Maps.toMap(PLACES, resources::firstStrings);
     BytesColumn services = page.services();
     Map<Integer, Instance> known = new HashMap<>();
     Function<Integer, Instance> read =
         i -> {
           String service = shared.names.intern(AttributeStrings.of(services, services.entryOf(i)));
+          String environment =
+              environments.stream()
+                  .map(names -> names[i])
+                  .filter(name -> !name.isEmpty())
+                  .findFirst()
+                  .orElse("");
+          Map<String, String> own =
+              Maps.filterValues(
+                  Maps.transformValues(places, names -> AttributeStrings.cut(names[i])),
+                  name -> !name.isEmpty());
           return shared.instances.intern(
-              new Instance(service, ids[i], pods[i], hosts[i], versions[i], namespaces[i]));
+              new Instance(
+                  service,
+                  ids[i],
+                  pods[i],
+                  hosts[i],
+                  versions[i],
+                  namespaces[i],
+                  environment,
+                  ImmutableMap.copyOf(own)));
         };
     return resource -> known.computeIfAbsent(resource, read);
   }

@@ -3,6 +3,7 @@ package io.heliograph.analysis.cause.sample;
 import io.heliograph.analysis.cause.sample.FirstTimes.Times;
 import io.heliograph.analysis.cause.sample.FirstTimes.TimesRequest;
 import io.heliograph.base.tenant.ServiceId;
+import io.heliograph.exceptions.ExceptionAttributes;
 import io.heliograph.logindex.LogSamples;
 import io.heliograph.logindex.pattern.MessageTemplates;
 import io.heliograph.logindex.record.BodiesOfType;
@@ -45,7 +46,8 @@ final class RecordReads {
       String[] namespaces,
       BytesColumn bodies,
       int[] bodyEntries,
-      ExceptionMessages exceptions) {
+      ExceptionMessages exceptions,
+      AttributeStrings.Column exceptionTypes) {
 
     static Columns of(RecordPage page) {
       BodiesOfType bodies = page.stringBodies();
@@ -54,7 +56,8 @@ final class RecordReads {
           page.attributes(Level.RESOURCE).firstStrings(ServiceId.NAMESPACE),
           bodies.column(),
           bodies.entriesByRow(),
-          new ExceptionMessages(page.attributes(Level.ITEM)));
+          new ExceptionMessages(page.attributes(Level.ITEM)),
+          AttributeStrings.column(page.attributes(Level.ITEM), ExceptionAttributes.TYPE));
     }
   }
 
@@ -124,6 +127,8 @@ final class RecordReads {
         columns.services[page.resourceRow(row)],
         shared.computeIfAbsent(template, _ -> template),
         messages.computeIfAbsent(exception, _ -> exception),
-        columns.namespaces[page.resourceRow(row)]);
+        columns.namespaces[page.resourceRow(row)],
+        messages.computeIfAbsent(
+            AttributeStrings.cut(columns.exceptionTypes.at(row)), type -> type));
   }
 }

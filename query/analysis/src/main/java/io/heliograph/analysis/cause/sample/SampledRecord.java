@@ -19,7 +19,8 @@ public record SampledRecord(
     String service,
     Bytes template,
     String exception,
-    String namespace) {
+    String namespace,
+    String exceptionType) {
 
   SampledRecord named(ServiceNames names) {
     return service.isEmpty()
@@ -30,6 +31,7 @@ public record SampledRecord(
             names.nameOf(new ServiceId(namespace, service)),
             template,
             exception,
-            "");
+            "",
+            exceptionType);
   }
 }
