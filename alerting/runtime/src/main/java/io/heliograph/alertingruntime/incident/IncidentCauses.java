@@ -335,7 +335,7 @@ public final class IncidentCauses implements AutoCloseable {
     for (String tenant : incidents.tenants()) {
       incidents.stream(tenant)
           .filter(incident -> incident.getClosedUnixNano() == 0 && incident.hasRootCause())
-          .forEach(incident -> open.put(key(tenant, incident), incident));
+          .forEach(incident -> open.put(key(tenant, incident), IncidentOrigins.decided(incident)));
     }
     analysed = open;
   }

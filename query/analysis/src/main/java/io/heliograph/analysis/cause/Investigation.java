@@ -121,7 +121,7 @@ final class Investigation {
       return new Findings(samples, ranking.size() == 1 ? ranking : List.of(), silence);
     }
     LocationSearch locations =
-        new LocationSearch(query, main.locations(), location -> through(location, samples));
+        new LocationSearch(query, main.locations(), filter -> locationsOf(filter, samples));
     return new Findings(samples, ranking, locations.find(ranking));
   }
 
@@ -141,10 +141,10 @@ final class Investigation {
     return ranking.stream().sorted(Comparator.comparing(isConfirmed.negate()::test)).toList();
   }
 
-  private Optional<LocationClues> through(Location location, Samples main) {
+  private Optional<LocationClues> locationsOf(Filter filter, Samples main) {
     return !query.isNarrowed() && main.now.isComplete()
         ? Optional.empty()
-        : Optional.of(focused(query.spansIn(location), main).withoutLogs().locations());
+        : Optional.of(focused(filter, main).withoutLogs().locations());
   }
 
   private Samples withExceptions(Samples samples) {

@@ -1,4 +1,6 @@
 package io.heliograph.analysis.cause;
+import io.heliograph.storage.filter.Filter;
+import io.heliograph.api.v1.Evidence;
 
 import io.heliograph.analysis.cause.evidence.Confidence;
 import io.heliograph.analysis.cause.evidence.LocationClues;
@@ -20,10 +22,10 @@ import java.util.function.Function;
  * traces through their location are sampled too.
  *
  * @param main the clues of the query's own sample
- * @param sampler samples the traces through a location; empty if the main sample has all of them
+ * @param sampler samples the traces that match a filter; empty if the main sample has all of them
  */
 record LocationSearch(
-    CauseQuery query, LocationClues main, Function<Location, Optional<LocationClues>> sampler) {
+    CauseQuery query, LocationClues main, Function<Filter, Optional<LocationClues>> sampler) {
   /** The order of weak suspects says little, so this many are examined. */
   private static final int WEAK_SUSPECTS = 3;
 
@@ -33,17 +35,40 @@ record LocationSearch(
           .thenComparing(Comparator.naturalOrder());
 
   Optional<SharedCause> find(List<Ranked> ranking) {
-    return ranking.isEmpty() ? Optional.empty() : expected().or(() -> ofSuspects(ranking));
+    return ranking.isEmpty() ? Optional.empty() : expected().or(() -> ofSuspects(ranking)).or(() -> ofLoggedErrors(ranking.getFirst()));
   }
 
-  private Optional<SharedCause> expected() {
+  /** Log records come from all requests, so the sampled traces may have none of their errors. */
+private Optional<SharedCause> ofLoggedErrors(Ranked first) {
+if (first.clues().getFirst().evidence().getKind() != Evidence.Kind.KIND_ERROR_LOG || !first.node().isService() || !main.canCompare()) {
+return Optional.empty();
+}
+String service = first.node().name();
+return sampler.apply(query.focusedOn(service, "").spans()).map(main::plus).orElse(main).causeOfErrors(service);
+}
+
+private Optional<SharedCause> expected() {
     return query.expected() instanceof ExpectedCause.In(Location location)
-        ? main.cause(location::equals)
+        ? main.cause(Set.of(location))
             .or(() ->
-                sampler
-                    .apply(location)
-                    .flatMap(focused -> main.plus(focused).cause(location::equals)))
+                sampler.apply(query.spansIn(location))
+                    .flatMap(focused -> main.plus(focused).cause(Set.of(location))))
         : Optional.empty();
+  }
+
+  /**
+   * Among 600 services, noise can outrank each single pod of a bad node. So a location also
+   * replaces an unrelated suspect with less evidence, unless the query is about that suspect.
+   */
+  private double scoreToBeat(Ranked first) {
+    if (!Confidence.isStrongAlone(first)) {
+      return 0;
+    }
+    String name = first.node().name();
+    boolean isRequested =
+        name.equals(query.request().getService())
+            || query.expected().equals(new ExpectedCause.Dependency(name));
+    return isRequested ? Double.POSITIVE_INFINITY : first.score();
   }
 
   private Optional<SharedCause> ofSuspects(List<Ranked> ranking) {
@@ -55,12 +80,12 @@ record LocationSearch(
         .limit(isWeak ? WEAK_SUSPECTS : 1)
         .skip(1)
         .forEach(other -> candidates.addAll(main.around(other)));
-    return main.cause(location -> isWeak || candidates.contains(location))
+    return main.cause(candidates, scoreToBeat(first))
         .or(() ->
             aroundFirst.stream()
                 .filter(location -> main.divides(location, first))
                 .max(NARROWER)
-                .flatMap(sampler)
-                .flatMap(focused -> main.plus(focused).cause(candidates::contains)));
+                .map(query::spansIn).flatMap(sampler)
+                .flatMap(focused -> main.plus(focused).cause(candidates)));
   }
 }

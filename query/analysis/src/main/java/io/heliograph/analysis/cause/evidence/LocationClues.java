@@ -1,5 +1,6 @@
 package io.heliograph.analysis.cause.evidence;
 
+import com.google.common.base.Suppliers;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.Sets;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,12 +32,19 @@ public final class LocationClues {
   /** A location can explain a symptom if it has this share of the affected spans. */
   private static final double INSIDE_SHARE_MIN = 0.6;
 
-  private record Found(PodMeasure measure, LocationAnomaly anomaly) {}
+  private record Found(PodMeasure measure, LocationAnomaly anomaly) {
+    /** A log-likelihood ratio of 50 corresponds to 10 standard deviations. */
+    double strength() {
+      return Clue.strength(Math.sqrt(2 * anomaly.score()));
+    }
+  }
 
   private final Compared<ServiceRequest> requests;
 
   /** The locations of the instances that handled a request in the range. */
   private final Map<Instance, List<Location>> pods = new HashMap<>();
+
+  private final Supplier<List<Found>> anomalies = Suppliers.memoize(this::compare);
 
   LocationClues(Compared<ServiceRequest> requests) {
     this.requests = requests;
@@ -52,17 +61,38 @@ public final class LocationClues {
   }
 
   /** The most anomalous of some locations, if any is anomalous. */
-  public Optional<SharedCause> cause(Predicate<Location> candidates) {
-    if (pods.values().stream().flatMap(List::stream).noneMatch(candidates)) {
-      return Optional.empty();
+  public Optional<SharedCause> cause(Set<Location> candidates) {
+    return cause(candidates, Double.POSITIVE_INFINITY);
+  }
+
+  /** The same, but any location counts whose evidence exceeds a suspect's score. */
+  public Optional<SharedCause> cause(Set<Location> candidates, double score) {
+    return strongest(found -> candidates.contains(found.anomaly.location()) || found.strength() > score);
+}
+
+/** The location that explains the errors of a service, if any does. */
+public Optional<SharedCause> causeOfErrors(String service) {
+return strongest(found -> found.anomaly.effect() == Effect.ERRORS && found.anomaly.services().contains(service));
+}
+
+/** Whether the pods differ in their locations. */
+public boolean canCompare() { return pods.values().stream().distinct().count() > 1; }
+
+private Optional<SharedCause> strongest(Predicate<Found> isRelevant) {
+return anomalies.get().stream().filter(isRelevant)
+        .max(Comparator.comparingDouble(Found::strength))
+        .map(this::message);
+  }
+
+  private List<Found> compare() {
+    if (!canCompare()) {
+      return List.of();
     }
     return Stream.of(PodMeasure.values())
         .flatMap(measure ->
             measure.compare(requests.flatMap(measure::items)).stream()
                 .map(one -> new Found(measure, one)))
-        .filter(found -> candidates.test(found.anomaly.location()))
-        .max(Comparator.comparingDouble(found -> found.anomaly.score()))
-        .map(this::message);
+        .toList();
   }
 
   /** The locations that have most spans of a suspect's strongest symptom, but not all pods. */
@@ -91,7 +121,7 @@ public final class LocationClues {
     return Sets.union(own.elementSet(), callees.elementSet()).stream()
         .filter(location ->
             Math.max(own.count(location), callees.count(location)) >= needed
-                && podsIn(location).size() < pods.size())
+                && pods.values().stream().anyMatch(all -> !all.contains(location)))
         .sorted()
         .toList();
   }

@@ -5,15 +5,13 @@ import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.base.tenant.ServiceNames;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 
 /**
  * The process that sent a span. Attributes that it did not send are empty.
  *
  * @param id its {@code service.instance.id}
  * @param namespace empty once its service has the name that users see
- * @param places the names of its node, zone and wider locations, by attribute; empty from a shard
- *     whose release does not send them
+ * @param environment like the components after it, empty from a shard of an earlier release
  */
 public record Instance(
     String service,
@@ -23,7 +21,10 @@ public record Instance(
     String version,
     String namespace,
     String environment,
-    Map<String, String> places) {
+    String region,
+    String cluster,
+    String zone,
+    String node) {
 
   Instance named(ServiceNames names) {
     return new Instance(
@@ -34,7 +35,10 @@ public record Instance(
         version,
         "",
         environment,
-        places);
+        region,
+        cluster,
+        zone,
+        node);
   }
 
   public List<Location> locations() {
@@ -42,7 +46,10 @@ public record Instance(
         switch (kind) {
           case HOST -> host;
           case VERSION -> version;
-          case REGION, CLUSTER, ZONE, NODE -> places.getOrDefault(kind.attribute(), "");
+          case REGION -> region;
+          case CLUSTER -> cluster;
+          case ZONE -> zone;
+          case NODE -> node;
         });
   }
 

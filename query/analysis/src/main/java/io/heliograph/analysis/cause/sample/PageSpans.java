@@ -1,10 +1,10 @@
 package io.heliograph.analysis.cause.sample;
 
+import static io.heliograph.analysis.cause.sample.AttributeStrings.cut;
+
 import com.google.common.base.Suppliers;
-import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Interner;
 import com.google.common.collect.Interners;
-import com.google.common.collect.Maps;
 import io.heliograph.base.location.Location.Kind;
 import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.exceptions.ExceptionAttributes;
@@ -24,7 +24,6 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Converts the rows of a page to sampled spans. Confined to the thread that reads the page. */
@@ -35,9 +34,6 @@ final class PageSpans {
 
   /** About a year. Keeps sums of times from overflowing. */
   private static final long DURATION_NANOS_MAX = 1L << 55;
-
-  private static final List<String> PLACES =
-      Stream.of(Kind.REGION, Kind.CLUSTER, Kind.ZONE, Kind.NODE).map(Kind::attribute).toList();
 
   private record TypeKey(
       int resource, int name, int kind, GraphNode peer, boolean isFailed, String exception) {}
@@ -83,7 +79,10 @@ final class PageSpans {
     String[] namespaces = resources.firstStrings(ServiceId.NAMESPACE);
     List<String[]> environments =
         EnvironmentKeys.ALL.stream().map(resources::firstStrings).toList();
-    Map<String, String[]> places = Maps.toMap(PLACES, resources::firstStrings);
+    String[] regions = resources.firstStrings(Kind.REGION.attribute());
+    String[] clusters = resources.firstStrings(Kind.CLUSTER.attribute());
+    String[] zones = resources.firstStrings(Kind.ZONE.attribute());
+    String[] nodes = resources.firstStrings(Kind.NODE.attribute());
     BytesColumn services = page.services();
     Map<Integer, Instance> known = new HashMap<>();
     Function<Integer, Instance> read =
@@ -95,10 +94,7 @@ final class PageSpans {
                   .filter(name -> !name.isEmpty())
                   .findFirst()
                   .orElse("");
-          Map<String, String> own =
-              Maps.filterValues(
-                  Maps.transformValues(places, names -> AttributeStrings.cut(names[i])),
-                  name -> !name.isEmpty());
+
           return shared.instances.intern(
               new Instance(
                   service,
@@ -107,8 +103,11 @@ final class PageSpans {
                   hosts[i],
                   versions[i],
                   namespaces[i],
-                  environment,
-                  ImmutableMap.copyOf(own)));
+                  cut(environment),
+                  cut(regions[i]),
+                  cut(clusters[i]),
+                  cut(zones[i]),
+                  cut(nodes[i])));
         };
     return resource -> known.computeIfAbsent(resource, read);
   }
