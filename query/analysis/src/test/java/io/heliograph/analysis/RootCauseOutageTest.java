@@ -689,15 +689,25 @@ class RootCauseOutageTest {
   }
 
   @Test
-void zone_explainsErrorsThatOnlyTheLogsOfAQuietServicesCalleeShow() {
-request.setService("quiet");
-IntFunction<FaultSpan> healthy = i -> i % 30 == 0 ? server("quiet", "get", call("visits", visits())).on(2) : inZone(i % 3, 2, 2);
-IntFunction<FaultSpan> failed = i -> (i % 2 == 0 ? portal(visits().on(1).failsAndLogs("disk error")) : portal(visits().on(1)).failsAndLogs("disk error")).on(1);
+  void zone_explainsErrorsThatOnlyTheLogsOfAQuietServicesCalleeShow() {
+    request.setService("quiet");
+    IntFunction<FaultSpan> healthy =
+        i ->
+            i % 30 == 0
+                ? server("quiet", "get", call("visits", visits())).on(2)
+                : inZone(i % 3, 2, 2);
+    IntFunction<FaultSpan> failed =
+        i ->
+            (i % 2 == 0
+                    ? portal(visits().on(1).failsAndLogs("disk error"))
+                    : portal(visits().on(1)).failsAndLogs("disk error"))
+                .on(1);
 
-assertThat(analyse(healthy, i -> (i % 3 == 1 ? failed : healthy).apply(i)).getSummary()).startsWith("The likely root cause is zone \"zone-1\"");
-}
+    assertThat(analyse(healthy, i -> (i % 3 == 1 ? failed : healthy).apply(i)).getSummary())
+        .startsWith("The likely root cause is zone \"zone-1\"");
+  }
 
-@Test
+  @Test
   void zoneWhoseCallsAreSlow_isBlamedInsteadOfTheirDatabase() {
     RootCause cause =
         analyse(

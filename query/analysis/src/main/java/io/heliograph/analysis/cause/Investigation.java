@@ -23,7 +23,6 @@ import io.heliograph.api.v1.ListNotesRequest;
 import io.heliograph.api.v1.OperationChange;
 import io.heliograph.api.v1.SeriesChange;
 import io.heliograph.api.v1.SharedCause;
-import io.heliograph.base.location.Location;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.ParallelParts;
 import io.heliograph.query.call.ParallelParts.Found;

@@ -1,12 +1,12 @@
 package io.heliograph.analysis.cause;
-import io.heliograph.storage.filter.Filter;
-import io.heliograph.api.v1.Evidence;
 
 import io.heliograph.analysis.cause.evidence.Confidence;
 import io.heliograph.analysis.cause.evidence.LocationClues;
 import io.heliograph.analysis.cause.evidence.Ranking.Ranked;
+import io.heliograph.api.v1.Evidence;
 import io.heliograph.api.v1.SharedCause;
 import io.heliograph.base.location.Location;
+import io.heliograph.storage.filter.Filter;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -35,23 +35,32 @@ record LocationSearch(
           .thenComparing(Comparator.naturalOrder());
 
   Optional<SharedCause> find(List<Ranked> ranking) {
-    return ranking.isEmpty() ? Optional.empty() : expected().or(() -> ofSuspects(ranking)).or(() -> ofLoggedErrors(ranking.getFirst()));
+    return ranking.isEmpty()
+        ? Optional.empty()
+        : expected().or(() -> ofSuspects(ranking)).or(() -> ofLoggedErrors(ranking.getFirst()));
   }
 
   /** Log records come from all requests, so the sampled traces may have none of their errors. */
-private Optional<SharedCause> ofLoggedErrors(Ranked first) {
-if (first.clues().getFirst().evidence().getKind() != Evidence.Kind.KIND_ERROR_LOG || !first.node().isService() || !main.canCompare()) {
-return Optional.empty();
-}
-String service = first.node().name();
-return sampler.apply(query.focusedOn(service, "").spans()).map(main::plus).orElse(main).causeOfErrors(service);
-}
+  private Optional<SharedCause> ofLoggedErrors(Ranked first) {
+    if (first.clues().getFirst().evidence().getKind() != Evidence.Kind.KIND_ERROR_LOG
+        || !first.node().isService()
+        || !main.canCompare()) {
+      return Optional.empty();
+    }
+    String service = first.node().name();
+    return sampler
+        .apply(query.focusedOn(service, "").spans())
+        .map(main::plus)
+        .orElse(main)
+        .causeOfErrors(service);
+  }
 
-private Optional<SharedCause> expected() {
+  private Optional<SharedCause> expected() {
     return query.expected() instanceof ExpectedCause.In(Location location)
         ? main.cause(Set.of(location))
             .or(() ->
-                sampler.apply(query.spansIn(location))
+                sampler
+                    .apply(query.spansIn(location))
                     .flatMap(focused -> main.plus(focused).cause(Set.of(location))))
         : Optional.empty();
   }
@@ -85,7 +94,8 @@ private Optional<SharedCause> expected() {
             aroundFirst.stream()
                 .filter(location -> main.divides(location, first))
                 .max(NARROWER)
-                .map(query::spansIn).flatMap(sampler)
+                .map(query::spansIn)
+                .flatMap(sampler)
                 .flatMap(focused -> main.plus(focused).cause(candidates)));
   }
 }

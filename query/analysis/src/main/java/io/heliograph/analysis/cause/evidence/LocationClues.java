@@ -67,19 +67,24 @@ public final class LocationClues {
 
   /** The same, but any location counts whose evidence exceeds a suspect's score. */
   public Optional<SharedCause> cause(Set<Location> candidates, double score) {
-    return strongest(found -> candidates.contains(found.anomaly.location()) || found.strength() > score);
-}
+    return strongest(
+        found -> candidates.contains(found.anomaly.location()) || found.strength() > score);
+  }
 
-/** The location that explains the errors of a service, if any does. */
-public Optional<SharedCause> causeOfErrors(String service) {
-return strongest(found -> found.anomaly.effect() == Effect.ERRORS && found.anomaly.services().contains(service));
-}
+  /** The location that explains the errors of a service, if any does. */
+  public Optional<SharedCause> causeOfErrors(String service) {
+    return strongest(found ->
+        found.anomaly.effect() == Effect.ERRORS && found.anomaly.services().contains(service));
+  }
 
-/** Whether the pods differ in their locations. */
-public boolean canCompare() { return pods.values().stream().distinct().count() > 1; }
+  /** Whether the pods differ in their locations. */
+  public boolean canCompare() {
+    return pods.values().stream().distinct().count() > 1;
+  }
 
-private Optional<SharedCause> strongest(Predicate<Found> isRelevant) {
-return anomalies.get().stream().filter(isRelevant)
+  private Optional<SharedCause> strongest(Predicate<Found> isRelevant) {
+    return anomalies.get().stream()
+        .filter(isRelevant)
         .max(Comparator.comparingDouble(Found::strength))
         .map(this::message);
   }
