@@ -3,6 +3,7 @@ import type { IncidentFinding } from "../api/incidents";
 import { plainText } from "../controls/plainText";
 import { formatClock } from "../time/format";
 import type { ResolvedRange } from "../time/range";
+import { markGroups } from "../traces/markGroups";
 import css from "./incidents.module.css";
 
 type Mark = Pick<RecordedDeploy, "service" | "version" | "time" | "rollback">;
@@ -16,6 +17,8 @@ interface DeployMarksProps {
 
 /** Labels take turns in this many rows above the values, so that those of close deploys do not overlap. */
 const LABEL_ROWS = 2;
+/** The share of the axis within which deploys are merged. Labels in one row are twice as far apart. */
+const GROUP_SHARE = 0.3;
 const ROW_PIXELS = 16;
 
 /** A labelled line over a chart for each deploy and rollback in its range. */
@@ -32,20 +35,28 @@ export function DeployMarks({ findings, recorded, range }: DeployMarksProps) {
       .sort((a, b) => Number(a.time - b.time))
       .map((one) => [`${one.service} ${one.version} ${formatClock(one.time)}`, one]),
   );
-  return [...marks].map(([key, { service, version, time, rollback }], index) => {
-    const share = Number(time - range.start) / Number(range.end - range.start);
-    return (
-      <div
-        key={key}
-        className={css.deploy}
-        style={{ left: `${100 * share}%`, paddingTop: (index % LABEL_ROWS) * ROW_PIXELS }}
-        data-before={share > 0.5 || undefined}
-      >
-        <span className="cut">
-          {rollback ? "Rollback" : "Deploy"} {plainText(service)} {plainText(version)},{" "}
-          {formatClock(time)}
-        </span>
-      </div>
-    );
-  });
+  const shareOf = ({ time }: Mark) => Number(time - range.start) / Number(range.end - range.start);
+  // With no more labels than rows, none can overlap.
+  const isFew = marks.size <= LABEL_ROWS;
+  const groups = markGroups([...marks.values()], shareOf, isFew ? 0 : GROUP_SHARE, Infinity);
+  return groups.map(({ marks: merged, left }, index) => (
+    <div
+      key={textOf(merged[0])}
+      className={css.deploy}
+      style={{ left: `${100 * left}%`, paddingTop: (index % LABEL_ROWS) * ROW_PIXELS }}
+      data-before={left > 0.5 || undefined}
+    >
+      <span className="cut" title={merged.map(textOf).join("\n")}>
+        {merged.length === 1
+          ? textOf(merged[0])
+          : `${merged.length} deploys, ${formatClock(merged[0].time)} to ${formatClock(merged[merged.length - 1].time)}`}
+      </span>
+    </div>
+  ));
+}
+
+function textOf({ rollback, service, version, time }: Mark): string {
+  return plainText(
+    `${rollback ? "Rollback" : "Deploy"} ${service} ${version}, ${formatClock(time)}`,
+  );
 }

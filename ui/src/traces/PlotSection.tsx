@@ -1,4 +1,4 @@
-import { lazy, Suspense } from "react";
+import { lazy, Suspense, useMemo } from "react";
 import { useCoverage } from "../app/pageStatus";
 import { Button } from "../controls/Button";
 import { Segments } from "../controls/fields";
@@ -9,6 +9,7 @@ import { SpanPlot } from "./SpanPlot";
 import { Count, ErrorShare, Quantile } from "./TallyFigures";
 import type { PlotKind, TraceView } from "./traceView";
 import { useDeploys, useHeat } from "./useTraceSearch";
+import { deploysIn } from "./deploysIn";
 import css from "./traces.module.css";
 
 const PlotTable = lazy(async () => ({ default: (await import("./PlotTable")).PlotTable }));
@@ -19,7 +20,6 @@ const KINDS: readonly (readonly [PlotKind, string])[] = [
   ["percentiles", "Percentiles"],
   ["table", "Table"],
 ];
-const NO_DEPLOYS: readonly [] = [];
 
 interface PlotSectionProps {
   readonly view: TraceView;
@@ -33,7 +33,8 @@ interface PlotSectionProps {
 /** The spans over time, above the lists: how many, how slow, how many failed, and when. */
 export function PlotSection({ view, result, change, select, children }: PlotSectionProps) {
   const heat = result.data;
-  const deploys = useDeploys(result);
+  const all = useDeploys(result).data;
+  const deploys = useMemo(() => deploysIn(view.query, all ?? []), [view.query, all]);
   return (
     <section className={css.plot} aria-label="Plot" data-table={view.plot === "table" || undefined}>
       <div className={css.plotHead}>
@@ -82,7 +83,7 @@ export function PlotSection({ view, result, change, select, children }: PlotSect
           heat={heat}
           kind={view.plot}
           axis={view.axis}
-          deploys={deploys.data ?? NO_DEPLOYS}
+          deploys={deploys}
           box={view.box}
           select={select}
         >

@@ -1,7 +1,5 @@
-import { Link } from "@tanstack/react-router";
 import { useLayoutEffect, useMemo, useRef } from "react";
 import { useCoverage } from "../app/pageStatus";
-import { keepShared } from "../app/search";
 import { useSession } from "../app/session";
 import { useSteady, type Steady } from "../app/steady";
 import { usePalette } from "../app/theme";
@@ -11,13 +9,14 @@ import type { Deploy } from "./deploys";
 import { contextFor } from "../styles/canvas";
 import type { Palette } from "../styles/palette";
 import { useSize } from "../styles/useSize";
-import { formatIso } from "../time/format";
 import type { Box } from "./box";
 import { BoxLayer } from "./BoxLayer";
 import { drawAxes, drawErrors, drawHeat, drawMarkers, drawQuantiles, drawRate } from "./drawPlot";
 import { bucketStart, type Heat } from "./heat";
 import { INSET, PlotScale, type ValueAxis, type Values } from "./plotScale";
 import type { PlotKind } from "./traceView";
+import { DeployLabel } from "./DeployLabel";
+import { markGroups } from "./markGroups";
 import css from "./traces.module.css";
 
 type DrawnKind = Exclude<PlotKind, "table"> | "errors";
@@ -67,6 +66,10 @@ const LABELS: Readonly<Record<DrawnKind, string>> = {
 /** The minimum column width of a line or bar chart; a column needs several spans to be meaningful. */
 const COLUMN_PIXELS_MIN = 14;
 const LABELS_PIXELS_MIN = 600;
+/** The space of a deploy mark with its label, and without one. */
+const LABEL_PIXELS = 150;
+const MARK_PIXELS = 16;
+const LABEL_GAP_PIXELS = 6;
 const SHORTEST_SHARE = 0.01;
 
 /** Spans over time in one of three ways; a part of it can be marked. */
@@ -111,6 +114,11 @@ export function SpanPlot({
       new PlotScale(range, kept(valuesOf(drawn, drawnBefore, kind, axis), steady), width, height),
     [range, drawn, drawnBefore, kind, axis, steady, width, height],
   );
+  const room = width >= LABELS_PIXELS_MIN ? LABEL_PIXELS : MARK_PIXELS;
+  const groups = useMemo(
+    () => markGroups(deploys, (one) => scale.x(one.time), room, scale.right),
+    [deploys, scale, room],
+  );
   useLayoutEffect(() => {
     const context = canvas.current && width > 0 && contextFor(canvas.current, width, height);
     if (context) {
@@ -119,35 +127,27 @@ export function SpanPlot({
       DRAW[kind](context, drawn, scale, palette, drawnBefore);
       drawMarkers(
         context,
-        deploys.map((one) => one.time),
+        groups.map(({ marks }) => marks.map((one) => one.time)),
         scale,
         palette,
       );
     }
-  }, [drawn, drawnBefore, draw, kind, deploys, scale, palette, width, height]);
+  }, [drawn, drawnBefore, draw, kind, groups, scale, palette, width, height]);
   return (
     <div ref={frame} className={css.plotBox}>
       <canvas ref={canvas} aria-hidden="true" />
       <Unread range={range} covered={covered} inset={INSET} />
       {width >= LABELS_PIXELS_MIN &&
-        deploys.map((one) => {
-          const x = scale.x(one.time);
-          const side = x > width / 2 ? { right: width - x + 6 } : { left: x + 6 };
+        groups.map(({ marks, left }) => {
+          const x = scale.x(marks[0].time);
+          // Near the right edge, a label ends there instead of starting at its mark.
+          const side = left < x ? { right: width - scale.right } : { left: x + LABEL_GAP_PIXELS };
           return (
-            <Link
-              to="/services/$service"
-              params={{ service: one.service }}
-              search={(old) => ({
-                ...keepShared(old),
-                version: one.version,
-                at: formatIso(one.time),
-              })}
-              key={`${one.service} ${one.version} ${one.time}`}
-              className={css.deploy}
-              style={side}
-            >
-              {one.service} {one.version}
-            </Link>
+            <DeployLabel
+              key={left}
+              deploys={marks}
+              style={{ ...side, maxWidth: LABEL_PIXELS - LABEL_GAP_PIXELS }}
+            />
           );
         })}
       <BoxLayer

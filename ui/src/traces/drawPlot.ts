@@ -307,14 +307,18 @@ export function drawQuantiles(
 /** A dashed line where a release began. */
 export function drawMarkers(
   context: CanvasRenderingContext2D,
-  times: readonly UnixNanos[],
+  groups: readonly (readonly UnixNanos[])[],
   scale: PlotScale,
   palette: Palette,
 ): void {
   context.strokeStyle = palette.text3;
   context.fillStyle = palette.text3;
   context.lineWidth = 1;
-  for (const time of times) {
+  // The lines of a group would cover the data, so it gets a tick on the axis for each time.
+  for (const time of groups.filter((times) => times.length > 1).flat()) {
+    context.fillRect(Math.round(scale.x(time)) - 1, scale.bottom - 2, 2, 7);
+  }
+  for (const [time] of groups.filter((times) => times.length === 1)) {
     const x = Math.round(scale.x(time)) + 0.5;
     context.setLineDash([3, 3]);
     context.beginPath();
