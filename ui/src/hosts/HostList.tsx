@@ -7,7 +7,7 @@ import { keepShared, type HostsSearch } from "../app/search";
 import { useSession } from "../app/session";
 import { ROW_KEYS } from "../app/useRowKeys";
 import { ClockList } from "../clocks/ClockList";
-import { Button } from "../controls/Button";
+import { ShowMore } from "../controls/ShowMore";
 import { Input } from "../controls/fields";
 import { AtLeast, NoResults } from "../controls/partial";
 import { Failure, LoadingBar } from "../controls/states";
@@ -18,9 +18,13 @@ import { formatCount, formatWall } from "../time/format";
 import { HOUR } from "../time/units";
 import { HostTable, keyOf } from "./HostTable";
 import { COLUMNS, sortKeyOf } from "./measures";
+import { HostMap } from "./HostMap";
+import { Button } from "../controls/Button";
 import css from "./hosts.module.css";
 
-const PAGE_ROWS = 200;
+const PAGE_ROWS = 30;
+/** The hosts that the map can show. It appears if the table does not show all at first. */
+const TILES_MAX = 2_000;
 const ROWS_MAX = 10_000;
 const KEYS = [...ROW_KEYS, { keys: ["/"], does: "filter" }];
 const TABS = [
@@ -42,21 +46,30 @@ function useHosts(selection: Parameters<typeof listHosts>[2]) {
 
 /** All hosts or pods, with their usage at the end of the time range. */
 export function HostList({ search }: { readonly search: HostsSearch }) {
-  const { range } = useSession();
+  const { http, range } = useSession();
+  const [hasClocks, setHasClocks] = useState(false);
   const navigate = useNavigate({ from: "/hosts" });
   const [limit, setLimit] = useState(PAGE_ROWS);
   const [filter, setFilter] = useState(search.q ?? "");
   const pods = search.view === "pods";
   const contains = useSettled(filter.trim());
   const selection = { pods, contains, orderBy: search.sort ?? "", limit };
-  // In a long range, the list does not wait for the trends. In a short one, both share a request.
-  const result = useHosts({ ...selection, withTrends: range.end - range.start <= HOUR });
+  // The map needs all hosts, and only the table's rows need trends. In a long range, the list does not wait for those.
+  const result = useHosts({
+    ...selection,
+    limit: pods ? limit : Math.max(limit, TILES_MAX),
+    withTrends: pods && range.end - range.start <= HOUR,
+  });
   const trends = useHosts({ ...selection, withTrends: true });
   const { data } = result;
   const trendsOf = new Map(trends.data?.hosts.map((host) => [keyOf(host), host.trends]));
   const shared = keepShared(search);
   const change = (next: Partial<HostsSearch>, replace = false) =>
     void navigate({ search: (before) => ({ ...before, ...next }), replace });
+  const sorting = {
+    key: search.sort ?? sortKeyOf(COLUMNS[0], pods),
+    choose: (sort: string) => change({ sort }),
+  };
   const noun = pods ? "pods" : "hosts";
   return (
     <>
@@ -82,7 +95,24 @@ export function HostList({ search }: { readonly search: HostsSearch }) {
         />
       </header>
       <div className={css.body} tabIndex={0} role="region" aria-label={`List of ${noun}`}>
-        {!pods && <ClockList shared={shared} />}
+        {data && !data.pods && data.totalCount > PAGE_ROWS && (
+          <HostMap
+            hosts={data.hosts}
+            totalCount={data.totalCount}
+            shared={shared}
+            sorting={sorting}
+          />
+        )}
+        {/* The number of pairs grows with the square of the number of hosts, and no filter applies to them. */}
+        {data &&
+          !pods &&
+          (hasClocks || !(data.totalCount > PAGE_ROWS || http.filter || data.contains) ? (
+            <ClockList shared={shared} />
+          ) : (
+            <div className={css.head}>
+              <Button onClick={() => setHasClocks(true)}>Compare the clocks of all hosts</Button>
+            </div>
+          ))}
         {result.error ? (
           <Failure what={`Could not list the ${noun}`} query={result} />
         ) : data?.totalCount === 0 ? (
@@ -99,24 +129,21 @@ export function HostList({ search }: { readonly search: HostsSearch }) {
           data && (
             <BasedOn results={[data, trends.data]}>
               <HostTable
-                hosts={data.hosts.map((host) => ({
-                  ...host,
-                  trends: trendsOf.get(keyOf(host)) ?? [],
-                }))}
+                hosts={data.hosts
+                  .slice(0, limit)
+                  .map((host) => ({ ...host, trends: trendsOf.get(keyOf(host)) ?? [] }))}
                 arePods={data.pods}
                 shared={shared}
-                sorting={{
-                  key: search.sort ?? sortKeyOf(COLUMNS[0], pods),
-                  choose: (sort) => change({ sort }),
-                }}
+                sorting={sorting}
               />
             </BasedOn>
           )
         )}
-        {data && data.hosts.length < Math.min(data.totalCount, ROWS_MAX) && (
-          <Button variant="ghost" onClick={() => setLimit(Math.min(2 * limit, ROWS_MAX))}>
-            Show more ({formatCount(data.totalCount - data.hosts.length)} left)
-          </Button>
+        {data && limit < ROWS_MAX && (
+          <ShowMore
+            left={data.totalCount - limit}
+            show={() => setLimit(Math.min(3 * limit, ROWS_MAX))}
+          />
         )}
       </div>
       <StatusBar keys={KEYS}>

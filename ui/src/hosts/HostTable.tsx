@@ -21,6 +21,10 @@ import {
 } from "./measures";
 import css from "./hosts.module.css";
 
+/** A longer list of services is cut to one line. */
+const ALL_SERVICES_MAX = 6;
+const SERVICES_SHOWN = 2;
+
 interface HostTableProps {
   readonly hosts: readonly Host[];
   readonly arePods: boolean;
@@ -102,7 +106,20 @@ export function HostTable({ hosts, arePods, shared, at, sorting }: HostTableProp
               </td>
             )}
             <td className={sections.address}>
-              <ServiceLinks services={host.services} shared={shared} />
+              <ServiceLinks
+                services={
+                  host.services.length > ALL_SERVICES_MAX
+                    ? host.services.slice(0, SERVICES_SHOWN)
+                    : host.services
+                }
+                shared={shared}
+              >
+                {host.services.length > ALL_SERVICES_MAX && (
+                  <Link to="/hosts" search={{ ...shared, ...searchOf(host), at }} className="text3">
+                    {host.services.length - SERVICES_SHOWN} more
+                  </Link>
+                )}
+              </ServiceLinks>
             </td>
           </tr>
         ))}
@@ -167,7 +184,9 @@ export function Usage({ host, column }: { readonly host: Host; readonly column: 
 export function ServiceLinks({
   services,
   shared,
+  children,
 }: {
+  readonly children?: React.ReactNode;
   readonly services: readonly string[];
   readonly shared: SharedSearch;
 }) {
@@ -178,6 +197,7 @@ export function ServiceLinks({
           <ServiceSquare service={service} /> {plainText(service)}
         </Link>
       ))}
+      {children}
     </span>
   );
 }
