@@ -32,6 +32,7 @@ import { TimingFields } from "./TimingFields";
 import { useChange } from "./useAlertDocuments";
 import type { UnsavedReceiver } from "./ReceiverForm";
 import { ReceiverSummary } from "./ReceiverSummary";
+import { FilterNotSaved } from "../controls/FilterNotSaved";
 import css from "./ruleDialog.module.css";
 
 interface RuleDialogProps {
@@ -142,6 +143,7 @@ export default function RuleDialog({ queries, stored, close }: RuleDialogProps) 
             />
           )}
         </header>
+        <FilterNotSaved className={css.whole} />
         <label className={css.whole}>
           {QUERY_LABELS[draft.language]}
           <textarea

@@ -66,12 +66,20 @@ export interface QueueDelay {
 
 export async function listDependencies(
   http: HttpClient,
-  { range, stepNanos }: { readonly range: ResolvedRange; readonly stepNanos: number },
+  {
+    range,
+    stepNanos,
+    names,
+  }: {
+    readonly range: ResolvedRange;
+    readonly stepNanos: number;
+    readonly names?: readonly string[];
+  },
   signal?: AbortSignal,
 ) {
   const json = await http.call(
     "DependencyService/ListDependencies",
-    { range: timeRangeJson(range), stepNanos: String(stepNanos) },
+    { range: timeRangeJson(range), stepNanos: String(stepNanos), names },
     signal,
   );
   return {

@@ -13,7 +13,7 @@ import {
 
 const LABELS = ENVIRONMENT.map((key) => key.replaceAll(".", "_"));
 
-/** A client that restricts searches, metric queries and service statistics to one environment. Immutable. */
+/** A client that restricts searches, metric queries and service statistics to one environment, and to a namespace or team. Immutable. */
 export class EnvironmentClient extends HttpClient {
   /** @param environment empty for all environments */
   constructor(
@@ -21,6 +21,7 @@ export class EnvironmentClient extends HttpClient {
     override readonly environment: string,
     principal = "",
     bypassCache = false,
+    override readonly filter = "",
   ) {
     super(tenant, principal, bypassCache);
   }

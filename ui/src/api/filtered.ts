@@ -65,3 +65,9 @@ function bareNames(tokens: readonly string[]): Set<number> {
   }
   return found;
 }
+
+/** A further PromQL matcher, with its comma, for a label with one of some values; empty without values. */
+export function andOneOf(label: string, values: readonly string[]): string {
+  const pattern = values.map((one) => one.replace(/[.*+?^${}()|[\]\\]/g, "\\$&")).join("|");
+  return values.length === 0 ? "" : `, ${label}=~${JSON.stringify(pattern)}`;
+}

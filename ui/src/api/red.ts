@@ -81,6 +81,8 @@ interface ServicesRequest {
   readonly withHistograms?: boolean;
   /** Default: all. */
   readonly service?: string;
+  /** Several services. Default: all. */
+  readonly names?: readonly string[];
   /** A `service.version`. Default: all. */
   readonly version?: string;
 }
@@ -96,7 +98,7 @@ export interface AllServiceFigures {
 
 export async function listServiceFigures(
   http: HttpClient,
-  { range, stepNanos = 0, withHistograms = false, service, version }: ServicesRequest,
+  { range, stepNanos = 0, withHistograms = false, service, names, version }: ServicesRequest,
   signal?: AbortSignal,
 ): Promise<AllServiceFigures> {
   const json = await http.call(
@@ -107,6 +109,7 @@ export async function listServiceFigures(
       stepNanos: String(stepNanos),
       withHistograms,
       service,
+      services: names,
       version,
     },
     signal,
@@ -206,16 +209,17 @@ export interface ServiceGraph {
   readonly statistics: Statistics;
 }
 
-const EDGES_MAX = 3_000;
+const EDGES_MAX = 10_000;
 
 export async function getServiceGraph(
   http: HttpClient,
   range: ResolvedRange,
   signal?: AbortSignal,
+  service?: string,
 ): Promise<ServiceGraph> {
   const json = await http.call(
     "TraceService/GetServiceGraph",
-    { range: timeRangeJson(range), withNodes: true, limit: EDGES_MAX },
+    { range: timeRangeJson(range), service, withNodes: true, limit: EDGES_MAX },
     signal,
   );
   return {

@@ -23,6 +23,7 @@ const TRACE_PAGE = /^\/(?:trace|compare)\//;
 
 /** URL parameters that select from the loaded results or change how they are drawn. */
 const VIEW_PARAMETERS: ReadonlySet<string> = new Set([
+  "around",
   "at",
   "axis",
   "box",

@@ -7,6 +7,19 @@ export interface SharedSearch {
   readonly tenant?: string;
   /** The selected environment. The router keeps it on every navigation that does not set it. */
   readonly env?: string;
+  /** The selected namespace or team, which the router keeps too. A team takes precedence. */
+  readonly ns?: string;
+  readonly team?: string;
+}
+
+export interface MapSearch extends SharedSearch {
+  /** The node whose callers and callees are shown, and the number of hops; absent: 1. */
+  readonly around?: string;
+  readonly depth?: "2" | "3";
+  /** The ID of the incident whose paths are shown. */
+  readonly incident?: string;
+  /** The expanded groups, each encoded, separated by commas. */
+  readonly open?: string;
 }
 
 export interface TracesSearch extends SharedSearch {
@@ -284,6 +297,16 @@ export function readServicesSearch(raw: Raw): ServicesSearch {
     svc: text(raw.svc),
     depth: oneOf(raw.depth, ["2", "3"]),
     call: matching(raw.call, /^[<>]./),
+  };
+}
+
+export function readMapSearch(raw: Raw): MapSearch {
+  return {
+    ...readShared(raw),
+    around: text(raw.around),
+    depth: oneOf(raw.depth, ["2", "3"]),
+    incident: text(raw.incident),
+    open: text(raw.open),
   };
 }
 

@@ -11,6 +11,7 @@ import { withPanel, type Panel } from "./model";
 import { SHOWN_NAMES } from "./names";
 import { listDashboards, loadDashboard, saveDashboard } from "./stored";
 import { dashboardKey } from "./useWorkingCopy";
+import { FilterNotSaved } from "../controls/FilterNotSaved";
 import css from "./dashboards.module.css";
 
 interface DashboardChoiceProps {
@@ -69,6 +70,7 @@ export default function DashboardChoice({
   });
   return (
     <>
+      <FilterNotSaved />
       {alternative && (
         <div className={css.panelChoice} role="radiogroup" aria-label="Panel to add">
           {[preferred, alternative].map((one) => (

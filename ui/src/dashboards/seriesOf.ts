@@ -18,6 +18,7 @@ export function seriesOf({ http, key }: Session, grid: TimeGrid, { language, tex
           text,
           grid,
           environment: http.environment,
+          filter: http.filter,
         },
         signal,
       ),

@@ -10,7 +10,8 @@ import { Input } from "../controls/fields";
 import { AtLeast, NoResults } from "../controls/partial";
 import { useFigures } from "../controls/useFigures";
 import { currentFigures, healthText, isAbnormal, toneOf } from "../services/health";
-import { useHealth, useTrends } from "../services/useHealth";
+import { useHealth } from "../services/useHealth";
+import { useTrends } from "../services/useTrends";
 import controls from "../controls/controls.module.css";
 import { plainText } from "../controls/plainText";
 import { Failure, LoadingBar, StaleStrip } from "../controls/states";
@@ -26,8 +27,11 @@ import services from "../services/services.module.css";
 import { formatCount } from "../time/format";
 import { ErrorRatio, FIGURE_COLUMNS, Rate, Table } from "./tables";
 import { useDependencies } from "./useDependency";
+import { useFirst } from "../controls/ShowMore";
 import css from "./dependencies.module.css";
 
+const ROWS = 40;
+const USERS_NAMED = 3;
 const COLUMNS = ["Name", ...FIGURE_COLUMNS];
 
 /** All databases, queues and external hosts: the abnormal ones, then by the time spent in them. */
@@ -37,11 +41,14 @@ export function DependenciesPage() {
   const [filter, setFilter] = useRemembered("dependency filter", "");
   const wanted = filter.trim().toLowerCase();
   const health = useHealth("dependencies");
-  const trends = useTrends("dependencies").data;
   const rank = ({ node }: Dependency) => (isAbnormal(health.data?.get(nodeId(node))) ? 0 : 1);
-  const shown = data?.dependencies
+  const matching = data?.dependencies
     .filter(({ node }) => node.name.toLowerCase().includes(wanted))
     .sort((a, b) => rank(a) - rank(b));
+  const [shown, more] = useFirst(matching ?? [], ROWS);
+  // The states decide which rows are shown.
+  const names = health.data || health.error ? shown.map(({ node }) => node.name) : [];
+  const trends = useTrends("dependencies", data && data.total <= ROWS ? undefined : names).data;
   useRowKeys();
   return (
     <>
@@ -72,12 +79,12 @@ export function DependenciesPage() {
             or consumer spans that name them. OpenTelemetry's instrumentation libraries do that.
           </p>
         </NoResults>
-      ) : shown?.length === 0 ? (
+      ) : matching?.length === 0 ? (
         <NoResults title="No dependency matches the filter" />
       ) : (
         <div className={css.body}>
           <Table columns={COLUMNS}>
-            {shown?.map((one) => (
+            {shown.map((one) => (
               <Row
                 key={nodeId(one.node)}
                 dependency={one}
@@ -87,12 +94,13 @@ export function DependenciesPage() {
               />
             ))}
           </Table>
+          {more}
         </div>
       )}
       <StatusBar keys={ROW_KEYS}>
         {data && (
           <span>
-            {formatCount(shown?.length ?? 0)} of <AtLeast />
+            {formatCount(shown.length)} of <AtLeast />
             {formatCount(data.total)} shown
           </span>
         )}
@@ -114,8 +122,9 @@ function Row({
   readonly shared: SharedSearch;
 }) {
   const { formatTotalTime, formatPercentile } = useFigures();
-  const { range } = useSession();
-  const now = currentFigures(health, Number(range.end - range.start) / 1e9);
+  const { http, range } = useSession();
+  // A state counts the calls of all services, also those outside the filter.
+  const now = http.filter === "" && currentFigures(health, Number(range.end - range.start) / 1e9);
   const figures = now
     ? {
         ...total,
@@ -143,7 +152,8 @@ function Row({
           {type && <type.icon size={13} aria-hidden="true" />}
           <b className="medium">{plainText(node.name)}</b>
           <small className="cut">
-            {type?.name}, used by {[...users].join(", ")}
+            {type?.name}, used by {[...users].slice(0, USERS_NAMED).join(", ")}
+            {users.size > USERS_NAMED && ` and ${users.size - USERS_NAMED} more`}
           </small>
         </Link>
         {health && health.state !== "normal" && (

@@ -18,13 +18,17 @@ import { StatusBar } from "../controls/StatusBar";
 import { ServiceSquare } from "../controls/text";
 import { formatQuantity } from "../series/quantity";
 import { formatCount, formatMinute, formatWall } from "../time/format";
-import { detectsText, driftText, limitText, smallestText } from "./healthText";
+import { byAttention, detectsText, driftText, limitText, smallestText } from "./healthText";
+import { Input } from "../controls/fields";
+import { useFirst } from "../controls/ShowMore";
+import OverflowNotice from "../services/OverflowNotice";
 import sections from "../controls/sections.module.css";
 import css from "./detection.module.css";
 
 const CalendarDialog = lazy(() => import("./CalendarDialog"));
 
 const REFRESH_MILLIS = 30_000;
+const ROWS = 50;
 const KEYS = [
   { keys: ["g", "a"], does: "alerts" },
   { keys: ["?"], does: "all" },
@@ -41,6 +45,11 @@ export function DetectionPage() {
   });
   const [isCalendarOpen, showCalendar] = useState(false);
   const health = result.data;
+  const [filter, setFilter] = useState("");
+  const matching = health?.services.filter((one) =>
+    one.service.toLowerCase().includes(filter.trim().toLowerCase()),
+  );
+  const [shown, more] = useFirst(matching?.sort(byAttention) ?? [], ROWS);
   if (!health) {
     return result.error instanceof ApiError && result.error.isNotFound ? (
       <Message title="Anomaly detection is not available on this server">
@@ -58,6 +67,13 @@ export function DetectionPage() {
         <h1>Detection</h1>
         <span className="text3">training status and sensitivity per service</span>
         <span className="grow" />
+        <Input
+          value={filter}
+          change={setFilter}
+          placeholder="Filter by name"
+          aria-label="Filter by name"
+          data-query
+        />
         {!isDisabled(health) && <Button onClick={() => showCalendar(true)}>Calendar</Button>}
       </header>
       {isCalendarOpen && (
@@ -68,6 +84,7 @@ export function DetectionPage() {
       {health.stopped !== "" && (
         <Strip>Anomaly detection is stopped: {plainText(health.stopped)}</Strip>
       )}
+      <OverflowNotice />
       {health.warnings.map((one) => (
         <Strip key={one}>{plainText(one)}</Strip>
       ))}
@@ -98,11 +115,12 @@ export function DetectionPage() {
               </tr>
             </thead>
             <tbody>
-              {health.services.map((one) => (
+              {shown.map((one) => (
                 <ServiceRow key={one.service} health={one} shared={shared} />
               ))}
             </tbody>
           </table>
+          {more}
         </div>
       )}
       <StatusBar keys={KEYS}>

@@ -59,3 +59,13 @@ export function driftText({
         ? "drifting"
         : "stable";
 }
+
+/** Services with drift or retraining come first, then those with noise, then those with incidents. */
+export function byAttention(a: ServiceHealth, b: ServiceHealth): number {
+  const isUnstable = (one: ServiceHealth) => Number(!["", "stable"].includes(driftText(one)));
+  return (
+    isUnstable(b) - isUnstable(a) ||
+    b.noiseCount - a.noiseCount ||
+    b.incidentCount - a.incidentCount
+  );
+}

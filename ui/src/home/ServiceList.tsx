@@ -4,14 +4,15 @@ import type { SharedSearch } from "../app/search";
 import { useSession } from "../app/session";
 import { plainText } from "../controls/plainText";
 import { useFigures } from "../controls/useFigures";
-import { evidenceText, stateText, windowText } from "../services/health";
+import { evidenceText, isAbnormal, stateText, windowText } from "../services/health";
 import { HealthDot } from "../services/HealthDot";
 import { Trend } from "../services/Trend";
-import { useTrends } from "../services/useHealth";
+import { useTrends } from "../services/useTrends";
 import { formatClock } from "../time/format";
 import { rangeLabel } from "../time/range";
 import { MINUTE } from "../time/units";
 import type { Deploy } from "../traces/deploys";
+import { useCauses } from "../services/useCauses";
 import css from "./overview.module.css";
 
 const SHOWN = 15;
@@ -27,7 +28,15 @@ interface ServiceListProps {
 export function ServiceList({ services, deploys, shared }: ServiceListProps) {
   const { formatRate, formatPercent, formatPercentile } = useFigures();
   const { rangeText, range } = useSession();
-  const { data: trends, error } = useTrends("services");
+  const causes = useCauses();
+  const rank = (name: string) => Number(services.size > SHOWN && causes.includes(name));
+  const ranked = [...services].sort(([a], [b]) => rank(b) - rank(a));
+  const { data: trends, error } = useTrends(
+    "services",
+    services.size > SHOWN ? ranked.slice(0, SHOWN).map(([name]) => name) : undefined,
+  );
+  const rest = ranked.slice(SHOWN).map(([, health]) => health);
+  const abnormal = rest.filter(isAbnormal).length;
   const minute = rangeText.to === "now" ? "last minute" : `minute to ${formatClock(range.end)}`;
   return (
     <section aria-label="Services">
@@ -48,7 +57,7 @@ export function ServiceList({ services, deploys, shared }: ServiceListProps) {
         <small>Errors</small>
         <small>Latency (p99)</small>
       </div>
-      {[...services].slice(0, SHOWN).map(([service, health]) => {
+      {ranked.slice(0, SHOWN).map(([service, health]) => {
         const { state, current } = health;
         const figures = [
           ["rate", formatRate(current.requestsPerSecond, 1), ""],
@@ -87,6 +96,11 @@ export function ServiceList({ services, deploys, shared }: ServiceListProps) {
           </Link>
         );
       })}
+      {rest.length > 0 && (
+        <p className="text3">
+          {rest.length} more not shown{abnormal > 0 && `, ${abnormal} of them abnormal`}
+        </p>
+      )}
     </section>
   );
 }

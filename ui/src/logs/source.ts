@@ -33,6 +33,8 @@ export interface NewestLogs {
 export interface LogSource {
   readonly tenant: string;
   readonly environment: string;
+  /** See `HttpClient.filter`. */
+  readonly serviceFilter: string;
   readonly language: LogLanguage;
   readonly query: string;
   readonly range: ResolvedRange;
@@ -57,6 +59,7 @@ export function searchSource(http: HttpClient, query: string, range: ResolvedRan
   return {
     tenant: http.tenant,
     environment: http.environment,
+    serviceFilter: http.filter,
     language: "search",
     query,
     range,
@@ -98,6 +101,7 @@ export function logqlSource(http: HttpClient, query: string, range: ResolvedRang
   return {
     tenant: http.tenant,
     environment: http.environment,
+    serviceFilter: http.filter,
     language: "logql",
     query,
     range,

@@ -106,7 +106,14 @@ export function useSeriesOf(expressions: readonly string[], grid: TimeGrid) {
         text,
         set: await querySeries(
           http.tenant,
-          { language: "promql", text, grid, environment: http.environment, bypassCache: true },
+          {
+            language: "promql",
+            text,
+            grid,
+            environment: http.environment,
+            filter: http.filter,
+            bypassCache: true,
+          },
           signal,
         ),
       }),

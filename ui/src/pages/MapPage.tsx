@@ -1,5 +1,5 @@
 import { useNavigate, useSearch } from "@tanstack/react-router";
-import { useMemo, useState } from "react";
+import { useState } from "react";
 import { useKeys } from "../app/keys";
 import { keepShared, type SharedSearch } from "../app/search";
 import { useSession } from "../app/session";
@@ -13,12 +13,16 @@ import { OpenIncidents } from "../incidents/OpenIncidents";
 import { EmptyResult } from "../traces/EmptyResult";
 import { callLink, nodeLink } from "../services/callQuery";
 import { CallTable } from "../services/CallTable";
-import type { MapEdge, ServiceGraph } from "../services/graph";
+import type { MapEdge, MapNode } from "../services/graph";
 import { HealthErrorStrip } from "../services/HealthNote";
 import { MapLegend } from "../services/MapLegend";
-import { GRID, WHOLE } from "../services/mapVariant";
+import { CONDENSED } from "../services/mapVariant";
 import { ServiceMap } from "../services/ServiceMap";
 import { useServiceGraph } from "../services/useServiceGraph";
+import Restricted, { Unfiltered } from "../app/Restricted";
+import { NoResults } from "../controls/partial";
+import { MapSubject } from "../services/MapSubject";
+import { expandedGroups, useMapView } from "../services/useMapView";
 import css from "../services/services.module.css";
 
 const KEYS = [
@@ -28,24 +32,60 @@ const KEYS = [
   { keys: ["t"], does: "as table" },
 ];
 const NOTHING = { text: "", language: "filter" } as const;
-/** More nodes than this do not fit the page in layers. */
-const LAYERED_MAX = 40;
+const CONDENSED_KEYS = [{ keys: ["←", "→"], does: "move" }, ...KEYS.slice(1)];
 
-/** The service map of all services. */
+/** The service map. With a filter, it still needs the states of other teams' services. */
 export function MapPage() {
+  const shared = keepShared(useSearch({ from: "/map" }));
+  const { filter } = useSession().http;
+  return (
+    <Unfiltered>
+      <MapView serviceFilter={filter} shared={shared} />
+    </Unfiltered>
+  );
+}
+
+function MapView({
+  serviceFilter,
+  shared,
+}: {
+  readonly serviceFilter: string;
+  readonly shared: SharedSearch;
+}) {
   const { formatCount } = useFigures();
-  const shared = keepShared(useSearch({ strict: false }) as SharedSearch);
+  const search = useSearch({ from: "/map" });
   const navigate = useNavigate();
-  const { range } = useSession();
+  const { http, range } = useSession();
   const result = useServiceGraph();
   const [filter, setFilter] = useState("");
   const [asTable, setAsTable] = useRemembered("map as table", false);
   const whole = result.data?.graph;
-  const graph = useMemo(
-    () => whole && withName(whole, filter.trim().toLowerCase()),
-    [whole, filter],
+  const { view, incident, queries } = useMapView(
+    whole,
+    search,
+    serviceFilter,
+    filter.trim().toLowerCase(),
   );
-  const isGrid = graph !== undefined && graph.nodes.size > LAYERED_MAX;
+  const graph = view?.graph;
+  const failed = [result, ...queries].find((one) => one.error && !one.data);
+  const toggle = (group: string) => {
+    const before = expandedGroups(search.open);
+    const after = before.includes(group)
+      ? before.filter((one) => one !== group)
+      : [group, ...before];
+    void navigate({
+      to: "/map",
+      search: { ...search, open: after.map(encodeURIComponent).join() },
+    });
+  };
+  const open = (node: MapNode) => {
+    if (view?.isLarge && node.id !== search.around) {
+      setFilter("");
+      void navigate({ to: "/map", search: { ...shared, around: node.id } });
+    } else {
+      void navigate(nodeLink(node, shared));
+    }
+  };
   const omitted = result.data?.omitted ?? 0;
   const seconds = Number(range.end - range.start) / 1e9;
   const openCalls = (edge: MapEdge) => {
@@ -58,8 +98,9 @@ export function MapPage() {
       <header className={css.head}>
         <h1>Map</h1>
         <span className="text3">
-          {graph &&
-            `${formatCount(graph.nodes.size)} services, databases, queues and external hosts`}
+          {graph && graph !== whole && `${formatCount(graph.nodes.size)} of `}
+          {whole &&
+            `${formatCount(whole.nodes.size)} services, databases, queues and external hosts`}
         </span>
         <span className="grow" />
         <Input
@@ -79,7 +120,13 @@ export function MapPage() {
           change={setAsTable}
         />
       </header>
-      <OpenIncidents shared={shared} />
+      {search.incident || search.around ? (
+        <MapSubject search={search} graph={whole} incident={incident} />
+      ) : (
+        <Restricted environment={http.environment} filter={serviceFilter}>
+          <OpenIncidents shared={shared} />
+        </Restricted>
+      )}
       <LoadingBar on={result.isFetching} />
       <HealthErrorStrip results={result.healthResults} />
       {omitted > 0 && (
@@ -88,42 +135,33 @@ export function MapPage() {
           environment or a shorter time range.
         </Strip>
       )}
-      {result.error && !whole ? (
-        <Failure what="Could not load the service map" query={result} />
+      {failed ? (
+        <Failure what="Could not load the service map" query={failed} />
       ) : whole?.nodes.size === 0 ? (
         <EmptyResult query={NOTHING} change={() => undefined} />
+      ) : graph?.nodes.size === 0 ? (
+        <NoResults title="Nothing matches in this time range" />
       ) : graph && asTable ? (
         <CallTable graph={graph} seconds={seconds} shared={shared} />
       ) : (
-        graph && (
+        view && (
           <ServiceMap
-            graph={graph}
-            variant={isGrid ? GRID : WHOLE}
+            key={search.around}
+            graph={view.drawn}
+            toggle={toggle}
+            variant={view.variant}
             seconds={seconds}
             focus={undefined}
             chosen={undefined}
-            open={(node) => void navigate(nodeLink(node, shared))}
+            open={open}
             choose={openCalls}
-            legend={<MapLegend isGrid={isGrid} />}
+            legend={<MapLegend variant={view.variant} />}
           />
         )
       )}
-      <StatusBar keys={KEYS}>
+      <StatusBar keys={view?.variant === CONDENSED ? CONDENSED_KEYS : KEYS}>
         <Accuracy error={SERVICE_PERCENTILE_ERROR} />
       </StatusBar>
     </>
   );
-}
-
-/** The nodes whose names match, with their callers and callees. */
-function withName({ nodes, edges }: ServiceGraph, name: string): ServiceGraph {
-  if (name === "") {
-    return { nodes, edges };
-  }
-  const found = new Set(
-    [...nodes.values()].filter((one) => one.name.toLowerCase().includes(name)).map((one) => one.id),
-  );
-  const kept = edges.filter((edge) => found.has(edge.from) || found.has(edge.to));
-  const ids = new Set([...found, ...kept.flatMap((edge) => [edge.from, edge.to])]);
-  return { nodes: new Map([...nodes].filter(([id]) => ids.has(id))), edges: kept };
 }

@@ -44,6 +44,7 @@ const ExplainPanel = lazy(() => import("../explain/ExplainPanel"));
 const DeployPage = lazy(() => import("../deploys/DeployPage"));
 const CorrectState = lazy(() => import("../services/CorrectState"));
 const HiddenService = lazy(() => import("../services/HiddenService"));
+const OverflowNotice = lazy(() => import("../services/OverflowNotice"));
 const ServiceAlerts = lazy(() => import("./ServiceAlerts"));
 const RuntimePanels = lazy(() => import("../dashboards/ready/RuntimePanels"));
 
@@ -93,18 +94,18 @@ function Overview() {
   const hasBaseline = total !== undefined && total.verdict !== "unknown" && total.before.count > 0;
   const now = useServiceChart(charted, range);
   const before = useServiceChart(hasBaseline ? charted : undefined, baseline?.baseline ?? range);
-  const changes = useChanges(service, search.cmp);
+  const changes = useChanges(service, search.cmp, ["metrics"]);
   const expectation = useExpectation({
     service,
     operation: search.op ?? "",
     kind: undefined,
     range,
   }).data;
-  const versions = useVersions().data;
+  const versions = useVersions(service).data;
   const deploys = versions?.deploys.filter((one) => one.service === service);
   const current = versions?.current.get(service) ?? [];
   const [serviceHealth, operationHealth] = [
-    useHealth("services"),
+    useHealth("services", service),
     useHealth("operations", service),
   ];
   const chosen = operations.data?.operations.find((one) => one.name === search.op);
@@ -225,6 +226,9 @@ function Overview() {
       </header>
       <Suspense fallback={<div className={css.alerts} />}>
         <ServiceAlerts service={service} shared={shared} />
+      </Suspense>
+      <Suspense>
+        <OverflowNotice key={service} service={service} />
       </Suspense>
       <HealthErrorStrip results={[serviceHealth, operationHealth]} />
       <LoadingBar on={now.isFetching || operations.isFetching} />

@@ -25,8 +25,8 @@ self.onmessage = async ({ data: request }: MessageEvent<SeriesRequest>) => {
   const abort = new AbortController();
   running.set(request.id, abort);
   try {
-    const { environment = "", bypassCache } = request.query;
-    const http = new EnvironmentClient(request.tenant, environment, "", bypassCache);
+    const { environment = "", bypassCache, filter } = request.query;
+    const http = new EnvironmentClient(request.tenant, environment, "", bypassCache, filter);
     const { id, query, accuracy } = request;
     const frame = await tracked(
       (signal) => fetchSeries(http, query, signal),

@@ -11,6 +11,8 @@ export interface SeriesQuery {
   readonly grid: TimeGrid;
   /** Absent or empty for all environments. */
   readonly environment?: string;
+  /** See `HttpClient.filter`. */
+  readonly filter?: string;
   /** Evaluates all steps, so that the statistics describe the whole query. */
   readonly bypassCache?: boolean;
 }

@@ -3,8 +3,11 @@ import type { SharedSearch } from "../app/search";
 import { plainText } from "../controls/plainText";
 import { useFigures } from "../controls/useFigures";
 import { nodeLink } from "./callQuery";
-import type { ServiceGraph } from "./graph";
+import { byUrgency, type ServiceGraph } from "./graph";
+import { useFirst } from "../controls/ShowMore";
 import css from "./services.module.css";
+
+const ROWS = 300;
 
 /** The service map as a table. */
 export function CallTable({
@@ -17,6 +20,7 @@ export function CallTable({
   readonly shared: SharedSearch;
 }) {
   const { formatRate, formatPercent, formatPercentile } = useFigures();
+  const [edges, more] = useFirst(graph.edges.toSorted(byUrgency), ROWS);
   const name = (id: string) => {
     const node = graph.nodes.get(id);
     return node && <Link {...nodeLink(node, shared)}>{plainText(node.name) || "(no name)"}</Link>;
@@ -34,7 +38,7 @@ export function CallTable({
           </tr>
         </thead>
         <tbody>
-          {graph.edges.map((edge) => (
+          {edges.map((edge) => (
             <tr key={`${edge.from} ${edge.to}`}>
               <td>{name(edge.from)}</td>
               <td>{name(edge.to)}</td>
@@ -47,6 +51,7 @@ export function CallTable({
           ))}
         </tbody>
       </table>
+      {more}
     </div>
   );
 }

@@ -1,9 +1,10 @@
 import { MoveRight } from "lucide-react";
 import { DEPENDENCY_TYPES } from "./dependencyTypes";
+import { CONDENSED, GRID, type MapVariant } from "./mapVariant";
 import css from "./map.module.css";
 
 /** Explains the service map's numbers, colours and icons. */
-export function MapLegend({ isGrid }: { readonly isGrid: boolean }) {
+export function MapLegend({ variant }: { readonly variant: MapVariant }) {
   return (
     <ul className={css.key} aria-label="Legend">
       <li>Numbers: rate, errors and p99 of the time range; now if abnormal</li>
@@ -24,7 +25,10 @@ export function MapLegend({ isGrid }: { readonly isGrid: boolean }) {
           <Icon size={12} aria-hidden="true" /> {name}
         </li>
       ))}
-      {isGrid && <li>Callers come first. Point at a node to see its calls</li>}
+      {variant === CONDENSED && (
+        <li>Point at a card to see all its calls. Click to expand it, or to see its neighbours</li>
+      )}
+      {variant === GRID && <li>Callers come first. Point at a node to see its calls</li>}
     </ul>
   );
 }

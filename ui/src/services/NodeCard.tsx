@@ -1,3 +1,4 @@
+import { ChevronRight } from "lucide-react";
 import { plainText } from "../controls/plainText";
 import { useFigures } from "../controls/useFigures";
 import { dependencyType } from "./dependencyTypes";
@@ -6,6 +7,7 @@ import { currentFigures, healthText, isAbnormal, toneOf } from "./health";
 import { HealthDot } from "./HealthDot";
 import type { MapVariant } from "./mapVariant";
 import { useFiguresText } from "./useFiguresText";
+import { GroupSummary } from "./GroupSummary";
 import css from "./map.module.css";
 
 interface NodeCardProps {
@@ -36,18 +38,20 @@ export function NodeCard({
 }: NodeCardProps) {
   const { formatRate, formatPercent, formatPercentile } = useFigures();
   const { isFocus, isFaded, isTabStop } = state;
-  const { health } = node;
+  const { health, members } = node;
   const figuresText = useFiguresText();
   const figures = { ...node, ...currentFigures(health, seconds) };
   const summary = figures.count > 0 ? `: ${figuresText(figures, seconds)}` : "";
-  const Icon = dependencyType(node.type)?.icon;
+  const Icon = members ? ChevronRight : dependencyType(node.type)?.icon;
   const name = plainText(node.name);
   return (
     <button
       type="button"
       data-node={node.id}
       data-state={node.outsideScope ? "unknown" : health?.state}
-      data-tone={toneOf(health)}
+      data-tone={toneOf(members?.[0].health ?? health)}
+      aria-expanded={members && false}
+      data-group={members && node.name}
       data-focus={isFocus || undefined}
       data-faded={isFaded || undefined}
       className={css.node}
@@ -70,7 +74,8 @@ export function NodeCard({
         {isAbnormal(health) && <HealthDot health={health} />}
       </b>
       {variant.hasFigures && node.outsideScope && <span>outside your scope</span>}
-      {variant.hasFigures && !node.outsideScope && (
+      {members && <GroupSummary members={members} />}
+      {variant.hasFigures && !node.outsideScope && !members && (
         <span>
           <span>{formatRate(figures.count, seconds)}</span>
           <span className={health?.state === "failing" ? "errorText" : undefined}>

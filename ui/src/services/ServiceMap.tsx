@@ -19,6 +19,8 @@ import {
 import { NodeCard } from "./NodeCard";
 import { useFiguresText } from "./useFiguresText";
 import { useMapLayout } from "./useMapLayout";
+import { beside } from "./bandLayout";
+import { BandTitles } from "./BandTitles";
 import css from "./map.module.css";
 
 interface ServiceMapProps {
@@ -31,6 +33,8 @@ interface ServiceMapProps {
   /** A node was clicked, or Enter pressed on it. */
   readonly open: (node: MapNode) => void;
   readonly choose?: (edge: MapEdge) => void;
+  /** Expands or collapses a group. */
+  readonly toggle?: (group: string) => void;
   /** Shown below the map, beside the zoom buttons. */
   readonly legend?: ReactNode;
 }
@@ -50,6 +54,7 @@ export function ServiceMap({
   chosen,
   open,
   choose,
+  toggle,
   legend,
 }: ServiceMapProps) {
   const figuresText = useFiguresText();
@@ -61,7 +66,7 @@ export function ServiceMap({
   const { layout, scale: fitting } = useMapLayout(graph, variant, size);
   const scale = zoom ?? fitting;
   const most = graph.edges.reduce((max, edge) => Math.max(max, edge.count), 1);
-  const near = pointed ?? active;
+  const near = [pointed, active].find((id) => id !== undefined && graph.nodes.has(id));
   const isNear = (edge: MapEdge) =>
     near !== undefined && near !== focus && (edge.from === near || edge.to === near);
   const isFaded = (edge: MapEdge) => near !== undefined && near !== focus && !isNear(edge);
@@ -75,10 +80,18 @@ export function ServiceMap({
       ? edge.isFailing
       : !isFaded(edge) && (edge.from === labelled || edge.to === labelled),
   );
+  // Nearly all groups call each other, so by default only the calls of single nodes are drawn.
+  const isGroup = (id: string) => graph.nodes.get(id)?.members !== undefined;
+  const isDrawn = (edge: MapEdge) => {
+    const groupEnds = [edge.from, edge.to].filter(isGroup).length;
+    // A failing call with a group is drawn too, unless it would cross another band.
+    const isAdjacent = graph.bands?.at(-2)?.ids.some((id) => id === edge.from || id === edge.to);
+    return near === undefined ? groupEnds === 0 || (edge.isFailing && isAdjacent) : isNear(edge);
+  };
   // Edges share their arrowheads' positions, so red ones are drawn last.
-  const edges = [...layout.edges].sort(
-    (a, b) => Number(a.edge.isFailing ?? 0) - Number(b.edge.isFailing ?? 0),
-  );
+  const edges = layout.edges
+    .filter(({ edge }) => !graph.bands || isDrawn(edge))
+    .sort((a, b) => Number(a.edge.isFailing ?? 0) - Number(b.edge.isFailing ?? 0));
   const tabStop =
     active !== undefined && graph.nodes.has(active)
       ? active
@@ -95,10 +108,27 @@ export function ServiceMap({
     }
   }, [focus, layout, scale]);
 
+  // A group's card and its heading replace each other, so the keyboard focus has to follow.
+  const toggled = useRef<string>(undefined);
+  const toggleGroup = (group: string) => {
+    toggled.current = group;
+    toggle?.(group);
+  };
+  useLayoutEffect(() => {
+    if (graph.bands && toggled.current !== undefined) {
+      frame.current
+        ?.querySelector<HTMLElement>(`[data-group="${CSS.escape(toggled.current)}"]`)
+        ?.focus();
+      toggled.current = undefined;
+    }
+  }, [graph.bands]);
+
   const onKeyDown = (event: KeyboardEvent) => {
     const next =
       event.key.startsWith("Arrow") && tabStop !== undefined
-        ? neighbour(layout, graph.edges, tabStop, event.key as Direction)
+        ? graph.bands && /Left|Right/.test(event.key)
+          ? beside(layout, tabStop, event.key === "ArrowLeft" ? -1 : 1)
+          : neighbour(layout, graph.edges, tabStop, event.key as Direction)
         : undefined;
     if (next !== undefined) {
       event.preventDefault();
@@ -110,6 +140,7 @@ export function ServiceMap({
     <div
       className={css.map}
       data-dense={isCrowded(variant) || undefined}
+      data-bands={graph.bands && true}
       data-grid={variant.isGrid}
       data-abnormal={[...graph.nodes.values()].some((one) => isAbnormal(one.health)) || undefined}
     >
@@ -117,7 +148,11 @@ export function ServiceMap({
         ref={frame}
         className={css.frame}
         role="group"
-        aria-label={`Map of ${graph.nodes.size} services. Use the arrow keys to follow calls.`}
+        aria-label={
+          graph.bands
+            ? "Map of groups of services. Use the arrow keys to move."
+            : `Map of ${graph.nodes.size} services. Use the arrow keys to follow calls.`
+        }
         onKeyDown={onKeyDown}
       >
         <div
@@ -134,7 +169,7 @@ export function ServiceMap({
               height: layout.height,
               transform: `scale(${scale})`,
               left: Math.max(0, (size.width - layout.width * scale) / 2),
-              top: Math.max(0, (size.height - layout.height * scale) / 2),
+              top: graph.bands ? 0 : Math.max(0, (size.height - layout.height * scale) / 2),
             }}
           >
             <svg width={layout.width} height={layout.height} aria-hidden="true" fill="none">
@@ -167,6 +202,9 @@ export function ServiceMap({
                 );
               })}
             </svg>
+            {graph.bands && (
+              <BandTitles bands={graph.bands} layout={layout} collapse={toggleGroup} />
+            )}
             {!isCrowded(variant) &&
               labels.map(({ edge, joints }) => (
                 <EdgeLabel
@@ -197,7 +235,7 @@ export function ServiceMap({
                     state={state}
                     reached={setActive}
                     point={setPointed}
-                    open={open}
+                    open={node.members ? () => toggleGroup(node.name) : open}
                   />
                 )
               );

@@ -12,10 +12,11 @@ import type { Deploy } from "../traces/deploys";
 import { nodeLink } from "./callQuery";
 import { deployLink } from "./deployLink";
 import { DeployText } from "./DeployText";
-import type { ServiceGraph } from "./graph";
+import { byUrgency, type ServiceGraph } from "./graph";
 import { PatternChanges, patternsTitle } from "./PatternChanges";
-import { useServiceGraph } from "./useServiceGraph";
+import { useServiceCalls } from "./useServiceCalls";
 import type { useChanges } from "./useServices";
+import { useFirst } from "../controls/ShowMore";
 import css from "./services.module.css";
 
 interface ServiceSideProps {
@@ -30,11 +31,19 @@ interface ServiceSideProps {
 
 /** A service's callers, callees, deploys, changed log patterns, and failed and slowest traces. */
 export function ServiceSide({ service, changes, deploys, version, shared }: ServiceSideProps) {
-  const calls = useServiceGraph().data;
+  const calls = useServiceCalls(service);
   return (
     <aside className={css.side} aria-label="Service details" tabIndex={0}>
       <BasedOn results={[calls]}>
-        <Dependencies graph={calls?.graph} service={service} shared={shared} />
+        {(["from", "to"] as const).map((side) => (
+          <Dependencies
+            key={side}
+            side={side}
+            graph={calls?.graph}
+            service={service}
+            shared={shared}
+          />
+        ))}
       </BasedOn>
       <section>
         <h2>Deploys</h2>
@@ -95,51 +104,57 @@ export function ServiceSide({ service, changes, deploys, version, shared }: Serv
 
 interface DependenciesProps extends Pick<ServiceSideProps, "service" | "shared"> {
   readonly graph: ServiceGraph | undefined;
+  /** The end of the calls that is listed. */
+  readonly side: "from" | "to";
 }
 
-function Dependencies({ graph, service, shared }: DependenciesProps) {
+const CALLS_SHOWN = 10;
+
+function Dependencies({ graph, side, service, shared }: DependenciesProps) {
   const { formatRate, formatCount, formatPercent, formatPercentile } = useFigures();
   const { range } = useSession();
   const seconds = Number(range.end - range.start) / 1e9;
-  const list = (title: string, side: "from" | "to") => {
-    const edges =
-      graph?.edges.filter((edge) => edge[side === "from" ? "to" : "from"] === service) ?? [];
-    return (
-      <section>
-        <h2>
-          {title} <small>{graph && formatCount(edges.length)}</small>
-        </h2>
-        {edges.map((edge) => {
-          const node = graph?.nodes.get(edge[side]);
-          return (
-            <p key={edge[side]} className={css.dependency}>
-              {node && (
-                <Link {...nodeLink(node, shared)} className="cut">
-                  {plainText(node.name) || "(no name)"}{" "}
-                  {node.type !== "service" && <small className="text3">{node.type}</small>}
-                </Link>
-              )}
-              <span className="number text2">{formatRate(edge.count, seconds)}</span>
-              <span className={`number ${edge.isFailing ? "errorText" : "text3"}`}>
-                {formatPercent(edge.errors, edge.count)}
-              </span>
-              <span className="number">{formatPercentile(edge.p99)}</span>
-            </p>
-          );
-        })}
-        {graph && edges.length === 0 && (
-          <p className="text3">
-            <IfComplete>None in this range.</IfComplete>
-          </p>
-        )}
-      </section>
-    );
-  };
+  const edges =
+    graph?.edges.filter((edge) => edge[side === "from" ? "to" : "from"] === service) ?? [];
+  const [shown, more] = useFirst(edges.toSorted(byUrgency), CALLS_SHOWN);
   return (
-    <>
-      {list("Called by", "from")}
-      {list("Calls", "to")}
-    </>
+    <section>
+      <h2>
+        {side === "from" ? "Called by" : "Calls"}{" "}
+        <small>{graph && formatCount(edges.length)}</small>
+      </h2>
+      {shown.map((edge) => {
+        const node = graph?.nodes.get(edge[side]);
+        return (
+          <p key={edge[side]} className={css.dependency}>
+            {node && (
+              <Link {...nodeLink(node, shared)} className="cut">
+                {plainText(node.name) || "(no name)"}{" "}
+                {node.type !== "service" && <small className="text3">{node.type}</small>}
+              </Link>
+            )}
+            <span className="number text2">{formatRate(edge.count, seconds)}</span>
+            <span className={`number ${edge.isFailing ? "errorText" : "text3"}`}>
+              {formatPercent(edge.errors, edge.count)}
+            </span>
+            <span className="number">{formatPercentile(edge.p99)}</span>
+          </p>
+        );
+      })}
+      {more}
+      {side === "to" && (
+        <p>
+          <Link to="/map" search={{ ...shared, around: service }} className="accentText">
+            Show the neighbours
+          </Link>
+        </p>
+      )}
+      {graph && edges.length === 0 && (
+        <p className="text3">
+          <IfComplete>None in this range.</IfComplete>
+        </p>
+      )}
+    </section>
   );
 }
 

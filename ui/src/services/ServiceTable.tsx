@@ -10,7 +10,9 @@ import { errorShare } from "./durations";
 import { ABNORMAL, withCurrent } from "./health";
 import { ServiceLine } from "./ServiceLine";
 import type { ServiceRow } from "./serviceRows";
-import { useTrends } from "./useHealth";
+import { useTrends } from "./useTrends";
+import { ShowMore } from "../controls/ShowMore";
+import { useCauses } from "./useCauses";
 import css from "./services.module.css";
 
 type Order = "name" | "rate" | "errors" | "p99" | "change";
@@ -30,6 +32,10 @@ const GROUPS: readonly { readonly name: string; readonly states: readonly Health
   { name: "Unknown", states: ["unknown"] },
   { name: "Idle", states: ["idle"] },
 ];
+
+/** A longer list starts with the first rows of each group. */
+export const ALL_ROWS_MAX = 150;
+const GROUP_ROWS = 15;
 
 interface ServiceTableProps {
   readonly rows: readonly ServiceRow[];
@@ -60,7 +66,12 @@ export function ServiceTable({
   const scroller = useRef<HTMLDivElement>(null);
   useRememberedScroll(scroller, "services", rows.length > 0);
   const navigate = useNavigate();
-  const trends = useTrends("services").data;
+  const [limits, setLimits] = useState<Readonly<Record<string, number>>>({});
+  const limitOf = (group: string) =>
+    limits[group] ?? (rows.length > ALL_ROWS_MAX ? GROUP_ROWS : ALL_ROWS_MAX);
+  const causes = useCauses();
+  const rank = ({ name }: ServiceRow) =>
+    Number(rows.length > ALL_ROWS_MAX && order === "errors" && causes.includes(name));
   const stateOf = ({ name }: ServiceRow) =>
     health === undefined ? "unknown" : (health.get(name)?.state ?? "idle");
   const groups = GROUPS.map((group) => ({
@@ -68,9 +79,15 @@ export function ServiceTable({
     rows: rows
       .filter((row) => group.states.includes(stateOf(row)))
       .map((row) => withCurrent(row, health?.get(row.name), seconds))
-      .sort(ORDERS[order]),
+      .sort((a, b) => rank(b) - rank(a) || ORDERS[order](a, b)),
   })).filter((group) => group.rows.length > 0);
-  const visible = groups.flatMap((group) => (folded.includes(group.name) ? [] : group.rows));
+  const visible = groups.flatMap((group) =>
+    folded.includes(group.name) ? [] : group.rows.slice(0, limitOf(group.name)),
+  );
+  const trends = useTrends(
+    "services",
+    visible.map(({ name }) => name),
+  ).data;
   const move = (by: number) => {
     const next =
       visible[
@@ -146,19 +163,27 @@ export function ServiceTable({
                 </button>
               </h2>
               {!isFolded &&
-                group.rows.map((row) => (
-                  <ServiceLine
-                    key={row.name}
-                    row={row}
-                    health={health?.get(row.name)}
-                    trends={trends?.get(row.name)}
-                    seconds={seconds}
-                    deploys={deploys.filter((one) => one.service === row.name)}
-                    isChosen={row.name === chosen}
-                    actions={{ choose, open }}
-                    shared={shared}
-                  />
-                ))}
+                group.rows
+                  .slice(0, limitOf(group.name))
+                  .map((row) => (
+                    <ServiceLine
+                      key={row.name}
+                      row={row}
+                      health={health?.get(row.name)}
+                      trends={trends?.get(row.name)}
+                      seconds={seconds}
+                      deploys={deploys.filter((one) => one.service === row.name)}
+                      isChosen={row.name === chosen}
+                      actions={{ choose, open }}
+                      shared={shared}
+                    />
+                  ))}
+              {!isFolded && (
+                <ShowMore
+                  left={group.rows.length - limitOf(group.name)}
+                  show={() => setLimits({ ...limits, [group.name]: 3 * limitOf(group.name) })}
+                />
+              )}
             </section>
           );
         })}

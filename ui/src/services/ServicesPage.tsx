@@ -23,10 +23,15 @@ import { around } from "./graph";
 import { HealthErrorStrip } from "./HealthNote";
 import { ROOMY } from "./mapVariant";
 import { ServiceMap } from "./ServiceMap";
-import { ServiceTable } from "./ServiceTable";
+import { ALL_ROWS_MAX, ServiceTable } from "./ServiceTable";
 import { useServiceGraph } from "./useServiceGraph";
 import { useServiceRows } from "./useServices";
 import { useVersions } from "./useVersions";
+import { Unfiltered } from "../app/Restricted";
+import { nearest } from "./mapViews";
+import { Button } from "../controls/Button";
+import { useCauses } from "./useCauses";
+import { useServiceGroups } from "./useServiceGroups";
 import css from "./services.module.css";
 
 const KEYS = [
@@ -44,9 +49,11 @@ export function ServicesPage() {
   const search = useSearch({ from: "/services" });
   const navigate = useNavigate({ from: "/services" });
   const { range } = useSession();
-  const result = useServiceRows(search.cmp);
+  const [isCompared, setCompared] = useState(search.cmp !== undefined);
+  const result = useServiceRows(search.cmp, isCompared);
   const data = useLasting(JSON.stringify([search.cmp, search.tenant]), result.data);
-  const health = useHealth("services");
+  // The map pane shares this query.
+  const health = useHealth("services", "", true);
   const isLoaded = data !== undefined && (health.data !== undefined || health.error !== null);
   const deploys = useVersions().data?.deploys ?? NO_DEPLOYS;
   const [filter, setFilter] = useState("");
@@ -59,9 +66,10 @@ export function ServicesPage() {
   const seconds = Number(range.end - range.start) / 1e9;
   // The default is the most urgent service.
   const names = isLoaded ? data.rows.map((one) => one.name) : [];
+  const causes = useCauses().filter(() => names.length > ALL_ROWS_MAX);
   const focus =
     search.svc ??
-    [...(health.data?.keys() ?? [])].find((one) => names.includes(one)) ??
+    [...causes, ...(health.data?.keys() ?? [])].find((one) => names.includes(one)) ??
     names.at(0);
   const go = (change: Partial<ServicesSearch>) =>
     void navigate({
@@ -95,7 +103,11 @@ export function ServicesPage() {
               aria-label="Filter by name"
               data-query
             />
-            <ComparisonPicker chosen={search.cmp} />
+            {data && !data.changes ? (
+              <Button onClick={() => setCompared(true)}>Compare with a baseline</Button>
+            ) : (
+              <ComparisonPicker chosen={search.cmp} />
+            )}
           </header>
           {deploys.length > 0 && <DeployLane deploys={deploys} shared={shared} />}
           {result.error && !data ? (
@@ -116,13 +128,18 @@ export function ServicesPage() {
             <SkeletonRows />
           )}
         </section>
-        {focus !== undefined && <MapPane focus={focus} search={search} go={go} />}
+        {focus !== undefined && (
+          <Unfiltered>
+            <MapPane focus={focus} search={search} go={go} />
+          </Unfiltered>
+        )}
       </div>
       <StatusBar keys={KEYS}>
         {data && (
           <span>
-            Figures: the time range, against {baselineName(range, search.cmp, data.changes)}.
-            Abnormal services: now
+            Figures: the time range
+            {data.changes && `, against ${baselineName(range, search.cmp, data.changes)}`}. Abnormal
+            services: now
           </span>
         )}
         <Accuracy error={SERVICE_PERCENTILE_ERROR} />
@@ -137,19 +154,31 @@ interface MapPaneProps {
   readonly go: (change: Partial<ServicesSearch>) => void;
 }
 
+/** A larger neighbourhood is cut to some callers and as many callees. */
+const ALL_NODES_MAX = 40;
+const SIDE_NODES = 12;
 const DEPTHS = [[undefined, "1"], "2", "3"] as const;
 
 function MapPane({ focus, search, go }: MapPaneProps) {
   const { range } = useSession();
   const navigate = useNavigate();
-  const result = useServiceGraph();
+  // A small graph is loaded once for all rows.
+  const services = useServiceGroups().data?.services;
+  const isOne =
+    services && services.length > ALL_ROWS_MAX && !search.depth && services.includes(focus);
+  const result = useServiceGraph(isOne ? focus : undefined);
   const shared = keepShared(search);
   const seconds = Number(range.end - range.start) / 1e9;
   const whole = result.data?.graph;
-  const graph = useMemo(
+  const all = useMemo(
     () => whole && around(whole, focus, Number(search.depth ?? 1)),
     [whole, focus, search.depth],
   );
+  const graph = useMemo(
+    () => all && (all.nodes.size > ALL_NODES_MAX ? nearest(all, focus, SIDE_NODES) : all),
+    [all, focus],
+  );
+  const omitted = (all?.nodes.size ?? 0) - (graph?.nodes.size ?? 0);
   const node = whole?.nodes.get(focus);
   const chosen = graph?.edges.find(
     (edge) =>
@@ -207,6 +236,17 @@ function MapPane({ focus, search, go }: MapPaneProps) {
               key={focus}
               graph={graph}
               variant={ROOMY}
+              legend={
+                omitted > 0 && (
+                  <Link
+                    to="/map"
+                    search={{ ...shared, around: focus, depth: search.depth }}
+                    className="accentText grow"
+                  >
+                    {omitted} more on the map
+                  </Link>
+                )
+              }
               seconds={seconds}
               focus={focus}
               chosen={chosen}

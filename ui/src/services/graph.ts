@@ -15,6 +15,8 @@ export interface MapNode {
   /** The node is another team's service, so its figures are unknown. */
   readonly outsideScope?: boolean;
   readonly health?: Health | undefined;
+  /** The nodes that a collapsed group stands for, the abnormal ones first. A group has no figures. */
+  readonly members?: readonly MapNode[];
 }
 
 export interface MapEdge {
@@ -28,7 +30,17 @@ export interface MapEdge {
   readonly isFailing?: boolean;
 }
 
+/** A titled section of a condensed map. */
+export interface MapBand {
+  readonly title: string;
+  readonly ids: readonly string[];
+  /** Whether it is a group that the user expanded. The title is then the group's name. */
+  readonly isExpanded?: boolean;
+}
+
 export interface ServiceGraph {
+  /** If present, each node is in one of them. */
+  readonly bands?: readonly MapBand[];
   readonly nodes: ReadonlyMap<string, MapNode>;
   readonly edges: readonly MapEdge[];
 }
@@ -105,4 +117,9 @@ export function around({ nodes, edges }: ServiceGraph, focus: string, depth: num
   );
   const ids = new Set([focus, ...kept.flatMap((edge) => [edge.from, edge.to])]);
   return { nodes: new Map([...nodes].filter(([id]) => ids.has(id))), edges: kept };
+}
+
+/** The failing calls first, then the busiest. */
+export function byUrgency(a: MapEdge, b: MapEdge): number {
+  return Number(b.isFailing ?? 0) - Number(a.isFailing ?? 0) || b.count - a.count;
 }

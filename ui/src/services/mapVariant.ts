@@ -31,6 +31,12 @@ export const GRID: MapVariant = {
   hasFigures: true,
   isGrid: true,
 };
+/** For a graph with bands. */
+export const CONDENSED: MapVariant = {
+  ...GRID,
+  node: { width: 172, height: 48 },
+  spacing: { column: 196, row: 64, joint: 0 },
+};
 export const DENSE: MapVariant = {
   node: { width: 132, height: 20 },
   spacing: { column: 232, row: 25, joint: 5 },

@@ -24,3 +24,8 @@ export function serviceCondition(service: string, requests?: RequestSpans): stri
   const kinds = requests.requestKinds.map((kind) => `kind = ${kind}`).join(" || ");
   return `${own} && (${kinds})${requests.requestsAreRoots ? " && span:parentID = nil" : ""}`;
 }
+
+/** The values of `service.name` that a name can stand for: `shop/api` and `api` for `shop/api`. */
+export function plainNamesOf(service: string): string[] {
+  return service.split("/").map((_, index, parts) => parts.slice(index).join("/"));
+}

@@ -1,6 +1,6 @@
 import type { FiguresStep } from "../api/red";
 import type { ResolvedRange } from "../time/range";
-import { unixNanos } from "../time/units";
+import { MINUTE, SECOND, unixNanos } from "../time/units";
 import { roundStep } from "../trace/timeScale";
 import { bucketOf, Heat } from "../traces/heat";
 import { bucketNanos } from "./durations";
@@ -16,7 +16,9 @@ export interface Stepped {
  * from its rollups. Only whole steps are kept, because a partial one would look like a drop in traffic.
  */
 export function stepped({ start, end }: ResolvedRange, count: number): Stepped {
-  const stepNanos = roundStep(Number(end - start) / count);
+  const round = roundStep(Number(end - start) / count);
+  // Rollups of whole minutes are cheaper to read, and are kept for longer.
+  const stepNanos = round === 50 * SECOND ? MINUTE : round;
   const step = BigInt(stepNanos);
   return {
     range: { start: unixNanos((start / step) * step), end: unixNanos((end / step) * step) },

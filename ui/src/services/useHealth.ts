@@ -1,11 +1,9 @@
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { marked } from "../api/completeness";
-import { listDependencies } from "../api/dependencies";
-import { listServiceFigures, type OperationFigures } from "../api/red";
+import type { OperationFigures } from "../api/red";
 import { listStates, type Health, type Subjects } from "../api/states";
 import { useSession } from "../app/session";
 import { nodeId } from "./graph";
-import { trendGrid, trendsOf } from "./trends";
 
 export function operationId({ service, kind, name }: Omit<OperationFigures, "steps">): string {
   return JSON.stringify([service, kind, name]);
@@ -20,7 +18,7 @@ export function operationId({ service, kind, name }: Omit<OperationFigures, "ste
 export function useHealth(
   subjects: Subjects,
   service: string | readonly string[] = "",
-  withCallers = true,
+  withCallers = false,
 ) {
   const { http, range, key } = useSession();
   const idOf = ({ node, kind, operation }: Health) =>
@@ -49,29 +47,3 @@ export function useHealth(
 }
 
 export type HealthResult = ReturnType<typeof useHealth>;
-
-/** The sparklines in the session's range, by {@link nodeId}. */
-export function useTrends(subjects: "services" | "dependencies") {
-  const { http, range, key } = useSession();
-  return useQuery({
-    queryKey: ["trends", subjects, ...key],
-    queryFn: async ({ signal }) => {
-      const grid = trendGrid(range);
-      const found = await (subjects === "services" ? listServiceFigures : listDependencies)(
-        http,
-        grid,
-        signal,
-      );
-      const all = "services" in found ? found.services : found.dependencies;
-      // A row gets only its own trends, so each has the mark.
-      return new Map(
-        all.map((one) => [
-          "node" in one ? nodeId(one.node) : one.name,
-          marked(trendsOf(one.steps, grid), [found.statistics]),
-        ]),
-      );
-    },
-    structuralSharing: false,
-    placeholderData: keepPreviousData,
-  });
-}

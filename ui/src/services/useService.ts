@@ -16,8 +16,9 @@ import { together } from "./durations";
 import { heatOf, steppedToEnd, type Stepped } from "./steps";
 import { operationId } from "./useHealth";
 import { namesakesOf } from "./serviceSpans";
-import { serviceFiguresQuery } from "./useServiceFigures";
+import { serviceFiguresQuery } from "./serviceFiguresQuery";
 import { baselineQuery } from "./useServices";
+import { serviceGroupsQuery } from "./useServiceGroups";
 
 /** The server's maximum. */
 const OPERATIONS_MAX = 1_000;
@@ -54,8 +55,9 @@ export function useService(
           { service, range, stepNanos: 0, limit: OPERATIONS_MAX },
           signal,
         );
-      const [all, now, changes] = await Promise.all([
-        included(signal, queries.fetchQuery(serviceFiguresQuery(session))),
+      const [groups, figures, now, changes] = await Promise.all([
+        included(signal, queries.fetchQuery(serviceGroupsQuery(session))),
+        included(signal, queries.fetchQuery(serviceFiguresQuery(session, service))),
         operationsIn(session.range),
         included(signal, queries.fetchQuery(baselineQuery(session, service, comparison))),
       ]);
@@ -63,13 +65,8 @@ export function useService(
         getServiceFigures(session.http, { service, range: changes.baseline }, signal),
         operationsIn(changes.baseline),
       ]);
-      const names = all.services.map((one) => one.name);
-      const namesakes = namesakesOf(service, names);
-      const own =
-        namesakes.length > 0
-          ? (await getServiceFigures(session.http, { service, range: session.range }, signal))
-              .service
-          : all.services.find((one) => one.name === service);
+      const namesakes = namesakesOf(service, groups.services);
+      const own = figures.services.find((one) => one.name === service);
       const total = (whole: typeof own, { operations }: typeof now) =>
         operation === undefined
           ? together(whole ? [whole.requests] : [])

@@ -7,10 +7,12 @@ import type { Comparison } from "../app/search";
 import { useSession, type Session } from "../app/session";
 import { baselineOf } from "./comparison";
 import { rowsOf } from "./serviceRows";
-import { serviceFiguresQuery } from "./useServiceFigures";
+import { serviceFiguresQuery } from "./serviceFiguresQuery";
 
 const CHANGES_MAX = 10;
 const BASELINE_OPERATIONS = 100;
+/** The search for a baseline reads every operation, so more services are compared only on request. */
+const COMPARED_SERVICES_MAX = 150;
 const TRACES = 6;
 
 /** The baseline period and its coverage: the latest healthy period, unless the user chose another. */
@@ -38,16 +40,21 @@ export function baselineQuery(
 }
 
 /** Rate, errors and durations of every service, compared with the baseline period. */
-export function useServiceRows(comparison: Comparison | undefined) {
+export function useServiceRows(comparison: Comparison | undefined, isRequested: boolean) {
   const session = useSession();
   const queries = useQueryClient();
   return useQuery({
-    queryKey: ["service rows", comparison, ...session.key],
+    queryKey: ["service rows", comparison, isRequested, ...session.key],
     queryFn: async ({ signal }) => {
-      const [now, changes] = await Promise.all([
-        included(signal, queries.fetchQuery(serviceFiguresQuery(session))),
-        included(signal, queries.fetchQuery(baselineQuery(session, "", comparison))),
-      ]);
+      const now = await included(signal, queries.fetchQuery(serviceFiguresQuery(session)));
+      if (now.services.length > COMPARED_SERVICES_MAX && !isRequested && !comparison) {
+        const incompleteServices = now.services.map(({ name }) => name);
+        return { rows: rowsOf(now.services, [], { isComplete: false, incompleteServices }) };
+      }
+      const changes = await included(
+        signal,
+        queries.fetchQuery(baselineQuery(session, "", comparison)),
+      );
       const before = await listServiceFigures(
         session.http,
         { range: changes.baseline, withHistograms: true },

@@ -5,36 +5,36 @@ import { useSession } from "../app/session";
 import { countedVersions } from "../traces/countedVersions";
 import { deploysOf, VERSIONS_QUERY } from "../traces/deploys";
 import { heatStep } from "../traces/heat";
-import { serviceFiguresQuery } from "./useServiceFigures";
+import { serviceFiguresQuery } from "./serviceFiguresQuery";
+import { plainNamesOf } from "./serviceSpans";
+import { serviceGroupsQuery } from "./useServiceGroups";
 
 /**
  * The number of spans up to which versions are read from the spans. Span metrics cost the same at any volume, but lag
  * behind and omit late spans.
  */
 const SCANNED_SPANS_MAX = 2_000_000;
+/** Likewise for services: among many, the spans of one are spread over all pages. */
+const SCANNED_SERVICES_MAX = 150;
 
-/** The deploys in the session's range, and the versions that each service ran last. */
-export function useVersions() {
+/** The deploys in the session's range, and the versions that each service, or only one, ran last. */
+export function useVersions(only?: string) {
   const session = useSession();
   const queries = useQueryClient();
   const { http, range, listKey } = session;
   return useQuery({
-    queryKey: ["versions", ...listKey],
+    queryKey: ["versions", only, ...listKey],
     queryFn: async ({ signal }) => {
-      const { spanCount, services } = await included(
-        signal,
-        queries.fetchQuery(serviceFiguresQuery(session)),
-      );
+      const { services } = await included(signal, queries.fetchQuery(serviceGroupsQuery(session)));
+      const isLarge =
+        services.length > SCANNED_SERVICES_MAX ||
+        (await included(signal, queries.fetchQuery(serviceFiguresQuery(session, only)))).spanCount >
+          SCANNED_SPANS_MAX;
       const stepNanos = heatStep(range);
-      const qualified = new Set(
-        services.map(({ name }) => name).filter((name) => name.includes("/")),
-      );
-      const query =
-        qualified.size > 0
-          ? VERSIONS_QUERY.replace(") > 0", ", resource.service.namespace) > 0")
-          : VERSIONS_QUERY;
-      const counted =
-        spanCount > SCANNED_SPANS_MAX ? await countedVersions(http, range, signal) : [];
+      const qualified = new Set(services.filter((name) => name.includes("/")));
+      const names = only === undefined ? [] : plainNamesOf(only);
+      const query = versionsQuery(names, qualified.size > 0);
+      const counted = isLarge ? await countedVersions(http, range, signal, names) : [];
       // Span metrics may be disabled.
       const found =
         counted.length > 0
@@ -50,6 +50,14 @@ export function useVersions() {
     structuralSharing: false,
     placeholderData: keepPreviousData,
   });
+}
+
+function versionsQuery(names: readonly string[], byNamespace: boolean): string {
+  const query = byNamespace
+    ? VERSIONS_QUERY.replace(") > 0", ", resource.service.namespace) > 0")
+    : VERSIONS_QUERY;
+  const own = names.map((name) => `resource.service.name = ${JSON.stringify(name)}`).join(" || ");
+  return own === "" ? query : `{ (${own}) &&${query.slice(1)}`;
 }
 
 /** The versions in each service's last step with spans: several during a rollout. */

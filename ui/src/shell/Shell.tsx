@@ -6,7 +6,7 @@ import { InScope } from "./InScope";
 import { useIdentity } from "../api/identity";
 import { PartialStrip } from "../controls/partial";
 import { shifted } from "../time/range";
-import { InEnvironment } from "./Environment";
+import { WithRestrictions } from "./Restrictions";
 import { Gate } from "./Gate";
 import { useKeys } from "../app/keys";
 import { LocalValue, useLocalValue } from "../app/localValue";
@@ -95,11 +95,11 @@ function Frame() {
           </Suspense>
         )}
         <PartialStrip />
-        <InEnvironment>
+        <WithRestrictions>
           <InScope>
             <Outlet key={zone} />
           </InScope>
-        </InEnvironment>
+        </WithRestrictions>
       </main>
       {layer === "palette" && (
         <Suspense>

@@ -4,7 +4,7 @@ import { useIdentity } from "../api/identity";
 import { Button } from "../controls/Button";
 import controls from "../controls/controls.module.css";
 import { Kbd } from "../controls/text";
-import { EnvironmentPicker } from "./Environment";
+import { RestrictionPickers } from "./Restrictions";
 import { RangePicker } from "./RangePicker";
 import { useSession } from "../app/session";
 import { TenantPicker } from "./TenantPicker";
@@ -35,7 +35,7 @@ export function TopBar({ openPalette, openHelp, rangeOpen, setRangeOpen }: TopBa
         <Kbd>Ctrl K</Kbd>
       </button>
       <span className="grow" />
-      <EnvironmentPicker />
+      <RestrictionPickers />
       <div className={controls.segments}>
         <RangePicker open={rangeOpen} setOpen={setRangeOpen} />
         <button type="button" onClick={refresh} aria-label="Refresh" title="Refresh">

@@ -23,6 +23,7 @@ import {
   readIncidentSearch,
   readLatencySearch,
   readLogsSearch,
+  readMapSearch,
   readMetricsSearch,
   readServiceSearch,
   readServicesSearch,
@@ -37,7 +38,7 @@ import { Shell } from "./Shell";
 const root = createRootRoute({
   component: Shell,
   validateSearch: readShared,
-  search: { middlewares: [retainSearchParams(["env"])] },
+  search: { middlewares: [retainSearchParams(["env", "ns", "team"])] },
   notFoundComponent: NotFound,
 });
 
@@ -90,6 +91,7 @@ const errorGroup = createRoute({
 const map = createRoute({
   getParentRoute: () => root,
   path: "/map",
+  validateSearch: readMapSearch,
   component: lazyRouteComponent(() => import("../pages/MapPage"), "MapPage"),
 });
 const dependencies = createRoute({

@@ -5,19 +5,32 @@ import type { SpanSeries } from "../api/spanSeries";
 import type { ResolvedRange } from "../time/range";
 import { SECOND, unixNanos } from "../time/units";
 import { heatStep } from "./heat";
+import { andOneOf } from "../api/filtered";
+import { report } from "../api/completeness";
+import { readStatistics } from "../api/statistics";
 
 const SPAN_METRICS_STEP = 10 * SECOND;
+const OVERFLOW = "(other)";
+const OVERFLOW_WARNING =
+  "Some deploys are not shown, because span metrics reached their limit of versions. A larger heap raises it.";
 
-/** The result of `VERSIONS_QUERY`, from span metrics. */
+/** The result of `VERSIONS_QUERY`, from span metrics. Without `services`, that of all. */
 export async function countedVersions(
   http: HttpClient,
   range: ResolvedRange,
   signal?: AbortSignal,
+  services: readonly string[] = [],
 ): Promise<SpanSeries[]> {
   const grid = gridOf(range, Math.max(SPAN_METRICS_STEP, heatStep(range)));
-  const query = `sum by (service, service_version, service_namespace) (increase(traces_spanmetrics_versions_total{service_version!=""}[${grid.stepNanos / SECOND}s]))`;
+  const query = `sum by (service, service_version, service_namespace) (increase(traces_spanmetrics_versions_total{service_version!=""${andOneOf("service", services)}}[${grid.stepNanos / SECOND}s]))`;
   const frame = await queryMetrics(http, query, grid, signal);
-  return frame.labels.map((labels, series) => {
+  if (frame.labels.some((labels) => labels.service_version === OVERFLOW)) {
+    report(signal, [readStatistics({ complete: true, warnings: [OVERFLOW_WARNING] })]);
+  }
+  return frame.labels.flatMap((labels, series) => {
+    if (labels.service_version === OVERFLOW) {
+      return [];
+    }
     const steps = [...valuesOf(frame, series).entries()].filter(([, count]) => count > 0);
     return {
       labels: [

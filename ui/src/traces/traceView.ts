@@ -44,7 +44,11 @@ export function viewOf(search: TracesSearch): TraceView {
     order: search.sort === "-duration" ? "duration" : "newest",
     plot: search.plot ?? "heatmap",
     axis: search.axis ?? "log",
-    rootsOnly: search.spans === undefined ? query.text === "" : search.spans === "roots",
+    // A namespace or team that only others call has no root spans.
+    rootsOnly:
+      search.spans === undefined
+        ? !(query.text || search.ns || search.team)
+        : search.spans === "roots",
     list: search.view ?? "traces",
     by: search.by ?? "service",
     box: readBox(search.box),

@@ -12,6 +12,7 @@ const RANGE = { start: unixNanos(0n), end: unixNanos(BigInt(COUNT)) };
 /** One record per nanosecond. The test controls when requests complete. */
 class FakeSource implements LogSource {
   readonly tenant = "";
+  readonly serviceFilter = "";
   readonly environment = "";
   readonly language = "search";
   readonly query = "";

@@ -29,10 +29,11 @@ self.onmessage = (event: MessageEvent<TailRequest>) => {
 async function follow({
   tenant,
   environment,
+  serviceFilter,
   language,
   query,
 }: Extract<TailRequest, { kind: "follow" }>): Promise<void> {
-  const http = new EnvironmentClient(tenant, environment);
+  const http = new EnvironmentClient(tenant, environment, "", false, serviceFilter);
   const tail = language === "logql" ? tailLogLines : tailLogs;
   for await (const event of resumingTail((cursor, signal) => tail(http, query, cursor, signal))) {
     if (event.kind === "part") {

@@ -8,6 +8,8 @@ export type TailRequest =
       readonly kind: "follow";
       readonly tenant: string;
       readonly environment: string;
+      /** See `HttpClient.filter`. */
+      readonly serviceFilter: string;
       readonly language: LogLanguage;
       readonly query: string;
     }

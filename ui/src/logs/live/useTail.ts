@@ -37,8 +37,8 @@ export function useTail(source: LogSource, begun: readonly LogRecord[]): LiveTai
         setFailure(data.kind === "interrupted" ? data.message : undefined);
       }
     };
-    const { tenant, environment, language, query } = source;
-    send({ kind: "follow", tenant, environment, language, query });
+    const { tenant, environment, serviceFilter, language, query } = source;
+    send({ kind: "follow", tenant, environment, serviceFilter, language, query });
     const abort = new AbortController();
     const filling = setTimeout(() => void fill(buffer, source, abort.signal), FILL_MILLIS);
     return () => {
