@@ -28,12 +28,27 @@ public record Cause(Kind kind, String name, DetectionSignal signal, String envir
     /** Too many services failed at once for a coincidence, but they share nothing that is known. */
     UNKNOWN,
     /** The spans of all services are missing. */
-    TELEMETRY
+    TELEMETRY;
+
+    /** Whether pods of several services run there. */
+    public boolean isLocation() {
+      return switch (this) {
+        case NODE, HOST, ZONE, CLUSTER, REGION, VERSION -> true;
+        case SERVICE, DATABASE, QUEUE, EXTERNAL, UNKNOWN, TELEMETRY -> false;
+      };
+    }
+  }
+
+  public Cause in(String otherEnvironment) {
+    return new Cause(kind, name, signal, otherEnvironment);
   }
 
   /** Whether both name one place, whatever their effects. */
   public boolean isSamePlace(Cause other) {
-    return kind == other.kind && name.equals(other.name) && mayAffect(other.environment);
+    boolean isBroker = kind == Kind.QUEUE && (name.isEmpty() || other.name.isEmpty());
+    return kind == other.kind
+        && (isBroker || name.equals(other.name))
+        && mayAffect(other.environment);
   }
 
   /** Whether a symptom in an environment, which is empty if it is unknown, can have this cause. */

@@ -66,13 +66,6 @@ public record Finding(
     return signal == DetectionSignal.TRAFFIC;
   }
 
-  /** Whether both describe one anomaly, possibly at different times. */
-  public boolean isSameAnomaly(Finding other) {
-    return startUnixSeconds == other.startUnixSeconds
-        && signal == other.signal
-        && operation.equals(other.operation);
-  }
-
   public boolean isAnomalous() {
     return !hasEnded() && !isWithinBaseline();
   }

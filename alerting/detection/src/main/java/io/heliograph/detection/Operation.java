@@ -2,7 +2,6 @@ package io.heliograph.detection;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
@@ -17,11 +16,6 @@ public record Operation(String service, String name, String kind) implements Com
 
   /** A placeholder that belongs to no service. */
   public static final Operation NONE = new Operation("", "", "");
-
-  private static final Comparator<Operation> ORDER =
-      Comparator.comparing(Operation::service)
-          .thenComparing(Operation::name)
-          .thenComparing(Operation::kind);
 
   /** The part of a service that a name stands for. */
   public enum Role {
@@ -84,6 +78,8 @@ public record Operation(String service, String name, String kind) implements Com
 
   @Override
   public int compareTo(Operation other) {
-    return ORDER.compare(this, other);
+    int order = service.compareTo(other.service);
+    order = order != 0 ? order : name.compareTo(other.name);
+    return order != 0 ? order : kind.compareTo(other.kind);
   }
 }

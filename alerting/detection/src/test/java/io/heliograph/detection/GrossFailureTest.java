@@ -149,6 +149,7 @@ class GrossFailureTest {
     Change failing = new Change(1, 0.3, 1);
     for (int i = -16 * MINUTE; i < 3 * MINUTE; i++) {
       boolean isDatabaseDown = i >= 0 && i < 8;
+      traffic.change("rates", "get", isDatabaseDown ? failing : Change.NONE);
       traffic.change("tax", "get", i >= 0 ? failing : Change.NONE);
       traffic.change("shop", "buy", isDatabaseDown || i >= 10 ? failing : Change.NONE);
       Step step = traffic.next();

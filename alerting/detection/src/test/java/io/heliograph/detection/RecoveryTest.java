@@ -83,24 +83,23 @@ class RecoveryTest {
   }
 
   @Test
-  void callerWithFewCalls_doesNotLeadWithNormalValues_whileItsRecoveryIsUnconfirmed() {
+  void callerWithFewCalls_recoversWithTheCause_andDoesNotLeadWithNormalValues() {
     traffic.with("batch", "run", 0.5).calling("batch", "payment");
     traffic.feed(detector, 45 * MINUTE);
     traffic.change("batch", "run", new Change(1, 0.06, 1));
     payment(new Change(1, 0.1, 1), 10 * MINUTE);
     traffic.change("batch", "run", Change.NONE);
 
-    List<Finding> worstWhileUnconfirmed = new ArrayList<>();
-    for (int step = 0; step < 5 * MINUTE - 1; step++) {
-      payment(Change.NONE, 1);
-      if (incident().findings().stream().anyMatch(Finding::isWithinBaseline)) {
-        worstWhileUnconfirmed.add(incident().worst().orElseThrow());
-      }
-    }
+    long end = traffic.unixSeconds();
+    assertThat(incident().findings()).map(Finding::service).contains("batch");
+    payment(Change.NONE, MINUTE);
 
-    assertThat(worstWhileUnconfirmed)
-        .anyMatch(Finding::hasEnded)
-        .allMatch(worst -> worst.seen() > worst.baselineHigh());
+    for (int step = 0; step < 4 * MINUTE - 1; step++) {
+      payment(Change.NONE, 1);
+      Finding worst = incident().worst().orElseThrow();
+      assertThat(incident().endUnixSeconds()).isEqualTo(end);
+      assertThat(worst.seen()).isGreaterThan(worst.baselineHigh());
+    }
   }
 
   static Stream<Change> faults() {
@@ -191,7 +190,7 @@ class RecoveryTest {
   }
 
   @Test
-  void serviceThatJoinedAnIncident_keepsItOpenWithAGrossFailure() {
+  void grossFailureThatOutlastsTheCause_getsItsOwnIncident() {
     traffic.with("batch", "run", 5).calling("batch", "payment");
     traffic.feed(detector, 20 * MINUTE);
     payment(new Change(1, 0.2, 1), 2 * MINUTE);
@@ -201,7 +200,7 @@ class RecoveryTest {
     payment(Change.NONE, 10 * MINUTE);
     assertThat(incident().alerts())
         .extracting(ServiceAlert::service, ServiceAlert::isOpen)
-        .containsExactly(tuple("payment", false), tuple("batch", true));
+        .containsExactly(tuple("batch", true));
   }
 
   @Test

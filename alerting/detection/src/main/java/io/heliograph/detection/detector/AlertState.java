@@ -2,6 +2,7 @@ package io.heliograph.detection.detector;
 
 import com.google.common.math.IntMath;
 import io.heliograph.detection.Step;
+import io.heliograph.detection.incident.IncidentTracker;
 import io.heliograph.detection.model.State;
 
 /**
@@ -30,7 +31,7 @@ final class AlertState {
   static final double RECOVERY_FRACTION = 0.75;
 
   /** Five minutes of consecutive recovery steps close an alert. */
-  static final int RECOVERY_STEPS = 30;
+  static final int RECOVERY_STEPS = IncidentTracker.RESOLVE_SECONDS / Step.SECONDS;
 
   static final int RECOVERY_SECONDS = RECOVERY_STEPS * Step.SECONDS;
 

@@ -1,5 +1,6 @@
 package io.heliograph.detection.detector;
 
+import io.heliograph.detection.Cause;
 import io.heliograph.detection.Decision;
 import io.heliograph.detection.DetectorSettings;
 import io.heliograph.detection.Finding;
@@ -7,14 +8,17 @@ import io.heliograph.detection.Incident;
 import io.heliograph.detection.ModelDrift;
 import io.heliograph.detection.Operation;
 import io.heliograph.detection.Problem;
-import io.heliograph.detection.ServiceAlert;
 import io.heliograph.detection.ServiceHealth;
 import io.heliograph.detection.ServiceSettings;
 import io.heliograph.detection.Step;
+import io.heliograph.detection.attribution.Attribution;
+import io.heliograph.detection.attribution.CallGraph;
 import io.heliograph.detection.calendar.BusinessCalendar;
 import io.heliograph.detection.calendar.CalendarHistory;
 import io.heliograph.detection.calendar.LocalStep;
+import io.heliograph.detection.incident.IncidentTracker;
 import io.heliograph.detection.model.Monitor;
+import io.heliograph.detection.model.OperationModel;
 import io.heliograph.detection.model.State;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,7 +26,7 @@ import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
 
@@ -38,15 +42,15 @@ import java.util.function.Predicate;
  *       service is scored or trained.
  *   <li>A {@link ServiceDetector} for each service combines the scores of its models into evidence,
  *       which opens or closes the service's alert.
- *   <li>{@link IncidentGroups} puts the alerts of one fault into one incident.
+ *   <li>{@link IncidentTracker} puts the symptoms of one cause into one incident.
  * </ol>
  *
  * <p>Example: web calls checkout, which calls ledger. A tenth of ledger's requests fail from 12:00
  * to 12:10. The alerts of ledger and web open within a minute of each other, and share an incident.
  * Checkout was first deployed an hour ago, so it is still in training. By itself it would alert
- * only for a gross failure, but beside a related alert, any anomalous errors make it <i>follow</i>
- * that incident. The alerts close five minutes after the errors end, at about 12:15, and the
- * incident closes with the last of them.
+ * only for a gross failure, but its errors come from ledger, so it <i>follows</i> that incident.
+ * The alerts close five minutes after the errors end, at about 12:15, and the incident closes with
+ * the last of them.
  *
  * <p>The same steps, decisions and calendars give the same result, bit for bit, also if the state
  * is encoded and decoded between them. Confined to one thread.
@@ -63,11 +67,14 @@ public final class Detector {
 
   private ServiceSettings settings;
   private CalendarHistory calendars = CalendarHistory.NONE;
-  private final CallGraph calls = new CallGraph();
-  private final IncidentGroups incidents = new IncidentGroups(calls);
+  private final Attribution attribution = new Attribution();
+  private final CallGraph calls = attribution.graph();
   private final MissingSpansDetector ingest = new MissingSpansDetector(calls);
   private final Services services = new Services();
   private final Producers producers = new Producers(services, calls);
+  private final IncidentTracker incidents =
+      new IncidentTracker(
+          attribution, new ServiceSymptoms(services, name -> settings.of(name), this::unixSeconds));
 
   /** Decisions that are not yet applied, in arrival order. */
   private final List<Decision> decisions = new ArrayList<>();
@@ -120,8 +127,8 @@ public final class Detector {
    *
    * @param step the step to score, which must be later than the previous step; the steps in between
    *     are scored as empty
-   * @return the incidents that opened, gained a finding, recovered, relapsed or closed in these
-   *     steps; {@link #incidents} has the current values of all
+   * @return the incidents that opened, gained a finding, changed their cause, merged, recovered,
+   *     relapsed or closed in these steps; {@link #incidents} has the current values of all
    */
   public List<Incident> step(Step step) {
     long now = step.unixSeconds();
@@ -147,7 +154,7 @@ public final class Detector {
       services.forget(now).forEach(service -> close(service, now));
     }
     services.makeRoom(now).forEach(service -> close(service, now));
-    step.calls().forEach(call -> calls.see(call.caller(), call.callee(), now));
+    attribution.connect(step);
     long spans = services.count(step, settings.active().maxOperations(), maxBytes);
     pauseSeconds = spans > 0 ? 0 : pauseSeconds + Step.SECONDS;
     BusinessCalendar calendar = calendars.at(now);
@@ -159,25 +166,15 @@ public final class Detector {
     }
     if (!ingest.isUnusable()) {
       TenantStep tenant = new TenantStep(time, pauseSeconds, services.medianLevel(), producers);
-      scoreServices(tenant, step.isIncomplete());
+      Set<String> affected = incidents.affectedServices();
+      scoreServices(tenant, step.isIncomplete(), affected);
+      attribution.count(step, services::isMonitored, affected::contains, incidents.needsCauses());
     } else if (step.isIncomplete()) {
       services.all().forEach(service -> service.models().discardCounts());
     } else {
       services.all().forEach(this::discardAsMissing);
     }
-    incidents.separateFaults(
-        now,
-        finding ->
-            serviceOf(finding)
-                .map(service -> service.divide(finding, now, settings.of(service.name())))
-                .orElse(List.of(finding)));
-    incidents.closeRecovered(
-        now, finding -> serviceOf(finding).ifPresent(service -> service.forget(finding)));
-    return incidents.takeChanges(now);
-  }
-
-  private Optional<ServiceDetector> serviceOf(Finding finding) {
-    return Optional.ofNullable(services.find(finding.service()));
+    return incidents.finishStep(now);
   }
 
   /** Reports missing spans as an incident without a service. Training pauses meanwhile. */
@@ -192,17 +189,14 @@ public final class Detector {
                     settings.active().aloneDeviations()));
     switch (ingest.step(unixSeconds, spans, loads)) {
       case OPENED ->
-          incidents.open(
-              new ServiceAlert(
-                  "", unixSeconds, 0, 1, since.apply(ingest.startUnixSeconds(unixSeconds))));
+          incidents.report("", unixSeconds, 1, since.apply(ingest.startUnixSeconds(unixSeconds)));
       case CLOSED ->
-          incidents.update(
-              "",
-              alert -> alert.close(unixSeconds, unixSeconds - MissingSpansDetector.DELAY_SECONDS));
+          incidents.close("", unixSeconds, unixSeconds - MissingSpansDetector.DELAY_SECONDS);
       case NONE -> {
         if (ingest.isStillMissing()) {
-          incidents.update(
-              "", alert -> alert.with(unixSeconds, 1, since.apply(alert.startUnixSeconds())));
+          incidents
+              .startOf("")
+              .ifPresent(start -> incidents.report("", unixSeconds, 1, since.apply(start)));
         }
       }
     }
@@ -258,10 +252,11 @@ public final class Detector {
 
   /**
    * A silent consumer counts as stalled only if its producers still have traffic. In a complete
-   * step, all models therefore get their counts before any service is judged. An incomplete step
-   * needs no such order, because it does not score silent operations.
+   * step, all models therefore get their counts before a consumer is judged. Other services are
+   * judged at once, while their models are in the CPU's cache. An incomplete step needs no such
+   * order, because it does not score silent operations.
    */
-  private void scoreServices(TenantStep tenant, boolean isIncomplete) {
+  private void scoreServices(TenantStep tenant, boolean isIncomplete, Set<String> affected) {
     for (ServiceDetector service : services.all()) {
       if (service.isFollowing() && !service.isTraining(unixSeconds, settings.of(service.name()))) {
         close(service, unixSeconds);
@@ -273,21 +268,25 @@ public final class Detector {
           .forEach(one -> apply(one, one.stepIncomplete(tenant, settings.of(one.name()))));
       return;
     }
-    services.all().forEach(one -> one.observe(tenant, settings.of(one.name())));
-    services.all().forEach(one -> apply(one, one.step(tenant, settings.of(one.name()))));
-    services.all().forEach(this::follow);
+    List<ServiceDetector> consumers = new ArrayList<>();
+    for (ServiceDetector service : services.all()) {
+      service.observe(tenant, settings.of(service.name()));
+      if (service.operations().stream().anyMatch(OperationModel::isConsumer)) {
+        consumers.add(service);
+      } else {
+        apply(service, service.step(tenant, settings.of(service.name())));
+      }
+    }
+    consumers.forEach(one -> apply(one, one.step(tenant, settings.of(one.name()))));
+    services.all().forEach(one -> follow(one, affected.contains(one.name())));
   }
 
   private void apply(ServiceDetector service, AlertState.Change change) {
     DetectorSettings serviceSettings = settings.of(service.name());
     switch (change) {
       case OPENED -> {
-        if (service.isFollowing()) {
-          service.stopFollowing();
-          updateAlert(service, serviceSettings);
-        } else {
-          incidents.open(newAlert(service, serviceSettings));
-        }
+        service.stopFollowing();
+        updateAlert(service, serviceSettings);
       }
       case CLOSED -> close(service, unixSeconds);
       case NONE -> {
@@ -303,47 +302,30 @@ public final class Detector {
     incidents.report(service.name(), unixSeconds, service.evidence(), findings);
   }
 
-  private ServiceAlert newAlert(ServiceDetector service, DetectorSettings serviceSettings) {
-    return new ServiceAlert(
-        service.name(),
-        unixSeconds,
-        0,
-        service.evidence(),
-        service.findings(unixSeconds, serviceSettings));
-  }
-
   /**
-   * A service in training opens an incident only for a gross failure. But if it has more errors
-   * while a related service alerts, it is part of that incident.
+   * A service in training opens an incident only for a gross failure. But while an incident affects
+   * it, any anomalous errors are symptoms.
    */
-  private void follow(ServiceDetector service) {
+  private void follow(ServiceDetector service, boolean isAffected) {
     DetectorSettings serviceSettings = settings.of(service.name());
     if (service.isFollowing()) {
-      if (service.areSymptomsOver(serviceSettings) || alertingRelative(service).isEmpty()) {
-        close(service, unixSeconds);
+      if (!isAffected || service.areSymptomsOver(serviceSettings)) {
+        incidents.report(
+            service.name(), unixSeconds, 0, service.endSymptoms(unixSeconds, serviceSettings));
+        incidents.close(service.name(), unixSeconds, unixSeconds);
       }
-    } else if (!service.isAlerting()
+    } else if (isAffected
+        && !service.isAlerting()
         && service.isTraining(unixSeconds, serviceSettings)
         && service.isFailing(serviceSettings)) {
-      alertingRelative(service)
-          .ifPresent(relative -> {
-            service.follow(unixSeconds, serviceSettings);
-            incidents.join(newAlert(service, serviceSettings), relative);
-          });
+      service.follow(unixSeconds, serviceSettings);
+      updateAlert(service, serviceSettings);
     }
   }
 
-  private Optional<String> alertingRelative(ServiceDetector service) {
-    return services.all().stream()
-        .filter(other -> other.isAlerting() && calls.areRelated(service.name(), other.name()))
-        .map(ServiceDetector::name)
-        .findFirst();
-  }
-
   private void close(ServiceDetector service, long now) {
-    List<Finding> findings = service.endSymptoms(now, settings.of(service.name()));
-    incidents.report(service.name(), now, 0, findings);
-    incidents.update(service.name(), alert -> alert.close(now, now - AlertState.RECOVERY_SECONDS));
+    incidents.report(service.name(), now, 0, service.endSymptoms(now, settings.of(service.name())));
+    incidents.close(service.name(), now, now - AlertState.RECOVERY_SECONDS);
   }
 
   /**
@@ -393,6 +375,7 @@ public final class Detector {
 
   /** Removes the baselines of some services, and closes their alerts. */
   public void forget(Predicate<String> names) {
+    attribution.forget(names);
     services.remove(names).forEach(service -> close(service, unixSeconds));
   }
 
@@ -419,6 +402,17 @@ public final class Detector {
   /** The open incidents, as they are now. */
   public List<Incident> incidents() {
     return incidents.incidents(unixSeconds);
+  }
+
+  /**
+   * Decides on a symptom from another source, such as a lasting state, as on its own findings.
+   * Changes nothing, so the leader alone may call it.
+   *
+   * @param symptom the service, its signal and its environment
+   * @return the cause of the open incident that it belongs to, or else the cause for a new one
+   */
+  public Cause explain(Cause symptom, long sinceUnixSeconds) {
+    return incidents.explain(symptom, sinceUnixSeconds, unixSeconds);
   }
 
   /** When the last step began; 0 before the first. */
@@ -461,7 +455,7 @@ public final class Detector {
   private void transfer(State state) {
     unixSeconds = state.of(unixSeconds);
     services.transferOmitted(state);
-    calls.transfer(state);
+    attribution.transfer(state);
     incidents.transfer(state);
     ingest.transfer(state);
     services.transfer(state);

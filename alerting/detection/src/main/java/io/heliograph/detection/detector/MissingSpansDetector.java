@@ -4,6 +4,7 @@ import io.heliograph.detection.DetectionSignal;
 import io.heliograph.detection.Finding;
 import io.heliograph.detection.Operation;
 import io.heliograph.detection.Step;
+import io.heliograph.detection.attribution.CallGraph;
 import io.heliograph.detection.model.State;
 import java.util.List;
 

@@ -22,46 +22,64 @@ final class Monitors {
   /** A monitor can be replaced after this long without data. */
   private static final long IDLE_SECONDS = 600;
 
+  /** A new instance replaces one that has been idle this long, or deploys would fill the limit. */
+  private static final long RETIRED_SECONDS = 3_600;
+
   private static final long DAY_SECONDS = 86_400;
 
   /** The monitors, in the order in which they were first seen. */
   private final Map<Operation, Monitor> monitors = new LinkedHashMap<>();
 
+  private long sizeBytes;
+
   Collection<Monitor> all() {
     return monitors.values();
   }
 
+  long sizeBytes() {
+    return sizeBytes;
+  }
+
+  @Nullable Monitor find(Operation operation) {
+    return monitors.get(operation);
+  }
+
   /**
-   * Returns the monitor of an operation, and creates it if necessary; null if there is no room.
+   * Creates the monitor of an operation; null if there is no room.
    *
    * @param mayGrow whether the tenant has room for another monitor
    */
-  @Nullable Monitor of(Operation operation, long unixSeconds, boolean mayGrow) {
-    Monitor known = monitors.get(operation);
-    if (known != null) {
-      return known;
-    }
+  @Nullable Monitor add(Operation operation, long unixSeconds, boolean mayGrow) {
     List<Monitor> sameRole =
         all().stream().filter(one -> one.operation().kind().equals(operation.kind())).toList();
-    if (!mayGrow || sameRole.size() >= MONITORS_MAX) {
+    boolean isFull = !mayGrow || sameRole.size() >= MONITORS_MAX;
+    if (isFull || operation.role() == Operation.Role.INSTANCE) {
+      long idleSince = unixSeconds - (isFull ? IDLE_SECONDS : RETIRED_SECONDS);
       Monitor idlest =
           sameRole.stream()
-              .filter(one -> one.countedCalls() == 0)
+              .filter(one -> one.countedCalls() == 0 && one.lastUnixSeconds() <= idleSince)
               .min(Comparator.comparingLong(Monitor::lastUnixSeconds))
               .orElse(null);
-      if (idlest == null || unixSeconds - idlest.lastUnixSeconds() < IDLE_SECONDS) {
+      if (idlest != null) {
+        monitors.remove(idlest.operation());
+      } else if (isFull) {
         return null;
       }
-      monitors.remove(idlest.operation());
     }
     Monitor created = Monitor.of(operation, unixSeconds);
     monitors.put(operation, created);
+    measure();
     return created;
+  }
+
+  private void measure() {
+    sizeBytes = monitors.keySet().stream().mapToLong(Monitor::sizeBytes).sum();
   }
 
   /** Removes the monitors that have had no data for days. */
   void forget(long unixSeconds) {
     all().removeIf(one -> unixSeconds - one.lastUnixSeconds() > retentionDays(one) * DAY_SECONDS);
+    measure();
   }
 
   /** Long enough for an instance to survive a long weekend, and a weekly baseline a missed week. */
@@ -76,5 +94,6 @@ final class Monitors {
     state
         .all(all(), () -> Monitor.of(Operation.NONE, 0), one -> one.transfer(state))
         .forEach(one -> monitors.put(one.operation(), one));
+    measure();
   }
 }

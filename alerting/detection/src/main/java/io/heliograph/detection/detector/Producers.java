@@ -1,5 +1,6 @@
 package io.heliograph.detection.detector;
 
+import io.heliograph.detection.attribution.CallGraph;
 import io.heliograph.detection.model.OperationModel;
 
 /**

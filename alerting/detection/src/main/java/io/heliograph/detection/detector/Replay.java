@@ -55,6 +55,10 @@ public final class Replay {
       detector.learnLimits(List.of()).forEach(detector::decide);
     }
     for (Incident incident : detector.step(step)) {
+      if (!incident.mergedInto().isEmpty()) {
+        incidents.remove(incident.id());
+        continue;
+      }
       if (incident.openedUnixSeconds() >= evaluationStartUnixSeconds) {
         incidents.put(incident.id(), incident);
       }
@@ -71,7 +75,7 @@ public final class Replay {
     return detector.health();
   }
 
-  /** The latest state of each incident that opened in the evaluated period. */
+  /** The latest state of each incident that opened in the evaluated period, and did not merge. */
   public List<Incident> incidents() {
     return new ArrayList<>(incidents.values());
   }

@@ -17,6 +17,7 @@ import io.heliograph.detection.model.State;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.DoublePredicate;
 
 /**
@@ -71,7 +72,7 @@ final class ServiceDetector {
   private long versionUnixSeconds;
   private double evidence;
 
-  /** Whether the service, still in training, has joined the incident of a related service. */
+  /** Whether the service, still in training, has joined an incident that affects it. */
   private boolean isFollowing;
 
   ServiceDetector(String name) {
@@ -175,12 +176,13 @@ final class ServiceDetector {
   /** Judges the step that was {@linkplain #observe observed}. */
   AlertState.Change step(TenantStep tenant, DetectorSettings settings) {
     long unixSeconds = tenant.time().unixSeconds();
-    record(unixSeconds, settings);
-    double gross = scoreGrossFailures(models.all(), tenant, settings);
+    List<Monitor> active = models.active();
+    record(active, unixSeconds, settings);
+    double gross = scoreGrossFailures(active, tenant, settings);
     evidence = Math.max(evidence, gross);
     AlertState.Change change =
         alert.step(evidence, limit(unixSeconds), alertSteps(gross, unixSeconds, settings));
-    track(models.all(), unixSeconds, settings);
+    track(active, unixSeconds, settings);
     return alert.isOpen() && areSymptomsOver(settings) ? alert.close() : change;
   }
 
@@ -192,7 +194,7 @@ final class ServiceDetector {
     if (complete.isEmpty()) {
       return AlertState.Change.NONE;
     }
-    record(unixSeconds, settings);
+    record(models.active(), unixSeconds, settings);
     double gross = scoreGrossFailures(complete, tenant, settings);
     evidence = Math.max(evidence, gross);
     AlertState.Change change =
@@ -225,6 +227,9 @@ final class ServiceDetector {
         boolean isWarmUp = signal.signal() == DetectionSignal.DURATION && isStarting(unixSeconds);
         double tolerance = isWarmUp ? settings.deployMultiplier() : 1;
         strongest = Math.max(strongest, signal.grossEvidence() / tolerance);
+        if (signal.grossEvidence() > 0) {
+          monitor.stayActive();
+        }
       }
     }
     return strongest;
@@ -274,26 +279,27 @@ final class ServiceDetector {
   /** Whether any operation has anomalous errors. Unlike the other signals, they need no history. */
   boolean isFailing(DetectorSettings settings) {
     return operations().stream()
-        .anyMatch(one -> Symptoms.isAnomalous(one.signal(DetectionSignal.ERRORS), settings));
+        .anyMatch(one ->
+            !one.isIdle() && Symptoms.isAnomalous(one.signal(DetectionSignal.ERRORS), settings));
   }
 
   boolean isFollowing() {
     return isFollowing;
   }
 
-  /** Starts tracking errors as part of a related service's incident, from the step just scored. */
+  /** Starts tracking errors as part of an incident, from the step just scored. */
   void follow(long unixSeconds, DetectorSettings settings) {
     isFollowing = true;
-    track(models.all(), unixSeconds, settings);
+    track(models.active(), unixSeconds, settings);
   }
 
-  /** The service has opened its own alert, which stays in the incident that it followed. */
+  /** The service has opened its own alert. */
   void stopFollowing() {
     isFollowing = false;
   }
 
-  private void record(long unixSeconds, DetectorSettings settings) {
-    evidence = computeEvidence(unixSeconds, settings);
+  private void record(List<Monitor> active, long unixSeconds, DetectorSettings settings) {
+    evidence = computeEvidence(active, unixSeconds, settings);
     past.add(unixSeconds, evidence);
     if (operations().isEmpty()) {
       // Only log records have arrived, so the step has no loss.
@@ -313,11 +319,12 @@ final class ServiceDetector {
   }
 
   /** Computes the evidence from the strongest signal alone, or from two primary ones together. */
-  private double computeEvidence(long unixSeconds, DetectorSettings settings) {
+  private double computeEvidence(
+      List<Monitor> active, long unixSeconds, DetectorSettings settings) {
     double alone = 0;
     double first = 0;
     double second = 0;
-    for (Monitor monitor : models.all()) {
+    for (Monitor monitor : active) {
       for (SignalModel signal : monitor.signals()) {
         double deviations = deviations(monitor, signal, unixSeconds, settings);
         if (deviations > 0) {
@@ -346,15 +353,31 @@ final class ServiceDetector {
     return withVersion(symptoms.findings(models.all(), thresholdDeviations(unixSeconds, settings)));
   }
 
-  /** Restarts a symptom after its latest pause, and returns the findings before and after that. */
-  List<Finding> divide(Finding finding, long unixSeconds, DetectorSettings settings) {
+  /** See {@link Symptoms#divide}. */
+  List<Finding> divide(
+      Finding finding, long earliestUnixSeconds, long unixSeconds, DetectorSettings settings) {
     return withVersion(
-        symptoms.divide(finding, models.all(), thresholdDeviations(unixSeconds, settings)));
+        symptoms.divide(
+            finding,
+            earliestUnixSeconds,
+            models.all(),
+            thresholdDeviations(unixSeconds, settings)));
   }
 
-  /** Forgets a symptom whose incident has closed, while the service alerts for another one. */
-  void forget(Finding finding) {
-    symptoms.remove(finding, models.all());
+  /** Ends a symptom whose cause has recovered, and the alert with its last symptom. */
+  Optional<Finding> end(Finding finding, long unixSeconds, DetectorSettings settings) {
+    Optional<Finding> ended =
+        symptoms.remove(finding, models.all(), thresholdDeviations(unixSeconds, settings));
+    if (symptoms.isEmpty()) {
+      alert.close();
+      isFollowing = false;
+    }
+    return ended.map(this::withVersion);
+  }
+
+  /** See {@link Symptoms#clearOtherEvidence}. */
+  void clearEvidence(long unixSeconds) {
+    models.all().forEach(monitor -> symptoms.clearOtherEvidence(monitor, unixSeconds));
   }
 
   /** See {@link Symptoms#interrupt}. */

@@ -57,6 +57,17 @@ final class ServiceModels {
     return Iterables.concat(operations, monitors.all());
   }
 
+  /** The monitors whose last step was scored. */
+  List<Monitor> active() {
+    List<Monitor> active = new ArrayList<>();
+    for (Monitor monitor : all()) {
+      if (!monitor.isIdle()) {
+        active.add(monitor);
+      }
+    }
+    return active;
+  }
+
   boolean isEmpty() {
     return operations.isEmpty() && monitors.all().isEmpty();
   }
@@ -78,7 +89,6 @@ final class ServiceModels {
       zone = calendar.zone();
     }
     operations.forEach(operation -> operation.begin(time));
-    monitors.all().forEach(monitor -> monitor.begin(time));
   }
 
   /** Scores the current step. */
@@ -104,9 +114,12 @@ final class ServiceModels {
         }
       }
     }
-    OperationModel.corroborate(trained);
+    OperationModel.corroborate(trained, step);
     ServiceStep sampled = step.withSamplingRise(sampling.step(operations));
-    monitors.all().forEach(monitor -> monitor.step(sampled));
+    for (Monitor monitor : monitors.all()) {
+      monitor.begin(time);
+      monitor.step(sampled);
+    }
   }
 
   /**
@@ -152,6 +165,7 @@ final class ServiceModels {
             1,
             1,
             Peers.NONE);
+    complete.forEach(Monitor::stayActive);
     complete.forEach(operation -> operation.step(step));
     discardCounts();
     return complete;

@@ -24,6 +24,11 @@ final class Services {
   /** An operation is removed after this long without calls. */
   private static final long FORGET_SECONDS = 28 * 86_400;
 
+  /**
+   * A fleet with 8,000 operations has about 15,000 calls, callers, instances and error patterns.
+   */
+  private static final long MONITORS_PER_OPERATION = 3;
+
   /** Both in the order in which they were first seen. */
   private final Map<String, ServiceDetector> services = new LinkedHashMap<>();
 
@@ -64,26 +69,18 @@ final class Services {
 
   /** The memory of all monitors once they are trained. */
   long sizeBytes() {
-    long bytes = 0;
-    for (Operation operation : operations.keySet()) {
-      bytes += Monitor.sizeBytes(operation);
-    }
-    for (ServiceDetector service : all()) {
-      for (Monitor monitor : service.models().monitors().all()) {
-        bytes += Monitor.sizeBytes(monitor.operation());
-      }
-    }
-    return bytes;
+    return (long) operations.size() * Monitor.sizeBytes(Operation.NONE)
+        + all().stream().mapToLong(one -> one.models().monitors().sizeBytes()).sum();
   }
 
   /**
    * Adds a step's observations, and returns the number of its spans.
    *
-   * @param maxMonitors the maximum number of operations, and separately of other monitors
+   * @param maxMonitors the maximum number of operations, which also limits the other monitors
    * @param maxBytes the {@link #sizeBytes} above which no monitor is added
    */
   long count(Step step, int maxMonitors, long maxBytes) {
-    freeBytes = maxBytes == Long.MAX_VALUE ? maxBytes : maxBytes - sizeBytes();
+    freeBytes = maxBytes - sizeBytes();
     long now = step.unixSeconds();
     operationsOmitted = 0;
     monitors = 0;
@@ -142,13 +139,18 @@ final class Services {
   }
 
   private @Nullable Monitor monitor(Operation operation, long unixSeconds, int maxMonitors) {
-    boolean mayGrow = monitors < maxMonitors && fits(operation);
-    if (!mayGrow && find(operation.service()) == null) {
+    ServiceDetector service = find(operation.service());
+    Monitor known = service == null ? null : service.models().monitors().find(operation);
+    if (known != null) {
+      return known;
+    }
+    boolean mayGrow = monitors < MONITORS_PER_OPERATION * maxMonitors && fits(operation);
+    if (!mayGrow && service == null) {
       return null;
     }
     ServiceModels models = service(operation).models();
     int before = models.monitors().all().size();
-    Monitor monitor = models.monitors().of(operation, unixSeconds, mayGrow);
+    Monitor monitor = models.monitors().add(operation, unixSeconds, mayGrow);
     int added = models.monitors().all().size() - before;
     monitors += added;
     freeBytes -= (long) added * Monitor.sizeBytes(operation);
@@ -195,6 +197,20 @@ final class Services {
     List<ServiceDetector> empty = all().stream().filter(one -> one.models().isEmpty()).toList();
     empty.forEach(service -> services.remove(service.name()));
     return empty;
+  }
+
+  /** Whether a call has a monitor, or any other part belongs to a known service. */
+  boolean isMonitored(Operation operation) {
+    ServiceDetector service = find(operation.service());
+    return service != null
+        && (operation.role() != Operation.Role.CALL
+            || service.models().monitors().find(operation) != null);
+  }
+
+  /** The baseline traffic of an operation; 0 if it has none. */
+  double callsPerSecond(Operation operation) {
+    OperationModel model = operations.get(operation);
+    return model == null ? 0 : model.baselineCalls() / Step.SECONDS;
   }
 
   void add(ServiceDetector service) {

@@ -18,6 +18,9 @@ import java.util.function.Predicate;
 /** The symptoms of a service's open alert: every signal that has been anomalous since it opened. */
 final class Symptoms {
 
+  /** After this time without calls, the deviations of a signal are no longer current. */
+  private static final int QUIET_SECONDS = 40;
+
   private final Map<Operation, List<Symptom>> byOperation = new LinkedHashMap<>();
 
   /** A symptom with the model of its signal. */
@@ -56,6 +59,9 @@ final class Symptoms {
           && of(monitor).stream().noneMatch(symptom -> symptom.signal() == model.signal())) {
         add(monitor.operation(), new Symptom(model, unixSeconds));
       }
+    }
+    if (!of(monitor).isEmpty()) {
+      monitor.stayActive();
     }
   }
 
@@ -114,36 +120,54 @@ final class Symptoms {
     return findings;
   }
 
-  /**
-   * See {@link Symptom#restart}. Returns the earlier and the later finding, or only the given one.
-   */
-  List<Finding> divide(Finding finding, Iterable<Monitor> monitors, double thresholdDeviations) {
-    if (finding.latest().startUnixSeconds() <= finding.startUnixSeconds()) {
-      return List.of(finding);
-    }
-    return find(finding, monitors)
-        .map(one ->
-            List.of(
-                new Tracked(one.monitor, one.symptom.restart(), one.model)
-                    .ended(thresholdDeviations),
-                one.finding(thresholdDeviations)))
-        .orElse(List.of(finding));
+  /** See {@link Symptom#restart}. Returns the earlier and the later finding. */
+  List<Finding> divide(
+      Finding finding,
+      long earliestUnixSeconds,
+      Iterable<Monitor> monitors,
+      double thresholdDeviations) {
+    Tracked later = find(finding, monitors).orElseThrow();
+    Tracked earlier =
+        new Tracked(later.monitor, later.symptom.restart(earliestUnixSeconds), later.model);
+    return List.of(earlier.ended(thresholdDeviations), later.finding(thresholdDeviations));
   }
 
-  void remove(Finding finding, Iterable<Monitor> monitors) {
-    find(finding, monitors)
-        .ifPresent(one -> {
-          of(one.monitor).remove(one.symptom);
-          one.model.resetScore();
-        });
+  /** Removes one symptom with its evidence, and returns its final finding. */
+  Optional<Finding> remove(
+      Finding finding, Iterable<Monitor> monitors, double thresholdDeviations) {
+    Optional<Tracked> found = find(finding, monitors);
+    Optional<Finding> ended = found.map(one -> one.ended(thresholdDeviations));
+    found.ifPresent(one -> {
+      of(one.monitor).remove(one.symptom);
+      one.monitor.clearEvidence(one.model);
+    });
     byOperation.values().removeIf(List::isEmpty);
+    return ended;
+  }
+
+  boolean isEmpty() {
+    return byOperation.isEmpty();
+  }
+
+  /** Discards the evidence of the signals that have no symptom, unless they are deviating now. */
+  void clearOtherEvidence(Monitor monitor, long unixSeconds) {
+    boolean isQuiet = monitor.lastUnixSeconds() < unixSeconds - QUIET_SECONDS;
+    for (SignalModel model : monitor.signals()) {
+      boolean needsCalls =
+          model.signal() != DetectionSignal.TRAFFIC && model.signal() != DetectionSignal.CLIMB;
+      if (needsCalls
+          && (isQuiet || !model.isDeviating())
+          && of(monitor).stream().noneMatch(one -> one.signal() == model.signal())) {
+        monitor.clearEvidence(model);
+      }
+    }
   }
 
   private Optional<Tracked> find(Finding finding, Iterable<Monitor> monitors) {
     return tracked(monitors).stream()
         .filter(one ->
-            one.monitor.operation().equals(finding.operation())
-                && one.finding(0).isSameAnomaly(finding))
+            one.symptom.signal() == finding.signal()
+                && one.monitor.operation().equals(finding.operation()))
         .findFirst();
   }
 

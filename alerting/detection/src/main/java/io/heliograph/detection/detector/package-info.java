@@ -1,5 +1,5 @@
 /**
- * Weighs the evidence of each service, and groups alerts into incidents.
+ * Weighs the evidence of each service, and reports its symptoms to the package {@code incident}.
  *
  * <p>Starting point: {@link io.heliograph.detection.detector.Detector}. It depends on no store: the
  * caller passes a tenant's steps in time order, on one thread.

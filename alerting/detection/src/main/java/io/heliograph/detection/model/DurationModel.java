@@ -193,9 +193,7 @@ final class DurationModel extends WindowedModel {
     smallestWindowRise = forecast.smallestRise();
     smallestRise = Math.max(smallestWindowRise, noticeableRise(forecast));
     if (calls == 0) {
-      observe(new Observation(1, 0, 0, 0), 0);
-      hours.idle();
-      minutes.idle();
+      idle();
     } else {
       double value = sumLogMillis / calls - forecast.offset();
       if (lastCalls == 0) {
@@ -207,6 +205,13 @@ final class DurationModel extends WindowedModel {
       learn(calls / weight.weight(), value, forecast, stepDeviations);
     }
     scoreWindows();
+  }
+
+  /** Adds a step without calls, and does not score it. */
+  void idle() {
+    observe(Observation.IDLE, 0);
+    hours.idle();
+    minutes.idle();
   }
 
   private void learn(double spans, double value, Forecast forecast, double stepDeviations) {

@@ -89,6 +89,11 @@ final class Episode {
     return drift.steps() < DRIFT_STEPS_MIN ? observed : observed.minus(drift);
   }
 
+  /** Whether the sum is higher than one step can make it. */
+  boolean isBuildingUp() {
+    return sum >= STEP_DEVIATIONS_MAX;
+  }
+
   Observation observed() {
     return observed;
   }

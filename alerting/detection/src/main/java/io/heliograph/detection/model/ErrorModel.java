@@ -232,6 +232,26 @@ sealed class ErrorModel extends WindowedModel permits TailModel {
     baselineCalls = Decay.DAY * baselineCalls + stepCalls;
   }
 
+  /** Adds a step without calls, and does not score it. */
+  final void idle() {
+    observe(Observation.IDLE, 0);
+    run.step(Observation.IDLE, weight.weight());
+    for (int i = 0; i < Decay.SCALES; i++) {
+      double decay = Decay.ofScale(i);
+      sum[i] *= decay;
+      all[i] *= decay;
+      calls[i] *= decay;
+      expected[i] *= decay;
+      chance[i] =
+          Math.max(decay * decay * chance[i], weight.weight() * expected[i] / CALL_WEIGHT_MAX);
+      if (expected[i] > 0) {
+        learnDrift(i);
+      }
+    }
+    baselineErrors *= Decay.DAY;
+    baselineCalls *= Decay.DAY;
+  }
+
   /** The errors in a step that raise the shortest sum's score by {@code stepDeviations}. */
   private double maxStepErrors(double expectedNow, double stepVariance, double stepDeviations) {
     double shortestDecay = Decay.ofScale(0);

@@ -77,6 +77,12 @@ public final class ErrorPatternModel extends Monitor {
   }
 
   @Override
+  public void clearEvidence(SignalModel signal) {
+    super.clearEvidence(signal);
+    gross.clear();
+  }
+
+  @Override
   void transferModels(State state) {
     season.transfer(state);
     surge.transfer(state);

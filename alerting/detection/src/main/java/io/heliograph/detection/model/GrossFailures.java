@@ -179,6 +179,16 @@ final class GrossFailures {
     return first + progress * (last - first);
   }
 
+  /** Adds a step without calls. */
+  void idle() {
+    failing.idle();
+    slow.idle();
+  }
+
+  void clear(SignalModel signal) {
+    runs.stream().filter(run -> run.isOf(signal)).forEach(GrossRun::clear);
+  }
+
   void clear() {
     runs.forEach(GrossRun::clear);
   }

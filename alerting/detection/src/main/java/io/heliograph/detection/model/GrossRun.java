@@ -73,6 +73,17 @@ final class GrossRun {
         model.samplingDeviations(observed) / thresholdDeviations);
   }
 
+  /** Adds a step without calls. */
+  void idle() {
+    if (grossSteps > 0) {
+      step(0);
+    }
+  }
+
+  boolean isOf(SignalModel signal) {
+    return model.equals(signal);
+  }
+
   Observation observed() {
     return observed;
   }

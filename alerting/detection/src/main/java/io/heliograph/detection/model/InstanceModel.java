@@ -56,6 +56,19 @@ final class InstanceModel extends Monitor {
   }
 
   @Override
+  int idleStepsMax() {
+    return errors.isSuspect() || duration.isSuspect() ? 0 : Integer.MAX_VALUE;
+  }
+
+  @Override
+  void trainIdle(ServiceStep step, int steps) {
+    for (int i = 0; i < steps; i++) {
+      errors.idle();
+      duration.idle();
+    }
+  }
+
+  @Override
   void transferModels(State state) {
     weight.transfer(state);
     errors.transfer(state);

@@ -6,10 +6,15 @@ import io.heliograph.detection.Operation;
 import io.heliograph.detection.Step;
 import io.heliograph.detection.calendar.LocalStep;
 import java.util.List;
+import java.util.NoSuchElementException;
 
 /**
  * The signals of one {@linkplain Operation.Role part} of a service. In each step, the caller adds
  * the counts, calls {@link #begin}, and then either {@link #step} or {@link #discardCounts}.
+ *
+ * <p>Among 600 services, five of six monitors have no call in a step, and loading their models
+ * would take most of the time. A monitor that cannot become anomalous without a call therefore only
+ * counts its idle steps, and trains on them before it is next scored.
  */
 public abstract sealed class Monitor
     permits OperationModel, InstanceModel, ErrorPatternModel, ResourceModel {
@@ -20,6 +25,11 @@ public abstract sealed class Monitor
   private final Operation operation;
   private long firstUnixSeconds;
   private long lastUnixSeconds;
+
+  /** The steps without calls that were deferred, and how many more may be. */
+  private int deferredSteps;
+
+  private int deferrableSteps;
 
   /** The counts of the current step. */
   long calls;
@@ -94,10 +104,15 @@ public abstract sealed class Monitor
   }
 
   /**
-   * @throws java.util.NoSuchElementException if the monitor has no such signal
+   * @throws NoSuchElementException if the monitor has no such signal
    */
   public final SignalModel signal(DetectionSignal signal) {
-    return signals().stream().filter(one -> one.signal() == signal).findFirst().orElseThrow();
+    for (SignalModel one : signals()) {
+      if (one.signal() == signal) {
+        return one;
+      }
+    }
+    throw new NoSuchElementException(operation + " has no signal " + signal);
   }
 
   /** Adds counts to the current step; without any there were no calls. */
@@ -123,9 +138,55 @@ public abstract sealed class Monitor
   public final void step(ServiceStep step) {
     if (calls > 0) {
       markSeen(step.time().unixSeconds());
+    } else if (deferrableSteps > 0 && durations.isEmpty() && !Season.endsSlot(step.time())) {
+      deferrableSteps--;
+      deferredSteps++;
+      discardCounts();
+      return;
     }
+    catchUp(step);
     score(step);
     discardCounts();
+    deferrableSteps = idleStepsMax();
+  }
+
+  /** Whether the last step was deferred, so that no signal is anomalous or has a current value. */
+  public final boolean isIdle() {
+    return deferredSteps > 0;
+  }
+
+  /** Scores the next step even if it has no calls. */
+  public final void stayActive() {
+    deferrableSteps = 0;
+  }
+
+  /** Scores the current step after all, if it was deferred. */
+  final void wake(ServiceStep step) {
+    if (isIdle()) {
+      deferredSteps--;
+      stayActive();
+      step(step);
+    }
+  }
+
+  private void catchUp(ServiceStep step) {
+    if (deferredSteps > 0) {
+      trainIdle(step, deferredSteps);
+      deferredSteps = 0;
+    }
+  }
+
+  /** The number of steps without calls in which no score can become high. */
+  int idleStepsMax() {
+    return 0;
+  }
+
+  void trainIdle(ServiceStep step, int steps) {}
+
+  /** Discards the evidence that a signal has collected, because its fault has ended. */
+  public void clearEvidence(SignalModel signal) {
+    signal.resetScore();
+    signal.deviations = 0;
   }
 
   abstract void score(ServiceStep step);
@@ -150,6 +211,10 @@ public abstract sealed class Monitor
     monitor.firstUnixSeconds = state.of(firstUnixSeconds);
     monitor.lastUnixSeconds = state.of(lastUnixSeconds);
     monitor.transferModels(state);
+    if (state.hasCauses()) {
+      monitor.deferredSteps = state.of(deferredSteps);
+      monitor.deferrableSteps = state.of(deferrableSteps);
+    }
     return monitor;
   }
 

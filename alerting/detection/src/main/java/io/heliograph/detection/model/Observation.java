@@ -10,6 +10,9 @@ record Observation(long steps, double calls, double seen, double baseline) {
 
   static final Observation NONE = new Observation(0, 0, 0, 0);
 
+  /** One step without calls. */
+  static final Observation IDLE = new Observation(1, 0, 0, 0);
+
   Observation plus(Observation other) {
     return new Observation(
         steps + other.steps, calls + other.calls, seen + other.seen, baseline + other.baseline);

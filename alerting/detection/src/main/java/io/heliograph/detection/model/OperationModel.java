@@ -1,6 +1,7 @@
 package io.heliograph.detection.model;
 
 import io.heliograph.detection.DetectorSettings;
+import io.heliograph.detection.DurationCounts;
 import io.heliograph.detection.Operation;
 import io.heliograph.detection.Step;
 import io.heliograph.detection.calendar.LocalStep;
@@ -33,7 +34,11 @@ public final class OperationModel extends Monitor {
 
   private static final double FAST_CALL_SLOWDOWN = 2;
 
+  /** An operation can miss this many calls before its loss of traffic is suspect. */
+  private static final double MISSED_CALLS_MAX = 2;
+
   private final Operation.Role role;
+  private final boolean isConsumer;
   private final SpanWeight weight = new SpanWeight();
   private final Season season = new Season();
   private final TrafficModel traffic = new TrafficModel(weight);
@@ -46,6 +51,7 @@ public final class OperationModel extends Monitor {
   public OperationModel(Operation operation, long firstUnixSeconds) {
     super(operation, firstUnixSeconds);
     role = operation.role();
+    isConsumer = operation.isConsumer();
     gross = new GrossFailures(operation, traffic, errors, duration, tail);
     signals =
         switch (role) {
@@ -58,6 +64,10 @@ public final class OperationModel extends Monitor {
   @Override
   public List<SignalModel> signals() {
     return signals;
+  }
+
+  public boolean isConsumer() {
+    return isConsumer;
   }
 
   public boolean isTrained(long unixSeconds, int learningSeconds) {
@@ -73,6 +83,13 @@ public final class OperationModel extends Monitor {
 
   @Override
   public void begin(LocalStep time) {
+    if (role == Operation.Role.SPANS) {
+      moveSeason(time);
+    }
+  }
+
+  /** The season of calls is read only for their own scores, so it need not move in idle steps. */
+  private void moveSeason(LocalStep time) {
     season.move(time, duration.level(), weight.weight());
   }
 
@@ -84,6 +101,7 @@ public final class OperationModel extends Monitor {
   @Override
   void score(ServiceStep step) {
 
+    moveSeason(step.time());
     double maxStepDeviations = step.stepDeviations();
     weight.step(calls);
     if (role == Operation.Role.SPANS) {
@@ -100,6 +118,44 @@ public final class OperationModel extends Monitor {
         Math.max(traffic.deviations(), Math.max(duration.deviations(), tail.deviations()))
             >= FAULTY;
     season.count(calls, duration.seasonalValue(), tail.seasonalValue(), isFaulty);
+  }
+
+  @Override
+  int idleStepsMax() {
+    if (isSuspect() || tail.isSuspect() || isConsumer) {
+      return 0;
+    }
+    return role == Operation.Role.SPANS
+        ? (int) (MISSED_CALLS_MAX / Math.max(season.highestCalls(), baselineCalls()))
+        : Integer.MAX_VALUE;
+  }
+
+  private boolean isSuspect() {
+    return traffic.isSuspect() || errors.isSuspect() || duration.isSuspect();
+  }
+
+  @Override
+  void trainIdle(ServiceStep step, int steps) {
+    moveSeason(step.time());
+    for (int i = 0; i < steps; i++) {
+      if (role == Operation.Role.SPANS) {
+        traffic.step(step, season, 0);
+        tail.step(DurationCounts.NONE, 0, step.stepDeviations());
+      }
+      errors.idle();
+      duration.idle();
+      gross.idle();
+      season.count(0, 0, 0, false);
+    }
+  }
+
+  @Override
+  public void clearEvidence(SignalModel signal) {
+    super.clearEvidence(signal);
+    gross.clear(signal);
+    if (signal instanceof ErrorModel counted) {
+      counted.run().discard();
+    }
   }
 
   /** Passes over a step without calls, which is neither scored nor learned. */
@@ -171,8 +227,10 @@ public final class OperationModel extends Monitor {
   }
 
   /** Raises the scores that a service's other operations confirm. All must have been scored. */
-  public static void corroborate(List<OperationModel> operations) {
-    if (operations.size() > 1) {
+  public static void corroborate(List<OperationModel> operations, ServiceStep step) {
+    if (operations.size() > 1
+        && operations.stream().anyMatch(one -> !one.isIdle() && one.isSuspect())) {
+      operations.forEach(operation -> operation.wake(step));
       WindowedModel.corroborate(operations, one -> one.traffic);
       WindowedModel.corroborate(operations, one -> one.errors);
       WindowedModel.corroborate(operations, one -> one.duration);
@@ -190,7 +248,7 @@ public final class OperationModel extends Monitor {
 
   /** The last step's negative log-likelihood, up to a constant. */
   public double loss() {
-    return Math.min(LOSS_MAX, traffic.loss() + errors.loss() + duration.loss());
+    return isIdle() ? 0 : Math.min(LOSS_MAX, traffic.loss() + errors.loss() + duration.loss());
   }
 
   /**

@@ -55,6 +55,14 @@ final class Season {
   /** The step for which the lowest and highest values were found; null if they are outdated. */
   private @Nullable LocalStep rangesOf;
 
+  /** The values of the slot and of its nearer neighbour, so that a step reads no arrays. */
+  private int nearSlot = -1;
+
+  private float ownCalls;
+  private float nearCalls;
+  private double ownDuration;
+  private double nearDuration;
+
   private boolean isSpecialDay;
   private double baselineCalls;
   private double lowestCalls;
@@ -85,14 +93,27 @@ final class Season {
     int secondsFromMidpoint = time.secondOfDay() % SLOT_SECONDS - SLOT_SECONDS / 2;
     int near = neighbour(secondsFromMidpoint < 0 ? -1 : 1);
     double fraction = Math.abs(secondsFromMidpoint) / (double) SLOT_SECONDS;
-    isKnown = trainingCounts[slot] > 0 && trainingCounts[near] > 0;
-    baselineCalls = calls[slot] * (1 - fraction) + calls[near] * fraction;
-    baselineDuration = duration.at(slot) * (1 - fraction) + duration.at(near) * fraction;
+    if (near != nearSlot) {
+      nearSlot = near;
+      isKnown = trainingCounts[slot] > 0 && trainingCounts[near] > 0;
+      ownCalls = calls[slot];
+      nearCalls = calls[near];
+      ownDuration = duration.at(slot);
+      nearDuration = duration.at(near);
+    }
+    baselineCalls = ownCalls * (1 - fraction) + nearCalls * fraction;
+    baselineDuration = ownDuration * (1 - fraction) + nearDuration * fraction;
+  }
+
+  /** Whether a step is the last of its slot. */
+  static boolean endsSlot(LocalStep time) {
+    return time.secondOfDay() % SLOT_SECONDS >= SLOT_SECONDS - Step.SECONDS;
   }
 
   /** Finds the lowest and highest values that are normal in the current slot. */
   private void findRanges(LocalStep time) {
     rangesOf = time;
+    nearSlot = -1;
     isSpecialDay = time.isSpecialDay();
     lowestCalls = lowestCallsAround(0);
     highestCalls = 0;

@@ -80,6 +80,11 @@ public abstract sealed class SignalModel permits WindowedModel, SurgeModel, Clim
     return false;
   }
 
+  /** Whether the latest steps themselves deviate, whatever the score. */
+  public final boolean isDeviating() {
+    return episode.isBuildingUp();
+  }
+
   /** Whether a symptom that starts now has a value. */
   public boolean hasCurrentValue() {
     return exposure(lastStep) > 0 || exposure(episode.observed()) > 0;
@@ -100,7 +105,7 @@ public abstract sealed class SignalModel permits WindowedModel, SurgeModel, Clim
 
   /** Records a step without calls that is neither scored nor learned. */
   final void skip() {
-    lastStep = new Observation(1, 0, 0, 0);
+    lastStep = Observation.IDLE;
   }
 
   final Episode episode() {

@@ -166,6 +166,12 @@ public final class SparseRun {
     wasFault = false;
   }
 
+  /** Ends the run, which was part of a fault although it was too short to show that. */
+  void discard() {
+    wasFault = true;
+    end();
+  }
+
   /** Ends the run, and replaces the history. */
   void restart(double calls, double share) {
     end();

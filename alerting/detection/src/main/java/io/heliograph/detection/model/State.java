@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class State {
 
   /** Increment when the content changes, or when the same steps would train a different model. */
-  public static final int VERSION = 7;
+  public static final int VERSION = 8;
 
   private final @Nullable ByteArrayDataOutput out;
   private final ByteArrayDataInput in;
@@ -77,6 +77,11 @@ public final class State {
   /** Whether the state has the {@link SparseRun} of errors and slow calls (version 7+). */
   boolean hasSparseRuns() {
     return version >= 7;
+  }
+
+  /** Whether the state has the causes of incidents, their evidence, and idle steps (version 8+). */
+  public boolean hasCauses() {
+    return version >= 8;
   }
 
   public long of(long value) {

@@ -83,8 +83,18 @@ public final class Symptom {
     return lastUnixSeconds - (steps.steps() - 1) * Step.SECONDS;
   }
 
-  /** Makes the anomaly start after its latest pause, and returns the part before that. */
-  public Symptom restart() {
+  /**
+   * Makes the anomaly start after its latest pause, and returns the part before that.
+   *
+   * @param earliestUnixSeconds without a pause since then, the anomaly starts with its last step
+   */
+  public Symptom restart(long earliestUnixSeconds) {
+    if (resumedUnixSeconds <= startUnixSeconds || resumedUnixSeconds < earliestUnixSeconds) {
+      earlier = during;
+      latest = window.getLast();
+      pausedUnixSeconds = endUnixSeconds - Step.SECONDS;
+      resumedUnixSeconds = pausedUnixSeconds;
+    }
     Symptom first = new Symptom();
     first.signal = signal;
     first.startUnixSeconds = startUnixSeconds;
@@ -124,8 +134,10 @@ public final class Symptom {
 
   private void slide(SignalModel model, Observation step) {
     window.addLast(step);
-    while (isEnough(model, window.stream().skip(1).reduce(Observation.NONE, Observation::plus))) {
+    Observation rest = current().minus(window.getFirst());
+    while (isEnough(model, rest)) {
       window.removeFirst();
+      rest = rest.minus(window.getFirst());
     }
   }
 
@@ -136,7 +148,11 @@ public final class Symptom {
   }
 
   private Observation current() {
-    return window.stream().reduce(Observation.NONE, Observation::plus);
+    Observation sum = Observation.NONE;
+    for (Observation step : window) {
+      sum = sum.plus(step);
+    }
+    return sum;
   }
 
   /**

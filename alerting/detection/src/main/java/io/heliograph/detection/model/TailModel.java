@@ -93,7 +93,8 @@ final class TailModel extends ErrorModel {
     if (steps % REVIEW_STEPS == 0) {
       review();
       Arrays.setAll(buckets, i -> REVIEW_DECAY * buckets[i]);
-    } else if (slowBucket == UNKNOWN && steps >= FIRST_REVIEW_STEPS) {
+    } else if (slowBucket == UNKNOWN
+        && (steps == FIRST_REVIEW_STEPS || (steps > FIRST_REVIEW_STEPS && !durations.isEmpty()))) {
       review();
     }
   }

@@ -55,6 +55,11 @@ abstract sealed class WindowedModel extends SignalModel
   /** Whether a window has enough calls, and differs by the minimum change. */
   abstract boolean isReportable(Window window);
 
+  /** Whether the score is high enough for other operations to confirm it. */
+  final boolean isSuspect() {
+    return highest >= SUSPECT;
+  }
+
   /** Sets the score from the windows. */
   final void scoreWindows() {
     deviations = 0;

@@ -91,7 +91,9 @@ public final class Shadow {
   void step(Step step, long sinceUnixSeconds) {
     for (Incident incident : detector.step(step)) {
       boolean isKnown = incidents.containsKey(incident.id());
-      if (incident.openedUnixSeconds() >= sinceUnixSeconds
+      if (!incident.mergedInto().isEmpty()) {
+        incidents.remove(incident.id());
+      } else if (incident.openedUnixSeconds() >= sinceUnixSeconds
           && (isKnown || incidents.size() < INCIDENTS_MAX)) {
         incidents.put(incident.id(), found(incident));
       }

@@ -1,0 +1,166 @@
+package io.heliograph.detection.incident;
+
+import io.heliograph.detection.Cause;
+import io.heliograph.detection.Finding;
+import io.heliograph.detection.Finding.Period;
+import io.heliograph.detection.attribution.Attribution;
+import io.heliograph.detection.attribution.Measure;
+import io.heliograph.detection.attribution.Origin;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The one rule for whether a symptom belongs to an incident. It decides for new symptoms, for those
+ * that change their cause, for whole incidents that may merge, and for lasting states.
+ *
+ * <p>A symptom belongs to the incident of its {@link Origin}. But most services have too few calls
+ * to prove an origin, and a fault can cause new errors on its way, as in a full connection pool. So
+ * a second incident needs evidence of a second fault.
+ *
+ * <p>Example: a database is slow from 12:00. A quiet service that uses it through cart has six slow
+ * requests, which prove nothing. The database can reach it, so it joins. Cart has errors of its own
+ * from 12:00, and joins because its calls to the database are slow. Errors that begin in cart at
+ * 12:03 are a second fault. So are those of search at 12:00, which shares only a gateway with cart.
+ */
+record Membership(Attribution attribution) {
+
+  /** The estimated starts and ends of one fault's symptoms differ by up to this time. */
+  static final int TOLERANCE_SECONDS = 60;
+
+  /** A fault has all its kinds of effects within this time. */
+  static final int SPREAD_SECONDS = 300;
+
+  /** A rare operation can take this long to show one of them. */
+  private static final int RARE_SECONDS = 1_800;
+
+  /**
+   * The incident of a symptom. Among several that can explain it, one with the same effect is
+   * preferred, then one that already has the site, then the widest.
+   *
+   * @param onset from the symptom's estimated start to its detection
+   */
+  Optional<OpenIncident> find(List<OpenIncident> incidents, Origin origin, Period onset) {
+    return incidents.stream()
+        .filter(one -> belongs(one, origin, onset))
+        .max(
+            Comparator.comparing((OpenIncident one) -> one.cause().isSamePlace(origin.cause()))
+                .thenComparing(one -> one.measure() == origin.measure())
+                .thenComparing(one -> one.services.contains(origin.site()))
+                .thenComparingInt(one -> one.services.size()));
+  }
+
+  /**
+   * Whether an ongoing symptom now comes from another fault. A gateway feels two ongoing faults at
+   * once, so without a pause, its symptom leaves only for a fault that has no incident yet.
+   */
+  boolean hasLeft(
+      OpenIncident incident, Finding finding, Origin origin, List<OpenIncident> incidents) {
+    Period latest = finding.latest();
+    if (!origin.isProven() || belongs(incident, origin, latest) || !isSteady(finding, origin)) {
+      return false;
+    }
+    long start = origin.period().startUnixSeconds();
+    boolean hasResumed =
+        latest.startUnixSeconds() > finding.startUnixSeconds()
+            && latest.startUnixSeconds() >= start - TOLERANCE_SECONDS;
+    if (incident.hasRecovered() && start >= incident.recoveredUnixSeconds) {
+      return true;
+    }
+    return origin.wasHealthyIn().test(new Period(incident.startUnixSeconds(), start))
+        && (hasResumed
+            || incidents.stream()
+                .noneMatch(one -> one.isOpen() && belongs(one, origin, origin.period())));
+  }
+
+  /** Thousands of symptoms are checked in each step, so one odd request must not be enough. */
+  private boolean isSteady(Finding finding, Origin origin) {
+    long start = origin.period().startUnixSeconds();
+    long end = origin.period().endUnixSeconds();
+    return Stream.of(new Period(start, (start + end) / 2), new Period((start + end) / 2, end))
+        .map(half -> attribution.of(finding, half))
+        .allMatch(one -> one.isProven() && one.cause().isSamePlace(origin.cause()));
+  }
+
+  private boolean belongs(OpenIncident incident, Origin origin, Period onset) {
+    if (incident.cause().isSamePlace(origin.cause())) {
+      return true;
+    }
+    if (origin.cause().kind() == Cause.Kind.TELEMETRY
+        || !incident.cause().mayAffect(origin.cause().environment())
+        || !overlaps(incident, onset)) {
+      return false;
+    }
+    long delay = onset.startUnixSeconds() - incident.openedUnixSeconds();
+    return origin.isProven()
+        ? isConsequence(incident, origin, delay)
+        : isPlausible(incident, origin, delay);
+  }
+
+  private static boolean overlaps(OpenIncident incident, Period onset) {
+    return onset.endUnixSeconds() >= incident.startUnixSeconds() - TOLERANCE_SECONDS
+        && (!incident.hasRecovered()
+            || onset.startUnixSeconds() <= incident.recoveredUnixSeconds + TOLERANCE_SECONDS);
+  }
+
+  /** Whether the incident's fault can have caused a symptom whose origin is unknown. */
+  private boolean isPlausible(OpenIncident incident, Origin origin, long delaySeconds) {
+    boolean isAlike = origin.measure() == incident.measure();
+    if (isAlike && incident.services.contains(origin.site())) {
+      return true;
+    }
+    if (origin.measure() == Measure.LOSS) {
+      return delaySeconds <= RARE_SECONDS
+          && (reaches(incident, origin.site())
+              || attribution.graph().upstream(origin.site()).stream()
+                  .anyMatch(incident.services::contains));
+    }
+    return delaySeconds <= (isAlike ? RARE_SECONDS : SPREAD_SECONDS)
+        && ((isAlike && isUnbounded(incident, origin)) || reaches(incident, origin.site()));
+  }
+
+  /** Whether an excess that arises elsewhere began with the incident's fault, and touches it. */
+  private boolean isConsequence(OpenIncident incident, Origin origin, long delaySeconds) {
+    long start = origin.period().startUnixSeconds();
+    if ((incident.hasRecovered() && start >= incident.recoveredUnixSeconds)
+        || origin.cause().kind().isLocation()) {
+      return false;
+    }
+    if (incident.sites.contains(origin.site()) && incident.cause().kind() == Cause.Kind.UNKNOWN) {
+      return true;
+    }
+    if (origin
+        .wasHealthyIn()
+        .test(new Period(incident.startUnixSeconds() + TOLERANCE_SECONDS, start))) {
+      return false;
+    }
+    if (origin.measure() == incident.measure() && isUnbounded(incident, origin)) {
+      return delaySeconds <= RARE_SECONDS;
+    }
+    return delaySeconds <= SPREAD_SECONDS && touches(incident, origin);
+  }
+
+  private boolean touches(OpenIncident incident, Origin origin) {
+    return origin.measure() == Measure.LOSS
+        ? incident.services.contains(origin.site())
+            || attribution.callers(origin.site()).anyMatch(incident.services::contains)
+        : attribution
+            .anomalousCallees(origin.site(), origin.period())
+            .anyMatch(callee -> reaches(incident, callee));
+  }
+
+  /** Whether the incident's cause can act on the site without any call between them. */
+  private boolean isUnbounded(OpenIncident incident, Origin origin) {
+    return incident.cause().kind() == Cause.Kind.UNKNOWN
+        || (incident.cause().kind().isLocation()
+            && origin.cause().kind() == Cause.Kind.SERVICE
+            && incident.sites.contains(origin.site()));
+  }
+
+  /** Whether a service calls one of the incident's sites, directly or indirectly. */
+  private boolean reaches(OpenIncident incident, String service) {
+    return incident.measure() != Measure.LOSS
+        && incident.sites.stream().anyMatch(site -> attribution.graph().reaches(service, site));
+  }
+}

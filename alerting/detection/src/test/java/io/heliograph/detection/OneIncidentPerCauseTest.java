@@ -1,0 +1,177 @@
+package io.heliograph.detection;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.heliograph.detection.detector.Detector;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class OneIncidentPerCauseTest {
+
+  private final Detector detector = Detector.create(DetectorSettings.STANDARD);
+  private final Requests requests =
+      new Requests()
+          .service("gateway", 20, "cart", "search", "stock")
+          .service("cart", 0, "db", "auth")
+          .service("search", 0, "broker")
+          .service("stock", 0)
+          .service("auth", 0)
+          .service("billing", 20, "db", "broker")
+          .service("admin", 20, "auth")
+          .service("report", 0.6, "db")
+          .service("job", 0.05, "db");
+
+  /** The latest state of each incident that a receiver has seen. */
+  private final Map<String, Incident> seen = new LinkedHashMap<>();
+
+  @BeforeEach
+  void train() {
+    run(16);
+  }
+
+  private void run(int minutes) {
+    for (int i = 0; i < minutes * 6; i++) {
+      detector.step(requests.next()).forEach(one -> seen.put(one.id(), one));
+    }
+  }
+
+  /** The causes of the incidents after merging. */
+  private List<String> causes() {
+    return seen.values().stream()
+        .filter(one -> one.mergedInto().isEmpty())
+        .map(one -> (one.cause().kind() + " " + one.cause().name()).strip())
+        .toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "db, 0, 60, DATABASE db, report",
+    "db, 0.5, 1, DATABASE db, gateway",
+    "auth, 0.5, 1, SERVICE auth, admin",
+    "auth, 0, 60, SERVICE auth, gateway",
+    "broker, 0, 60, QUEUE, billing",
+    "zone-0, 0.5, 1, ZONE zone-0, stock",
+    "zone-0, 0, 100, ZONE zone-0, admin"
+  })
+  void wideFault_isOneIncident_thatEndsWithIt(
+      String place, double errors, double slowdown, String cause, String affected) {
+    requests.fault(place, errors, slowdown);
+    run(5);
+    assertThat(detector.incidents().getFirst().services()).contains(affected);
+
+    requests.repair();
+    run(6);
+
+    assertThat(causes()).containsExactly(cause);
+    assertThat(detector.incidents()).isEmpty();
+  }
+
+  @Test
+  void entryShare_countsOnlyRequestsFromOutside() {
+    requests.fault("stock", 1, 1);
+    run(3);
+
+    // The gateway has a third of the entry requests, and four fifths of them are in production.
+    assertThat(detector.incidents().getFirst().entryShare()).isBetween(0.23, 0.31);
+  }
+
+  @Test
+  void servicesThatAreDown_haveAnIncidentEach_althoughTheyShareAGateway() {
+    requests.stop("search");
+    requests.stop("stock");
+    run(4);
+
+    assertThat(causes()).containsExactlyInAnyOrder("SERVICE search", "SERVICE stock");
+    assertThat(seen.values()).allMatch(one -> one.services().contains(one.cause().name()));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"db, DATABASE db", "zone-0, ZONE zone-0"})
+  void newFaultInAnAffectedService_getsItsOwnIncident_withoutTheOldSymptoms(
+      String place, String cause) {
+    requests.fault(place, 0.4, 1);
+    run(4);
+    long start = requests.unixSeconds();
+    requests.fault("billing", 0.9, 1);
+    run(2);
+
+    assertThat(causes()).containsExactly(cause, "SERVICE billing");
+    assertThat(detector.incidents().getLast().findings())
+        .allMatch(one -> one.startUnixSeconds() >= start);
+  }
+
+  @Test
+  void faultInStaging_doesNotHideOneInProduction() {
+    requests.fault("staging/admin", 0.5, 1);
+    run(5);
+    requests.fault("admin", 1, 1);
+    run(3);
+
+    assertThat(seen.values())
+        .map(one -> one.cause().environment())
+        .containsExactly("staging", "production");
+  }
+
+  @Test
+  void rareOperation_doesNotKeepTheIncidentOpen() {
+    requests.fault("db", 1, 1);
+    run(5);
+    assertThat(detector.incidents().getFirst().findings()).map(Finding::service).contains("report");
+
+    requests.service("report", 0, "db").repair();
+    run(2);
+    assertThat(detector.incidents().getFirst().endUnixSeconds()).isPositive();
+    run(4);
+    assertThat(detector.incidents()).isEmpty();
+
+    requests.service("report", 1, "db");
+    run(5);
+    assertThat(seen).hasSize(1);
+  }
+
+  @Test
+  void manyFaultsInOneMinute_mergeIntoTheOldest_withoutARecovery_alsoAfterARestart() {
+    List.of("search", "stock").forEach(service -> requests.fault(service, 0.5, 1));
+    for (int i = 0; i < 15; i++) {
+      if (i == 3) {
+        List.of("cart", "billing", "admin").forEach(service -> requests.fault(service, 0.5, 1));
+      }
+      Detector restored = Detector.decode(DetectorSettings.STANDARD, detector.encode());
+      Step step = requests.next();
+      List<Incident> changed = detector.step(step);
+      assertThat(restored.step(step)).isEqualTo(changed);
+      assertThat(restored.encode()).isEqualTo(detector.encode());
+      changed.forEach(one -> seen.put(one.id(), one));
+    }
+
+    String oldest = seen.keySet().iterator().next();
+    assertThat(detector.incidents()).map(Incident::id).containsExactly(oldest);
+    assertThat(causes().getFirst()).isEqualTo("UNKNOWN");
+    assertThat(seen.values().stream().skip(1))
+        .isNotEmpty()
+        .allMatch(one -> one.mergedInto().equals(oldest) && one.endUnixSeconds() == 0);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"job, production, true", "job, staging, false", "stock, production, false"})
+  void state_hasTheCauseOfAnIncidentThatCanReachIt(
+      String service, String environment, boolean joins) {
+    long start = requests.unixSeconds();
+    requests.fault("db", 0.5, 1);
+    run(3);
+    byte[] before = detector.encode();
+
+    Cause symptom = new Cause(Cause.Kind.SERVICE, service, DetectionSignal.ERRORS, environment);
+
+    Cause cause = detector.explain(symptom, start);
+    assertThat(cause.equals(detector.incidents().getFirst().cause()))
+        .as("%s", cause)
+        .isEqualTo(joins);
+    assertThat(detector.encode()).isEqualTo(before);
+  }
+}

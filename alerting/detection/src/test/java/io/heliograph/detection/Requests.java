@@ -1,0 +1,125 @@
+package io.heliograph.detection;
+
+import io.heliograph.base.location.Location;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+
+/** Simulates each request through a graph of services, so that a fault spreads to their callers. */
+final class Requests {
+
+  private record Outcome(double millis, boolean isFailed) {}
+
+  private record Fault(double errorShare, double slowdown) {}
+
+  private static final Fault HEALTHY = new Fault(0, 1);
+  private static final int ZONES = 3;
+
+  private final SplittableRandom random = new SplittableRandom(1);
+  private final Map<String, List<String>> callees = new LinkedHashMap<>();
+  private final Map<String, Double> entries = new LinkedHashMap<>();
+  private final Map<String, Fault> faults = new HashMap<>();
+  private final Set<String> down = new HashSet<>();
+  private final Map<Operation, Step.Counts> counts = new LinkedHashMap<>();
+  private final Map<Operation, Step.Counts> sends = new LinkedHashMap<>();
+  private final Set<Step.Call> calls = new LinkedHashSet<>();
+  private final Set<Step.Placement> pods = new LinkedHashSet<>();
+  private long unixSeconds = Traffic.MONDAY;
+  private String environment = "";
+
+  /**
+   * @param perStep the requests from outside, of which a fifth are in staging
+   * @param called {@code broker} gets a message; any other name that is no service is a database
+   */
+  Requests service(String name, double perStep, String... called) {
+    entries.put(name, perStep);
+    callees.put(name, List.of(called));
+    return this;
+  }
+
+  /**
+   * @param place a service, a dependency or {@code zone-0}; in staging with the prefix {@code
+   *     staging/}
+   */
+  void fault(String place, double errorShare, double slowdown) {
+    faults.put(place, new Fault(errorShare, slowdown));
+  }
+
+  void stop(String service) {
+    down.add(service);
+  }
+
+  void repair() {
+    faults.clear();
+  }
+
+  long unixSeconds() {
+    return unixSeconds;
+  }
+
+  Step next() {
+    entries.forEach((service, perStep) -> {
+      for (double left = perStep - random.nextDouble(); left > 0; left--) {
+        environment = random.nextInt(5) == 0 ? "staging" : "production";
+        var _ = serve(service);
+      }
+    });
+    Step step =
+        new Step(unixSeconds, List.copyOf(counts.values()), List.copyOf(calls), List.of())
+            .withPlacements(List.copyOf(pods))
+            .withSends(List.copyOf(sends.values()));
+    List.of(counts.values(), sends.values(), calls, pods).forEach(Collection::clear);
+    unixSeconds += Step.SECONDS;
+    return step;
+  }
+
+  private Outcome serve(String service) {
+    String zone = "zone-" + random.nextInt(ZONES);
+    Outcome outcome = work(service, zone);
+    for (String callee : callees.getOrDefault(service, List.of())) {
+      Outcome call = call(service, callee);
+      outcome = new Outcome(outcome.millis + call.millis, outcome.isFailed || call.isFailed);
+    }
+    Operation pod = Operation.Role.INSTANCE.of(service, environment + zone);
+    pods.add(new Step.Placement(pod, environment, List.of(new Location(Location.Kind.ZONE, zone))));
+    return count(counts, Traffic.operation(service, "get"), count(counts, pod, outcome));
+  }
+
+  private Outcome call(String caller, String callee) {
+    if (callee.equals("broker")) {
+      return count(sends, new Operation(caller, "send", "SPAN_KIND_PRODUCER"), work(callee));
+    }
+    boolean isService = callees.containsKey(callee);
+    calls.add(new Step.Call(caller, callee, isService ? Cause.Kind.SERVICE : Cause.Kind.DATABASE));
+    Outcome outcome =
+        down.contains(callee) ? new Outcome(1, true) : isService ? serve(callee) : work(callee);
+    return count(counts, Operation.Role.CALL.of(caller, callee), outcome);
+  }
+
+  private Outcome work(String... places) {
+    double millis = 5 * Math.exp(0.4 * random.nextGaussian());
+    boolean isFailed = false;
+    for (String place : places) {
+      Fault fault =
+          faults.getOrDefault(environment.equals("staging") ? "staging/" + place : place, HEALTHY);
+      millis *= fault.slowdown;
+      isFailed |= random.nextDouble() < fault.errorShare;
+    }
+    return new Outcome(millis, isFailed);
+  }
+
+  private static Outcome count(
+      Map<Operation, Step.Counts> sums, Operation operation, Outcome outcome) {
+    sums.merge(
+        operation,
+        new Step.Counts(operation, 1, outcome.isFailed ? 1 : 0, Math.log(outcome.millis)),
+        Step.Counts::plus);
+    return outcome;
+  }
+}
