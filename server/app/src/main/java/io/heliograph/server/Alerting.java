@@ -224,7 +224,12 @@ record Alerting(
             throw new IncompleteCheckException("indexing of traces lags");
           }
           Set<String> trained = detection.trainedServices(call.tenant());
-          incidents.check(call.tenant(), states.abnormal(call, now), trained::contains, now);
+          incidents.check(
+              call.tenant(),
+              states.abnormal(call, now),
+              trained::contains,
+              detection.causes(call.tenant()),
+              now);
         });
   }
 

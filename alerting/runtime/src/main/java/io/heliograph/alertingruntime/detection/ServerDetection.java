@@ -7,6 +7,7 @@ import io.heliograph.alertingruntime.detection.decision.ModelDocuments;
 import io.heliograph.alertingruntime.detection.incident.ClusterRole;
 import io.heliograph.alertingruntime.detection.incident.IncidentNotifier;
 import io.heliograph.alertingruntime.detection.incident.IncidentWriter;
+import io.heliograph.alertingruntime.detection.incident.StateCauses;
 import io.heliograph.alertingruntime.detection.learning.Retraining;
 import io.heliograph.alertingruntime.detection.learning.ThresholdLearning;
 import io.heliograph.alertingruntime.detection.scoring.BaselineShares;
@@ -206,6 +207,14 @@ public final class ServerDetection implements AutoCloseable {
         .filter(service -> service.trainingEndUnixSeconds() == 0)
         .map(ServiceHealth::service)
         .collect(Collectors.toSet());
+  }
+
+  /** The causes of a tenant's states. Each call waits for the scoring of a slice. */
+  public StateCauses causes(String tenant) {
+    return (symptom, since) ->
+        of(tenant)
+            .map(one -> one.read(detector -> detector.explain(symptom, since)))
+            .orElse(symptom);
   }
 
   /** Counts the open incidents of each tenant. May read documents from the disk. */

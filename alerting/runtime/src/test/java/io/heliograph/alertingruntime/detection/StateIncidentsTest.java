@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.heliograph.alertingruntime.detection.incident.IncidentTitle;
 import io.heliograph.alertingruntime.detection.incident.ScopedIncidents;
+import io.heliograph.alertingruntime.detection.incident.StateCauses;
 import io.heliograph.alertingruntime.detection.incident.StateIncidents;
 import io.heliograph.alertingruntime.health.IncompleteCheckException;
 import io.heliograph.analysis.state.WorkStates;
@@ -21,10 +22,13 @@ import io.heliograph.api.v1.SubjectState;
 import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.detection.Cause;
 import io.heliograph.detection.Operation;
 import io.heliograph.detection.Step;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -44,6 +48,8 @@ class StateIncidentsTest {
   private long now = START * SECOND;
   private boolean isTrained;
   private int activeCount = 10;
+  private StateCauses causes =
+      (symptom, since) -> server.detection().causes(TENANT).explain(symptom, since);
 
   @BeforeEach
   void open(@TempDir Path directory) {
@@ -78,7 +84,7 @@ class StateIncidentsTest {
 
   private void check(WorkStates.Abnormal states) throws InterruptedException {
     now += MINUTE;
-    checks.check(TENANT, states, _ -> isTrained, now);
+    checks.check(TENANT, states, _ -> isTrained, causes, now);
   }
 
   private List<Incident> openIncidents() {
@@ -200,6 +206,69 @@ class StateIncidentsTest {
     assertThat(server.queries.incidents(TenantScope.all(TENANT)))
         .map(one -> one.getIncident().getEnvironment() + ":" + one.getIncident().getSilence())
         .containsExactlyInAnyOrder("sandbox:night", "production:");
+  }
+
+  @Test
+  void statesWithOneCause_areOneIncident_thatEndsWithTheLast() throws Exception {
+    causes = (symptom, _) -> new Cause(Cause.Kind.DATABASE, "db", symptom.signal(), "");
+    SubjectState.Builder[] jobs =
+        IntStream.range(0, 150)
+            .mapToObj(i -> state("job-" + i, STATE_FAILING))
+            .toArray(SubjectState.Builder[]::new);
+
+    check(6, Arrays.copyOf(jobs, 120));
+    check(1, jobs);
+    check(10, jobs[149]);
+
+    assertThat(openIncidents())
+        .map(IncidentTitle::of)
+        .containsExactly("db is failing: 150 services affected");
+    check(6);
+    assertThat(openIncidents()).isEmpty();
+    assertThat(server.incidents.all(TENANT)).hasSize(1);
+  }
+
+  @Test
+  void slowEndpoint_doesNotSuppressAFailingJobOfItsService() throws Exception {
+    receiveFault("GET /cart", "SERVER", false, "GET /other", "SERVER");
+    now += 20 * MINUTE;
+
+    check(6, state("shop", STATE_FAILING));
+
+    assertThat(openIncidents()).hasSize(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0", "6"})
+  void stateWithTheCauseOfAnIncident_joinsIt_orMergesIntoIt(int minutesUnexplained)
+      throws Exception {
+    receiveFault("GET /cart", "SERVER", true, "GET /other", "SERVER");
+    now += 20 * MINUTE;
+    SubjectState.Builder failing = state("sync", STATE_FAILING);
+    check(minutesUnexplained, failing);
+
+    causes = (symptom, _) -> new Cause(Cause.Kind.SERVICE, "shop", symptom.signal(), "");
+    check(7, failing);
+
+    assertThat(openIncidents())
+        .map(one -> List.copyOf(one.getServicesList()))
+        .containsExactly(List.of("shop", "sync"));
+    assertThat(server.notified).allMatch(one -> one.getClosedUnixNano() == 0);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"STATE_SILENT, 0, 34", "STATE_FAILING, 0.12, 42", "STATE_FAILING, 1, 6"})
+  void quietServiceOfALargeTenant_needsMoreEvidence(
+      SubjectState.State kind, double errorRatio, int minutes) throws Exception {
+    activeCount = 1_200;
+    SubjectState.Builder state = state("sync", kind);
+    state.getCurrentBuilder().setErrorRatio(errorRatio).setRequestsPerSecond(0.05);
+    state.getBaselineBuilder().setRequestsPerSecond(0.05);
+
+    check(minutes - 1, state);
+    assertThat(openIncidents()).isEmpty();
+    check(1, state);
+    assertThat(openIncidents()).hasSize(1);
   }
 
   private List<String> visible(String service) {

@@ -141,7 +141,9 @@ public final class IncidentWriter {
     return !findings.isEmpty()
         && findings.stream()
             .allMatch(finding ->
-                incidents.stream(tenant).anyMatch(one -> StateCoverage.covers(one, finding)));
+                incidents.stream(tenant)
+                    .anyMatch(
+                        one -> StateSymptom.reports(one, finding, incident.cause().environment())));
   }
 
   private static IncidentUpdate update(

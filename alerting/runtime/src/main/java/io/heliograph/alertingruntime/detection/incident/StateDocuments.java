@@ -6,13 +6,23 @@ import com.google.common.hash.Hashing;
 import io.heliograph.api.v1.DetectedSignal;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.IncidentFinding;
+import io.heliograph.api.v1.IncidentOrigin;
 import io.heliograph.api.v1.StateFigures;
 import io.heliograph.api.v1.SubjectState;
 import io.heliograph.detection.detector.Detector;
 import io.heliograph.query.detection.IncidentStates;
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Builds the versions of the incident that reports a state. Times are Unix nanoseconds. */
+/**
+ * Builds the versions of the incident that reports the states of one cause. Times are Unix
+ * nanoseconds.
+ */
 final class StateDocuments {
 
   /** Each update of the figures is a new version of the document. */
@@ -20,58 +30,100 @@ final class StateDocuments {
 
   private StateDocuments() {}
 
-  static Incident opened(SubjectState state, long now) {
+  static Incident opened(IncidentOrigin origin, List<SubjectState> states, long now) {
+    SubjectState state = states.getFirst();
     String subject = state.getNode().getName() + "\n" + state.getEnvironment() + "\n" + now;
     String hash = Hashing.sha256().hashString(subject, UTF_8).toString();
     Incident incident =
         Incident.newBuilder()
             .setId(IncidentStates.STATE_ID_PREFIX + hash.substring(0, 16))
             .setEnvironment(state.getEnvironment())
-            .setStartUnixNano(state.getSinceUnixNano())
+            .setOrigin(origin)
+            .setStartUnixNano(
+                states.stream().mapToLong(SubjectState::getSinceUnixNano).min().orElseThrow())
             .setOpenedUnixNano(now)
             .build();
-    return described(incident, state, now);
+    return described(incident, states, now);
   }
 
-  static Incident continued(Incident incident, SubjectState state, long now) {
+  /**
+   * @param states those of its states that are still abnormal, and any new ones
+   */
+  static Incident continued(Incident incident, List<SubjectState> states, long now) {
+    if (states.isEmpty()) {
+      return ended(incident, now);
+    }
+    Incident next = described(incident, states, now);
     boolean isCurrent =
-        incident.getEndUnixNano() == 0
-            && incident.getFindings(0).getSignal() == signal(state)
+        ongoing(next).equals(ongoing(incident))
             && now - incident.getUpdatedUnixNano() < REFRESH_NANOS;
-    return isCurrent ? incident : described(incident, state, now);
+    return isCurrent ? incident : next;
+  }
+
+  private static Set<List<Object>> ongoing(Incident incident) {
+    return incident.getFindingsList().stream()
+        .filter(one -> one.getEndUnixNano() == 0)
+        .map(one -> List.<Object>of(one.getService(), one.getSignal()))
+        .collect(Collectors.toSet());
   }
 
   /** As with the detector's incidents, a relapse within five minutes continues it. */
-  static Incident ended(Incident incident, long now) {
+  private static Incident ended(Incident incident, long now) {
     Incident.Builder ended = incident.toBuilder();
     if (incident.getEndUnixNano() == 0) {
-      ended.setEndUnixNano(now).setUpdatedUnixNano(now).getFindingsBuilder(0).setEndUnixNano(now);
+      ended.setEndUnixNano(now).setUpdatedUnixNano(now).clearFindings();
+      incident.getFindingsList().forEach(one -> ended.addFindings(ended(one, now)));
     } else if (now - incident.getEndUnixNano() >= Detector.RESOLVE_DELAY.toNanos()) {
       ended.setClosedUnixNano(now).setUpdatedUnixNano(now);
     }
     return ended.build();
   }
 
-  private static Incident described(Incident incident, SubjectState state, long now) {
-    String service = state.getNode().getName();
-    String place = state.getEnvironment().isEmpty() ? "" : " in " + state.getEnvironment();
-    double usual = value(state, state.getBaseline());
-    StateFigures current = state.getCurrent();
-    long windowNanos = state.getWindow().getEndUnixNano() - state.getWindow().getStartUnixNano();
+  private static IncidentFinding ended(IncidentFinding finding, long now) {
+    return finding.getEndUnixNano() == 0
+        ? finding.toBuilder().setEndUnixNano(now).build()
+        : finding;
+  }
+
+  private static Incident described(Incident incident, List<SubjectState> states, long now) {
+    Map<String, IncidentFinding> findings = new LinkedHashMap<>();
+    states.forEach(state -> findings.put(state.getNode().getName(), finding(state)));
+    for (IncidentFinding old : incident.getFindingsList()) {
+      findings.merge(
+          old.getService(),
+          ended(old, now),
+          (current, _) -> current.toBuilder().setStartUnixNano(old.getStartUnixNano()).build());
+    }
+    SubjectState first = states.getFirst();
+    String place = first.getEnvironment().isEmpty() ? "" : " in " + first.getEnvironment();
+    IncidentOrigin origin = incident.getOrigin();
+    Stream<String> cause =
+        origin.getKind() == IncidentOrigin.Kind.KIND_SERVICE
+            ? Stream.of(origin.getName())
+            : Stream.empty();
     return incident.toBuilder()
-        .setSummary(service + place + ": " + state.getReason())
+        .setSummary(first.getNode().getName() + place + ": " + first.getReason())
         .setUpdatedUnixNano(now)
         .clearEndUnixNano()
         .clearFindings()
-        .addFindings(
-            IncidentFinding.newBuilder()
-                .setService(service)
-                .setSignal(signal(state))
-                .setSeen(value(state, current))
-                .setUsualLow(usual)
-                .setUsualHigh(usual)
-                .setCallCount(Math.round(current.getRequestsPerSecond() * windowNanos / 1e9))
-                .setStartUnixNano(incident.getStartUnixNano()))
+        .addAllFindings(findings.values())
+        .clearServices()
+        .addAllServices(Stream.concat(cause, findings.keySet().stream()).distinct().toList())
+        .build();
+  }
+
+  private static IncidentFinding finding(SubjectState state) {
+    double usual = value(state, state.getBaseline());
+    StateFigures current = state.getCurrent();
+    long windowNanos = state.getWindow().getEndUnixNano() - state.getWindow().getStartUnixNano();
+    return IncidentFinding.newBuilder()
+        .setService(state.getNode().getName())
+        .setSignal(signal(state))
+        .setSeen(value(state, current))
+        .setUsualLow(usual)
+        .setUsualHigh(usual)
+        .setCallCount(Math.round(current.getRequestsPerSecond() * windowNanos / 1e9))
+        .setStartUnixNano(state.getSinceUnixNano())
         .build();
   }
 

@@ -2,6 +2,7 @@ package io.heliograph.alertingruntime.detection.incident;
 
 import io.heliograph.alertingruntime.detection.step.StoredSteps;
 import io.heliograph.alertingruntime.health.IncompleteCheckException;
+import io.heliograph.alertingruntime.incident.IncidentMerges;
 import io.heliograph.alertingruntime.incident.Incidents;
 import io.heliograph.analysis.state.WorkStates;
 import io.heliograph.api.v1.GetIncidentResponse;
@@ -11,22 +12,25 @@ import io.heliograph.query.detection.IncidentStates;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /**
- * Opens an incident for a service whose abnormal state lasts, if the detector has not. Thread-safe.
+ * Adds each abnormal state that lasts to the incident of its cause, or opens that incident.
+ * Thread-safe.
  *
  * <p>The detector compares steps of ten seconds with a baseline. An hourly job fills one step in
  * 360, and a service that has failed since its first request has failure as its baseline. The
  * states judge both, so they decide here too: a job that fails at 01:00, 02:00 and 03:00 is failing
  * from its third run, and gets its incident five minutes later.
  *
- * <p>A state opens an incident only if it is {@linkplain StateSeverity severe}, and if no other
- * incident {@linkplain StateCoverage accounts for it}.
+ * <p>Only a {@linkplain StateSeverity severe} state counts. The detector decides on its cause, so
+ * twenty jobs that fail on one database get one incident, or join the detector's.
  */
 public final class StateIncidents {
 
@@ -37,9 +41,6 @@ public final class StateIncidents {
   private static final long LASTING_NANOS = Duration.ofMinutes(5).toNanos();
 
   private static final long RENEWAL_NANOS = Duration.ofHours(1).toNanos();
-
-  /** Bounds the documents and notifications of a tenant in which everything fails. */
-  private static final int OPEN_MAX = 100;
 
   private final Incidents incidents;
   private final IncidentNotifier notifier;
@@ -62,7 +63,11 @@ public final class StateIncidents {
    * @throws IncompleteCheckException without a change, if the states are incomplete
    */
   public void check(
-      String tenant, WorkStates.Abnormal states, Predicate<String> isTrained, long unixNanos)
+      String tenant,
+      WorkStates.Abnormal states,
+      Predicate<String> isTrained,
+      StateCauses causes,
+      long unixNanos)
       throws InterruptedException {
     if (!states.isComplete()) {
       throw new IncompleteCheckException(
@@ -71,43 +76,81 @@ public final class StateIncidents {
     long now = unixNanos - unixNanos % StoredSteps.NANOS_PER_SECOND;
     Map<List<String>, Long> seen = observe(tenant, states.states(), now);
     List<Incident> known = incidents.stream(tenant).toList();
-    List<Incident> open =
-        known.stream()
-            .filter(one -> IncidentStates.isOfState(one) && one.getClosedUnixNano() == 0)
+    List<StateSymptom> symptoms =
+        unaccepted(tenant, states.states(), known, now).stream()
+            .map(state -> StateSymptom.of(state, causes))
             .toList();
-    List<SubjectState> abnormal = new ArrayList<>();
-    for (SubjectState state : states.states()) {
-      Optional<Incident> accepting =
-          known.stream().filter(one -> StateCoverage.accepts(one, state)).findAny();
-      if (accepting.isPresent()) {
-        renew(tenant, accepting.get(), now);
-      } else {
-        abnormal.add(state);
+    List<Incident> open =
+        known.stream().filter(one -> !one.hasRule() && one.getClosedUnixNano() == 0).toList();
+    StateGroups groups = new StateGroups(open);
+    StateSeverity severity = StateSeverity.of(states, isTrained);
+    for (StateSymptom symptom : symptoms) {
+      SubjectState state = symptom.state();
+      if (!groups.continues(symptom)
+          && severity.isSevere(state)
+          && known.stream().noneMatch(one -> symptom.wasLostIn(one, now))) {
+        long since = Math.max(state.getSinceUnixNano(), seen.getOrDefault(subject(state), now));
+        groups.add(symptom, now - since >= LASTING_NANOS && severity.isBeyondChance(state, now));
       }
     }
     for (Incident incident : open) {
-      Optional<SubjectState> state =
-          abnormal.stream().filter(one -> StateCoverage.isAbout(incident, one)).findAny();
-      write(
-          tenant,
-          state
-              .map(one -> StateDocuments.continued(incident, one, now))
-              .orElseGet(() -> StateDocuments.ended(incident, now)),
-          now);
+      update(tenant, incident, groups, now);
     }
-    StateSeverity severity = StateSeverity.of(states, isTrained);
-    List<SubjectState> due =
-        abnormal.stream()
-            .filter(state -> now - state.getSinceUnixNano() >= LASTING_NANOS)
-            .filter(state -> now - seen.getOrDefault(subject(state), now) >= LASTING_NANOS)
-            .filter(severity::isSevere)
-            .filter(
-                state -> known.stream().noneMatch(one -> StateCoverage.reports(one, state, now)))
-            .limit(Math.max(0, OPEN_MAX - open.size()))
-            .toList();
-    for (SubjectState state : due) {
-      write(tenant, StateDocuments.opened(state, now), now);
+    for (Incident incident : groups.opened(now)) {
+      write(tenant, incident, now);
     }
+  }
+
+  private List<SubjectState> unaccepted(
+      String tenant, List<SubjectState> states, List<Incident> known, long now)
+      throws InterruptedException {
+    List<Incident> labelled = known.stream().filter(Incident::hasLabel).toList();
+    List<SubjectState> unaccepted = new ArrayList<>();
+    for (SubjectState state : states) {
+      Optional<Incident> accepting =
+          labelled.stream().filter(one -> StateLabels.accepts(one, state)).findAny();
+      if (accepting.isPresent()) {
+        renew(tenant, accepting.get(), now);
+      } else {
+        unaccepted.add(state);
+      }
+    }
+    return unaccepted;
+  }
+
+  private void update(String tenant, Incident incident, StateGroups groups, long now)
+      throws InterruptedException {
+    if (!IncidentStates.isOfState(incident)) {
+      addServices(tenant, incident, groups.states(incident));
+      return;
+    }
+    Optional<Incident> successor = groups.successor(incident);
+    if (successor.isPresent()) {
+      new IncidentMerges(incidents)
+          .merge(tenant, incident.getId(), successor.get().getId(), now)
+          .ifPresent(survivor -> notifier.sendNotification(tenant, survivor));
+    } else {
+      write(tenant, StateDocuments.continued(incident, groups.states(incident), now), now);
+    }
+  }
+
+  /** The detector owns the findings of its incident. Listing a service notifies its team. */
+  private void addServices(String tenant, Incident incident, List<SubjectState> states)
+      throws InterruptedException {
+    List<String> names = states.stream().map(one -> one.getNode().getName()).toList();
+    if (!Set.copyOf(IncidentStates.affected(incident)).containsAll(names)) {
+      GetIncidentResponse stored =
+          incidents.change(tenant, incident.getId(), "", old -> withServices(old, names));
+      notifier.sendNotification(tenant, stored.getIncident());
+    }
+  }
+
+  private static GetIncidentResponse withServices(GetIncidentResponse old, List<String> names) {
+    Set<String> services = new LinkedHashSet<>(IncidentStates.affected(old.getIncident()));
+    services.addAll(names);
+    return old.toBuilder()
+        .setIncident(old.getIncident().toBuilder().clearServices().addAllServices(services))
+        .build();
   }
 
   /**
@@ -129,7 +172,7 @@ public final class StateIncidents {
   /** A state looks back only for hours, so its start would pass the time of the label. */
   private void renew(String tenant, Incident accepting, long now) throws InterruptedException {
     if (accepting.getClosedUnixNano() != 0
-        && now - StateCoverage.acceptedUntil(accepting) >= RENEWAL_NANOS) {
+        && now - StateLabels.acceptedUntil(accepting) >= RENEWAL_NANOS) {
       var _ =
           incidents.change(
               tenant,
