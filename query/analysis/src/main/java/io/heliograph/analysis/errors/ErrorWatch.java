@@ -1,5 +1,7 @@
 package io.heliograph.analysis.errors;
 
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
 import io.heliograph.analysis.errors.scan.ExceptionReads;
 import io.heliograph.analysis.errors.scan.FoundExceptions;
 import io.heliograph.analysis.errors.scan.Sighting;
@@ -41,7 +43,10 @@ public final class ErrorWatch {
   /**
    * Limits the notifications and documents if an application creates an unbounded number of groups.
    */
-  private static final int NEW_GROUPS_MAX = 100;
+  private static final int NEW_GROUPS_PER_SERVICE_MAX = 100;
+
+  /** The limit of all services together. One service must not use up the alerts of the others. */
+  private static final int NEW_GROUPS_MAX = 1_000;
 
   private final ExceptionReads reads;
   private final ErrorDocuments documents;
@@ -83,7 +88,8 @@ public final class ErrorWatch {
       }
     }
     if (settings.getOnNew()) {
-      alertNew(call, merges.groupsOf(new TreeSet<>(recent.keySet())), states, settings, now);
+      alertNew(
+          call, merges.groupsOf(new TreeSet<>(recent.keySet())), recent, states, settings, now);
     }
     new StatusMigration(reads, documents).run(call, new FormerGroups(recent.values()), now);
   }
@@ -171,21 +177,25 @@ public final class ErrorWatch {
   private void alertNew(
       Call call,
       List<MergedGroup> recent,
+      Map<String, GroupHistory> histories,
       Map<String, ErrorGroupState> states,
       ErrorNotifications settings,
       long now)
       throws InterruptedException {
     Set<MergedGroup> old = oldGroups.computeIfAbsent(call.tenant(), _ -> new HashSet<>());
     old.retainAll(Set.copyOf(recent));
+    Multiset<String> alerted = HashMultiset.create();
+    states.values().stream()
+        .filter(state -> state.getChangedUnixNano() == 0)
+        .forEach(state -> alerted.add(state.getAlert().getService()));
     List<MergedGroup> candidates =
         recent.stream()
             .filter(group -> !old.contains(group))
             .filter(group -> group.memberIds().stream().noneMatch(states::containsKey))
+            .filter(
+                group -> group.history(histories).stream().allMatch(one -> hasRoom(alerted, one)))
             .toList();
-    long remaining =
-        NEW_GROUPS_MAX
-            - states.values().stream().filter(it -> it.getChangedUnixNano() == 0).count();
-    if (candidates.isEmpty() || remaining <= 0) {
+    if (candidates.isEmpty()) {
       return;
     }
     TimeRange range = new TimeRange(now - RECENT_NANOS, Long.MAX_VALUE);
@@ -199,8 +209,9 @@ public final class ErrorWatch {
           && counts.warnings().isEmpty()
           && !FormerGroups.mayBeKnown(history, states)
           && isSettled(group.occurrences(counts.occurrences()), now)
-          && remaining-- > 0) {
+          && hasRoom(alerted, history)) {
         ErrorAlert alert = alert(history.last(), now).build();
+        alerted.add(alert.getService());
         change(
             call.tenant(),
             group.id(),
@@ -213,6 +224,14 @@ public final class ErrorWatch {
                     : state);
       }
     }
+  }
+
+  /**
+   * @param alerted the service of each new group that has an alert
+   */
+  private static boolean hasRoom(Multiset<String> alerted, GroupHistory group) {
+    return alerted.size() < NEW_GROUPS_MAX
+        && alerted.count(group.last().source().service()) < NEW_GROUPS_PER_SERVICE_MAX;
   }
 
   private static boolean isUntouched(ErrorGroupState state) {

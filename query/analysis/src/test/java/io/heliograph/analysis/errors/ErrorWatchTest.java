@@ -143,7 +143,7 @@ class ErrorWatchTest {
   }
 
   @Test
-  void newGroups_areLimited() throws InterruptedException {
+  void newGroups_areLimitedPerService() throws InterruptedException {
     set(ErrorNotifications.newBuilder().setOnNew(true));
     for (int type = 1; type <= 110; type++) {
       SentException.of("shop.E" + type, "failed", "place").log(server, 10, type);
@@ -153,5 +153,10 @@ class ErrorWatchTest {
     check(45);
 
     assertThat(documents.states(TENANT)).hasSize(100);
+
+    SentException.of("bank.Declined", "failed", "pay").in("payments 1 prod").log(server, 50, 111);
+    check(75);
+
+    assertThat(documents.states(TENANT)).hasSize(101);
   }
 }
