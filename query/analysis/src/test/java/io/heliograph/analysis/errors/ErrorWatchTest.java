@@ -97,6 +97,7 @@ class ErrorWatchTest {
             .setType("shop.Declined")
             .setMessage("card 17 declined")
             .setStartUnixNano(nanos(45));
+    alert.getIdentityBuilder().setShownAs("orders").setName("orders");
     assertThat(documents.state(TENANT, ID).getAlert()).isEqualTo(alert.build());
     check(3_700);
     check(200_000);
