@@ -14,11 +14,13 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Thirty services have six pods each, on 18 nodes in three zones. A pod gets a request per step.
  */
+@Tag("slow")
 class LocationMonitorTest {
   private static final class Pod {
     int service;
