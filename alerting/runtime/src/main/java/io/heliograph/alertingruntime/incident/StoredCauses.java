@@ -11,6 +11,7 @@ import io.heliograph.api.v1.RootCause.MissingData;
 import io.heliograph.base.log.LogEnds;
 import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.base.tenant.ServiceNames;
+import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.query.QueryService;
@@ -101,11 +102,13 @@ public final class StoredCauses implements IncidentCauses.Analysis {
   public RootCause run(String tenant, FindRootCauseRequest request, ExpectedCause expected) {
     CallShards shards = new CallShards(CallShards.Policy.COMPLETE);
     boolean isIndexed = awaitIndexing(request, INDEXING_TIMEOUT) && awaitShards(shards);
+    // Notes get the current names of their services from the scope.
+    TenantScope scope = new TenantScope(tenant, ServiceScope.ALL.knowing(() -> names(tenant)));
     try (SearchBudget budget =
         new SearchBudget(LIMITS, new MemoryBudget(MEMORY_BYTES), System::nanoTime)) {
       RootCause cause =
           new RootCauses(stores.shards(), new Notes(stores.documents()))
-              .find(new Call(TenantScope.all(tenant), budget, false, shards), request, expected)
+              .find(new Call(scope, budget, false, shards), request, expected)
               .getRootCause();
       return withoutFalseSilence(
           isIndexed ? cause : RootCauses.marked(cause, MissingData.MISSING_DATA_NOT_INDEXED));
