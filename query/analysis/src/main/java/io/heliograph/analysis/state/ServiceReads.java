@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -69,23 +70,46 @@ final class ServiceReads {
     if (periods.contains(timeline.day)) {
       readWeek();
     }
-    subjects.keySet().stream().filter(this::isRenamed).toList().forEach(subjects::remove);
+    followRenames();
     subjects.values().removeIf(ServiceWork::isGone);
     return subjects;
   }
 
   /**
    * A deploy that adds a namespace moves the spans of {@code /api} to {@code shop/api}, so the
-   * former is not silent. The same holds for an environment.
+   * former is not silent. The same holds for an environment. The deploy may also bring a fault, so
+   * the history becomes the baseline of the successor, if there is only one.
    */
-  private boolean isRenamed(Subject old) {
+  private void followRenames() {
+    Map<Subject, List<Subject>> renamed = new TreeMap<>(Comparator.comparing(Subject::toString));
+    subjects
+        .keySet()
+        .forEach(old -> {
+          List<Subject> successors = successors(old);
+          if (!successors.isEmpty()) {
+            renamed.put(old, successors);
+          }
+        });
+    renamed.forEach((old, successors) -> {
+      ServiceWork work = requireNonNull(subjects.remove(old));
+      if (successors.size() == 1 && !renamed.containsKey(successors.getFirst())) {
+        requireNonNull(subjects.get(successors.getFirst())).inherit(work);
+      }
+    });
+  }
+
+  private List<Subject> successors(Subject old) {
     ServiceWork work = requireNonNull(subjects.get(old));
-    return work.histories().stream().anyMatch(ServiceReads::isSilent)
-        && subjects.entrySet().stream()
-            .anyMatch(one ->
-                old.isQualifiedBy(one.getKey())
-                    && !one.getValue().histories().isEmpty()
-                    && one.getValue().succeeds(work));
+    if (work.histories().stream().noneMatch(ServiceReads::isSilent)) {
+      return List.of();
+    }
+    return subjects.entrySet().stream()
+        .filter(one ->
+            old.isQualifiedBy(one.getKey())
+                && !one.getValue().histories().isEmpty()
+                && one.getValue().succeeds(work))
+        .map(Map.Entry::getKey)
+        .toList();
   }
 
   private static boolean isSilent(RequestHistory history) {

@@ -118,6 +118,15 @@ final class ServiceWork {
     return first > earlier.getMin() && first >= earlier.getMax() - Timeline.HOUR;
   }
 
+  /** Adds a predecessor's history of the operations that both have. */
+  void inherit(ServiceWork old) {
+    old.operations.forEach((operation, pieces) -> {
+      if (has(operation)) {
+        add(operation, pieces);
+      }
+    });
+  }
+
   private LongSummaryStatistics starts() {
     return operations.values().stream()
         .flatMap(List::stream)

@@ -181,6 +181,26 @@ class EnvironmentsTest {
         .isEqualTo(isSilent ? SubjectState.State.STATE_SILENT : SubjectState.State.STATE_NORMAL);
   }
 
+  @Test
+  void service_that_gets_a_namespace_keeps_its_baseline() {
+    send("production", 16, 20);
+    send("shop", "production", 16, 20, 16);
+
+    assertThat(
+            cluster
+                .front()
+                .stub(StateServiceGrpc.StateServiceBlockingStub.class)
+                .listStates(ListStatesRequest.getDefaultInstance())
+                .getStatesList())
+        .singleElement()
+        .satisfies(state -> {
+          assertThat(state.getNode().getName()).isEqualTo("shop/checkout");
+          assertThat(state.getState()).isEqualTo(SubjectState.State.STATE_FAILING);
+          assertThat(state.getBaseline().getRequestsPerSecond()).isPositive();
+          assertThat(state.getBaseline().getErrorRatio()).isZero();
+        });
+  }
+
   @ParameterizedTest
   @CsvSource({"2", "30", "40", "50", "90"})
   void weekly_job_that_failed_twice_is_not_normal(int hoursAgo) {
