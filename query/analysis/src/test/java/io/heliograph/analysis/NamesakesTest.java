@@ -17,14 +17,18 @@ import io.heliograph.api.v1.FindRootCauseResponse;
 import io.heliograph.api.v1.FiredRule;
 import io.heliograph.api.v1.GetIncidentRequest;
 import io.heliograph.api.v1.GetServiceGraphRequest;
+import io.heliograph.api.v1.HostServiceGrpc;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.ListErrorGroupsRequest;
+import io.heliograph.api.v1.ListHostsRequest;
 import io.heliograph.api.v1.ListServicesRequest;
+import io.heliograph.api.v1.ListSlosRequest;
 import io.heliograph.api.v1.ListStatesRequest;
 import io.heliograph.api.v1.MetricServiceGrpc;
 import io.heliograph.api.v1.PutDocumentRequest;
 import io.heliograph.api.v1.QueryRequest;
 import io.heliograph.api.v1.SearchTracesRequest;
+import io.heliograph.api.v1.SloServiceGrpc;
 import io.heliograph.api.v1.StateCorrection;
 import io.heliograph.api.v1.StateServiceGrpc;
 import io.heliograph.api.v1.TimeRange;
@@ -95,7 +99,9 @@ class NamesakesTest {
     Resource.Builder resource = Telemetry.resource(name).toBuilder();
     return (namespace.isEmpty()
             ? resource
-            : resource.addAttributes(Telemetry.text("service.namespace", namespace)))
+            : resource
+                .addAttributes(Telemetry.text("service.namespace", namespace))
+                .addAttributes(Telemetry.text("host.name", namespace + "-host")))
         .build();
   }
 
@@ -325,6 +331,53 @@ class NamesakesTest {
     assertThat(
             TraceServiceGrpc.newBlockingStub(channel).searchTraces(request.build()).getTracesList())
         .hasSize(210);
+  }
+
+  @Test
+  void hosts_are_those_of_one_namesake() {
+    assertThat(states("api")).hasSize(2);
+
+    assertThat(
+            HostServiceGrpc.newBlockingStub(channel)
+                .listHosts(
+                    ListHostsRequest.newBuilder().setRange(RANGE).setService("shop/api").build())
+                .getHostsList())
+        .extracting(host -> host.getName())
+        .containsExactly("shop-host");
+  }
+
+  @Test
+  void alert_that_sums_by_service_has_the_namespace_of_its_query() {
+    FiredRule.Builder rule =
+        FiredRule.newBuilder()
+            .putLabels("service", "api")
+            .setExpression("sum by (service) (calls{service=\"billing/api\"})");
+    front.server.detection.put(
+        Incident.newBuilder().setId("alert").setStartUnixNano(START).setRule(rule).build());
+
+    assertThat(states("api")).contains("shop/api STATE_NORMAL");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"api, true", "shop/api, false"})
+  void slo_says_that_it_counts_namesakes(String service, boolean hasNotice) {
+    assertThat(states("api")).hasSize(2);
+    var _ =
+        DocumentServiceGrpc.newBlockingStub(channel)
+            .putDocument(
+                PutDocumentRequest.newBuilder()
+                    .setKey(DocumentKey.newBuilder().setKind("slo").setName("ours"))
+                    .setJson(
+                        "{\"title\": \"ours\", \"service\": \"%s\", \"requests\": {}, \"targetPercent\": 99}"
+                            .formatted(service))
+                    .build());
+
+    String listed =
+        SloServiceGrpc.newBlockingStub(channel)
+            .listSlos(ListSlosRequest.getDefaultInstance())
+            .toString();
+
+    assertThat(listed.contains("2 services with this name")).as(listed).isEqualTo(hasNotice);
   }
 
   @Test

@@ -8,6 +8,7 @@ import io.heliograph.api.v1.HostServiceGrpc;
 import io.heliograph.api.v1.ListHostsRequest;
 import io.heliograph.api.v1.ListHostsResponse;
 import io.heliograph.api.v1.TimeRange;
+import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.promql.evaluation.EvaluationSteps;
 import io.heliograph.query.alert.AlertQueries;
@@ -82,14 +83,15 @@ public final class HostApi implements BindableService {
             ? seen.withAllPods()
             : seen.withPods(SeenTargets.podNames(placed.stream().filter(one -> !one.namesHost())));
     placed.forEach(inventory::addService);
-    String service = call.scope().services().names().get().idOf(request.getService()).name();
+    ServiceNames names = call.scope().services().names().get();
     ServiceScope selected = CallScope.filter();
     List<HostEntry> matching =
         (request.getPods() ? inventory.pods() : inventory.hosts())
             .stream()
                 .filter(entry -> entry.contains(request.getContains()))
                 .filter(entry -> selected.isAll() || entry.runsAnyOf(selected))
-                .filter(entry -> request.getService().isEmpty() || entry.runs(service))
+                .filter(entry ->
+                    request.getService().isEmpty() || entry.runs(request.getService(), names))
                 .toList();
     metrics.addUsage(matching, range.end);
     List<HostEntry> listed = matching.stream().sorted(order).limit(limit).toList();

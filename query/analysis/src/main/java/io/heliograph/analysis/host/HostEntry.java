@@ -4,6 +4,7 @@ import io.heliograph.api.v1.Host;
 import io.heliograph.api.v1.HostSeries;
 import io.heliograph.api.v1.UsageOrigin;
 import io.heliograph.base.tenant.ServiceId;
+import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.base.tenant.ServiceScope;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -118,8 +119,10 @@ final class HostEntry {
     return serviceIds.stream().anyMatch(scope::contains);
   }
 
-  boolean runs(String service) {
-    return services.contains(service);
+  /** A release stored placements without their namespaces, so those count for each namesake. */
+  boolean runs(String service, ServiceNames names) {
+    return serviceIds.stream().anyMatch(id -> id.isSelectedBy(service))
+        || serviceIds.contains(new ServiceId("", names.idOf(service).name()));
   }
 
   void setUsage(HostMeasure measure, HostUsage value) {
