@@ -1,6 +1,9 @@
 package io.heliograph.alertingruntime.detection.scoring;
 
+import com.google.common.base.Suppliers;
 import com.google.common.collect.BiMap;
+import com.google.common.collect.ImmutableSetMultimap;
+import com.google.common.collect.SetMultimap;
 import io.heliograph.alertingruntime.detection.step.SeenStep;
 import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.ByteOutput;
@@ -20,8 +23,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Recognizes a deploy that adds a namespace to a service. Confined to one thread.
@@ -70,18 +73,21 @@ final class NamespaceMoves {
   /** Takes a step before it is scored, and returns the new name of each service that has moved. */
   Map<String, String> step(SeenStep step, Detector detector) {
     long now = step.unixSeconds();
+    Supplier<SetMultimap<String, String>> spanNames = Suppliers.memoize(() -> spanNames(step));
     ids.forEach((name, id) -> {
       String old = ids.inverse().get(withoutNamespace(id));
       if (old != null
           && !old.equals(name)
           && !moves.containsKey(id)
-          && beginsToServe(name, detector.operations(old), step, detector)) {
+          && beginsToServe(name, detector.operations(old), spanNames.get().get(name), detector)) {
         begin(name, old, now, detector.health()).ifPresent(move -> moves.put(id, move));
       }
     });
     Map<String, String> moved = new HashMap<>();
-    moves.replaceAll(
-        (id, move) -> move.end == 0 ? continued(id, move, step, detector, moved) : move);
+    moves.replaceAll((id, move) ->
+        move.end == 0
+            ? continued(id, move, step, spanNames.get().keySet(), detector, moved)
+            : move);
     moves
         .values()
         .removeIf(move ->
@@ -91,7 +97,7 @@ final class NamespaceMoves {
   }
 
   private static boolean beginsToServe(
-      String service, List<Operation> ofOld, SeenStep step, Detector detector) {
+      String service, List<Operation> ofOld, Set<String> spanNames, Detector detector) {
     Set<String> work =
         ofOld.stream()
             .map(Operation::name)
@@ -99,7 +105,7 @@ final class NamespaceMoves {
             .collect(Collectors.toSet());
     return !work.isEmpty()
         && detector.operations(service).stream().map(Operation::name).noneMatch(work::contains)
-        && spanNames(service, step).anyMatch(work::contains);
+        && spanNames.stream().anyMatch(work::contains);
   }
 
   /** Empty unless the service is new. */
@@ -124,11 +130,16 @@ final class NamespaceMoves {
    * ends first.
    */
   private Move continued(
-      ServiceId id, Move move, SeenStep step, Detector detector, Map<String, String> moved) {
+      ServiceId id,
+      Move move,
+      SeenStep step,
+      Set<String> active,
+      Detector detector,
+      Map<String, String> moved) {
     long now = step.unixSeconds();
     String name = ids.inverse().getOrDefault(id, "");
     String old = ids.inverse().getOrDefault(withoutNamespace(id), "");
-    if (step.isIncomplete() || spanNames(old, step).findAny().isPresent()) {
+    if (step.isIncomplete() || active.contains(old)) {
       return new Move(move.start, move.pauseSeconds, now, 0);
     }
     if (now - move.lastOld < move.pauseSeconds || hasIncident(name, detector)) {
@@ -146,12 +157,13 @@ final class NamespaceMoves {
         .anyMatch(one -> one.service().equals(service));
   }
 
-  private static Stream<String> spanNames(String service, SeenStep step) {
+  /** By service. */
+  private static SetMultimap<String, String> spanNames(SeenStep step) {
     return step.counts().stream()
         .filter(one -> one.spans() > 0)
         .map(Step.Counts::operation)
-        .filter(one -> one.service().equals(service) && one.role() == Operation.Role.SPANS)
-        .map(Operation::name);
+        .filter(one -> one.role() == Operation.Role.SPANS)
+        .collect(ImmutableSetMultimap.toImmutableSetMultimap(Operation::service, Operation::name));
   }
 
   /** Whether a finding is only about traffic that has gone to the new identity. */
