@@ -25,6 +25,7 @@ import io.heliograph.api.v1.ServiceCalls;
 import io.heliograph.api.v1.ServiceGroupServiceGrpc;
 import io.heliograph.api.v1.SloServiceGrpc;
 import io.heliograph.api.v1.SloStatus;
+import io.heliograph.api.v1.SpanMetrics;
 import io.heliograph.api.v1.StateServiceGrpc;
 import io.heliograph.api.v1.SubjectState;
 import io.heliograph.api.v1.TraceServiceGrpc;
@@ -54,6 +55,14 @@ class LongListsTest {
     return IntStream.range(0, Math.min(limit, 600)).mapToObj(row).toList();
   }
 
+  /** The first is the busiest, and the last is the second busiest. */
+  private static Service service(int number) {
+    return Service.newBuilder()
+        .setName("item-" + number)
+        .setRequests(SpanMetrics.newBuilder().setSpanCount(number == 0 ? 1_000 : number))
+        .build();
+  }
+
   private static GraphNode node(GraphNode.Type type, int number) {
     return GraphNode.newBuilder().setType(type).setName("item-" + number).build();
   }
@@ -63,7 +72,7 @@ class LongListsTest {
     console.api.answer(
         TraceServiceGrpc.getListServicesMethod(),
         ListServicesResponse.newBuilder()
-            .addAllServices(rows(600, i -> Service.newBuilder().setName("item-" + i).build()))
+            .addAllServices(rows(600, LongListsTest::service))
             .build());
     console.api.answer(
         TraceServiceGrpc.getGetServiceGraphMethod(),

@@ -11,14 +11,11 @@ import io.heliograph.api.v1.StateServiceGrpc;
 import io.heliograph.api.v1.SubjectState;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.client.HeliographClient;
-import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The server's states of services, of dependencies, or of one service's operations. Immutable. */
@@ -41,17 +38,11 @@ public final class States {
     }
   }
 
-  /** In the server's order, which has the most urgent first. */
-  private final Map<Key, SubjectState> states = new LinkedHashMap<>();
+  private final Map<Key, SubjectState> states = new HashMap<>();
 
-  private final Map<SubjectState, Integer> ranks = new HashMap<>();
-
-  private States(List<SubjectState> ordered) {
-    for (SubjectState one : ordered) {
+  private States(List<SubjectState> all) {
+    for (SubjectState one : all) {
       states.put(Key.of(one.getNode(), one.getOperation(), one.getKindValue()), one);
-      if (isAbnormal(one)) {
-        ranks.put(one, ranks.size());
-      }
     }
   }
 
@@ -105,12 +96,6 @@ public final class States {
       }
       return List.of();
     }
-  }
-
-  /** Orders abnormal subjects as the server does, and before all others, which compare as equal. */
-  public <T> Comparator<T> urgentFirst(Function<T, Optional<SubjectState>> stateOf) {
-    return Comparator.comparingInt(
-        subject -> stateOf.apply(subject).map(ranks::get).orElse(Integer.MAX_VALUE));
   }
 
   public Optional<SubjectState> of(GraphNode node) {

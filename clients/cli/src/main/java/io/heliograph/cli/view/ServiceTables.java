@@ -43,10 +43,9 @@ public final class ServiceTables {
             ">P99",
             "+STORED SPANS",
             "~STATE");
+    // Not by error ratio: a quiet caller with 5 failures in 5 requests would displace their cause.
     Comparator<Service> order =
-        states
-            .<Service>urgentFirst(states::of)
-            .thenComparingLong(service -> -service.getRequests().getSpanCount());
+        Comparator.comparingLong(service -> -service.getRequests().getSpanCount());
     for (Service service : response.getServicesList().stream().sorted(order).toList()) {
       SpanTotals totals = new SpanTotals(service.getRequests(), range);
       list.row(
