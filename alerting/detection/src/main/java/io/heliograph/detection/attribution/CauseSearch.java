@@ -190,12 +190,19 @@ final class CauseSearch {
 
   private Origin at(Node service, boolean isProven) {
     return origin(
-        Cause.Kind.SERVICE,
-        service.name,
-        service,
-        service,
-        isProven,
-        other -> service.requests.excess(measure, other).less(calls(service, other).amount()));
+        Cause.Kind.SERVICE, service.name, service, service, isProven, other -> own(service, other));
+  }
+
+  /**
+   * If a service keeps failing 20% while its callee improves from 30% to 5%, it has no new fault.
+   */
+  private Excess own(Node service, Period when) {
+    Excess requests = service.requests.excess(measure, when);
+    boolean wasAsBad =
+        !when.equals(period)
+            && requests.perCall()
+                >= (1 - OWN_ERRORS_SHARE) * service.requests.excess(measure, period).perCall();
+    return wasAsBad ? requests : requests.less(calls(service, when).amount());
   }
 
   /**
