@@ -1,6 +1,7 @@
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { marked } from "../api/completeness";
 import type { OperationFigures } from "../api/red";
+import { sharing } from "../api/sharing";
 import { listStates, type Health, type Subjects } from "../api/states";
 import { useSession } from "../app/session";
 import { nodeId } from "./graph";
@@ -20,7 +21,7 @@ export function useHealth(
   service: string | readonly string[] = "",
   withCallers = false,
 ) {
-  const { http, range, key } = useSession();
+  const { http, range, rangeText, key } = useSession();
   const idOf = ({ node, kind, operation }: Health) =>
     subjects === "operations"
       ? operationId({ service: node.name, kind, name: operation })
@@ -30,7 +31,7 @@ export function useHealth(
     enabled: service === "" || service.length > 0,
     queryFn: async ({ signal }) => {
       const { states, statistics } = await listStates(
-        http,
+        rangeText.to === "now" && service === "" ? sharing(http) : http,
         subjects,
         service,
         range.end,
