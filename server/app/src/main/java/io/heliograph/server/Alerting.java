@@ -29,6 +29,7 @@ import io.heliograph.alertingruntime.rules.ServerRules;
 import io.heliograph.alertingruntime.rules.TenantCauses;
 import io.heliograph.alertingruntime.rules.TenantReceivers;
 import io.heliograph.analysis.errors.ErrorDocuments;
+import io.heliograph.analysis.state.WorkHistories;
 import io.heliograph.analysis.state.WorkStates;
 import io.heliograph.base.log.LogEnds;
 import io.heliograph.base.tenant.ServiceNames;
@@ -67,13 +68,15 @@ import java.util.function.Function;
  * @param detectionQueries serves requests about incidents and baselines
  * @param documents changes documents for the API, and enforces the bindings of secrets
  * @param health the outcomes of the background checks
+ * @param histories kept up to date by the check of states, and shared with queries
  */
 record Alerting(
     ServerRules rules,
     AlertTester tester,
     DetectionQueries detectionQueries,
     DocumentChanges documents,
-    CheckHealth health) {
+    CheckHealth health,
+    WorkHistories histories) {
 
   private static final Duration INDEXING_WAIT = Duration.ofSeconds(5);
 
@@ -194,16 +197,18 @@ record Alerting(
             meter,
             open.add(Published.start("incidents", Duration.ofSeconds(5), running::openIncidents))));
     DetectionQueries queries = new DetectionQueries(incidents, notifier, clock, () -> detection);
+    WorkHistories histories = new WorkHistories();
     if (detection.isPresent()) {
       WorkStates states =
-          new WorkStates(dependencies.shards(), storage.documents(), leased, queries);
+          new WorkStates(dependencies.shards(), storage.documents(), leased, queries, histories);
       StateIncidents stateIncidents = new StateIncidents(leaderIncidents, notifier);
       var _ =
           open.add(
               watchStates(
                   states, stateIncidents, detection.get(), ruleDependencies.watermark(), leader));
     }
-    return new Alerting(rules, rules.tester(), queries, receivers.checkedChanges(), health);
+    return new Alerting(
+        rules, rules.tester(), queries, receivers.checkedChanges(), health, histories);
   }
 
   /** Spans that wait for indexing must not look like silence, so a lag skips the check. */
@@ -230,6 +235,11 @@ record Alerting(
               trained::contains,
               detection.causes(call.tenant()),
               now);
+        },
+        (call, now) -> {
+          if (watermark.mark(Language.TRACEQL).awaitApplied(INDEXING_WAIT)) {
+            states.refresh(call, now);
+          }
         });
   }
 

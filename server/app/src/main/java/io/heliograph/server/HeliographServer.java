@@ -6,6 +6,7 @@ import io.grpc.Channel;
 import io.heliograph.alerting.notification.OutageNotice;
 import io.heliograph.alertingruntime.prometheus.RulePaths;
 import io.heliograph.analysis.Analyses;
+import io.heliograph.analysis.state.WorkHistories;
 import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.base.file.UnknownVersionException;
 import io.heliograph.base.time.ServerClock;
@@ -68,6 +69,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -331,7 +333,11 @@ public final class HeliographServer implements WarmUp.ScratchServer {
     QueryService queries =
         open.add(
             QueryService.open(
-                StoreConfigs.query(settings), stores, view, features(retention), System::nanoTime));
+                StoreConfigs.query(settings),
+                stores,
+                view,
+                features(retention, alerting::histories),
+                System::nanoTime));
     Lease lease = backend.running().lease();
     RetentionTasks retentionTasks =
         open.add(
@@ -405,7 +411,7 @@ public final class HeliographServer implements WarmUp.ScratchServer {
                 StoreConfigs.query(settings),
                 shards,
                 new ShardQueries.Server(backend.agents(), status, deletions, backend.clock()),
-                features(retention),
+                features(retention, WorkHistories::new),
                 System::nanoTime));
     QueryMetrics.register(backend.meter(), queries::load);
     status.queryLoad(queries::load);
@@ -425,8 +431,10 @@ public final class HeliographServer implements WarmUp.ScratchServer {
     return retention;
   }
 
-  private static List<QueryFeature> features(ServerRetention retention) {
-    return Stream.concat(Analyses.features().stream(), Stream.of(RetentionApi.feature(retention)))
+  private static List<QueryFeature> features(
+      ServerRetention retention, Supplier<WorkHistories> histories) {
+    return Stream.concat(
+            Analyses.features(histories).stream(), Stream.of(RetentionApi.feature(retention)))
         .toList();
   }
 

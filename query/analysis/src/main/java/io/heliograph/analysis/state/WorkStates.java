@@ -44,12 +44,6 @@ public final class WorkStates {
   private final Detection detection;
   private final WorkHistories histories;
 
-  /** States with a history of their own. */
-  public WorkStates(
-      Shards shards, DocumentStore documents, DocumentChanges changes, Detection detection) {
-    this(shards, documents, changes, detection, new WorkHistories());
-  }
-
   /**
    * @param histories shared by the queries and the checks of a server
    */
