@@ -38,10 +38,12 @@ export async function listIncidents(
   range: ResolvedRange | undefined,
   limit: number,
   signal?: AbortSignal,
+  service?: string,
 ) {
   const request = {
     ...(range ? { range: timeRangeJson(range) } : { open: true, byImpact: true }),
     limit,
+    service,
   };
   const list = readListIncidentsResponse(
     await http.call("DetectionService/ListIncidents", request, signal),

@@ -13,7 +13,7 @@ interface AffectedServicesProps {
 }
 
 /** The heading of the impact, and a link to each service, also to those without an anomaly of their own. */
-export function AffectedServices({ incident: { services }, shared }: AffectedServicesProps) {
+export function AffectedServices({ incident: { id, services }, shared }: AffectedServicesProps) {
   const [isExpanded, setExpanded] = useState(false);
   if (services.length <= 1) {
     return (
@@ -27,6 +27,10 @@ export function AffectedServices({ incident: { services }, shared }: AffectedSer
     <>
       <h2>
         Impact <span className="text3">{services.length} services</span>
+        <span className="grow" />
+        <Link to="/map" search={{ ...shared, incident: id }} className="accentText">
+          Show on the map
+        </Link>
       </h2>
       <div className={css.services}>
         {shown.map((service) => (

@@ -23,8 +23,8 @@ export default function ServiceAlerts({ service, shared }: ServiceAlertsProps) {
   const { http, range, key } = useSession();
   const open = useOpenIncidents();
   const inRange = useQuery({
-    queryKey: ["incidents", http.tenant, "in range", ...key],
-    queryFn: ({ signal }) => listIncidents(http, range, INCIDENTS_MAX, signal),
+    queryKey: ["incidents", http.tenant, "in range", service, ...key],
+    queryFn: ({ signal }) => listIncidents(http, range, INCIDENTS_MAX, signal, service),
     placeholderData: keepPreviousData,
   });
   const resolved = (inRange.data?.incidents ?? []).filter((one) => one.closed >= range.start);
