@@ -13,7 +13,7 @@ const SHOWN = 3;
 const LISTED_MAX = 50;
 
 interface IncidentCardsProps {
-  /** The most urgent first. */
+  /** The most urgent first. A change of their number reloads the resolved incidents. */
   readonly open: readonly Incident[];
   readonly shared: SharedSearch;
 }

@@ -80,7 +80,7 @@ export function Overview({ status, fetchedMillis }: OverviewProps) {
       <div className={css.page}>
         {/* A problem is reported as soon as it is known; health only after all queries. */}
         <StateLine summary={isLoading && summary.tone !== "error" ? undefined : summary} />
-        <IncidentCards open={open} shared={shared} />
+        {!incidents.isPending && <IncidentCards open={open} shared={shared} />}
         {(isLosingData || (health.data && !hasRequests)) && (
           <StatusLights
             status={status}
