@@ -2,6 +2,7 @@ import { setTimeout } from "node:timers/promises";
 import type { Page, Request } from "playwright-core";
 import { settle } from "../test/support/browser";
 import { takeConsoleErrors } from "../test/support/console";
+import { copyStreams, streamCopy } from "./streamCopies";
 
 /** A page has loaded if it starts no request for this long. Longer than the UI's retry delay. */
 const QUIET_MILLIS = 700;
@@ -37,6 +38,8 @@ interface Exchange {
   readonly startMillis: number;
   status?: number;
   endMillis?: number;
+  /** The body of a complete stream that Chromium reports as aborted. */
+  copy?: string;
 }
 
 /**
@@ -55,6 +58,7 @@ export async function recordLoad(
   url: string,
   timeoutMillis: number,
 ): Promise<RecordedLoad> {
+  await copyStreams(page);
   takeConsoleErrors();
   const openedUnixMillis = Date.now();
   const elapsed = () => Date.now() - openedUnixMillis;
@@ -88,10 +92,18 @@ export async function recordLoad(
   // A failed request is judged by its status.
   errors.push(...takeConsoleErrors().filter((one) => !one.startsWith("Failed to load resource")));
   const text = await page.evaluate(() => document.querySelector("main")?.innerText ?? "");
+  for (const [request, exchange] of exchanges) {
+    if (isAborted(request) && exchange.status !== undefined) {
+      exchange.copy = await streamCopy(page, request);
+    }
+  }
   const requests = await Promise.all(
     [...exchanges]
       .filter(([request]) => request.resourceType() === "fetch")
-      .filter(([request], index, all) => !isCancelled(request, all.slice(index + 1)))
+      .filter(
+        ([request, { copy }], index, all) =>
+          copy !== undefined || !isCancelled(request, all.slice(index + 1)),
+      )
       .map(([request, exchange]) => recorded(request, exchange, millis)),
   );
   return { openedUnixMillis, millis, requests, text, errors };
@@ -128,17 +140,21 @@ function watch(page: Page, elapsed: () => number) {
   return { exchanges, stop };
 }
 
+function isAborted(request: Request): boolean {
+  return request.failure()?.errorText === "net::ERR_ABORTED";
+}
+
 /** Whether the page dropped a request: before its response began, or for a later one to its URL. */
 function isCancelled(request: Request, later: readonly [Request, Exchange][]): boolean {
   return (
-    request.failure()?.errorText === "net::ERR_ABORTED" &&
+    isAborted(request) &&
     (request.existingResponse() === null || later.some(([one]) => one.url() === request.url()))
   );
 }
 
 async function recorded(
   request: Request,
-  { startMillis, status = 0, endMillis }: Exchange,
+  { startMillis, status = 0, endMillis, copy }: Exchange,
   lastMillis: number,
 ): Promise<RecordedRequest> {
   const { pathname, search } = new URL(request.url());
@@ -159,7 +175,7 @@ async function recorded(
     return { ...sent, status, response: "" };
   }
   try {
-    return { ...sent, status, response: await response.text() };
+    return { ...sent, status, response: copy ?? (await response.text()) };
   } catch (error) {
     return { ...sent, status: 0, response: `${request.failure()?.errorText ?? error}` };
   }

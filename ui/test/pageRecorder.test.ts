@@ -9,6 +9,8 @@ import { allowStatus } from "./support/console";
 import { ROUTES } from "./support/routes";
 
 const TIMEOUT_MILLIS = 60_000;
+/** Chromium reports only some complete streams as aborted. */
+const STREAMS = 40;
 
 /** The script of each page. Its loading bar stays until the script ends. */
 const SCRIPTS: Readonly<Record<string, string>> = {
@@ -29,6 +31,14 @@ const SCRIPTS: Readonly<Record<string, string>> = {
     await (await fetch("/api/unavailable")).json();
     await (await fetch("/api/unavailable")).json();
     console.error("cannot draw");`,
+  "/streams": `
+    for (let index = 0; index < ${STREAMS}; index++) {
+      const { body } = await fetch("/api/stream", { method: "POST", body: String(index) });
+      await body.pipeThrough(new TextDecoderStream()).pipeTo(new WritableStream());
+    }
+    const cancel = new AbortController();
+    await fetch("/api/stream/unfinished", { signal: cancel.signal });
+    cancel.abort();`,
   "/stuck": `void fetch("/api/never");`,
 };
 
@@ -39,6 +49,12 @@ describe.skipIf(!hasChromium)("recording a page", () => {
       response.end(`<link rel="icon" href="data:,">
         <main id="main"><p role="progressbar" aria-label="Loading" id="bar">…</p></main>
         <script type="module">${SCRIPTS[url]}; main.append("."); bar.remove();</script>`);
+    } else if (url.startsWith("/api/stream")) {
+      response.writeHead(200, {
+        "content-type": "application/x-ndjson",
+        "cache-control": "no-store",
+      });
+      response.write("1\n", () => url.endsWith("unfinished") || response.end("2\n"));
     } else if (!/never|ingest-feed/.test(url)) {
       response.writeHead(/unavailable/.test(url) ? 503 : 200, {
         "content-type": "application/json",
@@ -89,6 +105,15 @@ describe.skipIf(!hasChromium)("recording a page", () => {
 
     expect(requests.map((one) => one.status)).toEqual([503, 503]);
     expect(errors).toEqual([expect.stringContaining("cannot draw")]);
+  });
+
+  test("a stream fails only if the page did not receive its end", async () => {
+    const { requests } = await record("/streams");
+
+    expect(requests.map(({ status, response }) => [status, response])).toEqual([
+      ...Array.from({ length: STREAMS }, () => [200, "1\n2\n"]),
+      [0, "net::ERR_ABORTED"],
+    ]);
   });
 
   test("reports a page that does not finish loading", async () => {
