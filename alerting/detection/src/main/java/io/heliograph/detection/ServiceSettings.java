@@ -20,9 +20,12 @@ public record ServiceSettings(DetectorSettings active, DetectorSettings candidat
     return !candidate.equals(active) && isCandidates(service) ? candidate : active;
   }
 
-  /** Whether a service is in the canary half. */
+  /**
+   * Whether a service is in the canary half. It stays there when a namesake turns {@code cart} into
+   * {@code shop/cart}.
+   */
   public static boolean isCandidates(String service) {
-    return (Hashing.murmur3_32_fixed().hashString(service, StandardCharsets.UTF_8).asInt() & 1)
-        == 1;
+    String plain = service.substring(service.lastIndexOf('/') + 1);
+    return (Hashing.murmur3_32_fixed().hashString(plain, StandardCharsets.UTF_8).asInt() & 1) == 1;
   }
 }

@@ -104,10 +104,17 @@ public final class CallGraph {
   private record StoredEdge(
       String caller, String callee, long unixSeconds, Cause.Kind peer, CallHistory calls) {
 
+    /** A messaging edge without counts can lead to the consumer instead of the queue. */
+    String renamedCallee(State state) {
+      return peer == Cause.Kind.DATABASE || (peer == Cause.Kind.QUEUE && !calls.isEmpty())
+          ? state.calledDependency(caller, callee)
+          : state.serviceName(callee);
+    }
+
     StoredEdge transfer(State state) {
       return new StoredEdge(
           state.of(caller),
-          state.of(callee),
+          state.verbatim(callee),
           state.of(unixSeconds),
           state.hasCauses() ? Cause.Kind.valueOf(state.verbatim(peer.name())) : peer,
           state.hasCauses() ? calls.transfer(state) : calls);
@@ -130,7 +137,7 @@ public final class CallGraph {
     Supplier<StoredEdge> blank =
         () -> new StoredEdge("", "", 0, Cause.Kind.SERVICE, new CallHistory());
     for (StoredEdge read : state.all(all, EDGES_MAX, blank, one -> one.transfer(state))) {
-      Edge edge = link(read.caller, read.callee, read.calls);
+      Edge edge = link(read.caller, read.renamedCallee(state), read.calls);
       edge.seenUnixSeconds = read.unixSeconds;
       edge.peer = read.peer;
     }

@@ -15,6 +15,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** The mutable state of an open incident. */
@@ -201,14 +202,19 @@ final class OpenIncident {
 
   private void transferCause(State state) {
     Cause.Kind kind = Cause.Kind.valueOf(state.verbatim(cause.kind().name()));
+    String old = state.verbatim(cause.name());
+    boolean isDependency = kind == Cause.Kind.DATABASE || kind == Cause.Kind.QUEUE;
+    UnaryOperator<String> renamed =
+        name ->
+            isDependency && name.equals(old) ? state.dependencyName(name) : state.serviceName(name);
     cause =
         new Cause(
             kind,
-            kind.isLocation() ? state.verbatim(cause.name()) : state.of(cause.name()),
+            kind.isLocation() ? old : renamed.apply(old),
             DetectionSignal.valueOf(state.verbatim(cause.signal().name())),
             state.verbatim(cause.environment()));
     isProven = state.of(isProven);
-    sites.addAll(state.all(sites, () -> "", state::of));
+    sites.addAll(state.all(sites, () -> "", site -> renamed.apply(state.verbatim(site))));
     services.addAll(state.all(services, () -> "", state::of));
     recoveredUnixSeconds = state.of(recoveredUnixSeconds);
     entryShare = state.of(entryShare);

@@ -8,8 +8,10 @@ import com.google.common.io.ByteStreams;
 import io.heliograph.detection.Operation;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -29,6 +31,12 @@ public final class State {
   private final ByteArrayDataInput in;
   private final int version;
   private Map<String, String> renames = Map.of();
+
+  /**
+   * The calls to databases and queues, with the new name of the caller and the old one of the
+   * callee.
+   */
+  private final Set<Operation> dependencyCalls = new HashSet<>();
 
   private State(@Nullable ByteArrayDataOutput out, ByteArrayDataInput in, int version) {
     this.out = out;
@@ -121,8 +129,39 @@ public final class State {
   }
 
   public String of(String text) {
-    String found = verbatim(text);
-    return renames.getOrDefault(found, found);
+    return serviceName(verbatim(text));
+  }
+
+  /** The new name of a service. */
+  public String serviceName(String old) {
+    return renames.getOrDefault(old, old);
+  }
+
+  /**
+   * The new name of a database or queue. Steps name it like a service without a namespace, so the
+   * database {@code cart} follows a rename to {@code /cart}, but not one to {@code shop/cart}.
+   */
+  public String dependencyName(String old) {
+    String next = serviceName(old);
+    return next.equals("/" + old) || old.equals("/" + next) ? next : old;
+  }
+
+  /**
+   * As {@link #dependencyName}, which then also applies to the models and findings of this call.
+   */
+  public String calledDependency(String caller, String old) {
+    if (renames.containsKey(old)) {
+      dependencyCalls.add(Operation.Role.CALL.of(caller, old));
+    }
+    return dependencyName(old);
+  }
+
+  /** The graph has no loops, but a service that calls its own name usually calls its database. */
+  private String calleeName(Operation call) {
+    String asService = serviceName(call.name());
+    return dependencyCalls.contains(call) || asService.equals(call.service())
+        ? dependencyName(call.name())
+        : asService;
   }
 
   /** A span can have the name of its service, and keeps it when the service is renamed. */
@@ -131,8 +170,8 @@ public final class State {
         new Operation(
             of(operation.service()), verbatim(operation.name()), verbatim(operation.kind()));
     return switch (found.role()) {
-      case CALL, NETWORK ->
-          found.role().of(found.service(), renames.getOrDefault(found.name(), found.name()));
+      case CALL -> found.role().of(found.service(), calleeName(found));
+      case NETWORK -> found.role().of(found.service(), serviceName(found.name()));
       default -> found;
     };
   }
