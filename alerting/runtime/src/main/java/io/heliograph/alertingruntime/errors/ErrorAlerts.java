@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.heliograph.alerting.notification.ErrorNotice;
 import io.heliograph.alertingruntime.health.BackgroundCheck;
+import io.heliograph.alertingruntime.health.IncompleteCheckException;
 import io.heliograph.alertingruntime.leader.LeaderChecks;
 import io.heliograph.analysis.errors.ErrorDocuments;
 import io.heliograph.analysis.errors.ErrorWatch;
@@ -55,7 +56,12 @@ public final class ErrorAlerts implements AutoCloseable {
             INTERVAL,
             leader,
             documents::tenants,
-            watch::check));
+            (call, now) -> {
+              if (watch.check(call, now)) {
+                throw new IncompleteCheckException(
+                    "the daily limit on NewError alerts is reached; resolve or ignore new groups to make room");
+              }
+            }));
   }
 
   /** Passes each firing or recently ended alert to the notifier, with its tenant. */

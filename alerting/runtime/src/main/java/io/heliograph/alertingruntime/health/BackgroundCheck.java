@@ -6,7 +6,7 @@ import java.util.Locale;
 public enum BackgroundCheck {
   DETECTION("anomaly detection", "anomalies open no incident"),
   STATES("the check of states", "failing jobs and quiet services open no incident"),
-  ERRORS("the check of error groups", "new and regressed errors notify nobody"),
+  ERRORS("the check of error groups", "new and regressed errors may notify nobody"),
   ROOT_CAUSES("root-cause analysis", "incidents lack their root cause");
 
   final String title;

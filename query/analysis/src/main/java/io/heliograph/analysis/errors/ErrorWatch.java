@@ -59,8 +59,12 @@ public final class ErrorWatch {
     this.documents = documents;
   }
 
-  /** Checks a tenant. Reads no telemetry unless a group can regress, end its alert or be new. */
-  public void check(Call call, long now) throws InterruptedException {
+  /**
+   * Checks a tenant. Reads no telemetry unless a group can regress, end its alert or be new.
+   *
+   * @return whether the limit on new groups has left a group without its alert
+   */
+  public boolean check(Call call, long now) throws InterruptedException {
     String tenant = call.tenant();
     Map<String, ErrorGroupState> states = documents.states(tenant);
     ErrorNotifications settings = documents.notifications(tenant);
@@ -70,7 +74,7 @@ public final class ErrorWatch {
       }
     }
     if (!settings.getOnNew() && states.values().stream().noneMatch(ErrorWatch::isWatched)) {
-      return;
+      return false;
     }
     TimeRange range = new TimeRange(now - RECENT_NANOS, Long.MAX_VALUE);
     FoundExceptions found = reads.sightings(call, range);
@@ -87,11 +91,17 @@ public final class ErrorWatch {
         }
       }
     }
-    if (settings.getOnNew()) {
-      alertNew(
-          call, merges.groupsOf(new TreeSet<>(recent.keySet())), recent, states, settings, now);
-    }
+    boolean isLimited =
+        settings.getOnNew()
+            && alertNew(
+                call,
+                merges.groupsOf(new TreeSet<>(recent.keySet())),
+                recent,
+                states,
+                settings,
+                now);
     new StatusMigration(reads, documents).run(call, new FormerGroups(recent.values()), now);
+    return isLimited;
   }
 
   /*
@@ -174,7 +184,8 @@ public final class ErrorWatch {
         : state;
   }
 
-  private void alertNew(
+  /** Returns whether the limit excludes a group that may be new. */
+  private boolean alertNew(
       Call call,
       List<MergedGroup> recent,
       Map<String, GroupHistory> histories,
@@ -188,15 +199,19 @@ public final class ErrorWatch {
     states.values().stream()
         .filter(state -> state.getChangedUnixNano() == 0)
         .forEach(state -> alerted.add(state.getAlert().getService()));
-    List<MergedGroup> candidates =
+    List<MergedGroup> unknown =
         recent.stream()
             .filter(group -> !old.contains(group))
             .filter(group -> group.memberIds().stream().noneMatch(states::containsKey))
+            .toList();
+    List<MergedGroup> candidates =
+        unknown.stream()
             .filter(
                 group -> group.history(histories).stream().allMatch(one -> hasRoom(alerted, one)))
             .toList();
+    boolean isLimited = candidates.size() < unknown.size();
     if (candidates.isEmpty()) {
-      return;
+      return isLimited;
     }
     TimeRange range = new TimeRange(now - RECENT_NANOS, Long.MAX_VALUE);
     GroupCounts counts = GroupCounts.read(reads, call, range, SourceFilter.ALL);
@@ -205,11 +220,12 @@ public final class ErrorWatch {
       GroupHistory history = group.history(counts.histories()).orElse(null);
       if (history != null && history.firstUnixNanos() < since) {
         old.add(group);
+      } else if (history != null && !hasRoom(alerted, history)) {
+        isLimited = true;
       } else if (history != null
           && counts.warnings().isEmpty()
           && !FormerGroups.mayBeKnown(history, states)
-          && isSettled(group.occurrences(counts.occurrences()), now)
-          && hasRoom(alerted, history)) {
+          && isSettled(group.occurrences(counts.occurrences()), now)) {
         ErrorAlert alert = alert(history.last(), now).build();
         alerted.add(alert.getService());
         change(
@@ -224,6 +240,7 @@ public final class ErrorWatch {
                     : state);
       }
     }
+    return isLimited;
   }
 
   /**

@@ -31,6 +31,7 @@ class ErrorWatchTest {
   private QueryFixture server;
   private ErrorDocuments documents;
   private ErrorWatch watch;
+  private boolean isLimited;
 
   @BeforeEach
   void open(@TempDir Path directory) {
@@ -48,7 +49,7 @@ class ErrorWatchTest {
   private int check(double seconds) throws InterruptedException {
     server.tick();
     try (SearchBudget budget = SearchBudget.unlimited(new MemoryBudget(64 << 20), () -> 0)) {
-      watch.check(new Call(TenantScope.all(TENANT), budget), nanos(seconds));
+      isLimited = watch.check(new Call(TenantScope.all(TENANT), budget), nanos(seconds));
       return budget.statistics().pagesCandidate();
     }
   }
@@ -154,10 +155,14 @@ class ErrorWatchTest {
     check(45);
 
     assertThat(documents.states(TENANT)).hasSize(100);
+    assertThat(isLimited).isTrue();
 
     SentException.of("bank.Declined", "failed", "pay").in("payments 1 prod").log(server, 50, 111);
     check(75);
 
     assertThat(documents.states(TENANT)).hasSize(101);
+
+    check(4_000);
+    assertThat(isLimited).isFalse();
   }
 }
