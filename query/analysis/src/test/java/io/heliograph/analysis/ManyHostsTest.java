@@ -3,6 +3,7 @@ package io.heliograph.analysis;
 import static io.heliograph.query.QueryFixture.TENANT;
 import static io.heliograph.query.Telemetry.START_UNIX_NANOS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Metadata;
@@ -10,10 +11,12 @@ import io.grpc.stub.MetadataUtils;
 import io.heliograph.api.v1.GetHostRequest;
 import io.heliograph.api.v1.GetHostResponse;
 import io.heliograph.api.v1.Host;
+import io.heliograph.api.v1.HostServiceGrpc;
 import io.heliograph.api.v1.HostServiceGrpc.HostServiceBlockingStub;
 import io.heliograph.api.v1.ListHostsRequest;
 import io.heliograph.api.v1.ListHostsResponse;
 import io.heliograph.api.v1.TimeRange;
+import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.query.QueryFixture;
 import io.heliograph.query.Telemetry;
@@ -154,5 +157,21 @@ class ManyHostsTest {
     assertThat(response.getPodsList())
         .hasSize(PODS / NODES)
         .allMatch(pod -> pod.getNode().equals("node-1") && pod.containsUsage("memory_bytes"));
+  }
+
+  @Test
+  void memberOfANamespace_findsOnlyItsPods_alsoThoseThatHaveEnded() {
+    List<String> patterns = List.of("team-1/*");
+    ServiceScope scope = ServiceScope.of(List.of("one"), ServiceScope.patterns(patterns, patterns));
+    var hosts =
+        HostServiceGrpc.newBlockingStub(server.channel(ServiceScope.HEADER, scope.encode()));
+    var request = GetHostRequest.newBuilder().setPod(true).setRange(until(65));
+
+    assertThat(hosts.getHost(request.setName("pod-61").build()).getHost().getServicesList())
+        .containsExactly("service-61");
+    assertThatThrownBy(() -> hosts.getHost(request.setName("pod-62").build()))
+        .hasMessageStartingWith("NOT_FOUND");
+    assertThat(hosts.getHost(request.setName("pod-5").build()).getHost().getServicesList())
+        .containsExactly("service-5");
   }
 }

@@ -118,11 +118,16 @@ public final class HostApi implements BindableService {
     long time =
         time(request, range, find(seen.withPods(Set.of(name)), request).stream().findFirst());
     Set<Placement> placed = placements.at(call, time, request.getEnvironment(), name, warnings);
-    Set<String> podNames = SeenTargets.podNames(placed.stream());
-    podNames.add(name);
-    seen.podNamesOn(name).forEach(podNames::add);
-    HostInventory inventory = seen.withPods(podNames);
-    placed.forEach(inventory::addService);
+    HostInventory inventory = inventory(seen, name, placed);
+    if (find(inventory, request).isEmpty()) {
+      // Without visible metrics, only its spans and log records show a pod that has ended.
+      inventory =
+          inventory(
+              seen,
+              name,
+              placements.between(
+                  call, range.start, range.end, request.getEnvironment(), name, warnings));
+    }
     List<HostEntry> named = find(inventory, request);
     HostEntry host = first(named, request, warnings);
     List<HostEntry> pods = host.isPod() ? List.of() : inventory.podsOn(host);
@@ -138,6 +143,15 @@ public final class HostApi implements BindableService {
         .addAllPods(pods.stream().sorted(order("", true)).map(HostEntry::toRow).toList())
         .setStatistics(ApiConversions.statistics(List.copyOf(warnings), call.budget().statistics()))
         .build();
+  }
+
+  private static HostInventory inventory(SeenTargets seen, String name, Set<Placement> placed) {
+    Set<String> podNames = SeenTargets.podNames(placed.stream());
+    podNames.add(name);
+    seen.podNamesOn(name).forEach(podNames::add);
+    HostInventory inventory = seen.withPods(podNames);
+    placed.forEach(inventory::addService);
+    return inventory;
   }
 
   /** The hosts, or else the pods, that a request can mean. The most likely one is first. */

@@ -74,6 +74,19 @@ final class Placements {
     return in(call, TimeRange.closed(time - WINDOW_NANOS, time), environment, name, warnings);
   }
 
+  /** As {@link #at}, for the minutes between two times in Unix milliseconds. */
+  NavigableSet<Placement> between(
+      Call call,
+      long start,
+      long end,
+      String environment,
+      String name,
+      Collection<String> warnings) {
+    TimeRange times =
+        TimeRange.closed(TimeUnit.MILLISECONDS.toNanos(start), TimeUnit.MILLISECONDS.toNanos(end));
+    return in(call, times, environment, name, warnings);
+  }
+
   /** As {@link #at}, for the minutes that a range touches. */
   NavigableSet<Placement> in(
       Call call, TimeRange times, String environment, String name, Collection<String> warnings) {
