@@ -125,6 +125,9 @@ class DependencyApiTest {
     assertThat(production.getStepsList())
         .extracting(step -> step.getMetrics().getDurationNanos() / MILLI)
         .containsExactly(145L, 245L, 345L);
+    var named = ListDependenciesRequest.newBuilder().addNames("rates.example").setLimit(1).build();
+    assertThat(runQuery(api -> api.listDependencies(named)).getDependenciesList())
+        .containsExactly(all.getLast());
     var stepped =
         ListDependenciesRequest.newBuilder()
             .setRange(range(0, 40_000))

@@ -138,6 +138,34 @@ class ServiceFilterTest {
     assertThat(groups(MEMBER)).containsExactly("bank[ledger]", "shop[cart]", "desk[cart, ledger]");
   }
 
+  @Test
+  void request_selects_services_by_plain_or_qualified_name_within_the_scope() {
+    var request =
+        ListServicesRequest.newBuilder()
+            .addAllServices(List.of("web", "bank/ledger", "bank/cart"))
+            .build();
+    assertThat(traces(ALL, "").listServices(request).getServicesList())
+        .map(Service::getName)
+        .containsExactlyInAnyOrder("web", "ledger");
+    assertThat(traces(MEMBER, "").listServices(request).getServicesList())
+        .map(Service::getName)
+        .containsExactly("ledger");
+  }
+
+  @Test
+  void request_selects_the_edges_of_a_service_before_the_limit() {
+    for (String service : List.of("web", "ledger")) {
+      var graph =
+          traces(ALL, "")
+              .getServiceGraph(
+                  GetServiceGraphRequest.newBuilder().setService(service).setLimit(1).build());
+      assertThat(graph.getCallsList())
+          .flatMap(call -> List.of(call.getFrom().getName(), call.getTo().getName()))
+          .containsExactlyInAnyOrder(service, "cart");
+      assertThat(graph.getOmittedCalls()).isZero();
+    }
+  }
+
   private static List<String> groups(ServiceScope caller) {
     var all =
         ServiceGroupServiceGrpc.newBlockingStub(channel(caller, "namespace=bank"))
