@@ -29,9 +29,15 @@ record IncidentFilter(long startUnixNanos, long endUnixNanos, String service, bo
   /** Whether an incident concerns a namespace or team. Missing telemetry concerns all of them. */
   static boolean concerns(Incident incident, ServiceScope group, ServiceNames names) {
     return group.isAll()
+        || isOfOwnRule(incident, group)
         || incident.getFindingsList().stream().anyMatch(one -> one.getService().isEmpty())
         || IncidentStates.services(incident, names).stream()
             .anyMatch(IncidentServices.scope(incident, group)::contains);
+  }
+
+  /** A namespace filter has the caller's teams too, but does not select their rules. */
+  private static boolean isOfOwnRule(Incident incident, ServiceScope group) {
+    return group.namespace().isEmpty() && IncidentServices.isOfTeamRule(incident, group);
   }
 
   long earliestResolution() {

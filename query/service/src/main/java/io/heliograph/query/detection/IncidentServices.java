@@ -6,6 +6,7 @@ import io.heliograph.api.v1.ServiceIdentity;
 import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.base.tenant.ServiceScope;
+import io.heliograph.query.team.Teams;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
@@ -90,6 +91,16 @@ public final class IncidentServices {
   public static ServiceScope scope(Incident incident, ServiceScope scope) {
     ServiceNames names = scope.names().get().preferring(ids(incident));
     return scope.knowing(() -> names);
+  }
+
+  /**
+   * Whether a rule of one of a scope's teams has fired, and not one of a deleted team with that
+   * name.
+   */
+  public static boolean isOfTeamRule(Incident incident, ServiceScope scope) {
+    String team = incident.getRule().getLabelsOrDefault(Teams.LABEL, "");
+    return scope.teams().contains(team)
+        && incident.getOpenedUnixNano() >= scope.details().recreatedUnixNanos(team);
   }
 
   /** The labels that name one of an incident's services in notifications and silences. */

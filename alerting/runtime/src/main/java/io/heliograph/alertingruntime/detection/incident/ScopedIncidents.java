@@ -1,7 +1,6 @@
 package io.heliograph.alertingruntime.detection.incident;
 
 import com.google.common.collect.Iterables;
-import io.heliograph.alerting.rulefile.TeamLabel;
 import io.heliograph.alertingruntime.incident.IncidentOrigins;
 import io.heliograph.alertingruntime.incident.Incidents;
 import io.heliograph.alertingruntime.incident.ScopedIncidentCauses;
@@ -71,10 +70,7 @@ public final class ScopedIncidents {
         incident.getFindingsList().stream()
             .filter(one -> services.contains(one.getService()))
             .toList();
-    String team = incident.getRule().getLabelsOrDefault(TeamLabel.NAME, "");
-    boolean isOfTeam =
-        scope.teams().contains(team)
-            && incident.getOpenedUnixNano() >= scope.details().recreatedUnixNanos(team);
+    boolean isOfTeam = IncidentServices.isOfTeamRule(incident, scope);
     if (services.isEmpty() && !isOfTeam) {
       return Optional.empty();
     }
