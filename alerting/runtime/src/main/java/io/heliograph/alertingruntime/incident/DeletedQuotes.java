@@ -79,10 +79,26 @@ public final class DeletedQuotes implements DocumentFilter {
   private record Text(ObjectNode parent, String name, String path, String value) {
 
     Optional<Set<String>> sources() {
+      if (namesDependencyOrLocation()) {
+        return Optional.of(Set.of());
+      }
       return SOURCES.entrySet().stream()
           .filter(it -> path.endsWith(it.getKey()))
           .map(Map.Entry::getValue)
           .findAny();
+    }
+
+    /**
+     * Such a name is the value of an attribute. A service keeps its name, because scopes need it.
+     */
+    private boolean namesDependencyOrLocation() {
+      return switch (path) {
+        case "/incident/origin/name" -> !parent.path("kind").asText().equals("KIND_SERVICE");
+        case "/incident/rootCause/suspects/service" ->
+            parent.has("type") && !parent.path("type").asText().equals("TYPE_SERVICE");
+        case "/incident/rootCause/shared/value" -> true;
+        default -> false;
+      };
     }
 
     boolean isValue() {

@@ -3,8 +3,10 @@ package io.heliograph.alertingruntime.incident;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.api.v1.FiredRule;
+import io.heliograph.api.v1.GraphNode;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.IncidentFinding;
+import io.heliograph.api.v1.IncidentOrigin;
 import io.heliograph.base.file.DiskSpace;
 import io.heliograph.base.log.LogPosition;
 import io.heliograph.base.tenant.ServiceNames;
@@ -143,6 +145,24 @@ class DeletedQuotesTest {
 
     assertThat(read().getSummary()).isEqualTo("Locked: (deleted) is locked out of shop");
     assertThat(versions()).hasSize(2).noneMatch(json -> json.contains("kim"));
+  }
+
+  @Test
+  void deletedHost_leavesTheOriginAndTheSuspects() throws InterruptedException {
+    Incident.Builder incident = detected();
+    incident.getOriginBuilder().setKind(IncidentOrigin.Kind.KIND_DEPENDENCY).setName("kim.example");
+    incident
+        .getRootCauseBuilder()
+        .addSuspectsBuilder()
+        .setType(GraphNode.Type.TYPE_DATABASE)
+        .setService("kim.example");
+    write(incident);
+
+    delete(
+        Signal.TRACES, Filter.equal(Field.anyAttribute("server.address"), Value.of("kim.example")));
+
+    assertThat(read().getOrigin().getName()).isEqualTo("(deleted)");
+    assertThat(versions()).noneMatch(json -> json.contains("kim"));
   }
 
   private static Incident.Builder detected() {
