@@ -231,7 +231,7 @@ record Alerting(
           Set<String> trained = detection.trainedServices(call.tenant());
           incidents.check(
               call.tenant(),
-              states.abnormal(call, now),
+              () -> states.abnormal(call, now),
               trained::contains,
               detection.causes(call.tenant()),
               now);

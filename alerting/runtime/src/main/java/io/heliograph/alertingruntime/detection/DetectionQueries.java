@@ -85,6 +85,15 @@ public final class DetectionQueries implements Detection {
   }
 
   @Override
+  public List<Incident> labelledBeforeMerge(TenantScope scope) {
+    return incidents.allWithMerged(scope.tenant()).stream()
+        .filter(one -> one.getIncident().hasLabel() && !one.getIncident().getMergedInto().isEmpty())
+        .flatMap(one -> ScopedIncidents.restrict(one, scope.services()).stream())
+        .map(GetIncidentResponse::getIncident)
+        .toList();
+  }
+
+  @Override
   public List<Deploy> deploys(String tenant) {
     return detection.get().flatMap(all -> all.of(tenant)).stream()
         .flatMap(running -> running.versionChanges().stream())
@@ -169,7 +178,7 @@ public final class DetectionQueries implements Detection {
     if (stored.isEmpty()) {
       return Optional.empty();
     }
-    revokeMergedNoise(tenant, stored.get().getIncident(), label.getPrincipal());
+    revokeMergedLabels(tenant, stored.get().getIncident(), label.getPrincipal());
     String effect = effect(tenant, stored.get().getIncident(), label);
     Instant now = clock.instant();
     GetIncidentResponse labelled =
@@ -215,14 +224,14 @@ public final class DetectionQueries implements Detection {
         .map(GetIncidentResponse::getIncident);
   }
 
-  /** A label of the whole fault replaces the noise labels that its parts got before they merged. */
-  private void revokeMergedNoise(String tenant, Incident survivor, String principal)
+  /** A label of the whole fault replaces the labels that its parts got before they merged. */
+  private void revokeMergedLabels(String tenant, Incident survivor, String principal)
       throws InterruptedException {
     IncidentLabel none = IncidentLabel.newBuilder().setPrincipal(principal).build();
     for (String id : survivor.getMergedIdsList()) {
       Incident merged =
           incidents.find(tenant, id).orElse(GetIncidentResponse.getDefaultInstance()).getIncident();
-      if (merged.getLabel().getVerdict() == Verdict.VERDICT_NOISE) {
+      if (merged.hasLabel()) {
         var _ = effect(tenant, merged, none);
         var _ =
             incidents.change(

@@ -99,7 +99,7 @@ public final class Incidents {
         .toList();
   }
 
-  Collection<GetIncidentResponse> allWithMerged(String tenant) {
+  public Collection<GetIncidentResponse> allWithMerged(String tenant) {
     Supplier<ServiceNames> known = Suppliers.memoize(() -> names(tenant));
     return documents.all(tenant).values().stream().map(one -> current(one, known.get())).toList();
   }

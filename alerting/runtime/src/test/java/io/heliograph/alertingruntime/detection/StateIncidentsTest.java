@@ -13,6 +13,7 @@ import io.heliograph.alertingruntime.detection.incident.ScopedIncidents;
 import io.heliograph.alertingruntime.detection.incident.StateCauses;
 import io.heliograph.alertingruntime.detection.incident.StateIncidents;
 import io.heliograph.alertingruntime.health.IncompleteCheckException;
+import io.heliograph.alertingruntime.incident.IncidentMerges;
 import io.heliograph.analysis.state.WorkStates;
 import io.heliograph.api.v1.GetIncidentResponse;
 import io.heliograph.api.v1.Incident;
@@ -28,6 +29,7 @@ import io.heliograph.detection.Step;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -84,7 +86,7 @@ class StateIncidentsTest {
 
   private void check(WorkStates.Abnormal states) throws InterruptedException {
     now += MINUTE;
-    checks.check(TENANT, states, _ -> isTrained, causes, now);
+    checks.check(TENANT, () -> states, _ -> isTrained, causes, now);
   }
 
   private List<Incident> openIncidents() {
@@ -375,6 +377,53 @@ class StateIncidentsTest {
         .extracting(one -> one.getFindings(0).getService())
         .containsExactlyInAnyOrder("ledger", "sync");
     assertThat(server.resumed).hasSize(2);
+  }
+
+  @Test
+  void namesakeThatAppearsDuringACheck_opensNoSecondIncident() throws Exception {
+    server.traces.addService(TENANT, new ServiceId("shop", "sync"));
+    SubjectState.Builder failing = state("sync", STATE_FAILING);
+    check(6, failing);
+    Supplier<WorkStates.Abnormal> outdated =
+        () -> {
+          server.traces.addService(TENANT, new ServiceId("bank", "sync"));
+          return new WorkStates.Abnormal(List.of(failing.build()), true, activeCount);
+        };
+
+    assertThatThrownBy(() -> checks.check(TENANT, outdated, _ -> false, causes, now + MINUTE))
+        .isInstanceOf(IncompleteCheckException.class);
+    check(1, state("shop/sync", STATE_FAILING));
+
+    assertThat(openIncidents()).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"VERDICT_NOISE", "VERDICT_EXPECTED"})
+  void labelBeforeAMerge_acceptsItsState_untilItIsRemoved(IncidentLabel.Verdict verdict)
+      throws Exception {
+    SubjectState.Builder slow = state("sync", STATE_SLOW);
+    check(6, slow);
+    String part = openIncidents().getFirst().getId();
+    check(6, slow, state("ledger", STATE_FAILING));
+    String survivor =
+        openIncidents().stream()
+            .map(Incident::getId)
+            .filter(id -> !id.equals(part))
+            .findAny()
+            .orElseThrow();
+    var _ =
+        server.queries.label(TENANT, part, IncidentLabel.newBuilder().setVerdict(verdict).build());
+    assertThat(new IncidentMerges(server.incidents).merge(TENANT, part, survivor, now)).isPresent();
+
+    assertThat(server.queries.labelledBeforeMerge(TenantScope.all(TENANT)))
+        .map(Incident::getId)
+        .containsExactly(part);
+    check(20, slow);
+    assertThat(openIncidents()).isEmpty();
+
+    var _ = server.queries.label(TENANT, part, IncidentLabel.getDefaultInstance());
+    check(1, slow);
+    assertThat(openIncidents()).hasSize(1);
   }
 
   @ParameterizedTest

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The states that follow from work, the calendar and corrections, without incidents. Thread-safe.
@@ -111,7 +112,11 @@ public final class WorkStates {
         environment,
         new Timeline(time),
         new Pause.Calendar(detection.timeZone(call.tenant()), detection.closures(call.tenant())),
-        corrections.of(call.tenant(), visible, incidents.stream(), time),
+        corrections.of(
+            call.tenant(),
+            visible,
+            Stream.concat(incidents.stream(), detection.labelledBeforeMerge(call.scope()).stream()),
+            time),
         new Recoveries(incidents, visible, time));
   }
 

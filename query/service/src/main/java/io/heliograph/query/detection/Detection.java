@@ -114,4 +114,12 @@ public interface Detection {
   SetCalendarResponse setCalendar(
       String tenant, SetCalendarRequest request, byte[] icalendar, String principal)
       throws InterruptedException;
+
+  /**
+   * The incidents that a user labelled before they merged. No list has them, but their labels still
+   * apply.
+   */
+  default List<Incident> labelledBeforeMerge(TenantScope scope) {
+    return List.of();
+  }
 }

@@ -8,6 +8,7 @@ import io.heliograph.analysis.state.WorkStates;
 import io.heliograph.api.v1.GetIncidentResponse;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.SubjectState;
+import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.query.detection.IncidentStates;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Adds each abnormal state that lasts to the incident of its cause, or opens that incident.
@@ -60,24 +62,31 @@ public final class StateIncidents {
    * Opens, updates and closes the incidents of a tenant.
    *
    * @param isTrained whether the detector has a daily pattern for a service
-   * @throws IncompleteCheckException without a change, if the states are incomplete
+   * @throws IncompleteCheckException without a change, if the states are incomplete or their names
+   *     are outdated
    */
   public void check(
       String tenant,
-      WorkStates.Abnormal states,
+      Supplier<WorkStates.Abnormal> reader,
       Predicate<String> isTrained,
       StateCauses causes,
       long unixNanos)
       throws InterruptedException {
+    ServiceNames names = incidents.names(tenant);
+    WorkStates.Abnormal states = reader.get();
     if (!states.isComplete()) {
       throw new IncompleteCheckException(
           "some spans could not be read; heliograph services shows why");
     }
     long now = unixNanos - unixNanos % StoredSteps.NANOS_PER_SECOND;
+    // The label of a merged incident still accepts the states that its user saw.
+    List<Incident> all =
+        incidents.allWithMerged(tenant).stream().map(GetIncidentResponse::getIncident).toList();
+    requireSameNames(states.states(), names, incidents.names(tenant));
     Map<List<String>, Long> seen = observe(tenant, states.states(), now);
-    List<Incident> known = incidents.stream(tenant).toList();
+    List<Incident> known = all.stream().filter(one -> one.getMergedInto().isEmpty()).toList();
     List<StateSymptom> symptoms =
-        unaccepted(tenant, states.states(), known, now).stream()
+        unaccepted(tenant, states.states(), all, now).stream()
             .map(state -> StateSymptom.of(state, causes))
             .toList();
     List<Incident> open =
@@ -101,10 +110,22 @@ public final class StateIncidents {
     }
   }
 
+  /**
+   * A state of {@code cart} would not find its incident if that was read with {@code shop/cart}.
+   */
+  private static void requireSameNames(
+      List<SubjectState> states, ServiceNames before, ServiceNames after) {
+    if (states.stream()
+        .map(one -> one.getNode().getName())
+        .anyMatch(name -> !before.resolve(name).equals(after.resolve(name)))) {
+      throw new IncompleteCheckException("the name of a service changed during the check");
+    }
+  }
+
   private List<SubjectState> unaccepted(
-      String tenant, List<SubjectState> states, List<Incident> known, long now)
+      String tenant, List<SubjectState> states, List<Incident> all, long now)
       throws InterruptedException {
-    List<Incident> labelled = known.stream().filter(Incident::hasLabel).toList();
+    List<Incident> labelled = all.stream().filter(Incident::hasLabel).toList();
     List<SubjectState> unaccepted = new ArrayList<>();
     for (SubjectState state : states) {
       Optional<Incident> accepting =
