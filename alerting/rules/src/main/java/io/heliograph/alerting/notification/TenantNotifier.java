@@ -251,8 +251,16 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
     followed.compute(incident.id(), (_, _) -> stillOpen(incident, unixMillis));
   }
 
-  /** Resolves a followed incident for these receivers, because it no longer concerns them. */
-  public void unfollow(String id, long unixMillis) {
+  /**
+   * Resolves an incident and those that merged into it, because it no longer concerns these
+   * receivers.
+   */
+  public void unfollow(IncidentNotice incident, long unixMillis) {
+    unfollow(incident.id(), unixMillis);
+    incident.fault().mergedIds().forEach(id -> unfollow(id, unixMillis));
+  }
+
+  private void unfollow(String id, long unixMillis) {
     followed.computeIfPresent(
         id, (_, incident) -> stillOpen(incident.closed(unixMillis), unixMillis));
   }

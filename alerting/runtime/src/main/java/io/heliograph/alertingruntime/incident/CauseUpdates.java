@@ -35,7 +35,7 @@ public final class CauseUpdates {
       RootCause kept = RootCauses.marked(stored, MissingData.MISSING_DATA_NOT_READ);
       return known.toBuilder().setIncident(old.toBuilder().setRootCause(kept)).build();
     }
-    Incident incident = old.toBuilder().setRootCause(cause).build();
+    Incident incident = withServices(old.toBuilder().setRootCause(cause), old);
     String event = event(old, cause);
     return event.isEmpty()
         ? known.toBuilder().setIncident(incident).build()
@@ -106,7 +106,7 @@ public final class CauseUpdates {
     if (service.isEmpty()) {
       return Incidents.with(
           known,
-          incident.clearRootCauseLabel().build(),
+          withServices(incident.clearRootCauseLabel(), known.getIncident()),
           now,
           "root cause label removed",
           principal);
@@ -121,6 +121,14 @@ public final class CauseUpdates {
             .setPrincipal(principal)
             .setTimeUnixNano(UnixNanos.of(now)));
     String text = (rank == 1 ? "root cause confirmed: " : "root cause set to ") + service;
-    return Incidents.with(known, incident.build(), now, text, principal);
+    return Incidents.with(known, withServices(incident, known.getIncident()), now, text, principal);
+  }
+
+  private static Incident withServices(Incident.Builder changed, Incident old) {
+    if (old.hasOrigin()) {
+      List<String> services = IncidentOrigins.notifiedServices(old, changed.build());
+      changed.clearServices().addAllServices(services);
+    }
+    return changed.build();
   }
 }

@@ -5,9 +5,9 @@ import io.heliograph.api.v1.GetIncidentResponse;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.IncidentEvent;
 import io.heliograph.api.v1.IncidentLabel;
-import io.heliograph.query.detection.IncidentStates;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -110,20 +110,24 @@ public final class IncidentMerges {
     if (old.getMergedIdsList().contains(merged.getId())) {
       return known;
     }
+    // A repair must not repeat the history, or restore an acknowledgement that a user has
+    // withdrawn.
+    boolean isRepair =
+        known.getEventsList().stream()
+            .anyMatch(event -> event.getText().endsWith(mergeText(merged)));
+    Set<String> ids = new LinkedHashSet<>(old.getMergedIdsList());
+    ids.add(merged.getId());
+    ids.addAll(merged.getMergedIdsList());
     Incident.Builder survivor =
-        withUsersWork(old, merged)
-            .addMergedIds(merged.getId())
-            .addAllMergedIds(merged.getMergedIdsList())
+        (isRepair ? old.toBuilder() : withUsersWork(old, merged))
+            .clearMergedIds()
+            .addAllMergedIds(ids)
             .clearServices()
-            .addAllServices(
-                Stream.of(old, merged)
-                    .flatMap(one -> IncidentStates.affected(one).stream())
-                    .distinct()
-                    .toList());
+            .addAllServices(IncidentOrigins.notifiedServices(old, merged));
     if (NotifiedAlert.isCritical(merged.getSeverity())) {
       survivor.setSeverity(merged.getSeverity());
     }
-    return Incidents.with(known, survivor.build(), history(document));
+    return Incidents.with(known, survivor.build(), isRepair ? List.of() : history(document));
   }
 
   /**
@@ -171,9 +175,12 @@ public final class IncidentMerges {
     IncidentEvent merge =
         IncidentEvent.newBuilder()
             .setTimeUnixNano(merged.getClosedUnixNano())
-            .setText(
-                MERGED_EVENT + merged.getId() + " has the same cause, and was merged into this one")
+            .setText(mergeText(merged))
             .build();
     return Stream.concat(ofUsers, Stream.of(merge)).toList();
+  }
+
+  private static String mergeText(Incident merged) {
+    return MERGED_EVENT + merged.getId() + " has the same cause, and was merged into this one";
   }
 }

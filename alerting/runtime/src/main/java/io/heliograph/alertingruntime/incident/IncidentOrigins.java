@@ -10,6 +10,8 @@ import io.heliograph.api.v1.IncidentOrigin.Kind;
 import io.heliograph.api.v1.RootCause;
 import io.heliograph.api.v1.SharedCause;
 import io.heliograph.api.v1.Suspect;
+import io.heliograph.query.detection.IncidentStates;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -47,6 +49,18 @@ public final class IncidentOrigins {
     }
     boolean agrees = analysed(cause).filter(one -> isSame(one, detected)).isPresent();
     return agrees || !stored.hasRootCause() ? stored : stored.toBuilder().clearRootCause().build();
+  }
+
+  /**
+   * The services of all these incidents, in their stored order, and then those that only an
+   * analysis or a label names. Each write must keep them: a team whose service left an incident
+   * would be notified of a recovery.
+   */
+  public static List<String> notifiedServices(Incident... stored) {
+    return Stream.concat(Stream.of(stored), Stream.of(stored).map(IncidentOrigins::decided))
+        .flatMap(one -> IncidentStates.affected(one).stream())
+        .distinct()
+        .toList();
   }
 
   /** With an exhausted pool or a wrong password, one service's calls to a healthy database fail. */

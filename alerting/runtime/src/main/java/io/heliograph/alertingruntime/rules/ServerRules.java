@@ -254,7 +254,7 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
     Function<ServiceScope, Optional<IncidentNotice>> notice =
         scope -> found.apply(scope.knowing(() -> names));
     IncidentNotice incident = notice.apply(ServiceScope.ALL).orElseThrow();
-    tenant(tenant).teams().notifyIncident(incident.id(), notice, unixMillis);
+    tenant(tenant).teams().notifyIncident(incident, notice, unixMillis);
     TenantNotifier tenantNotifier = tenant(tenant).notifier();
     switch (dependencies.servers) {
       case Deployment.Single _ -> tenantNotifier.follow(incident, unixMillis);

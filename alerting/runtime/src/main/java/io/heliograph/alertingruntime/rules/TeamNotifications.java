@@ -100,13 +100,15 @@ final class TeamNotifications {
    * @param notice returns the incident as a scope sees it, if it does
    */
   void notifyIncident(
-      String id, Function<ServiceScope, Optional<IncidentNotice>> notice, long unixMillis) {
+      IncidentNotice whole,
+      Function<ServiceScope, Optional<IncidentNotice>> notice,
+      long unixMillis) {
     scopes.forEach((name, scope) ->
         notice
             .apply(scope)
             .ifPresentOrElse(
                 visible -> tenant.team(name).follow(visible, unixMillis),
-                () -> tenant.team(name).unfollow(id, unixMillis)));
+                () -> tenant.team(name).unfollow(whole, unixMillis)));
   }
 
   void notifyError(ErrorNotice error, long unixMillis) {

@@ -14,6 +14,7 @@ import io.heliograph.alertingruntime.detection.step.ServiceVersions;
 import io.heliograph.alertingruntime.incident.Incidents;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.IncidentLabel;
+import io.heliograph.api.v1.IncidentOrigin;
 import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.base.tenant.TenantScope;
@@ -22,6 +23,7 @@ import io.heliograph.storage.RetentionGuard;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -188,5 +190,56 @@ class WideIncidentsTest {
     step(first, 180, closed(open("a", 0, 61), 180, ""));
 
     assertThat(writtenBytes).hasSize(3);
+  }
+
+  @Test
+  void serviceThatOnlyTheAnalysisNames_joinsTheSurvivor() throws Exception {
+    step(first, 0, open("a", 0, 1), open("b", 1, 1));
+    edit(
+        "b",
+        one -> {
+          one.getOriginBuilder().setKind(IncidentOrigin.Kind.KIND_SERVICE).setName("s1");
+          one.getRootCauseBuilder().addSuspectsBuilder().setService("ledger");
+        });
+
+    step(first, 10, open("a", 0, 2), closed(open("b", 1, 1), 10, "a"));
+
+    assertThat(get(ALL, "a").getServicesList()).contains("ledger");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"a", "a2"})
+  void nextLeaderWithOtherIdsAndNoMerge_resolvesWithTheLastPart(String part) throws Exception {
+    step(first, 0, open("a", 0, 1), open("b", 1, 1));
+    step(second, 0, open(part, 0, 1), open("b2", 1, 1));
+    step(first, 10, open("b", 0, 2), closed(open("a", 0, 1), 10, "b"));
+    leader = 2;
+
+    step(second, 400, closed(open(part, 0, 1), 400, ""));
+    assertThat(get(ALL, "b").getClosedUnixNano()).isZero();
+
+    step(second, 500, closed(open("b2", 1, 1), 500, ""));
+    assertThat(get(ALL, "b").getClosedUnixNano()).isPositive();
+  }
+
+  @Test
+  void mergedIdsThatAnOlderReplicaDropped_returnWithTheNextUpdate() throws Exception {
+    step(first, 0, open("a", 0, 1), open("b", 1, 1));
+    var _ = server.queries.acknowledge(TENANT, "b", false, "ann");
+    step(first, 10, open("a", 0, 2), closed(open("b", 1, 1), 10, "a"));
+    edit("a", one -> one.clearMergedIds().clearOrigin().clearServices().clearAcknowledgement());
+
+    step(first, 20, open("a", 0, 2));
+
+    assertThat(server.notified.getLast().getMergedIdsList()).containsExactly("b");
+    assertThat(get(ALL, "a").hasAcknowledgement()).isFalse();
+    assertThat(server.queries.incident(ALL, "a").orElseThrow().getEventsList())
+        .doesNotHaveDuplicates();
+  }
+
+  private void edit(String id, Consumer<Incident.Builder> change) throws InterruptedException {
+    var document = server.incidents.find(TENANT, id).orElseThrow().toBuilder();
+    change.accept(document.getIncidentBuilder());
+    var _ = server.incidents.change(TENANT, id, "", _ -> document.build());
   }
 }

@@ -2,8 +2,11 @@ package io.heliograph.alertingruntime.incident;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.api.v1.GetIncidentResponse;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.IncidentOrigin.Kind;
+import io.heliograph.api.v1.RootCause;
+import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
 class IncidentOriginsTest {
@@ -57,5 +60,26 @@ class IncidentOriginsTest {
 
     assertThat(IncidentOrigins.subject(decided.getOrigin())).isEqualTo("DNS");
     assertThat(decided.getServicesList()).containsExactly("shop");
+  }
+
+  @Test
+  void serviceThatOnlyAnAnalysisNamed_outlastsTheNextAnalysisAndALabel() {
+    GetIncidentResponse known =
+        GetIncidentResponse.newBuilder()
+            .setIncident(detected(Kind.KIND_SERVICE, "shop").setId("a"))
+            .build();
+    RootCause.Builder next = RootCause.newBuilder();
+    next.addSuspectsBuilder().setService("stock");
+
+    assertThat(
+            CauseUpdates.analysed(known, next.build(), Instant.EPOCH)
+                .getIncident()
+                .getServicesList())
+        .containsExactly("shop", "ledger", "stock");
+    assertThat(
+            CauseUpdates.labelled(known, "shop", "ann", Instant.EPOCH)
+                .getIncident()
+                .getServicesList())
+        .containsExactly("shop", "ledger");
   }
 }

@@ -123,7 +123,8 @@ class TeamNotificationsTest {
 
       tenant.follow(incident("zebra"), 1);
       teams.notifyError(error("zebra"), 1);
-      teams.notifyIncident("1", scope -> Optional.of(incident(scope.patterns().getLast())), 1);
+      teams.notifyIncident(
+          incident("zebra"), scope -> Optional.of(incident(scope.patterns().getLast())), 1);
       assertThat(received.take()).contains("cart fails", "firing").doesNotContain("zebra");
 
       teams.notifyError(error("cart"), 2);
@@ -137,8 +138,13 @@ class TeamNotificationsTest {
           .contains("\"service\":\"api\"", "\"service_namespace\":\"shop\"")
           .doesNotContain("billing");
 
-      teams.notifyIncident("1", _ -> Optional.empty(), 3);
+      teams.notifyIncident(incident("zebra"), _ -> Optional.empty(), 3);
       assertThat(received.take()).contains("cart fails", "resolved");
+
+      teams.notifyIncident(merging("2"), _ -> Optional.of(merging("2")), 4);
+      assertThat(received.take()).contains("part 2", "firing");
+      teams.notifyIncident(merging("3", "2"), _ -> Optional.empty(), 5);
+      assertThat(received.take()).contains("part 2", "resolved");
 
       List<GroupStatus> limited = List.of(limited("Ours", "shop"), limited("Theirs", "zebra"));
       tenant.notifyLimited(limited, 119_000);
@@ -201,5 +207,11 @@ class TeamNotificationsTest {
 
     assertThat(follower.failures(SHOP)).map(ReceiverFailure::receiver).containsExactly("ours");
     assertThat(follower.failures(ServiceScope.ALL)).hasSize(3);
+  }
+
+  private static IncidentNotice merging(String id, String... merged) {
+    var fault = new IncidentNotice.Fault("cart", true, List.of(), List.of(merged), 0);
+    return new IncidentNotice(
+        id, "cart", "critical", "part " + id, "part " + id, "", 4, 0, "", "", fault);
   }
 }

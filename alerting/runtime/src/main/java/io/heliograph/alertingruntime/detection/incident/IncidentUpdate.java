@@ -9,13 +9,12 @@ import io.heliograph.api.v1.GetIncidentResponse;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.IncidentEvent;
 import io.heliograph.api.v1.IncidentFinding;
-import io.heliograph.query.detection.IncidentStates;
+import io.heliograph.storage.rollup.SliceDeletion;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * The state of a detected incident after a step. Its differences from the stored document become
@@ -50,7 +49,7 @@ record IncidentUpdate(Incident found, long unixSeconds, List<VersionChange> vers
     boolean isMinor =
         found.getClosedUnixNano() == 0
             && found.getEndUnixNano() == stored.getEndUnixNano()
-            && found.getOrigin().equals(stored.getOrigin())
+            && (found.getOrigin().equals(stored.getOrigin()) || hasDeletedOrigin(stored))
             && (found.getSeverity().equals(stored.getSeverity())
                 || NotifiedAlert.isCritical(stored.getSeverity()));
     if (!isMinor
@@ -62,6 +61,14 @@ record IncidentUpdate(Incident found, long unixSeconds, List<VersionChange> vers
         !new HashSet<>(stored.getServicesList()).containsAll(found.getServicesList());
     return unixNanos() - stored.getUpdatedUnixNano()
         < (hasGrown ? GROWTH_INTERVAL_NANOS : FIGURES_INTERVAL_NANOS);
+  }
+
+  /**
+   * The detector still has the name that a deletion has masked, which is no change of the origin.
+   */
+  private boolean hasDeletedOrigin(Incident stored) {
+    return stored.getOrigin().getKind() == found.getOrigin().getKind()
+        && stored.getOrigin().getName().contains(SliceDeletion.MASK);
   }
 
   /** Returns the updated document; unchanged if it is closed or already has a later state. */
@@ -113,14 +120,7 @@ record IncidentUpdate(Incident found, long unixSeconds, List<VersionChange> vers
     if (old.hasRootCauseLabel()) {
       merged.setRootCauseLabel(old.getRootCauseLabel());
     }
-    // A team whose service left the incident would be notified of a recovery.
-    merged
-        .clearServices()
-        .addAllServices(
-            Stream.of(found, IncidentOrigins.decided(old))
-                .flatMap(one -> IncidentStates.affected(one).stream())
-                .distinct()
-                .toList());
+    merged.clearServices().addAllServices(IncidentOrigins.notifiedServices(found, old));
     merged.clearMergedIds().addAllMergedIds(old.getMergedIdsList());
     if (!NotifiedAlert.isCritical(found.getSeverity())) {
       merged.setSeverity(IncidentMessages.severity(old));
@@ -178,6 +178,7 @@ record IncidentUpdate(Incident found, long unixSeconds, List<VersionChange> vers
     List<IncidentEvent> events = new ArrayList<>();
     String origin = IncidentOrigins.subject(IncidentOrigins.decided(incident).getOrigin());
     if (old.hasOrigin()
+        && !hasDeletedOrigin(old)
         && !origin.isEmpty()
         && !origin.equals(IncidentOrigins.subject(IncidentOrigins.decided(old).getOrigin()))) {
       events.add(event(unixNanos(), "the symptoms now point to " + origin));

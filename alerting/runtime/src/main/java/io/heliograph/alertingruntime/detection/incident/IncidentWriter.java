@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -220,7 +221,27 @@ public final class IncidentWriter {
     }
     String own = names.of(incident);
     String survivor = merges.survivor(tenant, own);
-    return locallyOpen.containsKey(survivor) ? own : survivor;
+    return survivor.equals(own) || openIn(survivor).findAny().isPresent() ? own : survivor;
+  }
+
+  /** This detector's open incidents that have a document, whose ID can be from another detector. */
+  private Stream<Incident> openIn(String documentId) {
+    return locallyOpen.values().stream()
+        .filter(one -> names.of(IncidentMessages.incident(one)).equals(documentId));
+  }
+
+  /**
+   * Whether only a part of a merged incident has closed. If another leader has merged A into B, and
+   * this detector has other IDs for both, then both have the document B. The last to close resolves
+   * it.
+   */
+  private boolean closesOnlyPart(
+      io.heliograph.api.v1.Incident found, io.heliograph.api.v1.Incident stored) {
+    long end = found.getEndUnixNano() == 0 ? found.getClosedUnixNano() : found.getEndUnixNano();
+    return clusterRole.isShared()
+        && found.getClosedUnixNano() != 0
+        && stored.getMergedIdsCount() > 0
+        && openIn(stored.getId()).anyMatch(one -> one.openedUnixSeconds() * NANOS < end);
   }
 
   /** Whether the documents need no write for a merge. */
@@ -277,6 +298,11 @@ public final class IncidentWriter {
     for (List<IncidentUpdate> updates : List.copyOf(waiting.values())) {
       String id = name(updates.getLast().found());
       Optional<GetIncidentResponse> before = incidents.find(tenant, id);
+      if (before.filter(known -> !known.getIncident().hasOrigin()).isPresent()) {
+        // A replica of 064b7a6 wrote this version, and dropped the merged IDs along with the
+        // origin.
+        finishMerges();
+      }
       if (!before.equals(
           Optional.of(incidents.change(tenant, id, "", known -> changed(known, id, updates))))) {
         written.add(id);
@@ -298,6 +324,10 @@ public final class IncidentWriter {
               merge.merged.closedUnixSeconds() * NANOS)
           .ifPresent(survivor -> written.add(survivor.getId()));
     }
+    finishMerges();
+  }
+
+  private void finishMerges() throws InterruptedException {
     merges.finish(tenant).forEach(survivor -> written.add(survivor.getId()));
   }
 
@@ -358,8 +388,11 @@ public final class IncidentWriter {
     return Incidents.with(old, closed, at, "resolved: no longer anomalous", "");
   }
 
-  private static GetIncidentResponse changed(
+  private GetIncidentResponse changed(
       GetIncidentResponse known, String id, List<IncidentUpdate> updates) {
+    if (closesOnlyPart(updates.getLast().found(), known.getIncident())) {
+      return known;
+    }
     GetIncidentResponse changed = known;
     for (IncidentUpdate update : updates) {
       changed = update.applyTo(changed, id);
