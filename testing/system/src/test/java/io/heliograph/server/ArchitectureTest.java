@@ -69,6 +69,9 @@ class ArchitectureTest {
           "series.Metrics",
           "series.OwnedSeries",
           "series.SeriesOwners",
+          // What has changed in the stores since an earlier read.
+          "cache.ChangedStore",
+          "cache.DataVersions",
           // Query languages.
           "cache.CachedPromql",
           "cache.CachedTraceql",
@@ -92,6 +95,7 @@ class ArchitectureTest {
           "detection.IncidentStates",
           "detection.RecoveryCheck",
           // Rules for requests and responses that all services must apply alike.
+          "detection.Production",
           "trace.TraceIdText",
           "trace.TraceMessages",
           "trace.red.RedMessages",
