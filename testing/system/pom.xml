@@ -29,6 +29,11 @@
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
+        <!-- ArchitectureTest holds a model of all classes, which fills a heap of 1 GB. -->
+        <configuration><argLine>${jvm.options} ${test.jvm.options} -Xmx2g @{coverage.agent}</argLine></configuration>
+      </plugin>
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId></plugin>
     </plugins>
   </build>
