@@ -96,6 +96,7 @@ class ArchitectureTest {
           "detection.RecoveryCheck",
           // Rules for requests and responses that all services must apply alike.
           "detection.Production",
+          "detection.ServiceIdentities",
           "trace.TraceIdText",
           "trace.TraceMessages",
           "trace.red.RedMessages",

@@ -228,7 +228,8 @@ public final class DetectionQueries implements Detection {
   private void revokeMergedLabels(String tenant, Incident survivor, String principal)
       throws InterruptedException {
     IncidentLabel none = IncidentLabel.newBuilder().setPrincipal(principal).build();
-    for (String id : survivor.getMergedIdsList()) {
+    List<String> mergedIds = survivor.getMergedIdsList();
+    for (String id : mergedIds) {
       Incident merged =
           incidents.find(tenant, id).orElse(GetIncidentResponse.getDefaultInstance()).getIncident();
       if (merged.hasLabel()) {

@@ -122,9 +122,10 @@ final class CauseRequests {
       return cause;
     }
     RootCause wider = analysis.apply(request.toBuilder().clearService().build());
+    List<String> sharing = wider.getShared().getServicesList();
     if (!wider.getWeak()
         && Stream.concat(
-                wider.getShared().getServicesList().stream(),
+                sharing.stream(),
                 wider.getSuspects(0).getDetailsList().stream().map(Evidence::getService))
             .anyMatch(services::contains)) {
       return wider;

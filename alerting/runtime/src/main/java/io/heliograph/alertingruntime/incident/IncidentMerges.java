@@ -83,9 +83,13 @@ public final class IncidentMerges {
         && incidents
             .find(tenant, survivor(tenant, merged.getId()))
             .map(GetIncidentResponse::getIncident)
-            .filter(one ->
-                one.getMergedInto().isEmpty() && !one.getMergedIdsList().contains(merged.getId()))
+            .filter(one -> one.getMergedInto().isEmpty() && !hasAdopted(one, merged))
             .isPresent();
+  }
+
+  private static boolean hasAdopted(Incident survivor, Incident merged) {
+    List<String> mergedIds = survivor.getMergedIdsList();
+    return mergedIds.contains(merged.getId());
   }
 
   private Incident adopt(String tenant, GetIncidentResponse merged) throws InterruptedException {
@@ -107,7 +111,7 @@ public final class IncidentMerges {
       GetIncidentResponse known, GetIncidentResponse document) {
     Incident old = known.getIncident();
     Incident merged = document.getIncident();
-    if (old.getMergedIdsList().contains(merged.getId())) {
+    if (hasAdopted(old, merged)) {
       return known;
     }
     // A repair must not repeat the history, or restore an acknowledgement that a user has

@@ -66,11 +66,10 @@ public final class IncidentOrigins {
   /** With an exhausted pool or a wrong password, one service's calls to a healthy database fail. */
   private static boolean blamesOnlyCaller(Incident stored) {
     IncidentOrigin detected = stored.getOrigin();
+    List<String> services = stored.getServicesList();
     return detected.getKind() == Kind.KIND_DEPENDENCY
         && analysed(stored.getRootCause())
-            .filter(one ->
-                one.getKind() == Kind.KIND_SERVICE
-                    && stored.getServicesList().contains(one.getName()))
+            .filter(one -> one.getKind() == Kind.KIND_SERVICE && services.contains(one.getName()))
             .isPresent()
         && stored.getFindingsList().stream()
                 .filter(one -> one.getSubject().equals(detected.getName()))
@@ -94,12 +93,11 @@ public final class IncidentOrigins {
     Incident.Builder changed =
         stored.toBuilder().setOrigin(origin.toBuilder().setSignal(stored.getOrigin().getSignal()));
     if (origin.getKind() == Kind.KIND_SERVICE) {
+      List<String> services = stored.getServicesList();
       changed
           .clearServices()
           .addAllServices(
-              Stream.concat(Stream.of(origin.getName()), stored.getServicesList().stream())
-                  .distinct()
-                  .toList());
+              Stream.concat(Stream.of(origin.getName()), services.stream()).distinct().toList());
     }
     return changed.build();
   }
@@ -107,14 +105,13 @@ public final class IncidentOrigins {
   /** A label is free text, so it names a service only if the incident knows that service. */
   private static IncidentOrigin labelled(Incident stored) {
     String name = stored.getRootCauseLabel().getService();
+    List<String> services = stored.getServicesList();
     return stored.getRootCause().getSuspectsList().stream()
         .filter(one -> one.getService().equals(name))
         .findFirst()
         .map(IncidentOrigins::of)
-        .orElseGet(() ->
-            of(
-                stored.getServicesList().contains(name) ? Kind.KIND_SERVICE : Kind.KIND_DEPENDENCY,
-                name));
+        .orElseGet(
+            () -> of(services.contains(name) ? Kind.KIND_SERVICE : Kind.KIND_DEPENDENCY, name));
   }
 
   private static Optional<IncidentOrigin> analysed(RootCause cause) {

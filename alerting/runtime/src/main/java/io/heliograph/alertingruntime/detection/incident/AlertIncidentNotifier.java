@@ -55,7 +55,8 @@ public final class AlertIncidentNotifier implements IncidentNotifier {
     if (!incident.getMergedInto().isEmpty()) {
       return;
     }
-    incident.getMergedIdsList().forEach(id -> open.remove(tenant, id));
+    List<String> mergedIds = incident.getMergedIdsList();
+    mergedIds.forEach(id -> open.remove(tenant, id));
     if (incident.getClosedUnixNano() == 0) {
       open.put(tenant, incident.getId(), incident);
     } else {
