@@ -36,6 +36,9 @@ public final class PointScan {
   /** Exemplar pages are expensive to decompress, and a merge revisits them in another order. */
   private static final int EXEMPLAR_PAGES_MAX = 32;
 
+  /** Sparse series, such as those of rare operations, share times with series far from them. */
+  private static final int TIME_PAGES_MAX = 16;
+
   private final BlockReader block;
   private final BlockIndex index;
   private final Supplier<ExemplarIndex> exemplars;
@@ -46,7 +49,7 @@ public final class PointScan {
   private final Map<Integer, TimeHours> timeHours = new HashMap<>();
   private final ChunkPages pages;
   private final FrameCache summaryPages = new FrameCache(1);
-  private final FrameCache timePages = new FrameCache(1);
+  private final FrameCache timePages = new FrameCache(TIME_PAGES_MAX);
   private final FrameCache exemplarPages = new FrameCache(EXEMPLAR_PAGES_MAX);
   private final IntFunction<long[]> timeColumnByNumber = this::timeColumn;
   private int lastColumn = -1;
