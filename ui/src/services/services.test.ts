@@ -174,10 +174,15 @@ test("span metrics give the deploys and the current versions", async () => {
     values: seconds.map(() => 5),
   });
   const http = new HttpClient("");
-  vi.spyOn(http, "call").mockResolvedValue({
-    series: [series("1", [1010, 1020]), series("2", [1030, 1040]), series("3", [1040])],
-  });
+  const deployed = [series("1", [1010, 1020]), series("2", [1030, 1040]), series("3", [1040])];
+  const steady = { ...series("7", [1040]), labels: { service: "b", service_version: "7" } };
+  const call = vi
+    .spyOn(http, "call")
+    .mockResolvedValueOnce({ series: [...deployed, steady] })
+    .mockResolvedValueOnce({ series: deployed });
   const found = await countedVersions(http, range);
+  expect(call.mock.calls[1][1]).toMatchObject({ query: expect.stringContaining('service=~"a"') });
+  expect(currentVersions(found).get("b")).toEqual(["7"]);
   expect(deploysOf(found, 10e9)[0]).toEqual({
     service: "a",
     version: "2",
