@@ -114,6 +114,8 @@ export interface ValueRequest {
   readonly query?: string;
 }
 
+export const VALUES_MAX = 50;
+
 /** The most frequent values first. */
 export async function listAttributeValues(
   http: HttpClient,
@@ -121,7 +123,7 @@ export async function listAttributeValues(
   signal?: AbortSignal,
 ): Promise<KnownValue[]> {
   const { source, range, ...rest } = request;
-  const body = { ...rest, ...source, range: timeRangeJson(range), limit: 50 };
+  const body = { ...rest, ...source, range: timeRangeJson(range), limit: VALUES_MAX };
   const json = await http.call("TraceService/ListAttributeValues", body, signal);
   return (json.values ?? []).map((one) => ({
     text: valueText(one.value),

@@ -6,6 +6,7 @@ import * as conventions from "../api/generated/conventions";
 import {
   listAttributeKeys,
   listAttributeValues,
+  VALUES_MAX,
   type KnownKey,
   type ValueSource,
 } from "../api/traces";
@@ -165,7 +166,7 @@ function FacetSection({ facet, open, toggle, range, query, change }: FacetSectio
             </span>
             {open && listed.length > 0 && (
               <small>
-                {(isPartial || isEstimate) && "≥\u202f"}
+                {(isPartial || isEstimate || listed.length >= VALUES_MAX) && "≥\u202f"}
                 {listed.length}
               </small>
             )}
