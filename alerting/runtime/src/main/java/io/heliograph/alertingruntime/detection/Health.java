@@ -1,17 +1,17 @@
 package io.heliograph.alertingruntime.detection;
 
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ListMultimap;
 import io.heliograph.alertingruntime.detection.decision.Limits;
 import io.heliograph.alertingruntime.detection.decision.Model;
 import io.heliograph.alertingruntime.detection.scoring.TenantDetection;
 import io.heliograph.alertingruntime.detection.step.StoredSteps;
 import io.heliograph.alertingruntime.incident.Incidents;
 import io.heliograph.api.v1.GetDetectionHealthResponse;
-import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.IncidentLabel.Verdict;
 import io.heliograph.api.v1.ServiceHealth;
 import io.heliograph.detection.detector.Detector;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.List;
 
 /** Builds the health report of a tenant's anomaly detection. Confined to one thread. */
@@ -40,10 +40,12 @@ final class Health {
 
   private GetDetectionHealthResponse of(String tenant, TenantDetection tenantDetection) {
     long scored = tenantDetection.scoredUnixSeconds() * NANOS;
-    List<Incident> recent =
-        incidents.stream(tenant)
-            .filter(incident -> incident.getOpenedUnixNano() > scored - RECENT_NANOS)
-            .toList();
+    ListMultimap<String, Verdict> verdicts = ArrayListMultimap.create();
+    incidents.stream(tenant)
+        .filter(incident -> incident.getOpenedUnixNano() > scored - RECENT_NANOS)
+        .forEach(incident ->
+            Incidents.services(incident)
+                .forEach(service -> verdicts.put(service, incident.getLabel().getVerdict())));
     Model model = detection.models().of(tenant).getLast();
     GetDetectionHealthResponse.Builder health = GetDetectionHealthResponse.newBuilder();
     if (model.isTrial()) {
@@ -53,7 +55,7 @@ final class Health {
         .setModel(model.active().text())
         .addAllServices(
             tenantDetection.read(Detector::health).stream()
-                .map(service -> service(tenant, service, recent, scored))
+                .map(service -> service(tenant, service, verdicts.get(service.service()), scored))
                 .toList())
         .setScoredUnixNano(scored)
         .setStopped(tenantDetection.read(Detector::isStopped) ? STOPPED : "")
@@ -64,13 +66,8 @@ final class Health {
   private ServiceHealth service(
       String tenant,
       io.heliograph.detection.ServiceHealth known,
-      Collection<Incident> recent,
+      List<Verdict> verdicts,
       long scoredUnixNanos) {
-    List<Verdict> verdicts =
-        recent.stream()
-            .filter(incident -> Incidents.services(incident).contains(known.service()))
-            .map(incident -> incident.getLabel().getVerdict())
-            .toList();
     Limits limits = Limits.of(detection.decisions().of(tenant, known.service()), scoredUnixNanos);
     return ServiceHealth.newBuilder()
         .setService(known.service())
