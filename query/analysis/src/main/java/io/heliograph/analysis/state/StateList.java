@@ -25,8 +25,7 @@ final class StateList {
   private static final Comparator<SubjectState> MOST_URGENT_FIRST =
       Environments.PRODUCTION_FIRST
           .thenComparing(SubjectState::getState)
-          .thenComparingDouble(
-              one -> one.getState() == State.STATE_FAILING ? -one.getCurrent().getErrorRatio() : 0)
+          .thenComparingDouble(one -> -impact(one))
           .thenComparing(one -> one.getNode().getName())
           .thenComparing(one -> one.getNode().getType())
           .thenComparing(SubjectState::getOperation)
@@ -66,6 +65,15 @@ final class StateList {
     Reading all = reading.inAllEnvironments();
     environments.use(() -> work.services(all, selected, all::states));
     return callers.complete(read(selected)).stream().sorted(MOST_URGENT_FIRST).toList();
+  }
+
+  /** Orders equal states, of which a page may show only the first few. */
+  private static double impact(SubjectState one) {
+    return switch (one.getState()) {
+      case STATE_FAILING -> one.getCurrent().getErrorRatio();
+      case STATE_SLOW -> one.getCurrent().getRequestsPerSecond();
+      default -> 0;
+    };
   }
 
   private boolean areServices() {
