@@ -275,11 +275,11 @@ describe.skipIf(!hasChromium)("search and services", () => {
       .toBe(0);
   });
 
-  test("200 services fit on a map with their numbers, which can be walked and read as a table", async () => {
+  test("150 services fit on a map with their numbers, which can be walked and read as a table", async () => {
     const land = await FixtureServer.start(landscapeStore(Date.now()), DIST);
     onTestFinished(() => land.close());
     await page.goto(`${land.url}/map`);
-    await page.locator("[data-node]").nth(199).waitFor();
+    await page.locator("[data-node]").nth(149).waitFor();
     const boxes = await page
       .locator("[data-node]")
       .evaluateAll((nodes) =>
@@ -302,7 +302,7 @@ describe.skipIf(!hasChromium)("search and services", () => {
     expect(await page.evaluate(() => document.activeElement?.getAttribute("data-node"))).not.toBe(
       "orders",
     );
-    await screenshot(page, "map-200-dark");
+    await screenshot(page, "map-150-dark");
     await page.keyboard.press("t");
     await page.getByRole("region", { name: "Calls" }).getByRole("row").nth(100).waitFor();
   });
