@@ -7,6 +7,7 @@ import io.heliograph.analysis.cause.sample.Attribute;
 import io.heliograph.analysis.cause.sample.Instance;
 import io.heliograph.analysis.cause.sample.SpanKey;
 import io.heliograph.api.v1.Evidence;
+import io.heliograph.wire.trace.EnvironmentKeys;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +39,7 @@ public record Concentration(Attribute attribute, Evidence evidence) {
 
   /** Many attributes of an instance split the spans in the same way. Users know these best. */
   private static final List<String> PREFERRED =
-      List.of("service.version", "host.name", "k8s.pod.name");
+      List.of(EnvironmentKeys.NAME, "service.version", "host.name", "k8s.pod.name");
 
   private record Candidate(Attribute attribute, ShareShift shift) {
     double difference() {
