@@ -91,7 +91,8 @@ class DetectionSignalsIT {
   private static List<JsonNode> findings(ServerClient client)
       throws IOException, InterruptedException {
     String response = client.get("/api/heliograph/v1/incidents?open=true").body();
-    return new ObjectMapper().readTree(response).findParents("signal");
+    return new ObjectMapper()
+        .readTree(response).findValues("findings").stream().flatMap(JsonNode::valueStream).toList();
   }
 
   private static String symptom(JsonNode finding) {
