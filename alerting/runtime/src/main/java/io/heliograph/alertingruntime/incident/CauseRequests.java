@@ -12,6 +12,7 @@ import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.base.time.UnixNanos;
 import io.heliograph.detection.AnalysisRanges;
 import io.heliograph.query.detection.AlertServices;
+import io.heliograph.query.detection.IncidentStates;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -165,6 +166,8 @@ final class CauseRequests {
     return Optional.of(
         FindRootCauseRequest.newBuilder()
             .setService(DetectedCauses.service(incident, worst))
+            // A state is judged within its environment, and the detector sums all of them.
+            .setEnvironment(IncidentStates.isOfState(incident) ? incident.getEnvironment() : "")
             .setRange(range(ranges.start(), ranges.end()))
             .setBaseline(range(ranges.baselineStart(), ranges.baselineEnd()))
             .build());

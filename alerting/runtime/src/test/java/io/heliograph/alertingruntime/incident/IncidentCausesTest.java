@@ -150,6 +150,19 @@ class IncidentCausesTest {
   }
 
   @Test
+  void stateInStaging_isAnalysedWithoutTheTracesOfProduction() throws InterruptedException {
+    open(
+        "state-1",
+        Incident.newBuilder()
+            .setEnvironment("staging")
+            .addFindings(IncidentFinding.newBuilder().setService("shop")));
+
+    assertThat(lookAfter(Duration.ofMinutes(1))).isTrue();
+
+    assertThat(requests).extracting(FindRootCauseRequest::getEnvironment).containsOnly("staging");
+  }
+
+  @Test
   void incident_isAnalysedWhenItOpens_afterTwoMinutes_andEveryTen() throws Exception {
     detect("a");
 
