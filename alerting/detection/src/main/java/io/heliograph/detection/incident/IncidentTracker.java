@@ -152,8 +152,13 @@ public final class IncidentTracker {
     String service = finding.service();
     Optional<OpenIncident> known =
         membership.find(open(), origin, new Period(finding.startUnixSeconds(), unixSeconds));
-    if (known.isEmpty() && !source.canOpen(finding)) {
-      return;
+    if (known.isEmpty()) {
+      if (!source.canOpen(finding)) {
+        return;
+      }
+      known =
+          open().stream().filter(one -> membership.revealsCause(one, finding, origin)).findFirst();
+      known.ifPresent(one -> one.blameCallee(origin.cause()));
     }
     OpenIncident incident = known.orElseGet(() -> create(finding, origin, unixSeconds));
     boolean isOfCause =

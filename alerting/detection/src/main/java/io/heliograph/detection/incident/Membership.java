@@ -3,6 +3,7 @@ package io.heliograph.detection.incident;
 import io.heliograph.detection.Cause;
 import io.heliograph.detection.Finding;
 import io.heliograph.detection.Finding.Period;
+import io.heliograph.detection.Operation;
 import io.heliograph.detection.attribution.Attribution;
 import io.heliograph.detection.attribution.Measure;
 import io.heliograph.detection.attribution.Origin;
@@ -72,6 +73,22 @@ record Membership(Attribution attribution) {
         && (hasResumed
             || incidents.stream()
                 .noneMatch(one -> one.isOpen() && belongs(one, origin, origin.period())));
+  }
+
+  /**
+   * Whether a new error pattern explains an incident of its service's caller. A service can log
+   * errors and return bad responses without a failed span. The counts then blame the caller.
+   */
+  boolean revealsCause(OpenIncident incident, Finding finding, Origin origin) {
+    return finding.operation().role() == Operation.Role.ERROR_PATTERN
+        && !origin.isProven()
+        && origin.cause().kind() == Cause.Kind.SERVICE
+        && incident.cause().kind() == Cause.Kind.SERVICE
+        && incident.measure() == Measure.ERRORS
+        && !incident.hasRecovered()
+        && incident.cause().mayAffect(origin.cause().environment())
+        && Math.abs(finding.startUnixSeconds() - incident.startUnixSeconds()) <= TOLERANCE_SECONDS
+        && attribution.callers(origin.site()).anyMatch(incident.cause().name()::equals);
   }
 
   /** Thousands of symptoms are checked in each step, so one odd request must not be enough. */
@@ -150,12 +167,17 @@ record Membership(Attribution attribution) {
             .anyMatch(callee -> reaches(incident, callee));
   }
 
-  /** Whether the incident's cause can act on the site without any call between them. */
+  /** Whether the incident's cause can act on the site without an anomalous call between them. */
   private boolean isUnbounded(OpenIncident incident, Origin origin) {
     return incident.cause().kind() == Cause.Kind.UNKNOWN
-        || (incident.cause().kind().isLocation()
+        || ((incident.cause().kind().isLocation() || isCallerOfCause(incident, origin))
             && origin.cause().kind() == Cause.Kind.SERVICE
             && incident.sites.contains(origin.site()));
+  }
+
+  private boolean isCallerOfCause(OpenIncident incident, Origin origin) {
+    return incident.cause().kind() == Cause.Kind.SERVICE
+        && attribution.callers(incident.cause().name()).anyMatch(origin.site()::equals);
   }
 
   /** Whether a service calls one of the incident's sites, directly or indirectly. */
