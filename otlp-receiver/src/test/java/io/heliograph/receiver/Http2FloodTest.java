@@ -3,12 +3,15 @@ package io.heliograph.receiver;
 import static io.heliograph.receiver.Http2Socket.frame;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.netty.util.ResourceLeakDetector;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.function.IntFunction;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,6 +36,20 @@ final class Http2FloodTest {
   enum Port {
     GRPC,
     HTTP
+  }
+
+  /**
+   * Tests record a stack trace for each buffer. The replies to a flood have so many buffers that
+   * those traces fill the heap, so this class tracks a sample, as a server does.
+   */
+  @BeforeAll
+  static void trackSomeBuffers() {
+    ResourceLeakDetector.setLevel(ResourceLeakDetector.Level.SIMPLE);
+  }
+
+  @AfterAll
+  static void trackAllBuffers() {
+    ResourceLeakDetector.setLevel(ResourceLeakDetector.Level.PARANOID);
   }
 
   @AfterEach
