@@ -25,6 +25,11 @@ public final class RecordedResponses {
   private static final Set<String> ADDED_FIELDS =
       Set.of(
           "percentile_error",
+          "text_query",
+          "sampling",
+          "weighted_count",
+          "chance_per_day",
+          "expectation",
           "rule_service",
           "identity",
           "percentile_accuracy",
