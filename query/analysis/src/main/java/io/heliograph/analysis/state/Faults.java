@@ -199,6 +199,37 @@ final class Faults {
     return share.ratio() > 0.999 ? Math.pow(one, share.samples()) : 1;
   }
 
+  /** How many times per day healthy work looks as bad as the open fault; see {@link Chance}. */
+  double chancePerDay() {
+    int first = open().orElseThrow().first;
+    Share sum = share(first, steps.size() - 1);
+    if (!hasBaseline() || (failsMostly(sum) && sum.samples() >= Requests.FEW)) {
+      return 0;
+    }
+    double rate = baseline.samples() / (double) baseline.nanos();
+    if (measure == Measure.ERRORS || kind == WorkKind.RUNS) {
+      return Chance.perDay(Math.min(chance(sum), Chance.probabilityOf(sum.deviance(usual))), rate);
+    }
+    double burst = Chance.burstSize(steps.subList(0, first));
+    double deviance = bursts(first, burst, rate).deviance(usual.times(1 / burst));
+    return Chance.perDay(Chance.probabilityOf(deviance), rate / burst);
+  }
+
+  /**
+   * The bad share of the bursts since a step. A loop repeats one operation, whose durations are
+   * alike. The baseline may lack a rare loop, so nine requests where 0.2 are usual count as 1.2
+   * bursts.
+   */
+  private Share bursts(int first, double burstSize, double samplesPerNano) {
+    Share sum = Share.NONE;
+    for (Requests step : steps.subList(first, steps.size())) {
+      double most = 1 + samplesPerNano * (double) step.nanos() / burstSize;
+      double count = Math.clamp(step.samples() / burstSize, Math.min(1, step.samples()), most);
+      sum = sum.plus(Share.of(count, count, measure.share(step, threshold).ratio()));
+    }
+    return sum;
+  }
+
   /** The latest spans, if they are all bad, but too few to prove a fault; otherwise 0. */
   long doubtfulSamples() {
     int first = steps.size();
