@@ -161,7 +161,8 @@ class WideIncidentsTest {
 
     assertThat(writtenBytes.getFirst()).isLessThan(200_000);
     assertThat(get(ALL, "a").getTitle())
-        .isEqualTo("customer-db is slow: 550 services and 31 % of entry requests affected");
+        .isEqualTo(
+            "customer-db is slow: 550 services and at least 31 % of entry requests affected");
     assertThat(get(team("s54*"), "a").getTitle())
         .isEqualTo("customer-db is slow: 11 services affected");
     Incident last = get(team("s549"), "a");

@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 /**
  * Writes the title of an incident, such as "ledger: 11 % errors in Post since deploy 4.2.1". A
  * fault that reaches beyond its origin gets its cause and impact instead: "customer-db is slow: 74
- * services and 31 % of entry requests affected". A title contains no time, so it is the same in
- * every time zone.
+ * services and at least 31 % of entry requests affected". A title contains no time, so it is the
+ * same in every time zone.
  */
 public final class IncidentTitle {
 
@@ -92,7 +92,7 @@ public final class IncidentTitle {
     String requests =
         incident.getEntryRequestRatio() < 1e-4
             ? ""
-            : " and "
+            : " and at least "
                 + FindingFormatter.number(100 * incident.getEntryRequestRatio())
                 + " % of entry requests";
     return affected + requests + " affected" + environment(incident);
