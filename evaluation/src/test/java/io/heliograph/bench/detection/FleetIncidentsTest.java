@@ -52,14 +52,19 @@ class FleetIncidentsTest {
     }
   }
 
+  /** {@code FleetStatesTest} has the same days, and allows the second of two incidents per day. */
   @Test
-  void healthyFleet_hasAtMostTwoIncidentsPerDay() {
-    int minutes = Rounds.of(30, 24 * 60);
-
-    Collection<Incident> first = run(minutes);
+  void healthyFleet_hasAtMostOneIncidentPerDay() {
+    Collection<Incident> first = healthyDay("first");
     detector.learnLimits(List.of()).forEach(detector::decide);
-    Collection<Incident> second = run(minutes);
+    Collection<Incident> trained = healthyDay("trained");
 
-    assertThat(List.of(first, second)).allMatch(day -> day.size() <= Rounds.of(0, 2));
+    assertThat(List.of(first, trained)).allMatch(day -> day.size() <= Rounds.of(0, 1));
+  }
+
+  private Collection<Incident> healthyDay(String name) {
+    Collection<Incident> incidents = run(Rounds.of(30, 24 * 60));
+    System.out.printf("%s day: %d incidents %s%n", name, incidents.size(), incidents);
+    return incidents;
   }
 }
