@@ -26,6 +26,8 @@ export interface LogRecord {
   readonly severityNumber: number;
   readonly severityText: string;
   readonly body: string;
+  /** Replaces the body in lists. Only a Kubernetes event has one. */
+  readonly summary?: string | undefined;
   readonly bodyType: string;
   readonly eventName: string;
   readonly attributes: readonly Attribute[];
@@ -35,6 +37,11 @@ export interface LogRecord {
   readonly scopeVersion: string;
   readonly traceId: string;
   readonly spanId: string;
+}
+
+/** The text of a record in a list. */
+export function lineOf(record: LogRecord): string {
+  return record.summary || record.body || record.eventName;
 }
 
 export function readLogBatch(batch: LogBatchJson | undefined): LogRecord[] {
@@ -63,6 +70,7 @@ function readEntry(
     severityNumber: readCount(json.severityNumber) || readCount(json.foundSeverity),
     severityText: readText(json.severityText),
     body: valueText(json.body),
+    summary: json.summary,
     bodyType: typeOf(json.body),
     eventName: readText(json.eventName),
     attributes: readAttributes(json.attributes),

@@ -1,6 +1,6 @@
 import { useQuery } from "@tanstack/react-query";
 import { useNavigate, useSearch } from "@tanstack/react-router";
-import type { LogRecord } from "../../api/logs";
+import { lineOf, type LogRecord } from "../../api/logs";
 import type { LogsSearch } from "../../app/search";
 import { useSession } from "../../app/session";
 import { Button } from "../../controls/Button";
@@ -73,7 +73,7 @@ export function LogAround({ record }: { readonly record: LogRecord }) {
             </span>
             <Severity record={one.record} />
             {context !== "service" && <span className="text3 cut">{one.record.service}</span>}
-            <span className="cut">{plainText(one.record.body || one.record.eventName)}</span>
+            <span className="cut">{plainText(lineOf(one.record))}</span>
           </div>
         ))}
         {around.data?.length === 0 && (

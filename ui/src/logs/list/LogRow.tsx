@@ -1,6 +1,6 @@
 import { ChevronDown, ChevronRight } from "lucide-react";
 import { memo } from "react";
-import { severityRange, type LogRecord } from "../../api/logs";
+import { lineOf, severityRange, type LogRecord } from "../../api/logs";
 import type { SharedSearch } from "../../app/search";
 import { plainText, withoutColours } from "../../controls/plainText";
 import { ServiceSquare, Timestamp } from "../../controls/text";
@@ -74,7 +74,7 @@ export const LogRow = memo(function LogRow({
         </span>
       ))}
       <span className={`${css.message} mono cut`}>
-        {oneLine(record.body || record.eventName)}
+        {oneLine(lineOf(record))}
         <span className="text3">
           {record.attributes
             .filter((one) => !columns.includes(one.key))

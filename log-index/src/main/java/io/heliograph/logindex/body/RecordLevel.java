@@ -29,9 +29,14 @@ public final class RecordLevel {
     Slice content = body.content();
     return switch (body.type()) {
       case STRING -> LineLevel.of(content.array(), content.offset(), content.end());
-      case KVLIST -> of(body.kvlist());
+      case KVLIST -> ofMap(body.kvlist());
       case EMPTY, BOOL, INT, DOUBLE, ARRAY, BYTES, STRING_INDEX -> 0;
     };
+  }
+
+  private static int ofMap(AttributesView body) {
+    int level = of(body);
+    return level > 0 ? level : ClusterEvent.ofMap(body).map(ClusterEvent::severity).orElse(0);
   }
 
   private static int of(AttributesView entries) {

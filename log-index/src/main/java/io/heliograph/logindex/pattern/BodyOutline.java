@@ -3,6 +3,7 @@ package io.heliograph.logindex.pattern;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.logindex.body.ClusterEvent;
 import io.heliograph.logindex.body.JsonBodyText;
 import io.heliograph.wire.AnyValueView;
 import io.heliograph.wire.ArrayView;
@@ -22,10 +23,16 @@ final class BodyOutline {
   private final AttributesView map = new AttributesView();
   private final AnyValueView value = new AnyValueView();
 
-  /** The message of an encoded KeyValueList, valid until the next call. */
+  /**
+   * The message of an encoded KeyValueList, valid until the next call. A Kubernetes event has its
+   * own message.
+   */
   ByteOutput ofMap(byte[] source, int offset, int length) {
     text.clear();
-    map(map.wrapValues(message.wrap(source, offset, length)));
+    // One whole string of the map, so that the pattern also works as a regular expression.
+    ClusterEvent.ofMap(map.wrapValues(message.wrap(source, offset, length)))
+        .map(event -> event.message().isEmpty() ? event.reason() : event.message())
+        .ifPresentOrElse(line -> text.bytes(line.getBytes(UTF_8)), () -> map(map));
     return text;
   }
 

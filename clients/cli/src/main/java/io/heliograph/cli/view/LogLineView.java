@@ -40,7 +40,11 @@ public final class LogLineView {
             "service.name");
     StringBuilder line = new StringBuilder(time(entry.getOrderUnixNano(), terminal));
     line.append(' ').append(coloured(severity(entry), terminal)).append(' ');
-    line.append(service).append("  ").append(Formats.value(entry.getBody()));
+    line.append(service).append("  ");
+    line.append(
+        entry.getSummary().isEmpty()
+            ? Formats.value(entry.getBody())
+            : Formats.printable(entry.getSummary()));
     if (entry.getAttributesCount() > 0) {
       line.append("  ").append(Formats.attributes(entry.getAttributesList(), page.valueColumns()));
     }

@@ -8,6 +8,7 @@ import io.heliograph.api.v1.LogFacet;
 import io.heliograph.api.v1.LogResource;
 import io.heliograph.api.v1.LogScope;
 import io.heliograph.api.v1.QueryStatistics;
+import io.heliograph.logindex.body.ClusterEvent;
 import io.heliograph.logindex.facet.FieldFacet;
 import io.heliograph.logindex.result.ResultStatistics;
 import io.heliograph.query.call.ApiConversions;
@@ -35,7 +36,8 @@ public final class LogMessages {
   public static LogBatch batch(io.heliograph.logindex.result.LogBatch batch) {
     LogBatch.Builder message = LogBatch.newBuilder();
     for (var entry : batch.entries()) {
-      message.addEntries(entry(entry));
+      message.addEntries(
+          entry(entry, batch.resources().get(entry.resource()).message().unsafeArray()));
     }
     for (var resource : batch.resources()) {
       message.addResources(
@@ -53,7 +55,8 @@ public final class LogMessages {
     return message.build();
   }
 
-  private static LogEntry entry(io.heliograph.logindex.result.LogResultEntry entry) {
+  private static LogEntry entry(
+      io.heliograph.logindex.result.LogResultEntry entry, byte[] resource) {
     LogRecord record = StoredOtlp.parse(LogRecord.parser(), entry.message().unsafeArray());
     LogEntry.Builder message =
         LogEntry.newBuilder()
@@ -75,6 +78,9 @@ public final class LogMessages {
     if (record.hasBody()) {
       message.setBody(record.getBody());
     }
+    ClusterEvent.of(entry.message().unsafeArray(), resource)
+        .map(ClusterEvent::summary)
+        .ifPresent(message::setSummary);
     return message.build();
   }
 
