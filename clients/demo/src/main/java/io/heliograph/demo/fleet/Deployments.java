@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 final class Deployments {
   private static final long STAGING_NANOS = Duration.ofMinutes(2).toNanos();
   private static final long ROLLOUT_NANOS = Duration.ofMinutes(3).toNanos();
+  private static final String NAME_LETTERS = "bcdfghjklmnpqrstvwxz2456789";
 
   /** The pods of one service: the first is in staging, and the others are in production. */
   private static final class Deployment {
@@ -72,8 +73,24 @@ final class Deployments {
   Pod schedule(
       Service service, Environment environment, String version, String zone, long startUnixNanos) {
     Node node = random.of(requireNonNull(nodesByZone.get(zone)));
-    return new Pod(
-        service.name() + "-" + random.hex(8), service, environment, version, node, startUnixNanos);
+    String name =
+        String.join(
+            "-",
+            service.name(),
+            suffix(version.hashCode(), 8),
+            suffix(random.hex(8).hashCode(), 5));
+    return new Pod(name, service, environment, version, node, startUnixNanos);
+  }
+
+  /** A generated part of a name such as {@code cart-7d9f8b6c-x2k4p}. */
+  private static String suffix(int hash, int length) {
+    StringBuilder text = new StringBuilder();
+    for (long rest = Integer.toUnsignedLong(hash);
+        text.length() < length;
+        rest /= NAME_LETTERS.length()) {
+      text.append(NAME_LETTERS.charAt((int) (rest % NAME_LETTERS.length())));
+    }
+    return text.toString();
   }
 
   /** Starts a deploy, unless one is in progress: staging now, and production from minute 2 to 5. */

@@ -12,6 +12,10 @@ public record Pod(
     return service.namespace() + (environment == Environment.STAGING ? "-staging" : "");
   }
 
+  public String replicaSet() {
+    return name.substring(0, name.lastIndexOf('-'));
+  }
+
   /** The value of {@code service.instance.id}. */
   public String instanceId() {
     return kubernetesNamespace() + "." + name + ".app";

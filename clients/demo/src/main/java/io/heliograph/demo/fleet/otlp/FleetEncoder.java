@@ -15,12 +15,14 @@ public final class FleetEncoder {
   private final SpanEncoder spans;
   private final LogEncoder logs;
   private final KubeletMetrics kubelet;
+  private final ClusterMetrics cluster;
 
   public FleetEncoder(FleetSimulation simulation, ExceptionSignal exceptions) {
     RandomValues random = new RandomValues(simulation.fleet().shape().seed());
     this.spans = new SpanEncoder(out, random, exceptions);
     this.logs = new LogEncoder(out, exceptions);
     this.kubelet = new KubeletMetrics(out, random, simulation);
+    this.cluster = new ClusterMetrics(out, simulation);
   }
 
   /** Whether a span has a log record: each failed request has, and a tenth of the others. */
@@ -42,6 +44,11 @@ public final class FleetEncoder {
   public byte[] metrics() {
     kubelet.write();
     return out.finish();
+  }
+
+  /** Returns more such requests with the statuses of pods and nodes, if they are due. */
+  List<byte[]> clusterMetrics() {
+    return cluster.requests();
   }
 
   private byte[] byPod(Stream<FleetSpan> items, Consumer<FleetSpan> writer) {

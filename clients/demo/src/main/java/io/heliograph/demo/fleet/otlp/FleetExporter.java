@@ -67,6 +67,9 @@ public final class FleetExporter implements AutoCloseable {
     export("traces", encoder.traces(spans));
     export("logs", encoder.logs(spans));
     export("metrics", encoder.metrics());
+    for (byte[] request : encoder.clusterMetrics()) {
+      export("metrics", request);
+    }
     spanCount += spans.size();
   }
 

@@ -4,7 +4,6 @@ import io.heliograph.demo.fleet.FleetSimulation;
 import io.heliograph.demo.fleet.Node;
 import io.heliograph.demo.fleet.Pod;
 import io.heliograph.demo.simulation.RandomValues;
-import io.heliograph.wire.OtlpTag;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -60,14 +59,6 @@ record KubeletMetrics(RequestWriter out, RandomValues random, FleetSimulation si
   }
 
   private void gauge(String name, String unit, double value) {
-    out.wire
-        .begin(OtlpTag.ScopeItems.ITEMS)
-        .string(OtlpTag.Metric.NAME, name)
-        .string(OtlpTag.Metric.UNIT, unit);
-    out.wire.begin(OtlpTag.Metric.GAUGE).begin(OtlpTag.MetricData.DATA_POINTS);
-    out.wire
-        .fixed64(OtlpTag.NumberPoint.TIME_UNIX_NANO, simulation.nowUnixNanos())
-        .float64(OtlpTag.NumberPoint.AS_DOUBLE, value);
-    out.wire.end().end().end();
+    out.gauge(name, unit, simulation.nowUnixNanos(), value);
   }
 }

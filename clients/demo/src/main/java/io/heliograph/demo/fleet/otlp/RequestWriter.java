@@ -23,8 +23,12 @@ final class RequestWriter {
     wire.end().end();
   }
 
-  void describeNode(Node node) {
+  void describeCluster() {
     describe("k8s.cluster.name", "eu-1");
+  }
+
+  void describeNode(Node node) {
+    describeCluster();
     describe("k8s.node.name", node.name());
     describe("cloud.availability_zone", node.zone());
   }
@@ -44,7 +48,7 @@ final class RequestWriter {
     describe("deployment.environment.name", pod.environment().label());
   }
 
-  private void describe(String key, String value) {
+  void describe(String key, String value) {
     attribute(OtlpTag.Resource.ATTRIBUTES, key, value);
   }
 
@@ -58,6 +62,24 @@ final class RequestWriter {
 
   private WireWriter beginValue(int tag, String key) {
     return wire.begin(tag).string(OtlpTag.KeyValue.KEY, key).begin(OtlpTag.KeyValue.VALUE);
+  }
+
+  void gauge(String name, String unit, long unixNanos, double value) {
+    beginMetric(name, unit).begin(OtlpTag.Metric.GAUGE);
+    beginPoint(unixNanos, value);
+    wire.end().end().end();
+  }
+
+  WireWriter beginMetric(String name, String unit) {
+    return wire.begin(OtlpTag.ScopeItems.ITEMS)
+        .string(OtlpTag.Metric.NAME, name)
+        .string(OtlpTag.Metric.UNIT, unit);
+  }
+
+  void beginPoint(long unixNanos, double value) {
+    wire.begin(OtlpTag.MetricData.DATA_POINTS)
+        .fixed64(OtlpTag.NumberPoint.TIME_UNIX_NANO, unixNanos)
+        .float64(OtlpTag.NumberPoint.AS_DOUBLE, value);
   }
 
   /** Writes the attributes of an exception, for a span event or a log record. */

@@ -12,6 +12,7 @@ import io.heliograph.demo.fleet.FleetSimulation;
 import io.heliograph.demo.fleet.Node;
 import io.opentelemetry.proto.logs.v1.LogRecord;
 import io.opentelemetry.proto.logs.v1.LogsData;
+import io.opentelemetry.proto.metrics.v1.Metric;
 import io.opentelemetry.proto.metrics.v1.MetricsData;
 import io.opentelemetry.proto.trace.v1.Span;
 import io.opentelemetry.proto.trace.v1.TracesData;
@@ -131,6 +132,25 @@ class FleetExporterTest {
         .singleElement()
         .asString()
         .contains(node);
+  }
+
+  @Test
+  void cluster_metrics_count_each_pod_once_per_minute() throws Exception {
+    exportMinute(ExceptionSignal.SPAN_EVENTS, "/ok");
+
+    List<Metric> metrics =
+        MetricsData.parseFrom(received.get("/ok/v1/metrics")).getResourceMetricsList().stream()
+            .flatMap(one -> one.getScopeMetrics(0).getMetricsList().stream())
+            .toList();
+    for (String name :
+        List.of("k8s.container.ready", "k8s.deployment.desired", "k8s.replicaset.available")) {
+      double sum =
+          metrics.stream()
+              .filter(one -> one.getName().equals(name))
+              .mapToDouble(one -> one.getGauge().getDataPoints(0).getAsDouble())
+              .sum();
+      assertThat(sum).as(name).isEqualTo(simulation.pods().size());
+    }
   }
 
   @Test
