@@ -144,6 +144,7 @@
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><version>1.87</version></dependency>
       <dependency><groupId>org.cyclonedx</groupId><artifactId>cyclonedx-core-java</artifactId><version>12.2.0</version></dependency>
       <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><version>2.2.2</version></dependency>
+      <dependency><groupId>com.cronutils</groupId><artifactId>cron-utils</artifactId><version>9.2.1</version></dependency>
       <dependency><groupId>org.dmfs</groupId><artifactId>lib-recur</artifactId><version>0.17.1</version></dependency>
       <dependency><groupId>org.dmfs</groupId><artifactId>rfc5545-datetime</artifactId><version>0.3</version></dependency>
       <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>1.0.1</version></dependency>
@@ -196,7 +197,8 @@
             <fork>false</fork>
             <showWarnings>true</showWarnings>
             <compilerArgs>
-              <arg>-Xlint:all,-processing,-serial,-classfile,-requires-automatic,-requires-transitive-automatic,-try</arg>
+              <!-- Without "path", because the manifest of cron-utils names a jar that is not beside it. -->
+              <arg>-Xlint:all,-path,-processing,-serial,-classfile,-requires-automatic,-requires-transitive-automatic,-try</arg>
               <arg>-Werror</arg>
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>

@@ -56,6 +56,11 @@ public enum SpanWork {
   private static final Pattern POLL_NAME =
       Pattern.compile("(receive|recv|poll)( (?!process$)\\S+)?|(?!process )\\S+ (receive|poll)");
 
+  private static final Pattern BLOCKING_COMMAND =
+      Pattern.compile(
+          "(redis[-. ])?(B[LR]POP|BRPOPLPUSH|BLMOVE|B[LZ]MPOP|BZPOP(MIN|MAX)|XREAD(GROUP)?)( |$)",
+          CASE_INSENSITIVE);
+
   private static final Pattern HOUSEKEEPING_NAME =
       Pattern.compile(
           "heart.?beat|keep.?alive|health.?check|housekeep|clean.?up|evict"
@@ -76,7 +81,15 @@ public enum SpanWork {
     if (kind == SERVER && isProbe(name)) {
       return PROBE;
     }
+    if (kind == CLIENT && isBlocking(name)) {
+      return POLL;
+    }
     return kind == CONSUMER && POLL_NAME.matcher(name).matches() ? POLL : of(kind, isRoot);
+  }
+
+  /** Whether a span name or statement is a Redis command that can wait for an item of a queue. */
+  public static boolean isBlocking(String command) {
+    return BLOCKING_COMMAND.matcher(command).lookingAt();
   }
 
   /** Whether a server span's name, or its method and path, are those of a probe. */

@@ -29,6 +29,7 @@ import io.heliograph.alertingruntime.rules.ServerRules;
 import io.heliograph.alertingruntime.rules.TenantCauses;
 import io.heliograph.alertingruntime.rules.TenantReceivers;
 import io.heliograph.analysis.errors.ErrorDocuments;
+import io.heliograph.analysis.state.ActivityRecorder;
 import io.heliograph.analysis.state.WorkHistories;
 import io.heliograph.analysis.state.WorkStates;
 import io.heliograph.base.log.LogEnds;
@@ -205,7 +206,12 @@ record Alerting(
       var _ =
           open.add(
               watchStates(
-                  states, stateIncidents, detection.get(), ruleDependencies.watermark(), leader));
+                  states,
+                  new ActivityRecorder(states, storage.documents()),
+                  stateIncidents,
+                  detection.get(),
+                  ruleDependencies.watermark(),
+                  leader));
     }
     return new Alerting(
         rules, rules.tester(), queries, receivers.checkedChanges(), health, histories);
@@ -214,6 +220,7 @@ record Alerting(
   /** Spans that wait for indexing must not look like silence, so a lag skips the check. */
   private static LeaderChecks watchStates(
       WorkStates states,
+      ActivityRecorder recorder,
       StateIncidents incidents,
       ServerDetection detection,
       DataWatermark watermark,
@@ -223,7 +230,7 @@ record Alerting(
         "state-watch",
         StateIncidents.INTERVAL,
         leader,
-        detection::tenantNames,
+        () -> states.tenantsToCheck(detection.tenantNames()),
         (call, now) -> {
           if (!watermark.mark(Language.TRACEQL).awaitApplied(INDEXING_WAIT)) {
             throw new IncompleteCheckException("indexing of traces lags");
@@ -235,6 +242,7 @@ record Alerting(
               trained::contains,
               detection.causes(call.tenant()),
               now);
+          recorder.record(call, now);
         },
         (call, now) -> {
           if (watermark.mark(Language.TRACEQL).awaitApplied(INDEXING_WAIT)) {

@@ -8,6 +8,7 @@ import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
 import io.heliograph.api.v1.AlertReceiver;
 import io.heliograph.api.v1.AlertRule;
+import io.heliograph.api.v1.JobSchedule;
 import io.heliograph.api.v1.RetentionRule;
 import io.heliograph.api.v1.Slo;
 import io.heliograph.api.v1.Team;
@@ -26,6 +27,7 @@ enum DocumentKind {
   RULE("alert-rule", AlertRule.getDefaultInstance(), "expression"),
   RULE_FILE("rule-file", null),
   SLO("slo", Slo.getDefaultInstance(), "targetPercent", "target_percent"),
+  JOB_SCHEDULE("job-schedule", JobSchedule.getDefaultInstance(), "cron"),
   RETENTION_RULE("retention-rule", RetentionRule.getDefaultInstance(), "signal"),
   DASHBOARD("dashboard", null, "panels");
 

@@ -24,6 +24,7 @@ final class RuleNames {
           JsonText.parse(text).path("alertsPaused").asBoolean(false)
               ? List.of()
               : List.of("burn rate alerts of " + id.name());
+      case JOB_SCHEDULE -> List.of("schedule " + id.name());
       case TEAM, RECEIVER, RETENTION_RULE, DASHBOARD -> List.of();
     };
   }

@@ -1,5 +1,7 @@
 package io.heliograph.analysis.state;
 
+import com.google.common.collect.ListMultimap;
+import io.heliograph.analysis.schedule.StatedSchedule;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.IncidentLabel;
 import io.heliograph.api.v1.StateCorrection;
@@ -40,6 +42,14 @@ public final class Corrections {
 
     Set<String> operations() {
       return treatments.keySet().stream().map(List::getLast).collect(Collectors.toSet());
+    }
+
+    /** A job with a stated schedule is work, and its name is never merged with others. */
+    Of withJobs(ListMultimap<String, StatedSchedule> schedules) {
+      Map<List<String>, Treatment> all = new HashMap<>(treatments);
+      schedules.forEach((service, one) ->
+          all.put(List.of(service, one.message().getOperation()), Treatment.TREATMENT_WORK));
+      return new Of(all, acceptances);
     }
 
     Treatment treatment(String service, String operation) {

@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Multimaps;
 import io.heliograph.api.v1.SubjectState;
+import io.heliograph.api.v1.SubjectState.Expectation;
 import io.heliograph.api.v1.SubjectState.State;
 import io.heliograph.query.detection.Production;
 import java.util.Collections;
@@ -53,6 +54,18 @@ final class Environments {
     return explaining.isEmpty() || explaining.contains(environment);
   }
 
+  /** A preview environment that stops in its first week has probably been removed. */
+  private static List<SubjectState> withoutRemoved(List<SubjectState> states) {
+    List<SubjectState> others =
+        states.stream()
+            .filter(one ->
+                one.getExpectation() != Expectation.EXPECTATION_ASSUMED
+                    || one.getIncidentIdsCount() > 0
+                    || Production.includes(one.getEnvironment()))
+            .toList();
+    return others.isEmpty() ? states : others;
+  }
+
   /**
    * The most urgent of a subject's states; an abnormal one of production wins. If none is abnormal
    * or recovered, that of the environment with the most work, so that a normal staging does not
@@ -61,7 +74,7 @@ final class Environments {
   static SubjectState overall(List<SubjectState> states) {
     SubjectState first =
         Collections.min(
-            states,
+            withoutRemoved(states),
             PRODUCTION_FIRST
                 .thenComparingInt(
                     (SubjectState one) -> Math.min(one.getStateValue(), State.STATE_NORMAL_VALUE))

@@ -1,14 +1,20 @@
 package io.heliograph.analysis.state;
 
 import static io.heliograph.analysis.state.RequestHistory.MINUTE;
+import static io.heliograph.analysis.state.Timeline.DAY;
+import static io.heliograph.analysis.state.Timeline.HOUR;
 
+import io.heliograph.analysis.schedule.Activity;
+import io.heliograph.analysis.schedule.StatedSchedule;
+import io.heliograph.analysis.schedule.Timetable;
+import io.heliograph.analysis.schedule.Timetable.Due;
+import io.heliograph.analysis.schedule.WeeklyPattern;
 import io.heliograph.api.v1.SubjectState.State;
-import io.heliograph.base.time.UnixNanos;
-import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongPredicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /**
@@ -16,11 +22,9 @@ import java.util.stream.IntStream;
  * makes the subject idle.
  *
  * <p>No fixed timeout can do that: two minutes without a request are an outage of a busy service,
- * and mean nothing for an hourly job. So the pause is compared with the work before it. Work with a
- * {@link Schedule} has stopped when a run is overdue. Other work has stopped when 20 requests are
- * missing at the earlier rate, and the pause is over twice as long as both its usual pauses and its
- * median duration. A stop is a silence once it has lasted 2 min, unless the calendar has a closure,
- * or the same pause occurred a week ago or on two days since.
+ * and mean nothing for an hourly job. So work is silent when it is overdue. A job's {@link
+ * Timetable} gives its next run. Other work is due whenever its {@link WeeklyPattern} has work, and
+ * is overdue once 20 requests are missing.
  *
  * <pre>
  * Earlier work              Pause   Result
@@ -38,18 +42,36 @@ import java.util.stream.IntStream;
 final class Pause {
 
   /**
-   * A tenant's time zone, and the times at which its calendar expects no work.
+   * The facts besides its steps that decide when some work is due.
    *
-   * @param retiredAfter the pause after which work without a schedule is no longer expected
+   * @param retiredAfter the silence after which traffic is no longer expected
+   * @param activity completes the activity of the steps with the recorded one
+   * @param acceptedAt when someone last accepted the subject's state; 0 if nobody has
    */
-  record Calendar(ZoneId zone, LongPredicate isClosed, long retiredAfter) {
+  record Calendar(
+      ZoneId zone,
+      LongPredicate isClosed,
+      long retiredAfter,
+      UnaryOperator<Activity> activity,
+      Optional<StatedSchedule> stated,
+      long acceptedAt) {
 
     Calendar(ZoneId zone, LongPredicate isClosed) {
-      this(zone, isClosed, Timeline.DAY);
+      this(zone, isClosed, DAY, UnaryOperator.identity(), Optional.empty(), 0);
+    }
+
+    Calendar retiringAfter(long nanos) {
+      return new Calendar(zone, isClosed, nanos, activity, stated, acceptedAt);
+    }
+
+    Calendar knowing(
+        UnaryOperator<Activity> recorded, Optional<StatedSchedule> schedule, long accepted) {
+      return new Calendar(zone, isClosed, retiredAfter, recorded, schedule, accepted);
     }
   }
 
-  private static final long HOUR = 60 * MINUTE;
+  /** A job with a guessed schedule is retired after seven intervals, but within a day to this. */
+  static final long OVERDUE_MAX = 7 * DAY;
 
   /** A shorter pause can be the delay of a Collector's tail sampling. */
   private static final long SILENCE_MIN = 2 * MINUTE;
@@ -64,10 +86,12 @@ final class Pause {
   private final WorkKind kind;
   private final Calendar calendar;
   private final long usual;
-  private final long interval;
 
   /** The latest steps, enough of them to give a rate. */
   private final Requests before;
+
+  private final Optional<Timetable> timetable;
+  private final Optional<Due> due;
 
   Pause(List<Requests> steps, long end, WorkKind kind, Calendar calendar) {
     this.steps = steps;
@@ -81,31 +105,92 @@ final class Pause {
     this.before =
         Requests.sum(
             steps.get(first).start(), steps.getLast().end(), steps.subList(first, steps.size()));
-    // Requests and messages can be regular by chance, or because a scheduler sends them.
-    boolean mayBeSent =
-        kind != WorkKind.STREAMS
-            && before.samples() >= Requests.FEW
-            && before.perSecond() * IDLE_MIN < 1.2e9;
-    this.interval = kind == WorkKind.RUNS || mayBeSent ? Schedule.interval(steps) : 0;
     this.usual = usualPause();
+    this.timetable = kind == WorkKind.RUNS ? findTimetable() : Optional.empty();
+    this.due = timetable.isPresent() ? timetable.get().next(end) : dueTraffic();
   }
 
   /** The second-longest of the latest pauses, because the longest may have been an outage. */
   private long usualPause() {
-    long since = Math.min(before.start(), before.end() - 4 * HOUR);
+    // Those between busy steps are nights, which the weekly pattern explains.
+    long since = before.end() - 4 * HOUR;
+    long from =
+        steps.getLast().samples() < Requests.ENOUGH ? Math.min(before.start(), since) : since;
     long[] gaps =
         IntStream.range(1, steps.size())
-            .filter(i -> steps.get(i).end() > since)
+            .filter(i -> steps.get(i).end() > from)
             .mapToLong(i -> steps.get(i).start() - steps.get(i - 1).end())
             .sorted()
             .toArray();
-    // The history holds only two runs of a weekly job. A failure matters until the next one.
-    if (gaps.length == 1 && kind == WorkKind.RUNS && before.errors().ratio() > Measure.MOST) {
-      return gaps[0];
-    }
     // Wide steps hide the pauses within them.
     long mean = Math.round(1e9 / before.perSecond());
     return gaps.length < 2 ? 0 : Math.max(mean, gaps[gaps.length - 2]);
+  }
+
+  private Optional<Timetable> findTimetable() {
+    long duration = before.durations().quantile(0.9);
+    if (calendar.stated.isPresent()) {
+      return calendar.stated.map(
+          one -> one.timetable(activity(), duration, calendar.isClosed, calendar.acceptedAt));
+    }
+    // More frequent runs are judged as traffic.
+    return Timetable.guess(pattern(activity()), Schedule.interval(steps), duration)
+        .filter(one -> one.interval() >= MINUTE / 2);
+  }
+
+  Activity activity() {
+    return calendar.activity.apply(StepPeriods.activity(steps, end));
+  }
+
+  private WeeklyPattern pattern(Activity activity) {
+    return new WeeklyPattern(activity, calendar.zone, calendar.isClosed);
+  }
+
+  /** The first time since the traffic stopped at which it was due, if it is also due now. */
+  private Optional<Due> dueTraffic() {
+    if (!hasStopped()) {
+      return Optional.empty();
+    }
+    WeeklyPattern pattern = pattern(activity().asTraffic());
+    return pattern
+        .throughout(end, 0)
+        .map(expectation -> {
+          long time = stop();
+          while (time < end && pattern.throughout(time, 0).isEmpty()) {
+            time += Activity.SLOT - time % Activity.SLOT;
+          }
+          return new Due(
+              time,
+              time + Math.max(SILENCE_MIN, time > before.end() ? evidentAfter() : 0),
+              expectation);
+        });
+  }
+
+  /** Estimates when the work in the last step ended, from the rate of the step before. */
+  private long stop() {
+    Requests step = steps.getLast();
+    double share = step.perSecond() / steps.get(steps.size() - 2).perSecond();
+    return step.end()
+        - Math.round((1 - Math.min(1, share)) * (double) Math.min(HOUR, step.nanos()));
+  }
+
+  /** The pause of traffic that neither chance, recent pauses nor work in progress explain. */
+  private long evidentAfter() {
+    return steps.size() < STEADY_STEPS_MIN || before.count() < Requests.FEW
+        ? Long.MAX_VALUE
+        : Math.max(
+            2 * Math.max(usual, before.median()) + 1,
+            Math.round(Requests.FEW * 1e9 / before.perSecond()));
+  }
+
+  /** Whether the work has stopped, even if none is due now. */
+  boolean hasStopped() {
+    // A stop must be evident within an hour, or each night of a quiet service would become one.
+    return timetable.isPresent()
+        ? nanos() >= interval() + Timetable.grace(interval()) + before.durations().quantile(0.9)
+        : kind.isEvidence()
+            && nanos() >= SILENCE_MIN
+            && Math.min(nanos(), Math.max(HOUR, 3 * usual)) >= evidentAfter();
   }
 
   /** In whole steps. */
@@ -115,91 +200,63 @@ final class Pause {
 
   /** The interval of scheduled work; otherwise 0. */
   long interval() {
-    return interval;
+    return timetable.map(Timetable::interval).orElse(0L);
+  }
+
+  Optional<Timetable> timetable() {
+    return timetable;
+  }
+
+  Optional<StatedSchedule> stated() {
+    return calendar.stated;
+  }
+
+  /** The next run or the missing traffic, unless the work is retired. */
+  Optional<Due> due() {
+    long retiredAfter =
+        timetable.isPresent()
+            ? Math.clamp(7 * interval(), DAY, OVERDUE_MAX)
+            : calendar.retiredAfter;
+    return due.filter(one ->
+        calendar.stated.isPresent()
+            || (end - one.time() <= retiredAfter && one.time() > calendar.acceptedAt));
   }
 
   String text() {
-    return "no %s in the last %s".formatted(kind.noun(0), Texts.period(nanos()));
+    return before.count() == 0
+        ? "no runs yet"
+        : "no %s in the last %s".formatted(kind.noun(0), Texts.period(nanos()));
   }
 
   /** Whether the latest work is too old to say anything about the present. */
   boolean isIdle() {
-    return hasStopped(nanos()) || nanos() > Math.max(IDLE_MIN, 2 * usual);
-  }
-
-  /** Whether neither chance, recent pauses nor work in progress explain such a pause. */
-  private boolean hasStopped(long nanos) {
-    return interval >= MINUTE / 2
-        ? nanos >= interval + grace()
-        : steps.size() >= STEADY_STEPS_MIN
-            && before.count() >= Requests.FEW
-            && nanos > 2 * Math.max(usual, before.median())
-            && before.perSecond() * (double) nanos / 1e9 >= Requests.FEW;
-  }
-
-  /** The time by which a run may be late. */
-  private long grace() {
-    return Math.clamp(interval / 5, SILENCE_MIN, HOUR) + before.durations().quantile(0.9);
+    return timetable.isPresent()
+        ? before.count() == 0 || hasStopped()
+        : nanos() >= evidentAfter() || nanos() > Math.max(IDLE_MIN, 2 * usual);
   }
 
   boolean isClosed() {
     return calendar.isClosed.test(end);
   }
 
+  /** See {@link Chance}. A job's runs are not random. */
+  double chancePerDay() {
+    return timetable.isPresent() ? 0 : Chance.ofSilence(kind, steps, end, 0);
+  }
+
   Optional<Symptom> symptom() {
-    // A silence must be evident by this time, or each night of a quiet service would become one.
-    long evident = interval > 0 ? Timeline.DAY + 2 * interval : Math.max(HOUR, 3 * usual);
-    if (!kind.isEvidence()
-        || !hasStopped(Math.min(nanos(), evident))
-        || nanos() < SILENCE_MIN
-        || nanos() > Math.max(evident, calendar.retiredAfter)
-        || isClosed()
-        || recurs()) {
-      return Optional.empty();
-    }
-    boolean isOverdue = interval >= MINUTE / 2;
-    long due =
-        isOverdue ? before.end() + interval : stop(steps.size() - 1, steps.get(steps.size() - 2));
-    while (due < end && calendar.isClosed.test(due)) {
-      due += isOverdue ? interval : MINUTE;
-    }
-    String reason =
-        isOverdue
-            ? "overdue: %s, usually one every %s".formatted(text(), Texts.period(interval))
-            : text();
-    return Optional.of(new Symptom(State.STATE_SILENT, reason, due, Symptom.ONGOING, ""))
-        .filter(one -> end - one.start() >= (isOverdue ? grace() : SILENCE_MIN));
+    return due()
+        .filter(one -> end >= one.deadline() && chancePerDay() <= Chance.SHOWN_MAX)
+        .map(one -> new Symptom(State.STATE_SILENT, reason(one), one.time(), Symptom.ONGOING, ""));
   }
 
-  /** Estimates when the work in a step ended, from the rate that it would have had otherwise. */
-  private long stop(int index, Requests rate) {
-    Requests step = steps.get(index);
-    return step.start()
-        + Math.round(Math.min(1, step.perSecond() / rate.perSecond()) * (double) step.nanos());
-  }
-
-  /** Whether the same pause occurred a week ago, or on two of the days since. */
-  private boolean recurs() {
-    return pausedAlso(7) || IntStream.range(1, 7).filter(this::pausedAlso).count() >= 2;
-  }
-
-  private boolean pausedAlso(int daysAgo) {
-    long then =
-        UnixNanos.of(
-            Instant.EPOCH.plusNanos(end).atZone(calendar.zone).minusDays(daysAgo).toInstant());
-    long stop = stop(steps.size() - 1, steps.get(steps.size() - 2)) - (end - then);
-    long tolerance = 10 * MINUTE + steps.getLast().nanos();
-    for (int i = 0; i < steps.size() - 1; i++) {
-      Requests step = steps.get(i);
-      Requests next = steps.get(i + 1);
-      if (next.end() > then && next.start() - step.end() > interval) {
-        // The rate may have been today's or that of the step before. Few spans show no time at all.
-        long one = step.samples() < Requests.FEW ? step.start() : stop(i, before);
-        long other =
-            step.samples() < Requests.FEW ? step.end() : stop(i, steps.get(Math.max(0, i - 1)));
-        return stop >= Math.min(one, other) - tolerance && stop <= Math.max(one, other) + tolerance;
-      }
-    }
-    return false;
+  private String reason(Due missing) {
+    return timetable
+        .map(one ->
+            calendar.stated.isPresent()
+                ? "overdue: a run was due %s ago, by the schedule %s"
+                    .formatted(Texts.period(end - missing.time()), one.describe())
+                : "overdue: %s, usually one %s".formatted(text(), one.describe()))
+        .orElseGet(this::text);
   }
 }

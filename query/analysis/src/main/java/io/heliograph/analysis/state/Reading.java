@@ -1,12 +1,17 @@
 package io.heliograph.analysis.state;
 
+import io.heliograph.api.v1.StateCorrection.Treatment;
 import io.heliograph.api.v1.SubjectState;
+import io.heliograph.query.detection.Production;
 import io.heliograph.query.trace.red.RedMessages;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.catalogue.Listing;
 import io.heliograph.tracestore.catalogue.ServiceCall;
+import io.heliograph.tracestore.catalogue.WorkSeries;
 import io.heliograph.tracestore.read.ReadOutcome;
+import io.heliograph.tracestore.red.SpanRole;
 import io.heliograph.tracestore.red.Steps;
+import io.heliograph.wire.trace.SpanWork;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,7 +27,8 @@ final class Reading {
   final Optional<String> environment;
   final Timeline timeline;
   final Corrections.Of corrections;
-  private final Pause.Calendar calendar;
+  final KnownWork known;
+  final Pause.Calendar calendar;
   private final Recoveries recoveries;
   private final Set<String> warnings = new LinkedHashSet<>();
   private boolean hasLastHours = true;
@@ -34,7 +40,9 @@ final class Reading {
       Timeline timeline,
       Pause.Calendar calendar,
       Corrections.Of corrections,
+      KnownWork known,
       Recoveries recoveries) {
+    this.known = known;
     this.stored = stored;
     this.history = history;
     this.environment = environment;
@@ -46,7 +54,7 @@ final class Reading {
 
   Reading inAllEnvironments() {
     return new Reading(
-        stored, history, Optional.empty(), timeline, calendar, corrections, recoveries);
+        stored, history, Optional.empty(), timeline, calendar, corrections, known, recoveries);
   }
 
   /** The periods to read, newest first. Without the day, the response gets a warning. */
@@ -82,17 +90,64 @@ final class Reading {
   }
 
   ServiceWork newWork(Subject subject) {
-    // Only a service's history is long enough to show that a pause recurs each night.
+    if (!subject.node().isService()) {
+      return new ServiceWork(timeline, calendar);
+    }
+    long acceptedAt = corrections.acceptedAt(subject);
+    if (subject.operation().isEmpty()) {
+      return new ServiceWork(timeline, calendar, known.of(subject, acceptedAt));
+    }
+    // An operation has only the weekly pattern of its service, in which it may play no part.
+    String where =
+        environment
+            .or(() ->
+                known
+                    .environments(subject.node().name())
+                    .filter(Production::includes)
+                    .sorted()
+                    .findFirst())
+            .orElse("");
     return new ServiceWork(
-        timeline,
-        subject.operation().isEmpty()
-            ? calendar
-            : new Pause.Calendar(calendar.zone(), calendar.isClosed(), Timeline.HOUR));
+        timeline, calendar.retiringAfter(Timeline.HOUR), known.of(subject.in(where), acceptedAt));
+  }
+
+  /** The operation of a series, after the corrections and schedules of users. */
+  ServiceWork.Operation operation(WorkSeries series) {
+    SpanWork work = series.work();
+    ServiceWork.Operation named = operation(series.service(), series.name(), work);
+    if (work == SpanWork.EMPTY_POLL && named.work() == work) {
+      return new ServiceWork.Operation(work, series.name(), false);
+    }
+    if (corrections.treatment(series.service(), series.name()) == Treatment.TREATMENT_WORK
+        && named.work() != SpanWork.RUN) {
+      SpanWork ofKind = SpanWork.of(series.kind(), true);
+      return new ServiceWork.Operation(
+          ofKind == SpanWork.NONE ? SpanWork.RUN : ofKind, series.name(), true);
+    }
+    return named.work() == SpanWork.NONE
+        ? new ServiceWork.Operation(
+            work, SpanRole.isInternal(series.kind()) ? ServiceWork.INTERNAL : "", false)
+        : named;
+  }
+
+  ServiceWork.Operation operation(String service, String name, SpanWork work) {
+    if (known.isStated(service, name)) {
+      return new ServiceWork.Operation(SpanWork.RUN, name, true);
+    }
+    Treatment treatment = corrections.treatment(service, name);
+    return new ServiceWork.Operation(
+        treatment == Treatment.TREATMENT_IGNORED ? SpanWork.PROBE : work,
+        name,
+        treatment != Treatment.TREATMENT_UNSPECIFIED);
   }
 
   StateDecision decide(Subject subject, ServiceWork work) {
+    return decide(subject, work.histories());
+  }
+
+  StateDecision decide(Subject subject, List<RequestHistory> histories) {
     return new StateDecision(
-        work.histories().stream().map(one -> recoveries.apply(subject, one)).toList(),
+        histories.stream().map(one -> recoveries.apply(subject, one)).toList(),
         isComplete(),
         corrections.acceptedAt(subject));
   }

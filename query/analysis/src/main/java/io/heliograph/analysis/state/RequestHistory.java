@@ -43,6 +43,7 @@ final class RequestHistory {
   private final long end;
   private final Pause.Calendar calendar;
   private final Pause pause;
+  private final LastRuns lastRuns;
 
   /** By measure, the most urgent first. */
   private final List<Faults> faults = new ArrayList<>();
@@ -76,6 +77,7 @@ final class RequestHistory {
     this.end = end;
     this.calendar = calendar;
     this.pause = new Pause(this.steps, end, kind, calendar);
+    this.lastRuns = LastRuns.of(kind, this.steps, pause);
     // Of little work, one half is the baseline.
     int window = latest(steps, Math.min(kind.windowSamples(), Math.floor(samples() / 2)));
     BitSet faulty = new BitSet();
@@ -89,6 +91,7 @@ final class RequestHistory {
     this.ongoing =
         faults.stream()
             .filter(one -> one.isOpen() && !isDaily(one) && !over.contains(one))
+            .filter(one -> one.measure() != Measure.ERRORS || !lastRuns.hasSucceeded())
             .findFirst();
     this.recovery =
         over.stream()
@@ -172,13 +175,28 @@ final class RequestHistory {
     // A job's last runs still count over a weekend.
     boolean counts =
         ongoing.isPresent()
-            && (!isIdle() || (pause.interval() > RECENT && pause.nanos() < 4 * pause.interval()));
+            && (!isIdle() || (pause.interval() > RECENT && pause.due().isPresent()));
     return pause
         .symptom()
         .or(() -> counts ? ongoing.map(this::ongoingSymptom) : Optional.empty())
+        .or(() -> hasFailedRun() ? lastRuns.symptom(end) : Optional.empty())
         .map(one -> one.withReason(named(one.reason())))
         .or(() -> recovery.filter(one -> one.end() > end - RECENT))
         .or(this::ended);
+  }
+
+  private boolean hasFailedRun() {
+    return lastRuns.hasFailed()
+        && recovery.isEmpty()
+        && steps.getLast().start() > calendar.acceptedAt();
+  }
+
+  /** How many times per day healthy work would show the ongoing symptom; see {@link Chance}. */
+  double chancePerDay() {
+    if (pause.symptom().isPresent()) {
+      return pause.chancePerDay();
+    }
+    return lastRuns.symptom(end).isPresent() ? 0 : ongoing.map(Faults::chancePerDay).orElse(0.0);
   }
 
   private Symptom ongoingSymptom(Faults found) {
@@ -221,6 +239,9 @@ final class RequestHistory {
     if (recovery.filter(one -> steps.getLast().start() < one.end()).isPresent()) {
       return Optional.of(named("no " + kind.noun(0) + " since the incident ended"));
     }
+    if (hasFailedRun() && (pause.isIdle() || pause.interval() > 0 || steps.size() == 1)) {
+      return Optional.of(named(lastRuns.text()));
+    }
     for (Faults found : faults) {
       long count = found.isOpen() || found.measure() == Measure.TAIL ? 0 : found.doubtfulSamples();
       boolean isErrors = found.measure() == Measure.ERRORS;
@@ -252,7 +273,7 @@ final class RequestHistory {
   }
 
   boolean isIdle() {
-    return kind == WorkKind.IGNORED || pause.isIdle();
+    return kind == WorkKind.IGNORED || (pause.isIdle() && !hasFailedRun());
   }
 
   /** The latest work, on which the state rests. */

@@ -1,5 +1,7 @@
 package io.heliograph.analysis.state;
 
+import io.heliograph.analysis.dependency.BlockingCalls;
+import io.heliograph.api.v1.SubjectState.State;
 import io.heliograph.tracestore.catalogue.Dependency;
 import io.heliograph.tracestore.catalogue.OperationSeries.Step;
 import io.heliograph.tracestore.catalogue.OperationSeriesRequest;
@@ -16,6 +18,8 @@ import java.util.Optional;
 final class RequestReads {
 
   private static final int SUBJECTS_MAX = 500;
+  private static final ServiceWork.Operation CALLS =
+      new ServiceWork.Operation(SpanWork.NONE, "", false);
 
   private final Reading reading;
   private final StoredWork stored;
@@ -43,6 +47,7 @@ final class RequestReads {
         if (listsAll || steps.equals(timeline.recent) || subjects.containsKey(subject)) {
           // A probe's own state shows whether it fails.
           SpanWork work = one.work() == SpanWork.PROBE ? SpanWork.REQUEST : one.work();
+          work = reading.known.isStated(one.service(), one.name()) ? SpanWork.RUN : work;
           add(subject, new ServiceWork.Operation(work, one.name(), false), one.steps(), false);
         }
       }
@@ -66,11 +71,36 @@ final class RequestReads {
         boolean hasRecentCalls = steps.equals(timeline.recent) && !series.get(i).isEmpty();
         if (hasRecentCalls || subjects.containsKey(subject)) {
           // Calls have no keys for late errors. A long call that has failed is usually a timeout.
-          add(subject, new ServiceWork.Operation(SpanWork.NONE, "", false), series.get(i), true);
+          add(subject, CALLS, series.get(i), true);
         }
       }
     }
+    all.forEach(this::excuseWaiting);
     return listed();
+  }
+
+  /** Calls have no names, so only the statements of a slow database show that it waits for work. */
+  private void excuseWaiting(Dependency dependency) {
+    Subject subject = Subject.of(dependency.node());
+    ServiceWork work = subjects.get(subject);
+    if (work != null && work.histories().stream().anyMatch(one -> onlyWaits(dependency, one))) {
+      ServiceWork polls = reading.newWork(subject);
+      polls.add(new ServiceWork.Operation(SpanWork.POLL, "", false), work.pieces(CALLS));
+      subjects.put(subject, polls);
+    }
+  }
+
+  private boolean onlyWaits(Dependency dependency, RequestHistory history) {
+    if (history
+        .symptom()
+        .filter(one -> one.state() == State.STATE_SLOW && one.isOngoing())
+        .isEmpty()) {
+      return false;
+    }
+    long threshold = Measure.TAIL.threshold(history.baseline().durations());
+    return BlockingCalls.others(stored.shards(), stored.call(), dependency, timeline.aroundRecent())
+        .filter(others -> others.spanCount() == 0 || others.durations().quantile(0.9) <= threshold)
+        .isPresent();
   }
 
   private void add(

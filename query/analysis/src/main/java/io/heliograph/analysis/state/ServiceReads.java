@@ -3,12 +3,10 @@ package io.heliograph.analysis.state;
 import static java.util.Objects.requireNonNull;
 
 import io.heliograph.analysis.state.WorkSource.Completed;
-import io.heliograph.api.v1.StateCorrection.Treatment;
 import io.heliograph.api.v1.SubjectState.State;
 import io.heliograph.tracestore.catalogue.ServiceBatch;
 import io.heliograph.tracestore.catalogue.WorkSelection;
 import io.heliograph.tracestore.catalogue.WorkSeries;
-import io.heliograph.tracestore.red.SpanRole;
 import io.heliograph.tracestore.red.Steps;
 import io.heliograph.wire.trace.SpanWork;
 import java.util.Comparator;
@@ -27,9 +25,10 @@ import java.util.stream.Collectors;
  */
 final class ServiceReads {
 
-  /** The work to skip in order to read only runs. */
+  /** The work to skip in order to find jobs and closed services. */
   static final Map<String, Set<SpanWork>> ONLY_RUNS =
-      Map.of("", EnumSet.complementOf(EnumSet.of(SpanWork.RUN)));
+      Map.of(
+          "", EnumSet.complementOf(EnumSet.of(SpanWork.RUN, SpanWork.MESSAGE, SpanWork.REQUEST)));
 
   private static final Set<SpanWork> NO_WORK =
       Set.of(SpanWork.NONE, SpanWork.PROBE, SpanWork.EMPTY_POLL);
@@ -54,8 +53,8 @@ final class ServiceReads {
   }
 
   /**
-   * Reads a day of each service. The week before is read only for those that have rare work, or a
-   * pause that may recur.
+   * Reads a day of each service. The week before is read only for those that have rare work or a
+   * pause, unless their activity is recorded.
    */
   Map<Subject, ServiceWork> read(List<Steps> periods) {
     for (Steps steps : periods) {
@@ -69,6 +68,8 @@ final class ServiceReads {
     }
     if (periods.contains(timeline.day)) {
       readWeek();
+      new EarlierWork(reading, subjects).add(batch);
+      ShortPauses.read(reading, subjects);
     }
     followRenames();
     subjects.values().removeIf(ServiceWork::isGone);
@@ -100,7 +101,7 @@ final class ServiceReads {
 
   private List<Subject> successors(Subject old) {
     ServiceWork work = requireNonNull(subjects.get(old));
-    if (work.histories().stream().noneMatch(ServiceReads::isSilent)) {
+    if (work.histories().stream().noneMatch(one -> isSilent(one) || one.pause().hasStopped())) {
       return List.of();
     }
     return subjects.entrySet().stream()
@@ -112,14 +113,14 @@ final class ServiceReads {
         .toList();
   }
 
-  private static boolean isSilent(RequestHistory history) {
+  static boolean isSilent(RequestHistory history) {
     return history.symptom().filter(one -> one.state() == State.STATE_SILENT).isPresent();
   }
 
   private void readWeek() {
-    Set<String> wanted = rareJobs();
+    Set<String> wanted = reading.known.isCurrent() ? new HashSet<>() : absentToday();
     subjects.forEach((subject, work) -> {
-      if (needsWeek(work.histories())) {
+      if (!isRecorded(work) && (needsWeek(work.histories()) || work.hasRareMessages())) {
         wanted.add(subject.node().name());
       }
     });
@@ -132,21 +133,33 @@ final class ServiceReads {
     }
   }
 
+  /** Recorded traffic has no durations, so a quiet service still needs the week as its baseline. */
+  private boolean isRecorded(ServiceWork work) {
+    return reading.known.isCurrent()
+        && !work.known().recorded().isEmpty()
+        && work.histories().stream()
+            .anyMatch(one -> one.kind() == WorkKind.RUNS || one.samples() >= Requests.FEW);
+  }
+
   private static boolean needsWeek(List<RequestHistory> histories) {
     return histories.stream()
             .allMatch(one -> one.kind().isEvidence() && one.samples() < Requests.FEW)
         || histories.stream()
             .anyMatch(one ->
-                (one.kind() == WorkKind.RUNS && one.samples() < Requests.FEW) || isSilent(one));
+                (one.kind() == WorkKind.RUNS && one.samples() < Requests.FEW)
+                    || one.pause().hasStopped());
   }
 
-  /** The services with runs in the last days that the day does not have. */
-  private Set<String> rareJobs() {
+  /** The services with work in the last days that the day does not have. */
+  private Set<String> absentToday() {
     Set<String> services = new HashSet<>();
     for (Completed runs : series(batch, ONLY_RUNS, timeline.lastDays)) {
       WorkSeries one = runs.labels();
       ServiceWork work = subjects.get(Subject.service(one.service()).in(one.environment()));
-      if (one.work() == SpanWork.RUN && (work == null || !work.has(operation(one)))) {
+      if (work == null
+          || !work.hasWork()
+          || (!work.has(reading.operation(one))
+              && reading.operation(one).work() != SpanWork.REQUEST)) {
         services.add(one.service());
       }
     }
@@ -169,21 +182,6 @@ final class ServiceReads {
     subjects
         .computeIfAbsent(
             Subject.service(series.service()).in(series.environment()), reading::newWork)
-        .add(operation(series), work.pieces());
-  }
-
-  private ServiceWork.Operation operation(WorkSeries series) {
-    Treatment treatment = reading.corrections.treatment(series.service(), series.name());
-    SpanWork work = series.work();
-    if (treatment == Treatment.TREATMENT_IGNORED) {
-      return new ServiceWork.Operation(SpanWork.PROBE, series.name(), true);
-    }
-    if (treatment == Treatment.TREATMENT_WORK && work != SpanWork.EMPTY_POLL) {
-      SpanWork ofKind = SpanWork.of(series.kind(), true);
-      return new ServiceWork.Operation(
-          ofKind == SpanWork.NONE ? SpanWork.RUN : ofKind, series.name(), true);
-    }
-    String steps = SpanRole.isInternal(series.kind()) ? ServiceWork.INTERNAL : "";
-    return new ServiceWork.Operation(work, work == SpanWork.NONE ? steps : series.name(), false);
+        .add(reading.operation(series), work.pieces());
   }
 }

@@ -4,6 +4,8 @@ import static io.heliograph.analysis.state.RequestHistory.MINUTE;
 
 import com.google.common.collect.EnumMultiset;
 import com.google.common.collect.Multiset;
+import io.heliograph.analysis.schedule.Activity;
+import io.heliograph.analysis.schedule.Timetable;
 import io.heliograph.tracestore.catalogue.WorkSelection;
 import io.heliograph.wire.trace.SpanWork;
 import java.time.Duration;
@@ -18,6 +20,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +45,8 @@ final class ServiceWork {
   /** Fewer spans, such as one visit to a status page, say nothing about a service. */
   static final int SAMPLES_MIN = 3;
 
-  private static final long STREAM_MIN = Duration.ofSeconds(20).toNanos();
+  static final long STREAM_MIN = Duration.ofSeconds(20).toNanos();
+  private static final int RETRIES_MAX = 5;
   private static final long HOUSEKEEPING_MAX = Duration.ofSeconds(1).toNanos();
   private static final long CHORE_MAX = Duration.ofMillis(100).toNanos();
   private static final long PROBE_MAX = Duration.ofMillis(5).toNanos();
@@ -68,7 +72,16 @@ final class ServiceWork {
   private final SortedSet<String> ignored = new TreeSet<>();
   private @Nullable List<RequestHistory> histories;
 
+  private final SortedMap<String, RequestHistory> jobs = new TreeMap<>();
+  private final KnownWork.Of known;
+  private BiFunction<String, Activity, Activity> refinement = (_, activity) -> activity;
+
   ServiceWork(Timeline timeline, Pause.Calendar calendar) {
+    this(timeline, calendar, KnownWork.Of.NONE);
+  }
+
+  ServiceWork(Timeline timeline, Pause.Calendar calendar, KnownWork.Of known) {
+    this.known = known;
     this.calendar = calendar;
     this.timeline = timeline;
   }
@@ -83,6 +96,38 @@ final class ServiceWork {
       samples.merge(operation, pieces.stream().mapToDouble(Requests::samples).sum(), Double::sum);
       histories = null;
     }
+  }
+
+  KnownWork.Of known() {
+    return known;
+  }
+
+  /**
+   * Sets a function that corrects the activity of the steps, given the name of its kind of work.
+   */
+  void refine(BiFunction<String, Activity, Activity> narrower) {
+    refinement = narrower;
+    histories = null;
+  }
+
+  List<Requests> pieces(Operation operation) {
+    return operations.getOrDefault(operation, List.of());
+  }
+
+  boolean hasAny(SpanWork work) {
+    return samples(one -> one.work == work) > 0;
+  }
+
+  /** Whether some messages are so rare that they can be the runs of a daily job. */
+  boolean hasRareMessages() {
+    return samples.entrySet().stream()
+        .anyMatch(one -> one.getKey().work == SpanWork.MESSAGE && one.getValue() < Requests.FEW);
+  }
+
+  /** The histories of its jobs, by span name. */
+  SortedMap<String, RequestHistory> jobs() {
+    var _ = histories();
+    return jobs;
   }
 
   boolean has(Operation operation) {
@@ -104,7 +149,9 @@ final class ServiceWork {
   boolean isGone() {
     return !hasSpansSince(timeline.end - 4 * Timeline.HOUR)
         && histories().stream()
-            .allMatch(one -> !one.kind().isEvidence() || (one.isIdle() && one.symptom().isEmpty()));
+            .allMatch(one ->
+                !one.kind().isEvidence()
+                    || (one.isIdle() && one.symptom().isEmpty() && one.pause().due().isEmpty()));
   }
 
   private boolean hasSpansSince(long time) {
@@ -172,18 +219,95 @@ final class ServiceWork {
       parts.remove(new Part(WorkKind.IGNORED, ""));
     }
     List<RequestHistory> all = new ArrayList<>();
-    parts.forEach((part, pieces) ->
-        all.add(
-            new RequestHistory(
-                part.kind,
-                parts.size() > 1 ? part.name : "",
-                timeline.steps(pieces),
-                timeline.end,
-                calendar)));
+    jobs.clear();
+    parts.forEach((part, pieces) -> {
+      all.add(
+          new RequestHistory(
+              part.kind,
+              parts.size() > 1 ? part.name : "",
+              timeline.steps(pieces),
+              timeline.end,
+              calendarOf(part)));
+      if (part.kind == WorkKind.RUNS && !part.name.isEmpty()) {
+        jobs.put(part.name, all.getLast());
+      }
+    });
+    List<RequestHistory> renamed = jobs.values().stream().filter(this::wasRenamed).toList();
+    jobs.values().removeAll(renamed);
+    all.removeAll(renamed);
     return all;
   }
 
+  private Pause.Calendar calendarOf(Part part) {
+    boolean isJob = part.kind == WorkKind.RUNS;
+    String work = hasWork() ? part.kind.name() : ActivityReads.STEPS;
+    Activity recorded = isJob ? known.runs(part.name) : known.traffic(work);
+    long end = timeline.end;
+    var narrower = refinement;
+    return calendar.knowing(
+        ofSteps ->
+            recorded
+                .filter(one -> (isJob ? one.end() : one.start()) <= end)
+                .with(narrower.apply(work, ofSteps)),
+        Optional.ofNullable(isJob ? known.stated().get(part.name) : null),
+        known.acceptedAt());
+  }
+
+  /** Whether another job had its first run when this one's guessed schedule missed its first. */
+  private boolean wasRenamed(RequestHistory job) {
+    Pause pause = job.pause();
+    if (pause.stated().isPresent() || pause.timetable().isEmpty() || pause.symptom().isEmpty()) {
+      return false;
+    }
+    long due = pause.symptom().orElseThrow().start();
+    long tolerance = Timetable.grace(pause.interval());
+    return operations.entrySet().stream()
+        .filter(one -> one.getKey().work == SpanWork.RUN || jobs.containsKey(one.getKey().name))
+        .flatMap(one ->
+            known
+                .runs(one.getKey().name)
+                .with(StepPeriods.activity(timeline.steps(one.getValue()), timeline.end))
+                .periods()
+                .stream()
+                .limit(1))
+        .anyMatch(first ->
+            first.start() >= timeline.end - pause.nanos()
+                && first.start() < due + tolerance
+                && first.end()
+                    > due - tolerance - Timeline.widthAt(due - pause.interval(), timeline.end));
+  }
+
+  /** Celery and Sidekiq send a job's runs as messages, and the timers of functions as requests. */
+  static boolean mayBeJob(SpanWork work) {
+    return work == SpanWork.MESSAGE || work == SpanWork.REQUEST;
+  }
+
+  static boolean mayBeProbe(Operation operation, long usualNanos) {
+    return !operation.isCorrected
+        && usualNanos < PROBE_MAX
+        && PROBE_NAME.matcher(operation.name).matches();
+  }
+
+  /** Traffic fails the first test at its first pieces, so it costs nothing. */
+  private boolean isScheduled(Operation operation, List<Requests> pieces) {
+    return pieces.stream()
+            .allMatch(one -> one.samples() <= RETRIES_MAX + (double) one.nanos() / Activity.SLOT)
+        && (operation.work == SpanWork.NONE || !isMerged(operation))
+        && (known.recorded().stream()
+                .anyMatch(one -> one.isScheduled() && one.key().operation().equals(operation.name))
+            || Timetable.isScheduled(StepPeriods.activity(timeline.steps(pieces), timeline.end)))
+        && !mayBeProbe(operation, usualNanos(pieces));
+  }
+
   private Optional<Part> partOf(Operation operation, List<Requests> pieces) {
+    if (operation.work == SpanWork.RUN && known.stated().containsKey(operation.name)) {
+      return Optional.of(new Part(WorkKind.RUNS, operation.name));
+    }
+    if (mayBeJob(operation.work) && isScheduled(operation, pieces)) {
+      return SpanWork.isHousekeeping(operation.name)
+          ? ofRuns(operation, pieces)
+          : Optional.of(new Part(WorkKind.RUNS, operation.name));
+    }
     return switch (operation.work) {
       case PROBE, EMPTY_POLL -> pooled(WorkKind.IGNORED);
       case MESSAGE -> pooled(WorkKind.MESSAGES);
@@ -197,7 +321,10 @@ final class ServiceWork {
           isMerged(operation) || samples(operation::equals) < SAMPLES_MIN
               ? pooled(WorkKind.RUNS)
               : ofRuns(operation, pieces);
-      case NONE -> standsIn(operation) ? pooled(WorkKind.REQUESTS) : Optional.empty();
+      case NONE ->
+          standsIn(operation)
+              ? pooled(isScheduled(operation, pieces) ? WorkKind.RUNS : WorkKind.REQUESTS)
+              : Optional.empty();
     };
   }
 
@@ -235,8 +362,7 @@ final class ServiceWork {
     if (usual >= STREAM_MIN) {
       return pooled(WorkKind.STREAMS);
     }
-    return usual < PROBE_MAX
-            && hasProbeName
+    return mayBeProbe(operation, usual)
             && Schedule.interval(timeline.steps(pieces)) >= MINUTE / 30
             && samples(one -> isWork(one) && !one.equals(operation)) >= Requests.FEW
         ? Optional.of(new Part(WorkKind.AUXILIARY, operation.name))

@@ -2,10 +2,15 @@ package io.heliograph.analysis.state;
 
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
+import io.heliograph.analysis.schedule.ActivityDocuments;
+import io.heliograph.analysis.schedule.StatedSchedules;
 import io.heliograph.analysis.slo.SloRecovery;
 import io.heliograph.api.v1.CorrectStateRequest;
 import io.heliograph.api.v1.CorrectStateResponse;
 import io.heliograph.api.v1.Incident;
+import io.heliograph.api.v1.Job;
+import io.heliograph.api.v1.ListJobsRequest;
+import io.heliograph.api.v1.ListJobsResponse;
 import io.heliograph.api.v1.ListStatesRequest;
 import io.heliograph.api.v1.ListStatesResponse;
 import io.heliograph.api.v1.StateServiceGrpc;
@@ -20,6 +25,7 @@ import io.heliograph.query.call.CallRunner;
 import io.heliograph.query.call.Rpcs;
 import io.heliograph.query.detection.Detection;
 import io.heliograph.query.detection.IncidentStates;
+import io.heliograph.query.document.DocumentCheck;
 import io.heliograph.query.feature.QueryContext;
 import io.heliograph.query.feature.QueryFeature;
 import io.heliograph.query.team.Teams;
@@ -57,13 +63,23 @@ public final class StateApi implements BindableService {
    * @param histories called for each service that is created
    */
   public static QueryFeature feature(Supplier<WorkHistories> histories) {
-    return new QueryFeature(context -> new StateApi(context, histories.get()));
+    return new QueryFeature(
+        context -> new StateApi(context, histories.get()), List::of, StateApi::check);
+  }
+
+  private static DocumentCheck check(QueryContext context) {
+    StatedSchedules schedules = new StatedSchedules(context.documents());
+    return (tenant, key, json) -> {
+      ActivityDocuments.check(key, json);
+      schedules.check(tenant, key, json);
+    };
   }
 
   @Override
   public ServerServiceDefinition bindService() {
     return new Rpcs(calls, StateServiceGrpc.getServiceDescriptor())
         .unary(StateServiceGrpc.getListStatesMethod(), this::list)
+        .unary(StateServiceGrpc.getListJobsMethod(), this::jobs)
         .awaited(StateServiceGrpc.getCorrectStateMethod(), this::correct)
         .buildReading(DocumentStore.NAME);
   }
@@ -94,6 +110,23 @@ public final class StateApi implements BindableService {
             environments -> symptoms(reading, incidents, environments, time));
     return ListStatesResponse.newBuilder()
         .addAllStates(list.states())
+        .setStatistics(ApiConversions.statistics(reading.outcome()))
+        .build();
+  }
+
+  private ListJobsResponse jobs(Call call, ListJobsRequest request) {
+    long now = UnixNanos.of(detection.now());
+    long time = request.getEndUnixNano() > 0 ? Math.min(request.getEndUnixNano(), now) : now;
+    Reading reading =
+        work.read(
+            call,
+            nonEmpty(request.getEnvironment()),
+            work.incidents(call),
+            indexedUntil(call, time, now));
+    List<Job> jobs = JobList.read(work, reading, request.getService());
+    reading.known.problems().forEach(call.shards()::warn);
+    return ListJobsResponse.newBuilder()
+        .addAllJobs(jobs)
         .setStatistics(ApiConversions.statistics(reading.outcome()))
         .build();
   }

@@ -1,7 +1,9 @@
 package io.heliograph.analysis.state;
 
+import io.heliograph.analysis.schedule.Timetable;
 import io.heliograph.api.v1.StateFigures;
 import io.heliograph.api.v1.SubjectState;
+import io.heliograph.api.v1.SubjectState.Expectation;
 import io.heliograph.api.v1.SubjectState.State;
 import java.util.Collections;
 import java.util.Comparator;
@@ -38,11 +40,24 @@ final class StateDecision {
   /** One kind of work, and its own symptom. */
   private record Part(RequestHistory history, Optional<Symptom> symptom) {
 
+    Expectation expectation() {
+      return symptom
+          .filter(one -> one.state() == State.STATE_SILENT)
+          .flatMap(_ -> history.pause().due())
+          .map(Timetable.Due::expectation)
+          .orElse(Expectation.EXPECTATION_UNSPECIFIED);
+    }
+
     /** Lower for the part that says more about the subject. */
     int rank() {
       boolean isEvidence = history.kind().isEvidence();
       if (symptom.filter(Symptom::isOngoing).isPresent()) {
-        return symptom.get().state().getNumber();
+        // A silence that does not notify must not hide a fault that does.
+        return switch (expectation()) {
+          case EXPECTATION_STATED -> 0;
+          case EXPECTATION_ASSUMED -> 4;
+          default -> symptom.get().state().getNumber();
+        };
       }
       if (history.isIdle() || !(isEvidence || symptom.isPresent())) {
         return isEvidence ? 9 : 10;
@@ -157,6 +172,9 @@ final class StateDecision {
       if (deciding.symptom.filter(Symptom::isOngoing).isEmpty()) {
         addOtherWork(figures);
       }
+    }
+    if (deciding.symptom.filter(Symptom::isOngoing).isPresent()) {
+      result.setChancePerDay(history.chancePerDay()).setExpectation(deciding.expectation());
     }
     result
         .setCurrent(figures)

@@ -2,6 +2,7 @@ package io.heliograph.analysis.state;
 
 import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.query.call.Call;
+import io.heliograph.query.shard.Shards;
 import io.heliograph.query.spans.Traces;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.catalogue.Listing;
@@ -19,7 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Reads work from the rollups of all shards, within a call's scope. Confined to its thread. */
-record StoredWork(Traces traces, Call call, ServiceNames names) {
+record StoredWork(Shards shards, Traces traces, Call call, ServiceNames names) {
 
   private static final int HOUR_PAGES_MAX = 64;
 

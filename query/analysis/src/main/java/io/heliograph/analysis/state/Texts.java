@@ -1,5 +1,6 @@
 package io.heliograph.analysis.state;
 
+import io.heliograph.analysis.schedule.Periods;
 import java.math.BigDecimal;
 import java.math.MathContext;
 
@@ -21,13 +22,8 @@ final class Texts {
         : value < 1e9 ? number(value / 1e6) + " ms" : number(value / 1e9) + " s";
   }
 
-  /** Whole seconds, minutes, or hours from three on. */
   static String period(long nanos) {
-    if (nanos < RequestHistory.MINUTE * 9 / 10) {
-      return Math.round((double) nanos / 1e9) + " s";
-    }
-    long minutes = Math.round((double) nanos / RequestHistory.MINUTE);
-    return minutes < 180 ? minutes + " min" : Math.round((double) minutes / 60) + " h";
+    return Periods.text(nanos);
   }
 
   private static String number(double value) {

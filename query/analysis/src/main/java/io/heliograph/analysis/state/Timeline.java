@@ -53,7 +53,7 @@ final class Timeline {
   /** The ten days before that, in hours. They include the same weekday and its weekend. */
   final Steps week;
 
-  /** The last three to four days of the week, as one step. Whole days are single slices. */
+  /** Most of the week, as one step. Whole days are single slices. */
   final Steps lastDays;
 
   private final long time;
@@ -67,7 +67,7 @@ final class Timeline {
     this.earlier = new Steps(new TimeRange(hour, start), 5 * MINUTE);
     this.day = new Steps(new TimeRange(hour - DAY, hour), HOUR);
     this.week = new Steps(new TimeRange(hour - 11 * DAY, hour - DAY), HOUR);
-    this.lastDays = new Steps(new TimeRange((hour / DAY - 4) * DAY, hour - DAY), 0);
+    this.lastDays = new Steps(new TimeRange((hour / DAY - 9) * DAY, hour - DAY), 0);
   }
 
   /** Whether all spans are long and have failed. Rollups sum such spans separately. */
@@ -89,6 +89,12 @@ final class Timeline {
     long width = earlier.stepNanos();
     return new TimeRange(
         recent.range().startUnixNanos() / width * width, Math.ceilDiv(time, width) * width);
+  }
+
+  /** The width of the step that contains a time, in the timeline that ends at {@code end}. */
+  static long widthAt(long time, long end) {
+    long start = end - RequestHistory.RECENT;
+    return time >= start ? MINUTE : time >= start - start % HOUR - 3 * HOUR ? 5 * MINUTE : HOUR;
   }
 
   /** An empty step that contains a time. The seconds after the end are a step of their own. */

@@ -1,5 +1,8 @@
 package io.heliograph.analysis.state;
 
+import com.google.common.collect.Streams;
+import io.heliograph.analysis.schedule.ActivityDocuments;
+import io.heliograph.analysis.schedule.StatedSchedules;
 import io.heliograph.api.v1.GetIncidentResponse;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.SubjectState;
@@ -42,6 +45,8 @@ public final class WorkStates {
   private final Shards shards;
   private final Traces traces;
   private final Corrections corrections;
+  private final ActivityDocuments activities;
+  private final StatedSchedules schedules;
   private final Detection detection;
   private final WorkHistories histories;
 
@@ -57,6 +62,8 @@ public final class WorkStates {
     this.shards = shards;
     this.traces = new Traces(shards);
     this.corrections = new Corrections(documents, changes);
+    this.activities = new ActivityDocuments(documents, changes);
+    this.schedules = new StatedSchedules(documents);
     this.detection = detection;
     this.histories = histories;
   }
@@ -81,13 +88,22 @@ public final class WorkStates {
     var _ = services(readInBackground(call, unixNanos), ServiceBatch.ALL, _ -> List.of());
   }
 
-  private Reading readInBackground(Call call, long unixNanos) {
+  Reading readInBackground(Call call, long unixNanos) {
     // Corrections select services by name, and only the scope of an API call knows the names.
     ServiceNames names = traces.serviceNames(call);
     TenantScope scope =
         new TenantScope(call.tenant(), call.scope().services().knowing(() -> names));
     Call named = new Call(scope, call.budget(), true, call.shards());
     return read(named, Optional.empty(), incidents(named), Math.max(Timeline.TIME_MIN, unixNanos));
+  }
+
+  /** Adds the tenants with a stated schedule, whose jobs are due even if no span ever arrives. */
+  public List<String> tenantsToCheck(Iterable<String> withSpans) {
+    return Stream.concat(Streams.stream(withSpans), schedules.tenants()).distinct().toList();
+  }
+
+  ActivityDocuments activities() {
+    return activities;
   }
 
   Corrections corrections() {
@@ -104,19 +120,25 @@ public final class WorkStates {
     // A namesake that appeared while the history was read is summed under the other's name. The
     // names are taken afterwards, so they have that namesake, and invalidate the history.
     WorkHistory history = histories.of(call.tenant());
-    StoredWork stored = new StoredWork(traces, call, traces.serviceNames(call));
+    StoredWork stored = new StoredWork(shards, traces, call, traces.serviceNames(call));
     ServiceNames visible = call.scope().services().visibleNames();
+    Timeline timeline = new Timeline(time);
+    KnownWork known = new KnownWork(stored, timeline, activities.read(call.tenant()), schedules);
     return new Reading(
         stored,
         history,
         environment,
-        new Timeline(time),
+        timeline,
         new Pause.Calendar(detection.timeZone(call.tenant()), detection.closures(call.tenant())),
-        corrections.of(
-            call.tenant(),
-            visible,
-            Stream.concat(incidents.stream(), detection.labelledBeforeMerge(call.scope()).stream()),
-            time),
+        corrections
+            .of(
+                call.tenant(),
+                visible,
+                Stream.concat(
+                    incidents.stream(), detection.labelledBeforeMerge(call.scope()).stream()),
+                time)
+            .withJobs(known.stated()),
+        known,
         new Recoveries(incidents, visible, time));
   }
 

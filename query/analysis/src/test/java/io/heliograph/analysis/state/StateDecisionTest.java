@@ -147,7 +147,7 @@ class StateDecisionTest {
           every minute     | 20:1 9:0                               | SILENT  | 8   | overdue: no runs in the last 9 min, usually one every 1 min
           weekly failures  | 1:1:1 10079:0 1:1:1 2880:0             | UNKNOWN | 0   | the last 2 runs failed
           weekend          | 5*1:1+1439:0 2880:0 5*1:1+1439:0 600:0 | IDLE    | 0   | no runs in the last 34 h
-          missed a weekday | 5*1:1+1439:0 2880:0 4*1:1+1439:0 121:0 | SILENT  | 120 | overdue: no runs in the last 26 h, usually one every 24 h
+          missed a weekday | 5*1:1+1439:0 2880:0 4*1:1+1439:0 121:0 | SILENT  | 120 | overdue: no runs in the last 26 h, usually one at about 21:59 Z on Mon, Tue, Fri, Sat, Sun
           """)
   void runs_decide_the_state(
       String name, String runs, String state, double minutesAgo, String reason) {

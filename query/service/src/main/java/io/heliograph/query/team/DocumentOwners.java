@@ -37,6 +37,7 @@ public final class DocumentOwners {
           "alert-rule",
           "rule-file",
           "slo",
+          "job-schedule",
           RECEIVER,
           "alert-silence",
           "apply-source");

@@ -3,6 +3,7 @@ package io.heliograph.server.storage;
 import io.heliograph.alertingruntime.incident.DeletedQuotes;
 import io.heliograph.alertingruntime.rules.RuleFileFilter;
 import io.heliograph.analysis.Analyses;
+import io.heliograph.analysis.schedule.DeletedActivity;
 import io.heliograph.base.log.LaneRule;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.ingestlog.IngestLog;
@@ -194,7 +195,7 @@ public final class Storage implements AutoCloseable {
                 nanoTime,
                 environment.guard().disk(),
                 new RuleFileFilter(),
-                DeletedQuotes::new));
+                deletion -> new DeletedActivity(deletion, new DeletedQuotes(deletion))));
     IngestLog ingestLog = open.add(log.open(consumers(traces, logs, metrics, documents)));
     return new Storage(
         open,

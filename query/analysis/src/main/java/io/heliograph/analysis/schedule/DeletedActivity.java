@@ -1,0 +1,73 @@
+package io.heliograph.analysis.schedule;
+
+import io.heliograph.base.tenant.ServiceId;
+import io.heliograph.consumer.RowDeletion;
+import io.heliograph.documentstore.Document;
+import io.heliograph.documentstore.DocumentFilter;
+import io.heliograph.documentstore.DocumentKey;
+import io.heliograph.ingestlog.Signal;
+import io.heliograph.storage.filter.Value;
+import io.heliograph.storage.rollup.EntryFilter;
+import io.heliograph.storage.rollup.SummaryEntry;
+import io.heliograph.tracestore.span.SpanField;
+import java.util.Set;
+
+/**
+ * Applies a deletion of spans to the stored activities, by the rules for thinned data. A filter
+ * that selects all spans of an entry, or its span name, removes its periods in the range.
+ * Thread-safe.
+ */
+public final class DeletedActivity implements DocumentFilter {
+
+  private final RowDeletion deletion;
+  private final DocumentFilter others;
+
+  /**
+   * @param others applies the deletion to the other kinds of documents
+   */
+  public DeletedActivity(RowDeletion deletion, DocumentFilter others) {
+    this.deletion = deletion;
+    this.others = others;
+  }
+
+  @Override
+  public boolean appliesTo(DocumentKey key) {
+    return others.appliesTo(key)
+        || (deletion.signal() == Signal.TRACES && key.kind().equals(ActivityDocument.KIND));
+  }
+
+  @Override
+  public String filter(String tenant, Document document) {
+    if (others.appliesTo(document.version().key())) {
+      return others.filter(tenant, document);
+    }
+    ActivityDocument before;
+    try {
+      before = ActivityDocument.parse(document.json());
+    } catch (IllegalArgumentException e) {
+      return document.json();
+    }
+    EntryFilter filter = new EntryFilter(deletion.filter());
+    ActivityDocument after =
+        before.map((key, all) -> selects(filter, key) ? all.filter(this::isOutsideRange) : all);
+    return after.equals(before) ? document.json() : after.json();
+  }
+
+  private boolean isOutsideRange(Period period) {
+    return period.end() <= deletion.startUnixNanos() || period.start() >= deletion.endUnixNanos();
+  }
+
+  private static boolean selects(EntryFilter filter, ActivityKey key) {
+    SummaryEntry entry =
+        new SummaryEntry()
+            .withService(key.service().name())
+            .withResource(ServiceId.NAMESPACE, key.service().namespace())
+            .withEnvironment(key.environment());
+    if (key.isTraffic()) {
+      return filter.matchesAll(entry);
+    }
+    entry.with(SpanField.NAME.field(), Value.of(key.operation()));
+    return filter.matchesAll(entry)
+        || filter.finds(entry, Set.of(SpanField.NAME.label()), key.operation());
+  }
+}
