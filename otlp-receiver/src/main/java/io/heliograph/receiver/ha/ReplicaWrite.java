@@ -23,6 +23,7 @@ public final class ReplicaWrite {
   private final boolean isElected;
   private final long rank;
   private final boolean isAnnounced;
+  private final boolean isOnlyServer;
   private final boolean mayBeFirst;
   private final List<ReplicaSample> kept = new ArrayList<>();
   private final List<ReplicaSample> undecided = new ArrayList<>();
@@ -50,6 +51,7 @@ public final class ReplicaWrite {
     this.isElected = election.replica().equals(sender.replica());
     this.rank = SeriesOwner.rank(sender.replica(), election);
     this.isAnnounced = peers != HaTracker.Peers.OLDER;
+    this.isOnlyServer = peers == HaTracker.Peers.NONE;
     this.mayBeFirst = isElected || !pair.mayHaveUnknownOwners(nowMillis);
     if (isElected) {
       pair.decide(sender.replica()::equals, election, owners, nowMillis);
@@ -57,8 +59,9 @@ public final class ReplicaWrite {
   }
 
   /** Whether a sample is stored now. Otherwise it is a duplicate, or must be held. */
-  public boolean keeps(long seriesKey, int bucket, long unixMillis, boolean isExemplar) {
+  public boolean keeps(long seriesKey, int bucket, long unixMillis, SampleKind kind) {
     hasSamples = true;
+    boolean isExemplar = kind == SampleKind.EXEMPLAR;
     long scrapeMillis = Math.min(unixMillis, nowMillis);
     newestMillis[bucket] = Math.max(newestMillis[bucket], scrapeMillis);
     SeriesOwner series = owners.of(seriesKey, nowMillis);
@@ -73,6 +76,11 @@ public final class ReplicaWrite {
     }
     if (isElected ? !hasPassed : !isAnnounced) {
       pair.assumeStored(series, bucket, election, isElected);
+    }
+    // With several servers, the other replica's marker may go elsewhere, and the series would not
+    // end.
+    if (isOnlyServer && series.skipsMarker(rank, scrapeMillis, kind, nowMillis)) {
+      return false;
     }
     SeriesOwner.Decision decision =
         series.offer(rank, scrapeMillis, isExemplar, mayBeFirst, nowMillis);

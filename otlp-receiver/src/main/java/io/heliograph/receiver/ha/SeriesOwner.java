@@ -51,6 +51,12 @@ final class SeriesOwner {
 
   private long claimedMillis;
 
+  /** The time of another replica's latest value; 0 if a stale marker has followed it. */
+  private long standbyMillis;
+
+  /** Whether the owner's latest sample was a stale marker that was not stored. */
+  private boolean isMarkerSkipped;
+
   SeriesOwner(long key, long nowMillis) {
     this.key = key;
     this.seenMillis = nowMillis;
@@ -72,9 +78,39 @@ final class SeriesOwner {
   }
 
   private void own(long sender, long nowMillis) {
-    fromMillis = isSameReplica(sender, rank) ? fromMillis : newestMillis;
+    if (!isSameReplica(sender, rank)) {
+      fromMillis = newestMillis;
+      standbyMillis = 0;
+      isMarkerSkipped = false;
+    }
     rank = sender;
     seenMillis = nowMillis;
+  }
+
+  /**
+   * Sees each sample before {@link #offer}, and returns true for a stale marker that must not be
+   * stored.
+   *
+   * <p>A marker only says that its sender has lost the series, so the series ends with the marker
+   * of the last replica that had it. For example, the owner's scrape at 15 s fails, and the other
+   * replica has sent a value at 7 s. The owner's marker is skipped. If the target is gone, the
+   * other replica sends a marker at 22 s, and becomes the owner to store it.
+   */
+  synchronized boolean skipsMarker(long sender, long unixMillis, SampleKind kind, long nowMillis) {
+    if (kind == SampleKind.EXEMPLAR) {
+      return false;
+    }
+    boolean isMarker = kind == SampleKind.STALE_MARKER;
+    if (isSameReplica(sender, rank)) {
+      isMarkerSkipped =
+          isMarker && standbyMillis > 0 && unixMillis - standbyMillis < 2 * intervalMillis;
+      return isMarkerSkipped;
+    }
+    standbyMillis = isMarker ? 0 : unixMillis;
+    if (isMarker && isMarkerSkipped && unixMillis > newestMillis) {
+      own(sender, nowMillis);
+    }
+    return false;
   }
 
   /**

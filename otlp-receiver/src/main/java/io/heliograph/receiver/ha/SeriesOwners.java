@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class SeriesOwners {
 
   /** Estimated memory per series, with its entry in the map. */
-  static final int SERIES_BYTES = 144;
+  static final int SERIES_BYTES = 152;
 
   /** So many fit into the smallest frame that a log must accept. */
   private static final int ANNOUNCED_SAMPLES_MAX = 3_000;

@@ -2,6 +2,7 @@ package io.heliograph.receiver.prometheus;
 
 import io.heliograph.receiver.ha.HaLabels;
 import io.heliograph.receiver.ha.PairNotice;
+import io.heliograph.receiver.ha.SampleKind;
 import io.heliograph.receiver.translation.LabelSet;
 import java.util.List;
 
@@ -42,7 +43,7 @@ final class AllReplicas implements ReplicaHandling {
   }
 
   @Override
-  public boolean keeps(SampleTime time, boolean isExemplar) {
+  public boolean keeps(SampleTime time, SampleKind kind) {
     return true;
   }
 

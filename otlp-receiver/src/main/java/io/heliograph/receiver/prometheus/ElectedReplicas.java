@@ -5,6 +5,7 @@ import io.heliograph.receiver.ha.HaLabels;
 import io.heliograph.receiver.ha.HaTracker;
 import io.heliograph.receiver.ha.HeldRequest;
 import io.heliograph.receiver.ha.ReplicaWrite;
+import io.heliograph.receiver.ha.SampleKind;
 import io.heliograph.receiver.ha.ScrapeTimes;
 import io.heliograph.receiver.ingest.IngestOutcome;
 import io.heliograph.receiver.ingest.RetryLaterException;
@@ -82,8 +83,8 @@ final class ElectedReplicas implements ReplicaHandling {
   }
 
   @Override
-  public boolean keeps(SampleTime time, boolean isExemplar) {
-    boolean isKept = current == null || current.keeps(key, bucket, time.unixMillis(), isExemplar);
+  public boolean keeps(SampleTime time, SampleKind kind) {
+    boolean isKept = current == null || current.keeps(key, bucket, time.unixMillis(), kind);
     skipped += isKept ? 0 : 1;
     return isKept;
   }
@@ -154,7 +155,7 @@ final class ElectedReplicas implements ReplicaHandling {
     }
 
     @Override
-    public boolean keeps(SampleTime time, boolean isExemplar) {
+    public boolean keeps(SampleTime time, SampleKind kind) {
       return isOwnSeries && request.isReleased(seriesKey, time.unixMillis());
     }
   }

@@ -1,6 +1,7 @@
 package io.heliograph.receiver.prometheus;
 
 import io.heliograph.base.tenant.ServiceScope;
+import io.heliograph.receiver.ha.SampleKind;
 import io.heliograph.receiver.ingest.FullException;
 import io.heliograph.receiver.ingest.RequestBuffer;
 import io.heliograph.receiver.ingest.RetryLaterException;
@@ -167,7 +168,7 @@ final class RemoteWriteTranslation {
     } else if (tag == version.histogramsTag()) {
       histogram.read(itemCursor);
       SampleTime time = histogram.time();
-      if (filter.keeps(time, false)) {
+      if (filter.keeps(time, SampleKind.of(histogram.isStale()))) {
         writer.histogram(time, histogram);
       }
       tally.histogram(time);
@@ -190,7 +191,7 @@ final class RemoteWriteTranslation {
       }
     }
     SampleTime time = SampleTime.ofMillis(unixMillis, startUnixMillis);
-    if (filter.keeps(time, false)) {
+    if (filter.keeps(time, SampleKind.of(valueBits == SeriesWriter.STALE_MARKER_BITS))) {
       writer.sample(time, valueBits);
     }
     tally.sample(time);
@@ -211,7 +212,7 @@ final class RemoteWriteTranslation {
     labelReader.readLabels(message, exemplarLabels);
     exemplarLabels.complete();
     SampleTime time = SampleTime.ofMillis(unixMillis, 0);
-    if (filter.keeps(time, true)) {
+    if (filter.keeps(time, SampleKind.EXEMPLAR)) {
       writer.exemplar(time, valueBits, exemplarLabels);
     }
     tally.exemplar(time);

@@ -1,5 +1,6 @@
 package io.heliograph.receiver.prometheus;
 
+import io.heliograph.receiver.ha.SampleKind;
 import io.heliograph.receiver.ingest.RetryLaterException;
 import io.heliograph.receiver.translation.LabelSet;
 
@@ -13,5 +14,5 @@ interface SampleFilter {
   void begin(LabelSet series) throws RetryLaterException;
 
   /** Whether a sample, histogram or exemplar of that series is stored. */
-  boolean keeps(SampleTime time, boolean isExemplar);
+  boolean keeps(SampleTime time, SampleKind kind);
 }

@@ -354,7 +354,7 @@ class ElectedReplicasTest {
 
   @Test
   void seriesBeyondTheMemory_haveTheSamplesOfBothReplicas_withANotice() throws IOException {
-    HaTracker small = servers.add(1 << 20, 150);
+    HaTracker small = servers.add(1 << 20, 160);
     send(small, 0, "a", "a:y");
     send(small, 7, "b", "b:y");
 
@@ -378,5 +378,38 @@ class ElectedReplicasTest {
 
     assertThat(stored()).hasSize(2_020).allMatch(sample -> sample.contains("/a@"));
     assertThat(servers.elections).hasSize(1_001);
+  }
+
+  @Test
+  void staleMarker_endsASeries_onlyOnceNoReplicaHasIt() throws IOException {
+    servers.peers = HaTracker.Peers.NONE;
+    for (int seconds = 0; seconds <= 20; seconds += 5) {
+      sendValue("a", seconds, seconds == 10 || seconds == 20);
+      sendValue("b", seconds + 2, seconds == 20);
+    }
+
+    assertThat(servers.stored)
+        .map(one -> (one.unixMillis() - START) / 1_000)
+        .containsExactly(0L, 5L, 15L, 22L);
+  }
+
+  @Test
+  void staleMarker_isStored_ifTheOtherReplicaHasStopped() throws IOException {
+    servers.peers = HaTracker.Peers.NONE;
+    sendValue("a", 0, false);
+    sendValue("b", 2, false);
+    for (int seconds = 5; seconds <= 15; seconds += 5) {
+      sendValue("a", seconds, seconds == 15);
+    }
+
+    assertThat(servers.stored.getLast().unixMillis()).isEqualTo(START + 15_000);
+  }
+
+  private void sendValue(String replica, long seconds, boolean isStale) throws IOException {
+    long now = START + 1_000 * seconds;
+    var sample = new PrometheusSeries.Sample(now, 0, isStale ? SeriesWriter.STALE_MARKER_BITS : 0);
+    var series = PrometheusSeries.of(Map.of("__name__", "x", "replica", replica), sample);
+    notice = servers.send(first, scope, now, List.of(series), outcome);
+    servers.publish(first, now);
   }
 }
