@@ -54,12 +54,16 @@ final class SampledTotal implements PartialAggregate {
 
   @Override
   public EstimatedValue estimate(RangeAggregation aggregation, Margin margin) {
-    return switch (aggregation.operation()) {
-      case AVG_OVER_TIME -> lines.estimate(margin.lines, margin.amount);
-      case RATE, BYTES_RATE ->
-          lines.sum().estimate(margin.amount).times(1e9 / aggregation.rangeNanos());
-      default -> lines.sum().estimate(margin.amount);
-    };
+    EstimatedValue value =
+        switch (aggregation.operation()) {
+          case AVG_OVER_TIME -> lines.estimate(margin.lines, margin.amount);
+          case RATE, BYTES_RATE ->
+              lines.sum().estimate(margin.amount).times(1e9 / aggregation.rangeNanos());
+          default -> lines.sum().estimate(margin.amount);
+        };
+    // The sample does not follow unwrapped values. It may have seen 3,000 gains of 5, and missed
+    // one loss of 90,000.
+    return countsLines || aggregation.operation().isBytes() ? value : value.unbounded();
   }
 
   @Override

@@ -45,8 +45,11 @@ public record EstimatedValue(double value, double lower, double upper) {
     return new EstimatedValue(value * factor, lower * factor, upper * factor);
   }
 
-  /** Drops the upper bound, for amounts of which a single unseen one can exceed all others. */
+  /**
+   * Drops the bounds, for amounts of which a single unseen one can outweigh all others, with either
+   * sign.
+   */
   public EstimatedValue unbounded() {
-    return new EstimatedValue(value, lower, Double.POSITIVE_INFINITY);
+    return new EstimatedValue(value, Double.NEGATIVE_INFINITY, Double.POSITIVE_INFINITY);
   }
 }
