@@ -3,7 +3,7 @@ package io.heliograph.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.wire.trace.PeerKeys;
-import io.heliograph.wire.trace.SamplingThreshold;
+import io.heliograph.wire.trace.SamplingWeight;
 import io.heliograph.wire.trace.SpanPeer;
 import io.heliograph.wire.trace.WirePeerAttributes;
 import java.util.SplittableRandom;
@@ -99,6 +99,6 @@ class SpanPeerTest {
   @ParameterizedTest
   @CsvSource({"ot=th:e666, 10", "ot=th:fd70a, 100", "ot=th:4, 1.3333333333333333", "ot=rv:1, 1"})
   void samplingWeight_isWhole_ifTheThresholdIsARoundedFraction(String state, double weight) {
-    assertThat(SamplingThreshold.adjustedCount(new Slice().wrapUtf8(state))).isEqualTo(weight);
+    assertThat(SamplingWeight.ofTraceState(new Slice().wrapUtf8(state))).isEqualTo(weight);
   }
 }

@@ -4,7 +4,7 @@ import io.heliograph.storage.page.Bytes;
 import io.heliograph.wire.AttributesView;
 import io.heliograph.wire.ResourceView;
 import io.heliograph.wire.Slice;
-import io.heliograph.wire.trace.SamplingThreshold;
+import io.heliograph.wire.trace.SamplingWeight;
 import io.heliograph.wire.trace.SpanView;
 import io.heliograph.wire.trace.SqlDriverStep;
 import io.heliograph.wire.trace.TraceVisitor;
@@ -34,6 +34,7 @@ final class SpanIntake implements TraceVisitor {
   private long receivedUnixNanos;
   private long latestEndUnixNanos;
   private Bytes service = Bytes.EMPTY;
+  private double resourceWeight = 1;
 
   /** Imported spans were counted at their source, whose span metrics can be imported too. */
   private boolean isImported;
@@ -80,6 +81,7 @@ final class SpanIntake implements TraceVisitor {
     isImported = resource.isImported();
     AttributesView attributes = resource.attributes();
     service = ResourceLabels.service(attributes);
+    resourceWeight = SamplingWeight.ofAttributes(attributes);
     Bytes environment = ResourceLabels.environment(attributes);
     operation.origin(service, environment);
     version.origin(service, environment);
@@ -109,7 +111,7 @@ final class SpanIntake implements TraceVisitor {
       countLate(end);
       return;
     }
-    double weight = SamplingThreshold.adjustedCount(span.traceState());
+    double weight = SamplingWeight.of(span, resourceWeight);
     long nanos = Math.max(0, span.endUnixNanos() - span.startUnixNanos());
     double logMillis = LogSums.logMillis(nanos);
     SqlDriverStep driverStep = SqlDriverStep.of(span);

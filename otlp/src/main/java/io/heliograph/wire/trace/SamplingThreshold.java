@@ -6,9 +6,10 @@ import io.heliograph.wire.Slice;
  * Computes the adjusted count of a sampled span: the inverse of its sampling probability.
  *
  * <p>OpenTelemetry samplers record the probability in the trace state, for example as {@code
- * ot=th:f333}: a 56-bit rejection threshold in hexadecimal, without trailing zeros.
+ * ot=th:f333}: a 56-bit rejection threshold in hexadecimal, without trailing zeros. Earlier
+ * samplers wrote a power of two instead: {@code ot=p:3} is one in eight.
  */
-public final class SamplingThreshold {
+final class SamplingThreshold {
 
   private static final int DIGITS_MAX = 14;
   private static final double RANGE = 0x1p56;
@@ -19,7 +20,7 @@ public final class SamplingThreshold {
   private SamplingThreshold() {}
 
   /** The adjusted count of a span with this trace state; 1 if that has no valid threshold. */
-  public static double adjustedCount(Slice traceState) {
+  static double adjustedCount(Slice traceState) {
     if (traceState.isEmpty()) {
       return 1;
     }
@@ -38,15 +39,31 @@ public final class SamplingThreshold {
   }
 
   private static double ofValue(byte[] text, int from, int end) {
+    double count = 1;
     int field = from;
     while (field < end) {
       int next = indexOf(text, ';', field, end);
       if (startsWith(text, field, next, 't', 'h', ':')) {
         return ofThreshold(text, field + 3, next);
       }
+      if (next - field > 2 && text[field] == 'p' && text[field + 1] == ':') {
+        count = ofPower(text, field + 2, next);
+      }
       field = next + 1;
     }
-    return 1;
+    return count;
+  }
+
+  private static double ofPower(byte[] text, int from, int end) {
+    int power = 0;
+    for (int at = from; at < end && !isBlank(text[at]); at++) {
+      int digit = Character.digit(text[at], 10);
+      if (digit < 0 || power >= Long.SIZE) {
+        return 1;
+      }
+      power = 10 * power + digit;
+    }
+    return Math.scalb(1.0, power);
   }
 
   private static double ofThreshold(byte[] text, int from, int fieldEnd) {

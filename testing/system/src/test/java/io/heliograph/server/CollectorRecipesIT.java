@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.heliograph.api.v1.ListServicesRequest;
 import io.heliograph.api.v1.LogEntry;
+import io.heliograph.api.v1.QueryTraceMetricsRequest;
 import io.heliograph.api.v1.SearchLogsRequest;
 import io.heliograph.api.v1.SpanMetrics;
 import io.heliograph.kafkabrokers.ReservedPorts;
@@ -97,11 +98,25 @@ class CollectorRecipesIT {
     var _ = open.add(new ServerClient(receiver, 0, 0, "default")).send(ORDERS.spans());
     // The sampler then decides at once, instead of after 30 s.
     collector.stop();
-    return server
-        .traces()
-        .listServices(ListServicesRequest.newBuilder().setWithMetrics(true).build())
-        .getServices(0)
-        .getRequests();
+    SpanMetrics requests =
+        server
+            .traces()
+            .listServices(ListServicesRequest.newBuilder().setWithMetrics(true).build())
+            .getServices(0)
+            .getRequests();
+    assertThat(extrapolatedCount(server)).isEqualTo((double) requests.getSpanCount());
+    return requests;
+  }
+
+  private double extrapolatedCount(ServerClient server) {
+    var request =
+        QueryTraceMetricsRequest.newBuilder()
+            .setQuery("{ } | count_over_time() with (extrapolate=true)");
+    request
+        .getRangeBuilder()
+        .setStartUnixNano(ChronoUnit.NANOS.between(Instant.EPOCH, start))
+        .setEndUnixNano(ChronoUnit.NANOS.between(Instant.EPOCH, Instant.now()));
+    return server.traces().queryTraceMetrics(request.build()).getSeries(0).getValues(0);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.heliograph.tracestore.extract;
 
+import io.heliograph.storage.attribute.ValueRows;
 import io.heliograph.storage.attribute.ValueType;
 import io.heliograph.storage.attribute.Values;
 import io.heliograph.storage.filter.ColumnResolver;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A table of traces from a join, each with all its {@link NeededSpans} in consecutive rows, in no
@@ -42,6 +44,7 @@ public final class JoinedSpans implements ColumnResolver {
   private final RowSet visible;
   private final RowSet inRange;
   private final Map<Field, List<Values>> columns = new HashMap<>();
+  private double @Nullable [] weights;
 
   JoinedSpans(ExtractRows rows, int[] firstRows, IntFunction<TraceId> traceIds) {
     this.rows = rows;
@@ -226,5 +229,20 @@ public final class JoinedSpans implements ColumnResolver {
       last = Math.max(last, start);
     }
     return TimeRange.closed(first, last);
+  }
+
+  /** As {@link SpanPage#samplingWeights}; must be in the projection. */
+  public double[] samplingWeights() {
+    if (weights == null) {
+      List<Values> found = resolve(Projection.WEIGHT);
+      weights = found.isEmpty() ? new double[0] : byRow((Values.Doubles) found.getFirst());
+    }
+    return weights;
+  }
+
+  private static double[] byRow(Values.Doubles weights) {
+    return Arrays.stream(weights.rows().firstValues(weights.count()))
+        .mapToDouble(value -> value == ValueRows.NOTHING ? 1 : weights.column().at(value))
+        .toArray();
   }
 }

@@ -12,6 +12,7 @@ import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.page.BytesColumn;
 import io.heliograph.storage.page.BytesDictionary;
+import io.heliograph.storage.page.DoubleColumn;
 import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.tracestore.page.SpanPage;
@@ -48,6 +49,9 @@ public record Projection(Map<Field, Column> columns, SpanParts parts) {
 
   /** The name of the column that {@link #withResources} adds. */
   public static final Field RESOURCE = Field.intrinsic("resource");
+
+  /** The spans of a page without weights have no value in this column. */
+  static final Field WEIGHT = Field.intrinsic("weight");
 
   /**
    * Copies stored fields.
@@ -113,6 +117,19 @@ public record Projection(Map<Field, Column> columns, SpanParts parts) {
     }
     return new Values.Binary(
         BytesColumn.of(distinct, entries), ValueType.BYTES, ValueRows.references(page.resources()));
+  }
+
+  /** Adds {@link JoinedSpans#samplingWeights}. */
+  public Projection withWeights() {
+    return with(WEIGHT, (page, _) -> weights(page.samplingWeights()), parts.withWeights());
+  }
+
+  private static List<Values> weights(double[] byRow) {
+    long[] bits = new long[byRow.length];
+    Arrays.setAll(bits, row -> Double.doubleToRawLongBits(byRow[row]));
+    return bits.length == 0
+        ? List.of()
+        : List.of(new Values.Doubles(DoubleColumn.ofBits(bits), ValueRows.identity()));
   }
 
   private Projection with(Field name, Column column, SpanParts inputs) {

@@ -1,11 +1,7 @@
 package io.heliograph.tracestore.page;
 
-import io.heliograph.storage.page.BytesColumn;
 import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.page.RowSet;
-import io.heliograph.wire.Slice;
-import io.heliograph.wire.trace.SamplingThreshold;
-import java.util.Arrays;
 
 /** The start, duration, weight and outcome of each span of a page. Immutable. */
 public final class SpanMeasures {
@@ -14,10 +10,7 @@ public final class SpanMeasures {
   private final long[] durations;
   private final RowSet errors;
 
-  /** The entry of each row in the column of trace states; empty if no span has one. */
-  private final int[] states;
-
-  /** The weight of each such entry. */
+  /** Empty if all are 1. */
   private final double[] weights;
 
   SpanMeasures(SpanPage page) {
@@ -27,16 +20,7 @@ public final class SpanMeasures {
         page.statuses()
             .between(SpanPageBuilder.STATUS_ERROR, SpanPageBuilder.STATUS_ERROR)
             .where(row -> !page.driverSteps().isSkipped(row));
-    BytesColumn traceStates = page.reader().bytes(SpanColumns.TRACE_STATE);
-    states = traceStates.count() == 0 ? new int[0] : traceStates.entryCodes();
-    weights = new double[traceStates.entryCount()];
-    Slice state = new Slice();
-    Arrays.setAll(
-        weights,
-        entry ->
-            SamplingThreshold.adjustedCount(
-                state.wrap(
-                    traceStates.data(), traceStates.start(entry), traceStates.length(entry))));
+    weights = page.samplingWeights();
   }
 
   LongColumn starts() {
@@ -53,7 +37,7 @@ public final class SpanMeasures {
 
   /** The number of spans that a span represents. */
   public double weight(int row) {
-    return states.length == 0 ? 1 : weights[states[row]];
+    return weights.length == 0 ? 1 : weights[row];
   }
 
   public boolean isError(int row) {

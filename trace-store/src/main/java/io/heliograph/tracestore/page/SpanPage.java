@@ -4,6 +4,7 @@ import io.heliograph.storage.attribute.AttributeColumns;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.attribute.LevelItems;
 import io.heliograph.storage.attribute.ValueRows;
+import io.heliograph.storage.index.PageSummary;
 import io.heliograph.storage.origin.OriginColumns;
 import io.heliograph.storage.origin.OriginEncoder;
 import io.heliograph.storage.page.Bytes;
@@ -17,8 +18,6 @@ import io.heliograph.storage.usage.RowSizes;
 import io.heliograph.tracestore.span.SpanId;
 import io.heliograph.tracestore.span.TraceId;
 import io.heliograph.tracestore.tree.SpanParents;
-import io.heliograph.wire.Slice;
-import io.heliograph.wire.trace.SamplingThreshold;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -37,6 +36,7 @@ public final class SpanPage {
   private @Nullable BytesColumn spanIds;
   private @Nullable RowSet tracesWithSharedIds;
   private ParentColumns.@Nullable Reader parents;
+  private double @Nullable [] weights;
 
   public SpanPage(PageReader page) {
     this.page = page;
@@ -55,14 +55,28 @@ public final class SpanPage {
     return page.rowCount();
   }
 
-  /** The number of spans that one span represents. {@link SpanMeasures} is faster for all rows. */
+  /** The number of spans that one span represents. */
   public double samplingWeight(int row) {
-    BytesColumn states = page.bytes(SpanColumns.TRACE_STATE);
-    if (states.count() == 0) {
-      return 1;
+    double[] all = samplingWeights();
+    return all.length == 0 ? 1 : all[row];
+  }
+
+  /** The weight of each row; empty if all are 1. Do not modify. */
+  public double[] samplingWeights() {
+    if (weights == null) {
+      weights = PageWeights.of(this);
     }
-    byte[] state = states.at(row).unsafeArray();
-    return SamplingThreshold.adjustedCount(new Slice().wrap(state, 0, state.length));
+    return weights;
+  }
+
+  /**
+   * Saves {@link #samplingWeights} from decoding the trace states, if the page's summary rules out
+   * weights.
+   */
+  public void assumeSummary(PageSummary summary) {
+    if (PageWeights.isUnweighted(summary)) {
+      weights = PageWeights.NONE;
+    }
   }
 
   /** See {@link PageReader#readAhead}. */

@@ -218,7 +218,8 @@ public final class SpanPageBuilder implements AutoCloseable {
 
   /** The summary of the finished page, which must not be empty. */
   public PageSummary summary() {
-    return spread.summary();
+    boolean hasWeights = new SpanPage(snapshot()).samplingWeights().length > 0;
+    return hasWeights ? spread.summary() : spread.summary(PageWeights.UNWEIGHTED);
   }
 
   /** The finished page's span counts per service. */

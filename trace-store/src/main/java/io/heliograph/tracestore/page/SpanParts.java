@@ -1,8 +1,10 @@
 package io.heliograph.tracestore.page;
 
+import com.google.common.collect.Sets;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.tracestore.span.SpanField;
+import io.heliograph.wire.trace.SamplingWeight;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -41,5 +43,13 @@ public record SpanParts(Optional<Set<String>> attributeKeys, boolean hasEvents, 
     }
     return new SpanParts(
         Optional.of(Set.copyOf(keys)), levels.contains(Level.EVENT), levels.contains(Level.LINK));
+  }
+
+  /** Adds the attributes that can state a span's sampling weight. */
+  public SpanParts withWeights() {
+    return new SpanParts(
+        attributeKeys.map(keys -> Set.copyOf(Sets.union(keys, SamplingWeight.KEYS))),
+        hasEvents,
+        hasLinks);
   }
 }

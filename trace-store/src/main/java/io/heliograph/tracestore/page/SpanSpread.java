@@ -1,10 +1,10 @@
 package io.heliograph.tracestore.page;
 
+import com.google.common.collect.Lists;
 import io.heliograph.storage.filter.ErrorWords;
 import io.heliograph.storage.index.PageRange;
 import io.heliograph.storage.index.PageSummary;
 import io.heliograph.tracestore.span.SpanFields;
-import java.util.List;
 
 /** Tracks the ranges of start time, duration and log offset of spans. Confined to one thread. */
 public final class SpanSpread {
@@ -32,10 +32,15 @@ public final class SpanSpread {
   }
 
   /** Returns the ranges as a page summary. Requires at least one span. */
-  public PageSummary summary() {
+  public PageSummary summary(PageRange... marks) {
     PageRange duration = new PageRange(SpanFields.DURATION_RANGE, durationMin, durationMax);
     return new PageSummary(
-        spanCount, startMin, startMax, offsetMin, offsetMax, List.of(duration, ErrorWords.INDEXED));
+        spanCount,
+        startMin,
+        startMax,
+        offsetMin,
+        offsetMax,
+        Lists.asList(duration, ErrorWords.INDEXED, marks));
   }
 
   public void clear() {

@@ -26,14 +26,14 @@ enum ServiceFormat implements RollupFormat<ServiceHeader> {
   /** The versions from this one up to the current one count namesakes together. */
   private static final int JOINED_VERSION = 5;
 
-  /** The form of a header from 064b7a6, which dropped all large parts of slices. */
+  /**
+   * The form of a header from 064b7a6, which dropped all large parts of slices, and read weights
+   * only from thresholds.
+   */
   private static final int WITHOUT_LARGE_PARTS = 1;
 
   /** The form of a current header. 064b7a6 reads it too, so both can share frozen rollups. */
   private static final int WITH_LARGE_PARTS = 2;
-
-  /** A rollup of 064b7a6 with fewer keys has lost too few slices to be worth a rebuild. */
-  private static final int REBUILT_KEYS_MIN = 1_000;
 
   @Override
   public CheckedFile current() {
@@ -103,7 +103,7 @@ enum ServiceFormat implements RollupFormat<ServiceHeader> {
     boolean isCurrent = version == DIRECTORY.version();
     int form = isCurrent ? in.u8() : 0;
     List<RedKey> keys = DecodedKeys.read(in);
-    boolean lacksSlices = form == WITHOUT_LARGE_PARTS && keys.size() >= REBUILT_KEYS_MIN;
-    return new ServiceHeader(isCurrent && !lacksSlices ? generation : 0, keys, form != 0);
+    boolean isOutdated = form == WITHOUT_LARGE_PARTS;
+    return new ServiceHeader(isCurrent && !isOutdated ? generation : 0, keys, form != 0);
   }
 }

@@ -154,6 +154,7 @@ public final class SpanScanner implements PageInput<SpanRows> {
       scan.range().retain(inRange, page.starts());
     }
     if (!inRange.isEmpty()) {
+      page.assumeSummary(summary);
       sink.accept(new SpanRows(page, visible, inRange, false, TimeRange.of(summary)));
     }
   }

@@ -10,6 +10,7 @@ import io.grpc.ForwardingClientCallListener.SimpleForwardingClientCallListener;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.heliograph.api.text.OutsideScope;
+import io.heliograph.api.text.SamplingNotice;
 import io.heliograph.api.text.TruncatedResult;
 import io.heliograph.api.v1.QueryStatistics;
 import io.heliograph.client.HeliographClient;
@@ -18,6 +19,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Whether the responses to one command or tool call were complete. Thread-safe.
@@ -33,6 +35,7 @@ public final class Completeness {
   private static final String HIDDEN = "unknown: nothing was found in the services of your teams";
 
   private final Set<String> warnings = new LinkedHashSet<>();
+  private final Set<String> sampling = new LinkedHashSet<>();
   private boolean isPartial;
   private boolean isTruncated;
 
@@ -89,13 +92,14 @@ public final class Completeness {
 
   private synchronized void add(QueryStatistics statistics) {
     warnings.addAll(TruncatedResult.warnings(statistics));
+    SamplingNotice.of(statistics).ifPresent(sampling::add);
     isPartial |=
         !statistics.getComplete()
             && (statistics.getWarningsCount() > 0 || statistics.hasEstimate());
     isTruncated |= TruncatedResult.isTruncated(statistics);
   }
 
-  /** The lines to show after the result; empty if all responses were complete. */
+  /** The lines to show after the result; empty if all responses were complete and unsampled. */
   public synchronized List<String> notices() {
     List<String> lines = new ArrayList<>(warnings);
     if (isTruncated) {
@@ -103,7 +107,8 @@ public final class Completeness {
           "totals are at least those shown, and unread steps have no value; "
               + TruncatedResult.ADVICE);
     }
-    return lines.stream().map(line -> "incomplete: " + line).toList();
+    return Stream.concat(lines.stream().map(line -> "incomplete: " + line), sampling.stream())
+        .toList();
   }
 
   private record Collector(List<ClientInterceptor> others) implements ClientInterceptor {

@@ -54,7 +54,7 @@ public final class ErrorGroupView {
       list.row(
           isAbnormal(group),
           Formats.printable(group.getId()),
-          count(group, group.getCount()),
+          count(group, Math.max(group.getCount(), group.getWeightedCount())),
           Chart.trend(group.getTrendList(), TREND_STEPS),
           group.getVersionsCount() == 0 ? "" : Formats.timeSeconds(group.getLastSeenUnixNano()),
           status(group),

@@ -217,6 +217,7 @@ final class ErrorQueries {
                 history,
                 occurrences,
                 occurrences.stream().mapToLong(Occurrence::weight).sum(),
+                Math.round(occurrences.stream().mapToDouble(Occurrence::extrapolated).sum()),
                 members.state(states),
                 compared.stream().filter(history::isNewSince).findFirst()));
   }

@@ -24,18 +24,20 @@ import java.util.stream.Stream;
  * An error group in the result of a query. Immutable.
  *
  * @param history the group's history in the requested sources
- * @param count the weighted number of occurrences
+ * @param count the number of stored occurrences
+ * @param weightedCount the same with sampling weights
  */
 record FoundGroup(
     MergedGroup members,
     GroupHistory history,
     List<Occurrence> occurrences,
     long count,
+    long weightedCount,
     ErrorGroupState state,
     Optional<Deploy> newSince) {
 
   static final Comparator<FoundGroup> MOST_FREQUENT_FIRST =
-      Comparator.comparingLong(FoundGroup::count).reversed().thenComparing(FoundGroup::id);
+      Comparator.comparingLong(FoundGroup::weightedCount).reversed().thenComparing(FoundGroup::id);
 
   private static final int EXAMPLES = 10;
 
@@ -60,7 +62,7 @@ record FoundGroup(
       }
       double[] counts = new double[steps];
       for (Occurrence one : occurrences) {
-        counts[stepOf(one)] += one.weight() * Math.max(1, one.recording().samplingWeight());
+        counts[stepOf(one)] += one.extrapolated();
       }
       // Rounded, so that the result does not depend on the order of the sum.
       return Arrays.stream(counts).map(Math::rint).boxed().toList();
@@ -124,6 +126,7 @@ record FoundGroup(
             .setWrapperType(last.wrapperType())
             .addAllFrames(title.fingerprint().frames())
             .setCount(count)
+            .setWeightedCount(weightedCount > count ? weightedCount : 0)
             .setEstimated(occurrences.stream().anyMatch(one -> one.level() > 0))
             .addAllTrend(trend.of(occurrences))
             .addAllWeightedTrend(trend.weighted(occurrences))

@@ -33,6 +33,11 @@ record Occurrence(GroupSource source, Recording recording, int level) {
     return (long) recording.count() << level;
   }
 
+  /** Like {@link #weight}, with the exceptions of the spans that a sampler dropped. */
+  double extrapolated() {
+    return weight() * Math.max(1, recording.samplingWeight());
+  }
+
   Occurrence with(Recording changed) {
     return new Occurrence(source, changed, level);
   }

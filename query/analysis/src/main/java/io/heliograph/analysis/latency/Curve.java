@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 /**
  * The percentiles of a set of intervals, as TraceQL computes them. Immutable.
  *
+ * @param count the number of stored intervals
  * @param nanos by quantile; empty without intervals
  */
 record Curve(long count, Map<Double, Long> nanos, boolean isExact) {
@@ -72,10 +73,12 @@ record Curve(long count, Map<Double, Long> nanos, boolean isExact) {
    * intervals lie within their error.
    */
   boolean hasPlausibleBands(IntervalSet set, double tailQuantile) {
+    double meanWeight = 1 + set.dropped() / Math.max(1, set.count());
     return isExact
         || count == 0
-        || (isNear(set.tail().count(), (double) tailCount(tailQuantile))
-            && isNear(set.typical().count(), count * (TYPICAL_TO - TYPICAL_FROM)));
+        || (isNear(set.tail().weightedCount(), meanWeight * tailCount(tailQuantile))
+            && isNear(
+                set.typical().weightedCount(), meanWeight * count * (TYPICAL_TO - TYPICAL_FROM)));
   }
 
   private static boolean isNear(long actual, double expected) {

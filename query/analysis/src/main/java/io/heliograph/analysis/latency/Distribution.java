@@ -75,8 +75,8 @@ record Distribution(
     hops.rows().forEach(row -> message.addHops(hop(row, offsets)));
     hops.tailHop().ifPresent(row -> message.setTailHop(hops.rows().indexOf(row)));
     return message
-        .setCount(set.count())
-        .setNegativeCount(set.negativeCount())
+        .setCount(set.weightedCount())
+        .setNegativeCount(set.negativeCount() + Math.round(set.droppedNegative()))
         .setRelativeError(curve.isExact() ? 0 : SpanSeriesQuery.QUANTILE_ERROR_MAX)
         .setLongest(set.examples().getLast().message())
         .setTypical(band(typical, Curve.TYPICAL_FROM, Curve.TYPICAL_TO, typicalQuery()))

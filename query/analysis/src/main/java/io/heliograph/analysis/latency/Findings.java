@@ -7,7 +7,6 @@ import io.heliograph.api.v1.HopTime;
 import io.heliograph.api.v1.LatencyBand;
 import io.heliograph.api.v1.LatencyDistribution;
 import io.heliograph.api.v1.LatencyHop;
-import io.heliograph.traceql.metrics.Quantile;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
@@ -169,7 +168,9 @@ final class Findings {
     double quantile = tailPercentile(response.getOverall());
     List<LatencyDistribution> groups =
         response.getGroupsList().stream()
-            .filter(group -> group.getCount() >= new Quantile(quantile).minValueCount())
+            .filter(group ->
+                group.getCount() > 0
+                    && !group.getPercentiles(Curve.QUANTILES.indexOf(quantile)).getTooFew())
             .sorted(Comparator.comparingLong(group -> nanos(group, quantile)))
             .toList();
     return groups.size() < 2
@@ -199,10 +200,10 @@ final class Findings {
       return caveats;
     }
     LatencyBand tail = overall.getTail();
-    if (tail.getCount() < Curve.TAIL_COUNT_MIN) {
+    if (tail.getSampleCount() < Curve.TAIL_COUNT_MIN) {
       caveats.add(
           "The tail has only %s, so its cause is uncertain. Choose a longer time range."
-              .formatted(intervals(tail.getCount())));
+              .formatted(intervals(tail.getSampleCount())));
     } else if (!isTailChosen && tail.getLowerQuantile() != Curve.DEFAULT_TAIL) {
       caveats.add(
           "The tail begins at %s, because too few intervals lie above p99."

@@ -3,14 +3,13 @@ package io.heliograph.analysis.latency;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.ArrayListMultimap;
-import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Maps;
-import com.google.common.collect.Multiset;
 import com.google.common.collect.Sets;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,13 +37,15 @@ final class HopTable {
   record Column(List<Occurrence> occurrences, double meanNanos) {
 
     static Column of(List<Occurrence> occurrences, Band band) {
-      double sum = occurrences.stream().mapToDouble(one -> one.part.nanos()).sum();
-      return new Column(occurrences, sum / Math.max(1, band.sample().size()));
+      double sum =
+          occurrences.stream().mapToDouble(one -> band.weight(one.path) * one.part.nanos()).sum();
+      return new Column(occurrences, band.mean(sum));
     }
   }
 
   /**
-   * @param dominantCount the number of the tail's paths in which this hop has the largest excess
+   * @param dominantCount the number of the tail's paths in which this hop has the largest excess.
+   *     With sampling weights, it is their weighted share of the sample
    */
   record Row(String name, Column typical, Column tail, int dominantCount) {
 
@@ -113,15 +114,17 @@ final class HopTable {
     Map<String, Column> usual = Maps.toMap(names, name -> Column.of(inTypical.get(name), typical));
     ToDoubleFunction<Path.Part> excess =
         part -> part.nanos() - requireNonNull(usual.get(part.hop().name())).meanNanos;
-    Multiset<String> dominant = HashMultiset.create();
+    Map<String, Double> dominant = new HashMap<>();
     for (Path path : tail.sample()) {
       path.parts().stream()
           .max(Comparator.comparingDouble(excess))
-          .ifPresent(part -> dominant.add(part.hop().name()));
+          .ifPresent(part -> dominant.merge(part.hop().name(), tail.weight(path), Double::sum));
     }
     List<Row> rows = new ArrayList<>();
-    usual.forEach((name, column) ->
-        rows.add(new Row(name, column, Column.of(inTail.get(name), tail), dominant.count(name))));
+    usual.forEach((name, column) -> {
+      double paths = tail.mean(dominant.getOrDefault(name, 0.0)) * tail.sample().size();
+      rows.add(new Row(name, column, Column.of(inTail.get(name), tail), (int) Math.round(paths)));
+    });
     return rows;
   }
 

@@ -33,7 +33,11 @@ final class IntervalScan implements Accumulator<JoinedSpans, IntervalScan> {
    * @param query lists the intervals: the interval stage, followed by filters
    */
   record Request(
-      TimeRange range, String query, List<Selection> selections, Optional<LogEnds> pinned) {}
+      TimeRange range,
+      String query,
+      List<Selection> selections,
+      Optional<LogEnds> pinned,
+      boolean isWeighted) {}
 
   /**
    * @param sets in the order of the request's selections
@@ -46,12 +50,14 @@ final class IntervalScan implements Accumulator<JoinedSpans, IntervalScan> {
 
   private final SpanIntervals query;
   private final SearchBudget budget;
+  private final boolean isWeighted;
   private final List<IntervalSet.Builder> sets;
   private final List<IntervalScan> merged = new ArrayList<>();
 
   private IntervalScan(Request request, SpanIntervals query, SearchBudget budget) {
     this.query = query;
     this.budget = budget;
+    this.isWeighted = request.isWeighted;
     this.sets =
         request.selections.stream()
             .map(one -> new IntervalSet.Builder(one.limits, budget))
@@ -82,9 +88,15 @@ final class IntervalScan implements Accumulator<JoinedSpans, IntervalScan> {
   @Override
   public void add(JoinedSpans spans) {
     List<Intervals> selected = query.in(spans, budget);
+    double[] weights = isWeighted ? spans.samplingWeights() : new double[0];
     for (int set = 0; set < sets.size(); set++) {
       IntervalSet.Builder builder = sets.get(set);
-      Interval.forEach(spans, selected.get(set), (interval, _, _) -> builder.add(interval));
+      Intervals found = selected.get(set);
+      Interval.forEach(
+          spans,
+          found,
+          (interval, index, _) ->
+              builder.add(interval, weights.length == 0 ? 1 : weights[found.toRow(index)]));
     }
   }
 

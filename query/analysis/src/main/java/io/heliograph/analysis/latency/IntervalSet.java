@@ -13,11 +13,20 @@ import org.jspecify.annotations.Nullable;
  *
  * @param examples ascending, and including the shortest interval at or above each percentile, and
  *     the longest interval
+ * @param dropped the number of further intervals that the sampling weights stand for
+ * @param droppedNegative the same for the negative intervals
  */
 record IntervalSet(
-    long count, long negativeCount, List<Interval> examples, Sample typical, Sample tail) {
+    long count,
+    long negativeCount,
+    List<Interval> examples,
+    Sample typical,
+    Sample tail,
+    double dropped,
+    double droppedNegative) {
 
-  static final IntervalSet EMPTY = new IntervalSet(0, 0, List.of(), Sample.EMPTY, Sample.EMPTY);
+  static final IntervalSet EMPTY =
+      new IntervalSet(0, 0, List.of(), Sample.EMPTY, Sample.EMPTY, 0, 0);
 
   /**
    * The bounds of the bands in nanoseconds, all inclusive.
@@ -34,7 +43,13 @@ record IntervalSet(
             .sorted(Interval.BY_LENGTH)
             .toList(),
         typical.plus(other.typical),
-        tail.plus(other.tail));
+        tail.plus(other.tail),
+        dropped + other.dropped,
+        droppedNegative + other.droppedNegative);
+  }
+
+  long weightedCount() {
+    return count + Math.round(dropped);
   }
 
   /** The intervals of both samples. */
@@ -64,6 +79,8 @@ record IntervalSet(
     private @Nullable Interval longest;
     private long count;
     private long negativeCount;
+    private double dropped;
+    private double droppedNegative;
 
     Builder(Limits limits, SearchBudget budget) {
       this.limits = limits;
@@ -73,16 +90,18 @@ record IntervalSet(
       this.tail = new Sample.Builder(budget);
     }
 
-    void add(Interval interval) {
+    void add(Interval interval, double weight) {
       long nanos = interval.nanos();
       if (nanos >= limits.typicalFrom && nanos <= limits.typicalTo) {
-        typical.add(interval);
+        typical.add(interval, weight);
       }
       if (nanos >= limits.tailFrom) {
-        tail.add(interval);
+        tail.add(interval, weight);
       }
       count++;
       negativeCount += nanos < 0 ? 1 : 0;
+      dropped += weight - 1;
+      droppedNegative += nanos < 0 ? weight - 1 : 0;
       addExample(interval);
     }
 
@@ -112,7 +131,8 @@ record IntervalSet(
       if (longest != null) {
         examples.add(longest);
       }
-      return new IntervalSet(count, negativeCount, examples, typical.build(), tail.build());
+      return new IntervalSet(
+          count, negativeCount, examples, typical.build(), tail.build(), dropped, droppedNegative);
     }
   }
 }

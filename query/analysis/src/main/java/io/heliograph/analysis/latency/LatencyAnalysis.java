@@ -5,6 +5,7 @@ import io.heliograph.analysis.clock.ClockOffsets;
 import io.heliograph.analysis.clock.HostClocks;
 import io.heliograph.analysis.explain.Explanations;
 import io.heliograph.api.v1.AnalyzeLatencyResponse;
+import io.heliograph.api.v1.SamplingStatus;
 import io.heliograph.base.log.LogEnds;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.ApiErrors;
@@ -13,7 +14,9 @@ import io.heliograph.query.feature.QueryContext;
 import io.heliograph.query.spancopy.ShardCopySources;
 import io.heliograph.query.traceql.Queries;
 import io.heliograph.query.traceql.TraceMetrics;
+import io.heliograph.query.traceql.WeightedQueries;
 import io.heliograph.storage.search.TimeRange;
+import io.heliograph.traceql.metrics.Counting;
 import io.heliograph.traceql.metrics.IntervalTally;
 import io.heliograph.traceql.metrics.MetricSteps;
 import io.heliograph.traceql.metrics.SpanMetricSeries;
@@ -63,6 +66,9 @@ final class LatencyAnalysis {
   /** The first points without a second in the range that was analyzed last, in all environments. */
   private long missingToCount;
 
+  private Counting counting = Counting.WEIGHTED;
+  private SamplingStatus sampling = SamplingStatus.SAMPLING_STATUS_UNSPECIFIED;
+
   LatencyAnalysis(QueryContext context, Call call, LatencyQuery query, long smallRangeSpansMax) {
     this.smallRangeSpansMax = smallRangeSpansMax;
     this.context = context;
@@ -71,6 +77,16 @@ final class LatencyAnalysis {
   }
 
   AnalyzeLatencyResponse run() {
+    return WeightedQueries.ifSupported(
+        this::respond,
+        () -> {
+          counting = Counting.STORED;
+          sampling = SamplingStatus.SAMPLING_STATUS_UNSUPPORTED;
+          return respond();
+        });
+  }
+
+  private AnalyzeLatencyResponse respond() {
     AnalyzeLatencyResponse.Builder response = AnalyzeLatencyResponse.newBuilder();
     List<Distribution> sets = analyze(query.range(), !query.by().isEmpty(), query.tailQuantile());
     Distribution overall = sets.getFirst();
@@ -96,7 +112,9 @@ final class LatencyAnalysis {
         .setFinding(Findings.finding(response))
         .addAllCaveats(Findings.caveats(response, query.tailQuantile().isPresent()))
         .addAllCaveats(caveats)
-        .setStatistics(ApiConversions.statistics(List.copyOf(warnings), call.budget().statistics()))
+        .setStatistics(
+            ApiConversions.statistics(List.copyOf(warnings), call.budget().statistics()).toBuilder()
+                .setSampling(sampling))
         .build();
   }
 
@@ -162,29 +180,35 @@ final class LatencyAnalysis {
   private List<SpanMetricSeries> percentiles(TimeRange range, String by, boolean isExact) {
     String function = Curve.function(query.tailQuantile());
     return evaluate(
-        query.intervals() + " | " + function + by + (isExact ? " with (exact=true)" : ""), range);
+        query.intervals() + " | " + function + by + (isExact ? " with (exact=true)" : ""),
+        range,
+        counting);
   }
 
   private long incompleteCount() {
     if (query.environment().isEmpty()) {
       return missingToCount;
     }
-    return count(query.incomplete(), query.range());
+    return count(query.incomplete(), query.range(), counting);
   }
 
-  private long count(String spans, TimeRange range) {
-    return evaluate(spans + " | count_over_time()", range).stream()
-        .mapToLong(series -> (long) series.values()[0])
+  private long count(String spans, TimeRange range, Counting mode) {
+    return evaluate(spans + " | count_over_time()", range, mode).stream()
+        .mapToLong(series -> Math.round(series.values()[0]))
         .sum();
   }
 
-  private List<SpanMetricSeries> evaluate(String metrics, TimeRange range) {
+  private List<SpanMetricSeries> evaluate(String metrics, TimeRange range, Counting mode) {
     MetricSteps step =
         ApiErrors.checked(
             "range", () -> MetricSteps.instant(range.startUnixNanos(), range.endUnixNanos()));
     TraceMetrics.Found found =
-        new TraceMetrics(context.shards()).evaluate(call, Queries.metrics(metrics), step, range, 0);
+        new TraceMetrics(context.shards())
+            .evaluate(call, mode.applyTo(Queries.metrics(metrics)), step, range, 0);
     warnings.addAll(found.warnings());
+    if (mode == Counting.WEIGHTED && !found.weighted().isEmpty()) {
+      sampling = SamplingStatus.SAMPLING_STATUS_WEIGHTED;
+    }
     found
         .intervals()
         .forEach(tally -> missingToCount = tally.total(IntervalTally.Outcome.MISSING_TO));
@@ -200,7 +224,9 @@ final class LatencyAnalysis {
         groups.stream()
             .map(group -> new IntervalScan.Selection(group.filter, group.curve.limits(quantile)))
             .toList();
-    var request = new IntervalScan.Request(range, query.intervals(), selections, pinned);
+    var request =
+        new IntervalScan.Request(
+            range, query.intervals(), selections, pinned, counting == Counting.WEIGHTED);
     List<IntervalScan.Result> results =
         context.shards().all(call, IntervalScan.CALL, request).values();
     results.forEach(result -> warnings.addAll(result.warnings()));
@@ -223,7 +249,7 @@ final class LatencyAnalysis {
   }
 
   private boolean isLarge(TimeRange range) {
-    return count("{ }", range) > smallRangeSpansMax;
+    return count("{ }", range, Counting.STORED) > smallRangeSpansMax;
   }
 
   private HostOffsets offsets(TimeRange range, boolean isLarge, List<Distribution> sets) {

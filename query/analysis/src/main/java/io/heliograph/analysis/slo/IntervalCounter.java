@@ -1,6 +1,7 @@
 package io.heliograph.analysis.slo;
 
 import io.heliograph.analysis.slo.objective.IntervalSelection;
+import io.heliograph.api.text.SamplingNotice;
 import io.heliograph.api.v1.IntervalCounts;
 import io.heliograph.api.v1.QueriedSeries;
 import io.heliograph.api.v1.QueryRequest;
@@ -47,6 +48,7 @@ record IntervalCounter(CachedTraceql traceql, IntervalSelection intervals)
               .addAllValues(series.getValuesList()));
     }
     counted.getIntervalsList().forEach(counts -> addNotices(counts, response));
+    SamplingNotice.of(counted.getStatistics()).ifPresent(response::addInfos);
     return response.build();
   }
 

@@ -2,6 +2,7 @@ package io.heliograph.gateway.tempo;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
+import io.heliograph.api.text.SamplingNotice;
 import io.heliograph.api.text.TruncatedResult;
 import io.heliograph.api.v1.QueryStatistics;
 import io.heliograph.api.v1.QueryTraceMetricsRequest;
@@ -23,6 +24,8 @@ import io.heliograph.gateway.tempo.tempopb.Sample;
 import io.heliograph.gateway.tempo.tempopb.TimeSeries;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Runs TraceQL metrics queries. Confined to the request's thread. */
 final class SpanSeries {
@@ -116,7 +119,9 @@ final class SpanSeries {
   }
 
   private static String message(QueryStatistics statistics) {
-    return String.join("; ", TruncatedResult.warnings(statistics));
+    return Stream.concat(
+            TruncatedResult.warnings(statistics).stream(), SamplingNotice.of(statistics).stream())
+        .collect(Collectors.joining("; "));
   }
 
   /**

@@ -6,12 +6,14 @@ import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.query.traceql.TraceMetrics;
 import io.heliograph.query.traceql.TraceMetrics.Found;
+import io.heliograph.query.traceql.WeightedQueries;
 import io.heliograph.storage.budget.Truncation;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.traceql.metrics.IntervalTally;
 import io.heliograph.traceql.metrics.MetricSteps;
 import io.heliograph.traceql.metrics.SeriesSplice;
 import io.heliograph.traceql.metrics.SpanMetricSeries;
+import io.heliograph.traceql.metrics.WeightedSteps;
 import io.heliograph.traceql.syntax.MetricExpr;
 import io.heliograph.traceql.syntax.Query;
 import java.util.ArrayList;
@@ -40,6 +42,10 @@ public final class CachedTraceql {
 
   /** The same as {@link TraceMetrics#execute}; statistics count only what this call evaluated. */
   public QueryTraceMetricsResponse execute(Call call, QueryTraceMetricsRequest request) {
+    return WeightedQueries.execute(request, supported -> evaluate(call, supported));
+  }
+
+  private QueryTraceMetricsResponse evaluate(Call call, QueryTraceMetricsRequest request) {
     TraceMetrics metrics = new TraceMetrics(shards);
     return cache.isBypassed(call)
         ? metrics.execute(call, request)
@@ -64,6 +70,7 @@ public final class CachedTraceql {
     Set<String> warnings = new LinkedHashSet<>();
     List<Optional<Truncation>> truncations = new ArrayList<>();
     Map<String, IntervalTally> intervals = new LinkedHashMap<>();
+    WeightedSteps weighted = new WeightedSteps(steps);
     List<SpanMetricSeries> series =
         SeriesSplice.refine(
             query.expression(),
@@ -72,6 +79,7 @@ public final class CachedTraceql {
               warnings.addAll(found.warnings());
               truncations.add(found.truncation());
               found.intervals().forEach(tally -> intervals.putIfAbsent(tally.stage(), tally));
+              weighted.add(found.weighted());
               return found.series();
             },
             call.budget());
@@ -79,6 +87,7 @@ public final class CachedTraceql {
         steps,
         series,
         List.copyOf(intervals.values()),
+        weighted,
         List.copyOf(warnings),
         Truncation.ofAll(truncations.stream()));
   }
@@ -112,6 +121,7 @@ public final class CachedTraceql {
     Found found = cache.get(call, ChangedStore.TRACES, perStep);
     List<SpanMetricSeries> chosen =
         new SeriesSplice(function, steps).withExemplars(found.series(), exemplars);
-    return new Found(steps, chosen, found.intervals(), found.warnings(), found.truncation());
+    return new Found(
+        steps, chosen, found.intervals(), found.weighted(), found.warnings(), found.truncation());
   }
 }

@@ -12,6 +12,7 @@ import io.heliograph.query.shard.Shards;
 import io.heliograph.query.traceql.FromSample;
 import io.heliograph.query.traceql.TraceMetrics;
 import io.heliograph.query.traceql.TraceMetrics.Found;
+import io.heliograph.query.traceql.WeightedQueries;
 import io.heliograph.storage.budget.Truncation;
 import io.heliograph.storage.estimate.Estimation;
 import io.heliograph.storage.estimate.Read;
@@ -22,6 +23,7 @@ import io.heliograph.traceql.metrics.MetricSteps;
 import io.heliograph.traceql.metrics.SeriesSplice;
 import io.heliograph.traceql.metrics.SpanMetricSeries;
 import io.heliograph.traceql.metrics.SpanSeriesQuery;
+import io.heliograph.traceql.metrics.WeightedSteps;
 import io.heliograph.traceql.syntax.MetricExpr;
 import io.heliograph.traceql.syntax.Printer;
 import io.heliograph.traceql.syntax.Query;
@@ -51,6 +53,10 @@ public final class EstimatedSpans {
 
   /** Each function over spans is estimated and refined by itself, and operators follow. */
   public QueryTraceMetricsResponse metrics(Call call, QueryTraceMetricsRequest request) {
+    return WeightedQueries.execute(request, supported -> evaluate(call, supported));
+  }
+
+  private QueryTraceMetricsResponse evaluate(Call call, QueryTraceMetricsRequest request) {
     Query.Metrics query = TraceMetrics.query(request);
     if (request.getAccuracy() == Accuracy.ACCURACY_UNSPECIFIED
         || request.getExact()
@@ -180,7 +186,10 @@ public final class EstimatedSpans {
             splice.withEstimates(series, first, outcome.exact().orElseThrow().value().series());
         series = splice.withExemplars(series, exemplars);
       }
-      return new Found(steps, series, List.of(), outcome.warnings(), Optional.empty());
+      WeightedSteps weighted = new WeightedSteps(steps);
+      weighted.add(outcome.estimate().orElseThrow().value().weighted());
+      outcome.exact().ifPresent(read -> weighted.add(read.value().weighted()));
+      return new Found(steps, series, List.of(), weighted, outcome.warnings(), Optional.empty());
     }
   }
 

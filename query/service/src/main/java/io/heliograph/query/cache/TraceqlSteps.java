@@ -18,12 +18,14 @@ import io.heliograph.storage.change.DataChanges;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.traceql.evaluation.Label;
+import io.heliograph.traceql.metrics.Counting;
 import io.heliograph.traceql.metrics.CoveredSeries;
 import io.heliograph.traceql.metrics.IntervalTally;
 import io.heliograph.traceql.metrics.MetricSteps;
 import io.heliograph.traceql.metrics.SeriesSplice;
 import io.heliograph.traceql.metrics.SpanMetricSeries;
 import io.heliograph.traceql.metrics.SpanSeriesQuery;
+import io.heliograph.traceql.metrics.WeightedSteps;
 import io.heliograph.traceql.syntax.FieldValue;
 import io.heliograph.traceql.syntax.MetricExpr;
 import io.heliograph.traceql.syntax.Printer;
@@ -169,10 +171,13 @@ final class TraceqlSteps implements SteppedQuery<Found> {
   public Optional<Found> join(List<Piece<Found>> pieces) {
     SeriesSplice splice = new SeriesSplice((MetricExpr.OverTime) query.expression(), steps);
     Map<String, IntervalTally> intervals = new LinkedHashMap<>();
+    WeightedSteps weighted = new WeightedSteps(steps);
     for (Piece<Found> piece : pieces) {
+      weighted.add(piece.result().weighted(), stepsOf(piece.steps()));
       for (IntervalTally tally : piece.result().intervals()) {
         intervals
-            .computeIfAbsent(tally.stage(), stage -> new IntervalTally(stage, steps))
+            .computeIfAbsent(
+                tally.stage(), stage -> new IntervalTally(stage, steps, Counting.of(query)))
             .add(tally, stepsOf(piece.steps()));
       }
       splice.add(piece.result().series(), piece.result().steps(), stepsOf(piece.steps()));
@@ -184,7 +189,8 @@ final class TraceqlSteps implements SteppedQuery<Found> {
             ? List.of(Attempt.WITHOUT_DISTANT_SPANS)
             : List.of();
     return Optional.of(
-        new Found(steps, joined, List.copyOf(intervals.values()), warnings, Optional.empty()));
+        new Found(
+            steps, joined, List.copyOf(intervals.values()), weighted, warnings, Optional.empty()));
   }
 
   @Override
@@ -204,7 +210,8 @@ final class TraceqlSteps implements SteppedQuery<Found> {
     Truncation read = Truncation.after(stop.firstStepUnixNanos() - steps.stepNanos());
     List<String> warnings =
         Stream.concat(stop.warnings().stream(), joined.warnings().stream()).distinct().toList();
-    return new Found(steps, joined.series(), joined.intervals(), warnings, Optional.of(read));
+    return new Found(
+        steps, joined.series(), joined.intervals(), joined.weighted(), warnings, Optional.of(read));
   }
 
   @Override

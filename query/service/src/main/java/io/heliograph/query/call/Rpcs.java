@@ -89,7 +89,7 @@ public final class Rpcs {
                 observer,
                 precondition.apply(request),
                 call -> {
-                  A response = body.handle(call, request);
+                  A response = WeightedResponses.finish(body.handle(call, request));
                   return TruncatedResponses.finish(request, response, call.shards().warnings());
                 }));
   }

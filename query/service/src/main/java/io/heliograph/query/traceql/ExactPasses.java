@@ -9,6 +9,7 @@ import io.heliograph.traceql.metrics.ExactQuantiles;
 import io.heliograph.traceql.metrics.IntervalTally;
 import io.heliograph.traceql.metrics.SeriesAccumulator;
 import io.heliograph.traceql.metrics.SpanMetricSeries;
+import io.heliograph.traceql.metrics.WeightedSteps;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -42,7 +43,10 @@ final class ExactPasses {
    * @param warnings empty if the quantiles are exact
    */
   record Result(
-      List<SpanMetricSeries> series, List<IntervalTally> intervals, List<String> warnings) {}
+      List<SpanMetricSeries> series,
+      List<IntervalTally> intervals,
+      WeightedSteps weighted,
+      List<String> warnings) {}
 
   private final Shards shards;
   private final Call call;
@@ -87,7 +91,8 @@ final class ExactPasses {
       }
       call.budget().releaseAbove(reservedBytes);
     }
-    return Optional.of(new Result(quantiles.series(), buckets.intervals(), List.of()));
+    return Optional.of(
+        new Result(quantiles.series(), buckets.intervals(), buckets.weighted(), List.of()));
   }
 
   /** The warnings about missing shards are the call's, not the scan's. */
@@ -105,6 +110,7 @@ final class ExactPasses {
     return new Result(
         buckets.series(),
         buckets.intervals(),
+        buckets.weighted(),
         Stream.concat(causes.stream(), Stream.of(warning)).toList());
   }
 }

@@ -91,4 +91,9 @@ record JoinedSource(JoinedSpans spans) implements SpanColumnTable {
   public LongColumn durations() {
     return spans.durations();
   }
+
+  @Override
+  public double[] samplingWeights() {
+    return spans.samplingWeights();
+  }
 }

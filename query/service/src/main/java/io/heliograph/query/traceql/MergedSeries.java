@@ -20,6 +20,7 @@ public record MergedSeries(
   }
 
   public TraceMetrics.Found found(MetricSteps steps) {
-    return new TraceMetrics.Found(steps, total.series(), total.intervals(), warnings, truncation);
+    return new TraceMetrics.Found(
+        steps, total.series(), total.intervals(), total.weighted(), warnings, truncation);
   }
 }

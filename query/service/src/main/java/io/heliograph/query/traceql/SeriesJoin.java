@@ -41,7 +41,7 @@ record SeriesJoin(
                 .map(fields ->
                     new SeriesJoin(
                         JoinedSource.needed(spans),
-                        Projection.of(fields),
+                        Projection.of(fields).withWeights(),
                         new Aggregation<>(() -> new Tables(partials.get())))));
   }
 

@@ -9,6 +9,7 @@ import io.heliograph.storage.search.ScannedPage;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.traceql.metrics.SeriesAccumulator;
 import io.heliograph.traceql.metrics.SpanTotal;
+import io.heliograph.tracestore.page.PageWeights;
 import io.heliograph.tracestore.page.ServiceTally;
 import io.heliograph.tracestore.search.SpanRows;
 import java.util.List;
@@ -39,7 +40,8 @@ final class SpanAccumulator implements Accumulator<SpanRows, SpanAccumulator> {
 
   @Override
   public boolean addMetadata(ScannedPage page) {
-    return partial.addTotals(TimeRange.of(page.summary()), () -> totals(page));
+    return partial.addTotals(
+        TimeRange.of(page.summary()), () -> totals(page), () -> PageWeights.mayExist(page));
   }
 
   /**

@@ -54,7 +54,7 @@ public final class SpanIntervals {
         range,
         query.candidates(),
         JoinedSource.needed(query.intervalSpans()),
-        Projection.of(storedFields()));
+        Projection.of(storedFields()).withWeights());
   }
 
   /** The fields that {@link #in} reads. */

@@ -106,4 +106,9 @@ final class SpanSource implements SpanColumnTable {
     }
     return known;
   }
+
+  @Override
+  public double[] samplingWeights() {
+    return page.samplingWeights();
+  }
 }

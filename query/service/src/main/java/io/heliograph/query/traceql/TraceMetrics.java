@@ -32,6 +32,7 @@ import io.heliograph.traceql.metrics.MetricSteps;
 import io.heliograph.traceql.metrics.SeriesAccumulator;
 import io.heliograph.traceql.metrics.SpanMetricSeries;
 import io.heliograph.traceql.metrics.SpanSeriesQuery;
+import io.heliograph.traceql.metrics.WeightedSteps;
 import io.heliograph.traceql.syntax.Query;
 import io.heliograph.traceql.table.SpanColumnTable;
 import io.heliograph.tracestore.SampledSpans;
@@ -128,6 +129,7 @@ public final class TraceMetrics {
       MetricSteps steps,
       List<SpanMetricSeries> series,
       List<IntervalTally> intervals,
+      WeightedSteps weighted,
       List<String> warnings,
       Optional<Truncation> truncation) {}
 
@@ -165,7 +167,8 @@ public final class TraceMetrics {
           exact.warnings().stream()
               .filter(warning -> truncation.isEmpty() || !ExactPasses.isNotice(warning))
               .toList();
-      return new Found(steps, exact.series(), exact.intervals(), warnings, truncation);
+      return new Found(
+          steps, exact.series(), exact.intervals(), exact.weighted(), warnings, truncation);
     }
     return scanShards(call, pinned(call, metrics, steps, range, exemplars)).found(steps);
   }
@@ -230,6 +233,7 @@ public final class TraceMetrics {
         steps,
         total.series(),
         total.intervals(),
+        total.weighted(),
         parts.stream().flatMap(part -> part.warnings.stream()).distinct().toList(),
         Truncation.ofAll(parts.stream().map(EncodedPartial::truncation)));
   }
@@ -323,7 +327,7 @@ public final class TraceMetrics {
           outcome.warnings(),
           isFoundByCounted ? outcome.truncation() : Optional.empty());
     }
-    SpanParts parts = query.storedFields().map(SpanParts::of).orElse(SpanParts.ALL);
+    SpanParts parts = query.storedFields().map(SpanParts::of).orElse(SpanParts.ALL).withWeights();
     MetricSteps steps = request.steps();
     StepScan scan =
         new StepScan(
@@ -345,6 +349,7 @@ public final class TraceMetrics {
     QueryTraceMetricsResponse.Builder response =
         QueryTraceMetricsResponse.newBuilder()
             .setStatistics(ApiConversions.statistics(found.warnings(), call.budget().statistics()));
+    response.getStatisticsBuilder().setSampling(WeightedQueries.status(query, found));
     List<SpanMetricSeries> returned = found.series();
     if (found.truncation().isPresent()) {
       MetricSteps steps = found.steps();

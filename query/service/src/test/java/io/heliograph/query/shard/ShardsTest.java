@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.google.common.collect.ImmutableList;
+import io.heliograph.api.v1.QueryTraceMetricsRequest;
+import io.heliograph.api.v1.QueryTraceMetricsResponse;
+import io.heliograph.api.v1.SamplingStatus;
 import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.query.ShardedFixture;
@@ -14,6 +17,7 @@ import io.heliograph.query.call.CallShards;
 import io.heliograph.query.call.CallShards.Policy;
 import io.heliograph.query.shard.codec.ShardCodecs;
 import io.heliograph.query.shard.transport.Replica;
+import io.heliograph.query.traceql.WeightedQueries;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
@@ -194,6 +198,29 @@ class ShardsTest {
     assertThatThrownBy(() -> shards.one(call(Policy.PARTIAL), 2, run, ""))
         .hasMessage(
             "FAILED_PRECONDITION: a server of shard 2 runs a release without TraceQL intervals; upgrade it");
+  }
+
+  @Test
+  void release_without_weights_counts_stored_spans_and_says_so() {
+    part =
+        (_, _, _) -> {
+          throw ApiErrors.invalid("query", "the hint extrapolate=true is not supported");
+        };
+    var request =
+        QueryTraceMetricsRequest.newBuilder().setQuery("{ } | rate() with (extrapolate=true)");
+
+    QueryTraceMetricsResponse response =
+        WeightedQueries.execute(
+            request.build(),
+            sent -> {
+              if (sent.getQuery().contains("extrapolate=true")) {
+                var _ = shards.one(call(Policy.PARTIAL), 2, run, "");
+              }
+              return QueryTraceMetricsResponse.getDefaultInstance();
+            });
+
+    assertThat(response.getStatistics().getSampling())
+        .isEqualTo(SamplingStatus.SAMPLING_STATUS_UNSUPPORTED);
   }
 
   @Test

@@ -33,8 +33,9 @@ sealed interface CellValues
    *
    * @param cells the cell of each group, or {@link #NO_CELL}
    * @param values parallel to the rows of the groups; NaN is skipped
+   * @param weights from {@link Counting#ofRows}
    */
-  void add(GroupNumbers groups, int[] cells, double[] values);
+  void add(GroupNumbers groups, int[] cells, double[] values, long[] weights);
 
   /** Adds a cell of another instance of the same class. */
   void merge(int cell, CellValues other, int otherCell);
@@ -46,23 +47,26 @@ sealed interface CellValues
   void merge(int cell, ByteInput in);
 
   static CellValues of(OverTimeFunction function, MemoryTracker memory) {
+    Counting counting = function.counting();
     return switch (function.function()) {
-      case RATE, COUNT -> new SpanCounts(memory);
+      case RATE, COUNT -> new SpanCounts(counting, memory);
       case MIN -> new Extremes(1, memory);
       case MAX -> new Extremes(-1, memory);
-      case AVERAGE, SUM -> new Sums(memory);
-      case QUANTILE -> new Histograms(false, function.retainsValues(), memory);
-      case HISTOGRAM -> new Histograms(true, false, memory);
+      case AVERAGE, SUM -> new Sums(counting, memory);
+      case QUANTILE -> new Histograms(false, function.retainsValues(), counting, memory);
+      case HISTOGRAM -> new Histograms(true, false, counting, memory);
     };
   }
 
   /** Span counts. */
   final class SpanCounts implements CellValues {
+    private final Counting counting;
 
     private final MemoryTracker memory;
     private long[] counts = {};
 
-    private SpanCounts(MemoryTracker memory) {
+    private SpanCounts(Counting counting, MemoryTracker memory) {
+      this.counting = counting;
       this.memory = memory;
     }
 
@@ -74,11 +78,25 @@ sealed interface CellValues
     }
 
     @Override
-    public void add(GroupNumbers groups, int[] cells, double[] values) {
+    public void add(GroupNumbers groups, int[] cells, double[] values, long[] weights) {
+      if (weights.length > 0) {
+        addWeighted(groups, cells, weights);
+        return;
+      }
       int[] sizes = groups.sizes();
       for (int group : groups.used()) {
         if (cells[group] != NO_CELL) {
-          add(cells[group], sizes[group]);
+          add(cells[group], counting.unit * sizes[group]);
+        }
+      }
+    }
+
+    private void addWeighted(GroupNumbers groups, int[] cells, long[] weights) {
+      int[] groupOfSpan = groups.groups();
+      for (int span = 0; span < groups.size(); span++) {
+        int cell = cells[groupOfSpan[span]];
+        if (cell != NO_CELL) {
+          add(cell, weights[groups.row(span)]);
         }
       }
     }
@@ -89,7 +107,7 @@ sealed interface CellValues
 
     @Override
     public void merge(int cell, CellValues other, int otherCell) {
-      add(cell, ((SpanCounts) other).count(otherCell));
+      add(cell, ((SpanCounts) other).counts[otherCell]);
     }
 
     @Override
@@ -102,8 +120,8 @@ sealed interface CellValues
       add(cell, in.varint());
     }
 
-    long count(int cell) {
-      return counts[cell];
+    double count(int cell) {
+      return counting.spans(counts[cell]);
     }
   }
 
@@ -131,7 +149,7 @@ sealed interface CellValues
     }
 
     @Override
-    public void add(GroupNumbers groups, int[] cells, double[] values) {
+    public void add(GroupNumbers groups, int[] cells, double[] values, long[] weights) {
       int[] groupOfSpan = groups.groups();
       for (int span = 0; span < groups.size(); span++) {
         int cell = cells[groupOfSpan[span]];
@@ -171,6 +189,7 @@ sealed interface CellValues
 
   /** Exact sums. Integers, such as durations, are added as longs while their sum fits. */
   final class Sums implements CellValues {
+    private final Counting counting;
 
     /** Two numbers in {@code [-LIMIT, LIMIT)} are added without overflow. */
     private static final long LIMIT = 1L << 61;
@@ -180,7 +199,8 @@ sealed interface CellValues
     private long[] integers = {};
     private @Nullable ExactSum[] others = {};
 
-    private Sums(MemoryTracker memory) {
+    private Sums(Counting counting, MemoryTracker memory) {
+      this.counting = counting;
       this.memory = memory;
     }
 
@@ -195,24 +215,27 @@ sealed interface CellValues
     }
 
     @Override
-    public void add(GroupNumbers groups, int[] cells, double[] values) {
+    public void add(GroupNumbers groups, int[] cells, double[] values, long[] weights) {
       int[] groupOfSpan = groups.groups();
       for (int span = 0; span < groups.size(); span++) {
         int cell = cells[groupOfSpan[span]];
-        if (cell != NO_CELL) {
-          add(cell, values[span]);
+        if (cell != NO_CELL && weights.length == 0) {
+          add(cell, values[span], counting.unit);
+        } else if (cell != NO_CELL) {
+          long weight = weights[groups.row(span)];
+          add(cell, counting.spans(weight) * values[span], weight);
         }
       }
     }
 
-    private void add(int cell, double value) {
+    private void add(int cell, double value, long weight) {
       long integer = (long) value;
       if ((double) integer == value && isWithinLimit(integer)) {
         addInteger(cell, integer);
-        counts[cell]++;
+        counts[cell] += weight;
       } else if (!Double.isNaN(value)) {
         others(cell).add(value);
-        counts[cell]++;
+        counts[cell] += weight;
       }
     }
 
@@ -270,8 +293,8 @@ sealed interface CellValues
       }
     }
 
-    long count(int cell) {
-      return counts[cell];
+    double count(int cell) {
+      return counting.spans(counts[cell]);
     }
 
     /** NaN if the cell has no value. */
@@ -288,17 +311,23 @@ sealed interface CellValues
 
   /** Value counts for each of the {@link Buckets}, or for each power of two. */
   final class Histograms implements CellValues {
+    private final Counting counting;
 
     private final boolean isByDoubling;
     private final MemoryTracker memory;
     private @Nullable Counts[] histograms = {};
+
+    /** By cell: the part of its counts that is due to weights above 1. */
+    private long[] added = {};
 
     /** Reused for each table: the bucket of each span. */
     private int[] buckets = {};
 
     private final @Nullable RetainedKeys retained;
 
-    private Histograms(boolean isByDoubling, boolean retainsValues, MemoryTracker memory) {
+    private Histograms(
+        boolean isByDoubling, boolean retainsValues, Counting counting, MemoryTracker memory) {
+      this.counting = counting;
       this.retained = retainsValues ? new RetainedKeys(memory) : null;
       this.isByDoubling = isByDoubling;
       this.memory = memory;
@@ -308,7 +337,8 @@ sealed interface CellValues
     public void grow(int cellCount) {
       if (cellCount > histograms.length) {
         histograms =
-            Arrays.copyOf(histograms, memory.grow(histograms.length, cellCount, Long.BYTES));
+            Arrays.copyOf(histograms, memory.grow(histograms.length, cellCount, 2 * Long.BYTES));
+        added = Arrays.copyOf(added, histograms.length);
         if (retained != null) {
           retained.grow(histograms.length);
         }
@@ -316,7 +346,7 @@ sealed interface CellValues
     }
 
     @Override
-    public void add(GroupNumbers groups, int[] cells, double[] values) {
+    public void add(GroupNumbers groups, int[] cells, double[] values, long[] weights) {
       int[] groupOfSpan = groups.groups();
       int count = groups.size();
       if (buckets.length < count) {
@@ -324,17 +354,35 @@ sealed interface CellValues
       }
       // Two short loops run faster than one with a long chain of dependent steps.
       Buckets.of(values, count, buckets);
+      long unit = counting.unit;
       for (int span = 0; span < count; span++) {
         int cell = cells[groupOfSpan[span]];
         int bucket = buckets[span];
         if (bucket != Buckets.NONE && cell != NO_CELL) {
-          getOrCreate(cell).add(isByDoubling ? Buckets.doubling(bucket) : bucket, 1);
+          getOrCreate(cell).add(isByDoubling ? Buckets.doubling(bucket) : bucket, unit);
         }
+      }
+      if (weights.length > 0) {
+        addWeights(groups, cells, weights);
       }
       for (int span = 0; retained != null && span < count; span++) {
         int cell = cells[groupOfSpan[span]];
         if (buckets[span] != Buckets.NONE && cell != NO_CELL) {
           retained.add(cell, KeyRange.key(values[span]));
+        }
+      }
+    }
+
+    /** Raises the counts of a table's spans from the unit to their weights. */
+    private void addWeights(GroupNumbers groups, int[] cells, long[] weights) {
+      int[] groupOfSpan = groups.groups();
+      for (int span = 0; span < groups.size(); span++) {
+        int cell = cells[groupOfSpan[span]];
+        int bucket = buckets[span];
+        if (bucket != Buckets.NONE && cell != NO_CELL) {
+          long more = weights[groups.row(span)] - counting.unit;
+          getOrCreate(cell).add(isByDoubling ? Buckets.doubling(bucket) : bucket, more);
+          added[cell] += more;
         }
       }
     }
@@ -353,6 +401,7 @@ sealed interface CellValues
       Counts theirs = ((Histograms) other).histograms[otherCell];
       if (theirs != null) {
         getOrCreate(cell).add(theirs);
+        added[cell] += ((Histograms) other).added[otherCell];
       }
       if (retained != null) {
         retained.merge(cell, requireNonNull(((Histograms) other).retained), otherCell);
@@ -362,6 +411,9 @@ sealed interface CellValues
     @Override
     public void encode(int cell, ByteOutput out) {
       PartialCodec.write(histograms[cell], out);
+      if (counting == Counting.WEIGHTED) {
+        out.varint(added[cell]);
+      }
       if (retained != null) {
         retained.encode(cell, out);
       }
@@ -370,6 +422,9 @@ sealed interface CellValues
     @Override
     public void merge(int cell, ByteInput in) {
       PartialCodec.addCounts(in, () -> getOrCreate(cell));
+      if (counting == Counting.WEIGHTED) {
+        added[cell] += in.varint();
+      }
       if (retained != null) {
         retained.merge(cell, in);
       }
@@ -378,9 +433,16 @@ sealed interface CellValues
     /** The keys that hold a rank among the values of a cell: a bucket, or one retained key. */
     KeyRange range(int cell, long rank) {
       Counts histogram = requireNonNull(histograms[cell]);
-      return retained != null && retained.count(cell) == histogram.total()
-          ? retained.select(cell, rank)
+      // Retained keys have no weights, so they add up to the total only if all weights are 1.
+      return retained != null && counting.unit * retained.count(cell) == histogram.total()
+          ? retained.select(cell, Math.ceilDiv(rank, counting.unit))
           : Buckets.range(histogram, rank);
+    }
+
+    /** The number of stored values of a cell. */
+    long valueCount(int cell) {
+      Counts histogram = histograms[cell];
+      return histogram == null ? 0 : (histogram.total() - added[cell]) / counting.unit;
     }
 
     /** Null if the cell has no value. */

@@ -26,8 +26,9 @@ interface Collector {
    *
    * @param inRange the spans that may be aggregated; other spans may still affect which of them
    *     match
+   * @return the spans whose sampling weights would affect the series
    */
-  void add(TableView table, RowSet inRange);
+  RowSet add(TableView table, RowSet inRange);
 
   /**
    * Whether a table whose spans all start in one step has to be read despite its totals.

@@ -15,16 +15,21 @@ record Comparison(
     MetricExpr.Comparison expression,
     SpanSelection spans,
     SharedPageFilter selection,
-    MetricSteps steps)
+    MetricSteps steps,
+    Counting counting)
     implements SpanFunction {
 
   static Comparison of(
-      MetricExpr.Comparison expression, ConditionCompiler conditions, MetricSteps steps) {
+      MetricExpr.Comparison expression,
+      ConditionCompiler conditions,
+      MetricSteps steps,
+      Counting counting) {
     return new Comparison(
         expression,
         new SpanSelection(expression.spans(), conditions),
         SharedPageFilter.compile(conditions.condition(expression.selection().condition())),
-        steps);
+        steps,
+        counting);
   }
 
   @Override

@@ -19,6 +19,7 @@ import io.heliograph.traceql.table.SpanColumnTable;
 import io.heliograph.traceql.table.StoredColumn;
 import io.heliograph.traceql.table.TableView;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,24 +56,37 @@ final class ComparisonCollector implements Collector {
   }
 
   @Override
-  public void add(TableView table, RowSet inRange) {
+  public RowSet add(TableView table, RowSet inRange) {
     int[] steps = steps(table.spans());
     RowSet rows =
         OverTimeFunction.rows(comparison.spans(), table, inRange)
             .where(row -> steps[row] != MetricSteps.NONE);
     if (rows.isEmpty()) {
-      return;
+      return rows;
     }
     TableView view = comparison.spans().view(table);
     RowSet selected = comparison.selection().evaluate(view, table.budget());
     selected.and(rows);
     RowSet inWindow = inWindow(selected, table.spans());
 
+    long[] weights = weights(table.spans());
     for (FieldExpr.Field field : fields(table.spans())) {
       table.budget().checkTime();
       Column column = new StoredColumn(FieldSource.values(field, view), field.type());
-      tally(Printer.print(field)).add(column.codes(rows), rows, inWindow, steps, sample);
+      tally(Printer.print(field)).add(column.codes(rows), rows, inWindow, steps, weights);
     }
+    return rows;
+  }
+
+  /** As {@link Counting#ofRows}, multiplied by the weights in the stored sample. */
+  private long[] weights(SpanColumnTable spans) {
+    long[] own = comparison.counting().ofRows(spans);
+    if (sample == null) {
+      return own;
+    }
+    long[] both = sample.weights.clone();
+    Arrays.setAll(both, row -> both[row] * comparison.counting().at(own, row));
+    return both;
   }
 
   /** The step of each row. */
@@ -100,7 +114,8 @@ final class ComparisonCollector implements Collector {
   }
 
   private FieldTally tally(String name) {
-    return tallies.computeIfAbsent(name, ignored -> new FieldTally(comparison.steps(), memory));
+    return tallies.computeIfAbsent(
+        name, ignored -> new FieldTally(comparison.steps(), comparison.counting(), memory));
   }
 
   private static List<FieldExpr.Field> fields(SpanColumnTable spans) {

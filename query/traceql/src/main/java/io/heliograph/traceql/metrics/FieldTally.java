@@ -61,6 +61,7 @@ final class FieldTally {
   }
 
   private final MetricSteps steps;
+  private final Counting counting;
   private final MemoryTracker memory;
   private final Map<FieldValue, Sides> values = new HashMap<>();
   private final Sides totals;
@@ -68,8 +69,9 @@ final class FieldTally {
   /** A value is sampled if these bits of its hash are zero. */
   private int mask;
 
-  FieldTally(MetricSteps steps, MemoryTracker memory) {
+  FieldTally(MetricSteps steps, Counting counting, MemoryTracker memory) {
     this.steps = steps;
+    this.counting = counting;
     this.memory = memory;
     this.totals = newSides();
   }
@@ -87,8 +89,7 @@ final class FieldTally {
    *
    * @param stepsOfRows the step in which each row's span starts
    */
-  void add(
-      Codes codes, RowSet rows, RowSet selected, int[] stepsOfRows, @Nullable SampledRows sample) {
+  void add(Codes codes, RowSet rows, RowSet selected, int[] stepsOfRows, long[] weights) {
     @Nullable Sides[] byCode = new Sides[codes.count()];
     boolean[] isKnown = new boolean[codes.count()];
     boolean[] isNil = new boolean[codes.count()];
@@ -102,11 +103,7 @@ final class FieldTally {
         byCode[code] = isNil[code] || !isCounted(value) ? null : sides(value);
       }
       if (!isNil[code]) {
-        count(
-            byCode[code],
-            stepsOfRows[row],
-            selected.contains(row),
-            sample == null ? 1 : sample.weights[row]);
+        count(byCode[code], stepsOfRows[row], selected.contains(row), counting.at(weights, row));
       }
     }
     downsample();
@@ -213,6 +210,8 @@ final class FieldTally {
 
   private SpanMetricSeries series(Label type, Label value, Counts counts) {
     return new SpanMetricSeries(
-        List.of(type, value), memory.values(steps.count(), counts::at), List.of());
+        List.of(type, value),
+        memory.values(steps.count(), step -> counting.spans(counts.at(step))),
+        List.of());
   }
 }

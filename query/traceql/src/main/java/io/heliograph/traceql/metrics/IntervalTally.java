@@ -23,6 +23,7 @@ public final class IntervalTally {
 
   private final String stage;
   private final MetricSteps steps;
+  private final Counting counting;
 
   /** By step, then by outcome. */
   private final long[] counts;
@@ -30,9 +31,10 @@ public final class IntervalTally {
   /**
    * @param stage the query up to the interval stage
    */
-  public IntervalTally(String stage, MetricSteps steps) {
+  public IntervalTally(String stage, MetricSteps steps, Counting counting) {
     this.stage = stage;
     this.steps = steps;
+    this.counting = counting;
     this.counts = new long[OUTCOMES * steps.count()];
   }
 
@@ -46,7 +48,7 @@ public final class IntervalTally {
     for (int step = 0; step < steps.count(); step++) {
       total += counts[index(step, outcome)];
     }
-    return total;
+    return Math.round(counting.spans(total));
   }
 
   public long sizeBytes() {
@@ -61,23 +63,25 @@ public final class IntervalTally {
   /** Counts each point in the step in which its span starts. */
   void add(Intervals intervals, SpanColumnTable spans, RowSet inRange) {
     StepCursor cursor = new StepCursor(steps, spans);
-    add(Outcome.COMPLETE, intervals.toRows(), inRange, cursor);
-    add(Outcome.NEGATIVE, intervals.negative(), inRange, cursor);
-    add(Outcome.MISSING_TO, intervals.missingTo(), inRange, cursor);
-    add(Outcome.MISSING_FROM, intervals.missingFrom(), inRange, cursor);
+    long[] weights = counting.ofRows(spans);
+    add(Outcome.COMPLETE, intervals.toRows(), inRange, cursor, weights);
+    add(Outcome.NEGATIVE, intervals.negative(), inRange, cursor, weights);
+    add(Outcome.MISSING_TO, intervals.missingTo(), inRange, cursor, weights);
+    add(Outcome.MISSING_FROM, intervals.missingFrom(), inRange, cursor, weights);
   }
 
-  private void add(Outcome outcome, RowSet rows, RowSet inRange, StepCursor cursor) {
+  private void add(
+      Outcome outcome, RowSet rows, RowSet inRange, StepCursor cursor, long[] weights) {
     RowSet counted = rows.copy();
     counted.and(inRange);
-    if (cursor.isOneStep()) {
-      counts[index(cursor.of(0), outcome)] += counted.count();
+    if (cursor.isOneStep() && weights.length == 0) {
+      counts[index(cursor.of(0), outcome)] += counting.unit * counted.count();
       return;
     }
     for (int row = counted.next(0); row >= 0; row = counted.next(row + 1)) {
       int step = cursor.of(row);
       if (step != MetricSteps.NONE) {
-        counts[index(step, outcome)]++;
+        counts[index(step, outcome)] += counting.at(weights, row);
       }
     }
   }

@@ -47,6 +47,9 @@ final class OverTimeCollector implements Collector {
 
   private int[] stepCodes = {};
 
+  /** {@link Counting#ofRows} of the current table. */
+  private long[] weights = {};
+
   OverTimeCollector(OverTimeFunction function, MemoryTracker memory) {
     this(function, CellValues.of(function, memory), function.exemplarsMax(), memory);
   }
@@ -63,7 +66,9 @@ final class OverTimeCollector implements Collector {
 
   /** A collector for a later pass of {@link ExactQuantiles}. It has no series or exemplars. */
   static OverTimeCollector ofPass(OverTimeFunction function, PassPlan plan, MemoryTracker memory) {
-    var collector = new OverTimeCollector(function, new RangeValues(plan, memory), 0, memory);
+    var collector =
+        new OverTimeCollector(
+            function, new RangeValues(plan, function.counting(), memory), 0, memory);
     ByteInput in = plan.cells();
     IntSupplier series = collector.addSeries(in);
     for (int cell = 0; cell < plan.cellCount(); cell++) {
@@ -73,18 +78,19 @@ final class OverTimeCollector implements Collector {
   }
 
   @Override
-  public void add(TableView table, RowSet inRange) {
+  public RowSet add(TableView table, RowSet inRange) {
     RowSet rows = OverTimeFunction.rows(function.spans(), table, inRange);
     if (rows.isEmpty()) {
-      return;
+      return rows;
     }
     Optional<Column> field = function.field().map(operand -> operand.in(table));
     field.ifPresent(column -> column.retainPresent(rows));
     if (rows.isEmpty()) {
-      return;
+      return rows;
     }
     groups.select(rows);
     growBuffers();
+    weights = function.counting().ofRows(table.spans());
     field.ifPresent(column -> column.readNumbers(rows, values));
     List<SeriesKeys.Split> labels = new ArrayList<>();
     for (Operand operand : function.by()) {
@@ -96,6 +102,7 @@ final class OverTimeCollector implements Collector {
     } else {
       addToSteps(table.spans(), labels);
     }
+    return function.isExtreme() ? RowSet.none(rows.size()) : rows;
   }
 
   private void growBuffers() {
@@ -169,7 +176,7 @@ final class OverTimeCollector implements Collector {
               : cells.number(series[group], steps[group]);
     }
     aggregates.grow(cells.count());
-    aggregates.add(groups, cellOfGroup, values);
+    aggregates.add(groups, cellOfGroup, values, weights);
   }
 
   @Override
@@ -191,7 +198,7 @@ final class OverTimeCollector implements Collector {
         List<FieldValue> labels = query.labels(total);
         int cell = cells.number(keys.number(labels), step);
         counts.grow(cells.count());
-        counts.add(cell, total.spans());
+        counts.add(cell, function.counting().unit * total.spans());
       }
     }
   }
@@ -256,6 +263,10 @@ final class OverTimeCollector implements Collector {
   @Override
   public long matchedUnits() {
     return ((SampledCells) aggregates).units();
+  }
+
+  Counting counting() {
+    return function.counting();
   }
 
   int cellCount() {

@@ -27,6 +27,7 @@ record OverTimeFunction(
     Optional<Operand> field,
     List<Operand> by,
     MetricSteps steps,
+    Counting counting,
     int exemplarsMax,
     boolean retainsValues,
     Optional<TotalsQuery> totals)
@@ -36,6 +37,7 @@ record OverTimeFunction(
       MetricExpr.OverTime expression,
       ConditionCompiler conditions,
       MetricSteps steps,
+      Counting counting,
       int exemplarsMax,
       boolean retainsValues) {
     SpanSelection spans = new SpanSelection(expression.spans(), conditions);
@@ -45,6 +47,7 @@ record OverTimeFunction(
         expression.field().map(conditions::operand).map(spans::bind),
         expression.by().stream().map(conditions::operand).map(spans::bind).toList(),
         steps,
+        counting,
         exemplarsMax,
         retainsValues,
         steps.areWindows() ? Optional.empty() : TotalsQuery.of(expression));
@@ -68,6 +71,11 @@ record OverTimeFunction(
 
   MetricExpr.Function function() {
     return expression.function();
+  }
+
+  /** Whether it is a minimum or a maximum, which weights do not change. */
+  boolean isExtreme() {
+    return function() == MetricExpr.Function.MIN || function() == MetricExpr.Function.MAX;
   }
 
   List<String> labelNames() {

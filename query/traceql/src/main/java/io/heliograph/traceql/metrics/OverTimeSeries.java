@@ -161,7 +161,7 @@ final class OverTimeSeries {
     List<Exemplar> unassigned = exemplars;
     long[] valueCounts = new long[function.steps().count()];
     cellsOfSeries.forEach(
-        series, cell -> valueCounts[cells.second(cell)] = total(histograms.histogram(cell)));
+        series, cell -> valueCounts[cells.second(cell)] = histograms.valueCount(cell));
     for (int i = 0; i < quantiles.size(); i++) {
       int quantile = i;
       double[] values = values(series, Double.NaN, cell -> cellQuantiles.value(cell, quantile));
@@ -260,10 +260,6 @@ final class OverTimeSeries {
         inUnits(exemplars));
   }
 
-  private static long total(@Nullable Counts histogram) {
-    return histogram == null ? 0 : histogram.total();
-  }
-
   /** Writes one series per non-empty power of two, which limits the number of series. */
   private void buckets(
       int series,
@@ -296,7 +292,7 @@ final class OverTimeSeries {
     }
   }
 
-  private static double count(@Nullable Counts histogram, int doubling) {
-    return histogram == null ? 0 : (double) histogram.at(doubling);
+  private double count(@Nullable Counts histogram, int doubling) {
+    return histogram == null ? 0 : function.counting().spans(histogram.at(doubling));
   }
 }

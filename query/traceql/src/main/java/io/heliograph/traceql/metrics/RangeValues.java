@@ -3,8 +3,8 @@ package io.heliograph.traceql.metrics;
 import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.storage.aggregate.GroupNumbers;
-import io.heliograph.storage.table.Quickselect;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The values that a pass finds in the ranges of a {@link PassPlan}. A range has either all its keys
@@ -24,28 +24,34 @@ final class RangeValues implements CellValues {
   private static final long[] EMPTY = {};
 
   private final PassPlan plan;
+  private final Counting counting;
   private final MemoryTracker memory;
 
   /** The number of values at each {@link PassPlan#position}, at that position plus the cell. */
   private final long[] counts;
 
-  /** By range: its keys or its slots. */
+  /** By range: its slots, if it is subdivided. */
   private final long[][] contents;
 
-  RangeValues(PassPlan plan, MemoryTracker memory) {
+  /** By range: its keys, if it is collected and has any. */
+  private final @Nullable CollectedKeys[] collected;
+
+  RangeValues(PassPlan plan, Counting counting, MemoryTracker memory) {
+    this.counting = counting;
     this.plan = plan;
     this.memory = memory;
-    memory.take(Long.BYTES * (3L * plan.rangeCount() + plan.cellCount()));
+    memory.take(Long.BYTES * (4L * plan.rangeCount() + plan.cellCount()));
     counts = new long[2 * plan.rangeCount() + plan.cellCount()];
     contents = new long[plan.rangeCount()][];
     Arrays.fill(contents, EMPTY);
+    collected = new CollectedKeys[plan.rangeCount()];
   }
 
   @Override
   public void grow(int cellCount) {}
 
   @Override
-  public void add(GroupNumbers groups, int[] cells, double[] values) {
+  public void add(GroupNumbers groups, int[] cells, double[] values, long[] weights) {
     int[] groupOfSpan = groups.groups();
     int size = groups.size();
     for (int span = 0; span < size; span++) {
@@ -53,10 +59,11 @@ final class RangeValues implements CellValues {
       if (isPlanned(cell) && !Double.isNaN(values[span])) {
         long key = KeyRange.key(values[span]);
         int position = plan.position(cell, key);
+        long weight = weights.length == 0 ? counting.unit : weights[groups.row(span)];
         if ((position & 1) == 0) {
-          counts[position + cell]++;
+          counts[position + cell] += weight;
         } else {
-          addKey(cell, position >> 1, key);
+          addKey(cell, position >> 1, key, weight);
         }
       }
     }
@@ -70,13 +77,22 @@ final class RangeValues implements CellValues {
     return 2 * range + 1 + cell;
   }
 
-  private void addKey(int cell, int range, long key) {
+  private void addKey(int cell, int range, long key, long weight) {
     if (plan.slotCount(range) == PassPlan.COLLECTED) {
-      int size = Math.toIntExact(counts[inside(cell, range)]++);
-      withLength(range, size + 1)[size] = key;
+      counts[inside(cell, range)] += weight;
+      keys(range).add(key, weight);
     } else {
-      addToSlot(cell, range, 1, key, key);
+      addToSlot(cell, range, weight, key, key);
     }
+  }
+
+  private CollectedKeys keys(int range) {
+    CollectedKeys keys = collected[range];
+    if (keys == null) {
+      keys = new CollectedKeys(counting, memory);
+      collected[range] = keys;
+    }
+    return keys;
   }
 
   private void addToSlot(int cell, int range, long count, long min, long max) {
@@ -104,14 +120,12 @@ final class RangeValues implements CellValues {
     void accept(long count, long min, long max);
   }
 
-  private void forEach(int cell, int range, Entries entries) {
-    long[] content = contents[range];
-    if (plan.slotCount(range) == PassPlan.COLLECTED) {
-      for (int i = 0; i < counts[inside(cell, range)]; i++) {
-        entries.accept(1, content[i], content[i]);
-      }
-      return;
+  private void forEach(int range, Entries entries) {
+    CollectedKeys keys = collected[range];
+    for (int i = 0; keys != null && i < keys.size(); i++) {
+      entries.accept(keys.weight(i), keys.key(i), keys.key(i));
     }
+    long[] content = contents[range];
     for (int at = 0; at + SLOT_LENGTH <= content.length; at += SLOT_LENGTH) {
       if (content[at + COUNT] > 0) {
         entries.accept(content[at + COUNT], content[at + MIN], content[at + MAX]);
@@ -121,7 +135,7 @@ final class RangeValues implements CellValues {
 
   private Entries adding(int cell, int range) {
     return plan.slotCount(range) == PassPlan.COLLECTED
-        ? (_, key, _) -> addKey(cell, range, key)
+        ? (weight, key, _) -> addKey(cell, range, key, weight)
         : (count, min, max) -> addToSlot(cell, range, count, min, max);
   }
 
@@ -135,7 +149,7 @@ final class RangeValues implements CellValues {
     int end = plan.firstRange(cell + 1);
     for (int range = plan.firstRange(cell); range < end; range++) {
       counts[2 * range + cell] += theirs.counts[2 * range + cell];
-      theirs.forEach(cell, range, adding(cell, range));
+      theirs.forEach(range, adding(cell, range));
     }
     counts[2 * end + cell] += theirs.counts[2 * end + cell];
   }
@@ -150,12 +164,11 @@ final class RangeValues implements CellValues {
       out.varint(counts[2 * range + cell]);
       long low = plan.low(range);
       forEach(
-          cell,
           range,
           (count, min, max) -> {
             out.varint(count);
             out.varint(min - low);
-            if (count > 1) {
+            if (count > counting.unit) {
               out.varint(max - min);
             }
           });
@@ -175,7 +188,7 @@ final class RangeValues implements CellValues {
       Entries entries = adding(cell, range);
       for (long count = in.varint(); count != 0; count = in.varint()) {
         long min = plan.low(range) + in.varint();
-        entries.accept(count, min, count > 1 ? min + in.varint() : min);
+        entries.accept(count, min, count > counting.unit ? min + in.varint() : min);
       }
     }
     counts[2 * end + cell] += in.varint();
@@ -205,9 +218,8 @@ final class RangeValues implements CellValues {
     int range = plan.position(cell, planned.low()) >> 1;
     long[] content = contents[range];
     if (plan.slotCount(range) == PassPlan.COLLECTED) {
-      int index = (int) (rank - planned.below() - 1);
-      Quickselect.select(content, (int) planned.count(), index);
-      return new KeyRange(content[index], content[index], rank - 1, 1);
+      long key = keys(range).select(rank - planned.below());
+      return new KeyRange(key, key, rank - 1, 1);
     }
     long below = planned.below();
     int at = 0;

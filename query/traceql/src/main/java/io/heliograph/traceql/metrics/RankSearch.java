@@ -90,7 +90,7 @@ final class RankSearch {
    */
   void plan(long valuesMax, ByteOutput out) {
     List<List<KeyRange>> open = Arrays.stream(openCells).mapToObj(this::openRanges).toList();
-    long[] counts = open.stream().flatMap(List::stream).mapToLong(KeyRange::count).toArray();
+    long[] counts = open.stream().flatMap(List::stream).mapToLong(this::valuesAtMost).toArray();
     long countMax = Math.max(ALWAYS_COLLECTED, smallestExcluded(counts, valuesMax) - 1);
     long subdivided = Arrays.stream(counts).filter(count -> count > countMax).count();
     long share = valuesMax / VALUES_PER_SLOT / Math.max(1, subdivided);
@@ -98,7 +98,12 @@ final class RankSearch {
     ByteOutput cells = new ByteOutput(256);
     buckets.encodeCells(openCells, cells);
     PassPlan.encode(
-        cells, open, range -> range.count() > countMax ? slotCount : PassPlan.COLLECTED, out);
+        cells, open, range -> valuesAtMost(range) > countMax ? slotCount : PassPlan.COLLECTED, out);
+  }
+
+  /** A range has fewer stored values than this if they have weights. */
+  private long valuesAtMost(KeyRange range) {
+    return range.count() / buckets.counting().unit;
   }
 
   /** Sorts the counts, and returns the first at which their sum exceeds a limit. */

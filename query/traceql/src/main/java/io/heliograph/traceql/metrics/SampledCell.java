@@ -42,7 +42,7 @@ final class SampledCell {
 
   /* The bucket of the last span, and the weights of its trace's spans there. */
   private int lastBucket;
-  private long bucketWeight;
+  private double bucketWeight;
 
   SampledCell(Function function, MemoryTracker memory) {
     memory.take(2L * SampledMean.SIZE_BYTES);
@@ -51,20 +51,28 @@ final class SampledCell {
     this.variances = new Counts(memory::take);
   }
 
-  void add(long unit, long weight, long possibleWeight, double value) {
-    values.add(unit, (double) weight, value);
+  /**
+   * @param weight the number of stored traces that the span's trace stands for
+   * @param spans the number of spans that the stored span represents, if the query extrapolates
+   */
+  void add(long unit, long weight, long possibleWeight, double spans, double value) {
+    long before = Math.round(count().value());
+    values.add(unit, (double) weight, spans, value);
     min = Math.min(min, value);
     max = Math.max(max, value);
-    weightMax = Math.max(weightMax, possibleWeight);
+    weightMax = Math.max(weightMax, Math.round((possibleWeight - 1) * spans) + 1);
     boolean isQuantile = function == Function.QUANTILE;
     if (isQuantile || function == Function.HISTOGRAM) {
       int bucket = isQuantile ? Buckets.of(value) : Buckets.doubling(Buckets.of(value));
-      long traceWeight = (long) count().unitSum();
-      bucketWeight = weight + (traceWeight > weight && bucket == lastBucket ? bucketWeight : 0);
+      double own = weight * spans;
+      double traceWeight = count().unitSum();
+      bucketWeight = own + (traceWeight > own && bucket == lastBucket ? bucketWeight : 0);
       lastBucket = bucket;
-      counts.add(bucket, weight);
+      // Rounding the total carries fractions over: three spans of 3.33 add 3, 4 and 3.
+      counts.add(bucket, Math.round(count().value()) - before);
       variances.add(
-          bucket, (weight - 1) * (2 * (isQuantile ? traceWeight : bucketWeight) - weight));
+          bucket,
+          Math.round((weight - 1) * spans * (2 * (isQuantile ? traceWeight : bucketWeight) - own)));
     }
   }
 

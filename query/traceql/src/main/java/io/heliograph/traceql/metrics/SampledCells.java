@@ -37,7 +37,7 @@ final class SampledCells implements CellValues {
   }
 
   @Override
-  public void add(GroupNumbers groups, int[] cellOfGroup, double[] values) {
+  public void add(GroupNumbers groups, int[] cellOfGroup, double[] values, long[] weights) {
     // The spans of each trace must stay together, in the order that their buckets need.
     boolean hasBuckets = function == Function.QUANTILE || function == Function.HISTOGRAM;
     long[] order = new long[groups.size()];
@@ -53,7 +53,8 @@ final class SampledCells implements CellValues {
       double value = values.length == 0 ? 0 : values[span];
       if (cell != NO_CELL && !Double.isNaN(value)) {
         int row = groups.row(span);
-        cells.get(cell).add(rows.unit(row), rows.weights[row], rows.weightMax, value);
+        double spans = weights.length == 0 ? 1 : Counting.WEIGHTED.spans(weights[row]);
+        cells.get(cell).add(rows.unit(row), rows.weights[row], rows.weightMax, spans, value);
       }
     }
   }

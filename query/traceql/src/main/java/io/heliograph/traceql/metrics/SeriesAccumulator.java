@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -30,6 +31,8 @@ public final class SeriesAccumulator {
 
   private final MetricExpr expression;
   private final MetricSteps steps;
+  private final Counting counting;
+  private final WeightedSteps weighted;
   private final boolean takesTotals;
   private final Sources sources;
   private final Map<MetricExpr, Collector> collectors;
@@ -40,6 +43,7 @@ public final class SeriesAccumulator {
   SeriesAccumulator(
       MetricExpr expression,
       MetricSteps steps,
+      Counting counting,
       boolean takesTotals,
       Sources sources,
       Map<MetricExpr, Collector> collectors,
@@ -48,6 +52,8 @@ public final class SeriesAccumulator {
     this.sample = sample;
     this.expression = expression;
     this.steps = steps;
+    this.counting = counting;
+    this.weighted = new WeightedSteps(steps);
     this.takesTotals = takesTotals;
     this.sources = sources;
     this.collectors = collectors;
@@ -56,7 +62,7 @@ public final class SeriesAccumulator {
 
   /** Also counts the outcomes of a selection's interval stage. Must precede the first table. */
   void tally(SpanSelection selection, String stage) {
-    IntervalTally tally = new IntervalTally(stage, steps);
+    IntervalTally tally = new IntervalTally(stage, steps, counting);
     budget.reserve(tally.sizeBytes());
     tallies.put(selection, tally);
   }
@@ -72,7 +78,7 @@ public final class SeriesAccumulator {
   public void add(SpanColumnTable spans, RowSet inRange) {
     TableView table = new TableView(spans, sources, budget);
     sample.ifPresent(rows -> rows.next(table));
-    collectors.values().forEach(collector -> collector.add(table, inRange));
+    collectors.values().forEach(collector -> weighted.add(spans, collector.add(table, inRange)));
     tallies.forEach((selection, tally) ->
         tally.add(selection.view(table).intervals().orElseThrow(), spans, inRange));
   }
@@ -88,20 +94,26 @@ public final class SeriesAccumulator {
    * @param starts a range within the query's range that contains all span starts
    * @param totals supplies the totals of all spans, or empty if unknown; called only if the query
    *     can use them
+   * @param mayHaveWeights whether a span may have a sampling weight, which totals lack
    * @return false if the spans themselves have to be added
    */
-  public boolean addTotals(TimeRange starts, Supplier<Optional<List<SpanTotal>>> totals) {
+  public boolean addTotals(
+      TimeRange starts,
+      Supplier<Optional<List<SpanTotal>>> totals,
+      BooleanSupplier mayHaveWeights) {
     int step = steps.ofAll(starts);
     if (!takesTotals || step == MetricSteps.NONE) {
       return false;
     }
+    boolean needsWeights = counting == Counting.WEIGHTED || !weighted.contains(step);
     Optional<List<SpanTotal>> known =
         totals
             .get()
             .filter(all ->
                 collectors.values().stream()
                     .noneMatch(
-                        collector -> collector.needsSpans(step, starts.startUnixNanos(), all)));
+                        collector -> collector.needsSpans(step, starts.startUnixNanos(), all)))
+            .filter(_ -> !(needsWeights && mayHaveWeights.getAsBoolean()));
     known.ifPresent(
         all -> collectors.values().forEach(collector -> collector.addTotals(step, all)));
     return known.isPresent();
@@ -113,12 +125,14 @@ public final class SeriesAccumulator {
     collectors.values().forEach(collector -> collector.merge(theirs.next()));
     Iterator<IntervalTally> theirTallies = other.tallies.values().iterator();
     tallies.values().forEach(tally -> tally.add(theirTallies.next(), steps));
+    weighted.add(other.weighted);
   }
 
   /** Writes the partial result, for a merge on another server. */
   public void encode(ByteOutput out) {
     collectors.values().forEach(collector -> collector.encode(out));
     tallies.values().forEach(tally -> tally.encode(out));
+    weighted.encode(out);
   }
 
   /**
@@ -129,6 +143,11 @@ public final class SeriesAccumulator {
   public void merge(ByteInput in) {
     collectors.values().forEach(collector -> collector.merge(in));
     tallies.values().forEach(tally -> tally.merge(in));
+    weighted.merge(in);
+  }
+
+  public WeightedSteps weighted() {
+    return weighted;
   }
 
   /** The outcomes of the query's distinct interval stages so far. */

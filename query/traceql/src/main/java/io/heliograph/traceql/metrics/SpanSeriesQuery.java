@@ -44,16 +44,19 @@ public final class SpanSeriesQuery {
 
   private final MetricExpr expression;
   private final MetricSteps steps;
+  private final Counting counting;
   private final Sources sources;
   private final Map<MetricExpr.OfSpans, SpanFunction> functions;
 
   private SpanSeriesQuery(
       MetricExpr expression,
       MetricSteps steps,
+      Counting counting,
       Sources sources,
       Map<MetricExpr.OfSpans, SpanFunction> functions) {
     this.expression = expression;
     this.steps = steps;
+    this.counting = counting;
     this.sources = sources;
     this.functions = functions;
   }
@@ -62,13 +65,10 @@ public final class SpanSeriesQuery {
    * Compiles a query.
    *
    * @param exemplarsMax maximum number of exemplars per series
-   * @throws IllegalArgumentException if the query requests extrapolation from sampled spans, which
-   *     is unsupported because sampling probabilities in trace states are not read
+   * @throws IllegalArgumentException if a hint is invalid
    */
   public static SpanSeriesQuery compile(Query.Metrics query, MetricSteps steps, int exemplarsMax) {
-    checkArgument(
-        !query.hint("extrapolate").equals(Optional.of(new FieldValue.Bool(true))),
-        "the hint extrapolate=true is not supported");
+    Counting counting = Counting.of(query);
     ConditionCompiler conditions = new ConditionCompiler(new Sources());
     Map<MetricExpr.OfSpans, SpanFunction> functions = new LinkedHashMap<>();
     // Only these queries can extend their partial results, because older shards reject them.
@@ -78,21 +78,25 @@ public final class SpanSeriesQuery {
     }
     for (MetricExpr.OfSpans function : functions(query.expression())) {
       functions.computeIfAbsent(
-          function, ignored -> factory(function, conditions, steps, exemplarsMax, retainsValues));
+          function,
+          ignored -> factory(function, conditions, steps, counting, exemplarsMax, retainsValues));
     }
-    return new SpanSeriesQuery(query.expression(), steps, conditions.sources(), functions);
+    return new SpanSeriesQuery(
+        query.expression(), steps, counting, conditions.sources(), functions);
   }
 
   private static SpanFunction factory(
       MetricExpr.OfSpans function,
       ConditionCompiler conditions,
       MetricSteps steps,
+      Counting counting,
       int exemplarsMax,
       boolean retainsValues) {
     return switch (function) {
       case MetricExpr.OverTime overTime ->
-          OverTimeFunction.of(overTime, conditions, steps, exemplarsMax, retainsValues);
-      case MetricExpr.Comparison comparison -> Comparison.of(comparison, conditions, steps);
+          OverTimeFunction.of(overTime, conditions, steps, counting, exemplarsMax, retainsValues);
+      case MetricExpr.Comparison comparison ->
+          Comparison.of(comparison, conditions, steps, counting);
     };
   }
 
@@ -112,21 +116,30 @@ public final class SpanSeriesQuery {
    * @throws IllegalArgumentException if the value of the hint is not a boolean
    */
   public static boolean isExact(Query.Metrics query) {
-    FieldValue hint = query.hint(EXACT).orElse(new FieldValue.Bool(false));
+    return isOn(query, EXACT) && hasQuantiles(query);
+  }
+
+  static boolean isOn(Query.Metrics query, String name) {
+    FieldValue hint = query.hint(name).orElse(new FieldValue.Bool(false));
     checkArgument(
         hint instanceof FieldValue.Bool,
-        "invalid hint exact=%s (expected: true or false)",
+        "invalid hint %s=%s (expected: true or false)",
+        name,
         Printer.print(hint));
-    return hint.equals(new FieldValue.Bool(true)) && hasQuantiles(query);
+    return hint.equals(new FieldValue.Bool(true));
   }
 
   /** Returns a query with the hint {@code exact=true}, in place of any other value of it. */
   public static Query.Metrics exact(Query.Metrics query) {
+    return withHint(query, EXACT, true);
+  }
+
+  static Query.Metrics withHint(Query.Metrics query, String name, boolean isOn) {
     return new Query.Metrics(
         query.expression(),
         Stream.concat(
-                query.hints().stream().filter(hint -> !hint.name().equals(EXACT)),
-                Stream.of(new Query.Hint(EXACT, new FieldValue.Bool(true))))
+                query.hints().stream().filter(hint -> !hint.name().equals(name)),
+                Stream.of(new Query.Hint(name, new FieldValue.Bool(isOn))))
             .toList());
   }
 
@@ -242,7 +255,7 @@ public final class SpanSeriesQuery {
     Map<MetricExpr, Collector> collectors = new LinkedHashMap<>();
     functions.forEach((function, factory) -> collectors.put(function, factory.make(memory, rows)));
     return new SeriesAccumulator(
-        expression, steps, false, sources, collectors, budget, Optional.of(rows));
+        expression, steps, counting, false, sources, collectors, budget, Optional.of(rows));
   }
 
   /** The distinct interval stages, each with the input of the first function that has it. */
@@ -283,6 +296,6 @@ public final class SpanSeriesQuery {
     factories.forEach((function, factory) -> collectors.put(function, factory.make(memory)));
     boolean takesTotals = factories.values().stream().allMatch(Collector.Factory::takesTotals);
     return new SeriesAccumulator(
-        expression, steps, takesTotals, sources, collectors, budget, Optional.empty());
+        expression, steps, counting, takesTotals, sources, collectors, budget, Optional.empty());
   }
 }

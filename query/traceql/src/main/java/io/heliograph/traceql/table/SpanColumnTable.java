@@ -79,4 +79,7 @@ public interface SpanColumnTable extends ColumnResolver {
 
   /** Nanoseconds; negative if the client's clock stepped back. */
   LongColumn durations();
+
+  /** The number of spans that each row represents; empty if that is 1 for all. Do not modify. */
+  double[] samplingWeights();
 }

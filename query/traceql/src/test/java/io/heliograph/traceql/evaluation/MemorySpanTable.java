@@ -43,6 +43,9 @@ final class MemorySpanTable implements SpanColumnTable {
   private final int[] firstRows;
   private final RowSet visible;
 
+  /** By row; empty if no span is sampled. */
+  double[] weights = {};
+
   /**
    * @param traces the rows of each trace
    */
@@ -245,5 +248,10 @@ final class MemorySpanTable implements SpanColumnTable {
 
   private static boolean isNumber(String name) {
     return List.of("kind", "status", "duration", "event_time").contains(name);
+  }
+
+  @Override
+  public double[] samplingWeights() {
+    return weights;
   }
 }

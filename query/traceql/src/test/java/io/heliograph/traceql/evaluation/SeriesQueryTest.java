@@ -2,8 +2,12 @@ package io.heliograph.traceql.evaluation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.heliograph.base.file.CapacityExceededException;
+import io.heliograph.storage.budget.SearchBudget;
+import io.heliograph.traceql.metrics.Counting;
+import io.heliograph.traceql.metrics.ExactQuantiles;
 import io.heliograph.traceql.metrics.Exemplar;
 import io.heliograph.traceql.metrics.MetricSteps;
 import io.heliograph.traceql.metrics.SeriesAccumulator;
@@ -20,9 +24,14 @@ import io.heliograph.traceql.syntax.SpanStatus;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SeriesQueryTest {
 
@@ -168,10 +177,75 @@ class SeriesQueryTest {
   }
 
   @Test
-  void extrapolation_isRejected() {
-    Query.Metrics query = (Query.Metrics) Parser.parse("{ } | rate() with (extrapolate=true)");
+  void extrapolation_needsABoolean() {
+    Query.Metrics query = (Query.Metrics) Parser.parse("{ } | rate() with (extrapolate=1)");
 
     assertThatThrownBy(() -> SpanSeriesQuery.compile(query, MetricSteps.instant(0, 1), 0))
-        .hasMessageContaining("extrapolate");
+        .hasMessageContaining("invalid hint extrapolate=1");
+  }
+
+  private static MemorySpanTable tracesOfOneSpan(int count) {
+    return new MemorySpanTable(
+        IntStream.rangeClosed(1, count)
+            .mapToObj(id -> List.of(new MemorySpanTable.Row(span(id, SpanStatus.OK, "Bonn"), true)))
+            .toList(),
+        true);
+  }
+
+  private static SpanSeriesQuery extrapolating(String text) {
+    return SpanSeriesQuery.compile(
+        (Query.Metrics) Parser.parse(text + Counting.WITH_WEIGHTS),
+        MetricSteps.instant(0, 1_000 * SECOND),
+        0);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "count_over_time(), 2.5",
+    "sum_over_time(duration), 2.5",
+    "histogram_over_time(duration), 2.5",
+    "avg_over_time(duration), 1",
+    "'quantile_over_time(duration, .5)', 1"
+  })
+  void estimate_andItsBounds_scaleWithTheSamplingWeight(String function, double factor) {
+    MemorySpanTable table = tracesOfOneSpan(100);
+    SpanMetricSeries plain = estimate(function, table);
+    table.weights = DoubleStream.generate(() -> 2.5).limit(100).toArray();
+    SpanMetricSeries weighted = estimate(function, table);
+
+    assertThat(weighted.values()[0]).isCloseTo(factor * plain.values()[0], withinPercentage(0.2));
+    assertThat(weighted.bounds().lower()[0])
+        .isCloseTo(factor * plain.bounds().lower()[0], withinPercentage(0.2));
+    assertThat(weighted.bounds().upper()[0])
+        .isCloseTo(factor * plain.bounds().upper()[0], withinPercentage(0.2));
+  }
+
+  private static SpanMetricSeries estimate(String function, MemorySpanTable table) {
+    long[] inSample = LongStream.generate(() -> 9).limit(table.rowCount()).toArray();
+    SeriesAccumulator accumulator =
+        extrapolating("{ } | " + function)
+            .sampleAccumulator(_ -> inSample, 9, TestBudgets.ofBytes(10 << 20));
+    accumulator.add(table, table.visible());
+    return accumulator.series().getLast();
+  }
+
+  /** The weights add up to 1,717, and the 42nd span reaches 80 % of that. */
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1_000})
+  void exactQuantile_usesFractionalWeights_inSubdividedAndCollectedRanges(int valuesMax) {
+    MemorySpanTable table = tracesOfOneSpan(100);
+    table.weights = IntStream.range(0, 100).mapToDouble(row -> row < 50 ? 100 / 3.0 : 1).toArray();
+    SpanSeriesQuery query = extrapolating("{ } | quantile_over_time(duration, .8)");
+    SearchBudget budget = TestBudgets.ofBytes(20 << 20);
+    SeriesAccumulator first = query.accumulator(budget);
+    first.add(table, table.visible());
+    ExactQuantiles exact = new ExactQuantiles(first, budget, valuesMax);
+    while (!exact.isDone()) {
+      SeriesAccumulator pass = query.accumulators(exact.plan(), budget).get();
+      pass.add(table, table.visible());
+      assertThat(exact.narrow(pass)).isTrue();
+    }
+
+    assertThat(exact.series().getFirst().values()).containsExactly(42 / 2.0);
   }
 }

@@ -23,7 +23,8 @@ class FieldTallyTest {
   private final Random random = new Random(Seeds.random("FieldTallyTest").nextLong());
 
   private static FieldTally tally() {
-    return new FieldTally(MetricSteps.instant(0, 10), new MemoryTracker(TestBudgets.unlimited()));
+    return new FieldTally(
+        MetricSteps.instant(0, 10), Counting.STORED, new MemoryTracker(TestBudgets.unlimited()));
   }
 
   /** Counts the values as if each table had some of them. */
@@ -35,7 +36,7 @@ class FieldTallyTest {
       List<Integer> ofTable = values.subList(from, from + TABLE);
       Column column = row -> new FieldValue.Int(ofTable.get(row) % VALUES);
       Codes codes = column.codes(RowSet.all(TABLE));
-      tally.add(codes, rows, selected, new int[TABLE], null);
+      tally.add(codes, rows, selected, new int[TABLE], new long[0]);
     }
     return tally;
   }

@@ -21,9 +21,14 @@ public final class SampledMean {
 
   /** Adds a row, like {@link SampledSum#add(long, double, double)}. */
   public void add(long unit, double weight, double value) {
-    count.add(unit, weight, 1);
-    sum.add(unit, weight, value);
-    covariance += (weight - 1) * (sum.unitSum() + (count.unitSum() - weight) * value);
+    add(unit, weight, 1, value);
+  }
+
+  /** Adds a row that counts as several rows with the same value. */
+  public void add(long unit, double weight, double rows, double value) {
+    count.add(unit, weight, rows);
+    sum.add(unit, weight, rows * value);
+    covariance += (weight - 1) * rows * (sum.unitSum() + (count.unitSum() - weight * rows) * value);
   }
 
   public void merge(SampledMean other) {

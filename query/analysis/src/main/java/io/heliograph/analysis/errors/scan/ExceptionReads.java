@@ -36,10 +36,11 @@ public final class ExceptionReads {
   public static final long PROPAGATION_NANOS = Duration.ofSeconds(2).toNanos();
 
   /**
-   * Raise it when the sources of exceptions, the parsing of stack traces and root causes, or the
-   * constant words of messages change. Which frames and words make a group is not stored.
+   * Raise it when the sources of exceptions, their weights, the parsing of stack traces and root
+   * causes, or the constant words of messages change. Which frames and words make a group is not
+   * stored.
    */
-  static final int DEFINITION = 2;
+  static final int DEFINITION = 3;
 
   /**
    * Indexed by the version of the rules. A server knows only the names of the versions that it has.

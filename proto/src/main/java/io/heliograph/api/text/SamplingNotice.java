@@ -1,0 +1,24 @@
+package io.heliograph.api.text;
+
+import io.heliograph.api.v1.QueryStatistics;
+import java.util.Optional;
+
+/** Says how a result counts sampled spans, in the same words for every client. */
+public final class SamplingNotice {
+  private SamplingNotice() {}
+
+  /** Empty unless spans were sampled, or may have been. */
+  public static Optional<String> of(QueryStatistics statistics) {
+    return switch (statistics.getSampling()) {
+      case SAMPLING_STATUS_WEIGHTED ->
+          Optional.of("Spans are sampled, and each counts for all the spans that it represents.");
+      case SAMPLING_STATUS_UNWEIGHTED ->
+          Optional.of(
+              "Spans are sampled, but each counts once. To describe all requests, add the hint: with (extrapolate=true)");
+      case SAMPLING_STATUS_UNSUPPORTED ->
+          Optional.of(
+              "A shard runs an older release, so any sampled spans count once. Upgrade all servers.");
+      case SAMPLING_STATUS_UNSPECIFIED, UNRECOGNIZED -> Optional.empty();
+    };
+  }
+}
