@@ -86,7 +86,11 @@ describe.skipIf(!hasChromium)("creating an alert", () => {
   });
 
   test.each([
-    ["a trace search", "/traces?q=status:error", "{ status = error } | rate()"],
+    [
+      "a trace search",
+      "/traces?q=status:error",
+      "{ status = error } | rate() with (extrapolate=true)",
+    ],
     [
       "a log search",
       "/logs?q=service:ledger",

@@ -3,6 +3,7 @@ import { SECOND } from "../time/units";
 import { unitOfRule } from "./ruleUnit";
 import { thresholdOf } from "./threshold";
 import { parseThreshold, thresholdText } from "./thresholdText";
+import { withWeights } from "../query/hints";
 
 export type RuleLanguage = "promql" | "logql" | "traceql" | "clocks";
 
@@ -68,7 +69,8 @@ export function draftOf({
   const compared = language === "traceql" ? undefined : thresholdOf(text);
   const isSimple = compared?.operator === ">" || compared?.operator === "<";
   const unusual = showsBaseline && !isSimple ? "outside" : undefined;
-  const expression = isSimple ? compared.measured : text;
+  const whole = language === "traceql" && text !== "" ? withWeights(text) : text;
+  const expression = isSimple ? compared.measured : whole;
   return {
     title: name,
     language,

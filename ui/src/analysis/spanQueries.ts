@@ -1,4 +1,4 @@
-import { isExact, withExact } from "../query/exactHint";
+import { isExact, withExact, withWeights } from "../query/hints";
 import { fieldOf, narrowed, quoted, withoutHints } from "../query/traceql";
 import { tokensOf } from "../query/traceqlTokens";
 import { spansOf, type TraceQuery } from "../query/traceQuery";
@@ -41,12 +41,14 @@ export function spanQueries(
     labels: fields,
     query: (calculation, _, groups) =>
       withExact(
-        `${groups ? narrowed(spans, groups.map(isMember).join(" || ")) : spans} | ${functionOf(calculation)}${grouping}`,
+        withWeights(
+          `${groups ? narrowed(spans, groups.map(isMember).join(" || ")) : spans} | ${functionOf(calculation)}${grouping}`,
+        ),
         hasExactPercentiles && quantileOf(calculation.function) !== undefined,
       ),
     ranked: (query, count, isAscending) =>
       withExact(
-        `${withoutHints(query)} | ${isAscending ? "bottomk" : "topk"}(${count})`,
+        withWeights(`${withoutHints(query)} | ${isAscending ? "bottomk" : "topk"}(${count})`),
         isExact(query),
       ),
   };

@@ -34,6 +34,7 @@ export function StatusBar({ children, keys = NO_KEYS, cost }: StatusBarProps) {
     <footer className={css.status}>
       {children}
       <Completeness />
+      <Sampling statistics={statistics} />
       {cost ?? <Cost statistics={statistics} />}
       <Suspense>{hasEstimated && <Refinement />}</Suspense>
       <span className={css.keys}>
@@ -75,6 +76,20 @@ function Completeness() {
         statistics.length > 0 && <span>{isEstimate ? estimated : "Complete"}</span>
       )}
     </>
+  );
+}
+
+/** Says that figures are weighted. Other queries of a page, such as for its deploys, need no weights. */
+function Sampling({ statistics }: { readonly statistics: readonly Statistics[] }) {
+  const has = (status: Statistics["sampling"]) => statistics.some((one) => one.sampling === status);
+  return has("unsupported") ? (
+    <span className="warnText">No sampling weights until all shards are upgraded</span>
+  ) : (
+    has("weighted") && (
+      <span title="A sampled span counts for all that it represents. Lists and facets count stored spans">
+        Weighted for sampling
+      </span>
+    )
   );
 }
 

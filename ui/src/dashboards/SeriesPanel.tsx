@@ -105,6 +105,8 @@ function Footnote({ queries, sets }: Pick<SeriesPanelProps, "queries"> & Pick<Dr
   const errors = sets.flatMap((one) => one?.frame.percentileError ?? []);
   const notes = [
     ...new Set(sets.map((one) => one?.frame.irregularIntervals)),
+    sets.some((one) => one?.frame.isUnweighted) &&
+      "Sampled spans count once: add with (extrapolate=true)",
     queries.some((one) => SPAN_METRIC_PERCENTILE.test(one.text)) &&
       "Percentiles from one bucket per doubling",
   ].filter(Boolean);

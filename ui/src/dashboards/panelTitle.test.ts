@@ -10,6 +10,7 @@ test.each([
   ["lines", "promql", "rate(a_total[5m]) / rate(b[5m])", "rate(a_total[5m]) / rate(b[5m])"],
   ["lines", "promql", " ", "Lines"],
   ["lines", "traceql", "{} | rate() by (name)", "Spans per second by name"],
+  ["lines", "traceql", "{} | rate() with (extrapolate=true)", "Spans per second"],
   ["lines", "traceql", "{ span:parentID = nil } | rate()", "Traces per second"],
   ["lines", "traceql", "{} | quantile_over_time(duration, 0.5, 0.99)", "Span duration percentiles"],
   [

@@ -1,5 +1,6 @@
 import type { Panel, PanelQuery } from "./model";
 import { SHOWN_NAMES } from "./names";
+import { withoutHints } from "../query/traceql";
 
 /** A panel's title; if it has none, a description of its first query. Text needs no title. */
 export function titleOf({ title, show, queries: [query] }: Omit<Panel, "at">): string {
@@ -33,7 +34,7 @@ const SPAN_FUNCTIONS: Readonly<Record<string, string | undefined>> = {
 /** Describes a TraceQL query that ends with one common function. */
 function spanTitle({ language, text }: PanelQuery): string | undefined {
   const match = /^(.*?)\s*\|\s*(\w+\((?:\)|\w+))[\d., ]*\)?(?: by ?\(([^()]*)\))?$/s.exec(
-    text.trim(),
+    withoutHints(text).trim(),
   );
   const measure = language === "traceql" && match && SPAN_FUNCTIONS[match[2]];
   if (!measure) {

@@ -17,7 +17,7 @@ import services from "../services/services.module.css";
 import { formatIso, formatStep, formatWall } from "../time/format";
 import { StackTraceView } from "../trace/stack/StackTraceView";
 import { SkeletonRows } from "../traces/SkeletonRows";
-import { COUNTING_NOTE, countText, StatusChips, trendOf, typeText } from "./groupParts";
+import { COUNTING_NOTE, totalText, StatusChips, trendOf, typeText } from "./groupParts";
 import { ExampleTable, VersionTable } from "./GroupTables";
 import { MemberTable } from "./MemberTable";
 import { StatusActions } from "./StatusActions";
@@ -70,7 +70,7 @@ function Details({ details, shared }: DetailsProps) {
       <dl className={sections.facts}>
         <Fact
           name="Count in the time range"
-          value={`${isPartial(details) ? "at least " : ""}${countText(group, group.count)}`}
+          value={`${isPartial(details) ? "at least " : ""}${totalText(group)}`}
         />
         <Fact name="First seen" value={formatWall(group.firstSeen)} />
         <Fact name="Last seen" value={formatWall(group.lastSeen)} />

@@ -8,7 +8,7 @@ import { AtLeast } from "../controls/partial";
 import { plainText } from "../controls/plainText";
 import { ServiceSquare } from "../controls/text";
 import { Spark } from "../traces/Spark";
-import { Age, COUNTING_NOTE, countText, StatusChips, trendOf, typeText } from "./groupParts";
+import { Age, COUNTING_NOTE, totalText, StatusChips, trendOf, typeText } from "./groupParts";
 import css from "./errors.module.css";
 
 const SERVICES_SHOWN = 2;
@@ -68,7 +68,7 @@ export function ErrorTable({ groups, selected, toggle, shared }: ErrorTableProps
             </td>
             <td className="strong">
               <AtLeast />
-              {countText(group, group.count)}
+              {totalText(group)}
             </td>
             <td>
               <Age time={group.firstSeen} />

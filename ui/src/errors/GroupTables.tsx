@@ -22,7 +22,7 @@ export function VersionTable({ group, shared }: VersionTableProps) {
         <tr>
           <th scope="col">Service</th>
           <th scope="col">Version</th>
-          <th scope="col">Count</th>
+          <th scope="col">{group.weightedCount > 0 ? "Stored" : "Count"}</th>
           <th scope="col">First seen</th>
           <th scope="col">Last seen</th>
         </tr>

@@ -4,7 +4,7 @@ import type { SharedSearch } from "../app/search";
 import { GuardedButton } from "../controls/GuardedButton";
 import { AtLeast } from "../controls/partial";
 import { plainText } from "../controls/plainText";
-import { countText, typeText } from "./groupParts";
+import { totalText, typeText } from "./groupParts";
 import { SaveError } from "./SaveError";
 import { useErrorChange } from "./useErrorGroups";
 import css from "./errors.module.css";
@@ -58,7 +58,7 @@ export function MemberTable({ members, shared }: MemberTableProps) {
               </th>
               <td>
                 <AtLeast />
-                {countText(member, member.count)}
+                {totalText(member)}
               </td>
               <td>{button([member.id], "Unmerge", `Unmerge ${typeText(member)} ${member.id}`)}</td>
             </tr>

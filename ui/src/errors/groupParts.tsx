@@ -13,6 +13,10 @@ export const COUNTING_NOTE =
 export const countText = (group: ErrorGroup, count: number) =>
   (group.estimated ? "≈ " : "") + formatCount(count);
 
+/** The occurrences of a group, weighted like its trend. */
+export const totalText = (group: ErrorGroup) =>
+  countText(group, group.weightedCount || group.count);
+
 /** Weighted if spans were sampled, so that a change of the sampling rate makes no step. */
 export const trendOf = ({ trend, weightedTrend }: ErrorGroup) =>
   weightedTrend.length > 0 ? weightedTrend : trend;

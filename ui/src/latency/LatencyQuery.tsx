@@ -5,7 +5,7 @@ import { QueryLine } from "../analysis/QueryLine";
 import type { LatencyDistribution } from "../api/latency";
 import { GuardedButton } from "../controls/GuardedButton";
 import { ChartMenu } from "../dashboards/ChartMenu";
-import { withExact } from "../query/exactHint";
+import { withExact, withWeights } from "../query/hints";
 import { pointName, readPoint } from "../query/intervalPoint";
 import { percentileName } from "./percentiles";
 import { operationOf } from "./request";
@@ -21,7 +21,9 @@ export function LatencyQuery({ distribution }: { readonly distribution: LatencyD
   const { first = "", second = "", by } = search;
   const quantile = distribution.tail?.lowerQuantile || 0.99;
   const query = withExact(
-    `${distribution.query} | quantile_over_time(interval, ${quantile})${by ? ` by (${by})` : ""}`,
+    withWeights(
+      `${distribution.query} | quantile_over_time(interval, ${quantile})${by ? ` by (${by})` : ""}`,
+    ),
     search.exact !== "off",
   );
   const subject = operationOf(search)?.name ?? `${pointName(first)} to ${pointName(second)}`;

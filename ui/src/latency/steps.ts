@@ -2,7 +2,7 @@ import { coveredBy } from "../analysis/evaluate";
 import type { HttpClient } from "../api/http";
 import type { TimeGrid } from "../api/queried";
 import { querySpanSeries } from "../api/spanSeries";
-import { withExact } from "../query/exactHint";
+import { withExact, withWeights } from "../query/hints";
 import { SECOND } from "../time/units";
 
 /** Intervals by time step. */
@@ -30,20 +30,23 @@ export async function loadSteps(
   signal: AbortSignal,
 ): Promise<Steps> {
   const query = withExact(
-    `${intervals} | quantile_over_time(interval, ${quantiles.join(", ")})`,
+    withWeights(`${intervals} | quantile_over_time(interval, ${quantiles.join(", ")})`),
     isExact,
   );
-  const { series, percentileAccuracy } = await querySpanSeries(
-    http,
-    { query, range: coveredBy(grid), stepNanos: grid.stepNanos },
-    signal,
-  );
+  const load = (text: string) =>
+    querySpanSeries(
+      http,
+      { query: text, range: coveredBy(grid), stepNanos: grid.stepNanos },
+      signal,
+    );
+  const stepOf = (time: bigint) => Number((time - grid.start) / BigInt(grid.stepNanos));
+  const { series, percentileAccuracy, statistics } = await load(query);
   const counts = new Float64Array(grid.steps);
   const percentiles = quantiles.map((quantile) => {
     const values = new Float64Array(grid.steps).fill(NaN);
     const found = series.find((one) => Number(one.labels.at(-1)?.text) === quantile);
     found?.times.forEach((time, point) => {
-      const step = Number((time - grid.start) / BigInt(grid.stepNanos));
+      const step = stepOf(time);
       counts[step] = found.valueCounts[point];
       if (counts[step] >= found.minValueCount) {
         values[step] = Math.round(found.values[point] * SECOND);
@@ -51,6 +54,11 @@ export async function loadSteps(
     });
     return { quantile, values };
   });
+  if (statistics.sampling === "weighted") {
+    // The counts of percentiles are those of the stored intervals.
+    const all = (await load(withWeights(`${intervals} | count_over_time()`))).series.at(0);
+    all?.times.forEach((time, point) => (counts[stepOf(time)] = Math.round(all.values[point])));
+  }
   const relativeError = percentileAccuracy?.maxRelativeError ?? 0;
   return { query, grid, percentiles, counts, relativeError };
 }

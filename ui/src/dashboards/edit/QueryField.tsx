@@ -9,7 +9,7 @@ import { problemIn } from "../../editor/problem";
 import { QueryEditor } from "../../editor/QueryEditor";
 import { QueryBuilder, type BuilderVariables } from "../../metrics/QueryBuilder";
 import { useGrid } from "../../metrics/useMetrics";
-import { hasPercentiles, isExact, withExact } from "../../query/exactHint";
+import { hasPercentiles, isExact, withExact } from "../../query/hints";
 import { type PanelLanguage, type PanelQuery, type ShownAs } from "../model";
 import { LANGUAGE_NAMES } from "../names";
 import { seriesOf } from "../seriesOf";
