@@ -206,7 +206,11 @@ class LogEstimatesTest {
     assertThat(found.getStatistics().hasEstimate()).isTrue();
     assertThat(Math.min(covered, points(found).size()))
         .isGreaterThanOrEqualTo(exact.size() * 9 / 10);
-    assertThat(bounded).isGreaterThan(exact.size() / 3);
+    if (query.contains("sum_over_time") || query.contains("avg_over_time")) {
+      assertThat(bounded).as("one unseen value can outweigh all others").isZero();
+    } else {
+      assertThat(bounded).isGreaterThan(exact.size() / 3);
+    }
   }
 
   @Test
