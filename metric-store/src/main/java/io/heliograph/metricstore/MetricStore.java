@@ -94,7 +94,7 @@ public final class MetricStore extends StoredMetrics implements AutoCloseable {
           config,
           directory,
           clock,
-          background,
+          BlockThreads.of(background),
           RemoteObjects.NONE,
           RetentionGuard.none(),
           RuleCompiler.NONE,
@@ -129,7 +129,13 @@ public final class MetricStore extends StoredMetrics implements AutoCloseable {
       Executor background,
       RemoteObjects remote) {
     return open(
-        config, directory, clock, background, remote, RetentionGuard.none(), RuleCompiler.NONE);
+        config,
+        directory,
+        clock,
+        BlockThreads.of(background),
+        remote,
+        RetentionGuard.none(),
+        RuleCompiler.NONE);
   }
 
   /**
@@ -141,7 +147,7 @@ public final class MetricStore extends StoredMetrics implements AutoCloseable {
       MetricStoreConfig config,
       Path directory,
       InstantSource clock,
-      Executor background,
+      BlockThreads background,
       RemoteObjects remote,
       RetentionGuard guard,
       RuleCompiler compiler) {
@@ -152,7 +158,7 @@ public final class MetricStore extends StoredMetrics implements AutoCloseable {
       MetricStoreConfig config,
       Path directory,
       InstantSource clock,
-      Executor background,
+      BlockThreads background,
       RemoteObjects remote,
       RetentionGuard guard,
       RuleCompiler compiler,

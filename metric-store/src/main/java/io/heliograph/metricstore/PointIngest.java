@@ -33,7 +33,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,20 +70,24 @@ final class PointIngest implements LogConsumer {
   private Instant lastRetention = Instant.EPOCH;
   private boolean isClosed;
 
-  /**
-   * @param background runs checkpoints and compaction, concurrently if it has two threads
-   */
   PointIngest(
       MetricStoreConfig config,
       InstantSource clock,
-      Executor background,
+      BlockThreads background,
       BlockCatalog catalog,
       RetentionGuard guard) {
     this.guard = guard;
     this.config = config;
     this.clock = clock;
     this.catalog = catalog;
-    heads = new HeadWriter(config.headBytes(), config.retention(), guard, catalog, background);
+    heads =
+        new HeadWriter(
+            config.headBytes(),
+            config.retention(),
+            guard,
+            catalog,
+            background.checkpoints(),
+            background.compaction());
     log = new AppliedLog(catalog.log(), config.maxTenants(), config.retention());
     quotas = new SeriesQuotas(config, catalog, log);
     intake = new PointIntake(config, catalog, guard, heads, log, quotas, clock);

@@ -42,7 +42,8 @@ class CompactionRequestTest {
             SeriesCapacity.UNLIMITED,
             ServiceRules.COMPILER)) {
       HeadWriter heads =
-          new HeadWriter(1 << 20, StoreHarness.CONFIG.retention(), guard, catalog, runs::add);
+          new HeadWriter(
+              1 << 20, StoreHarness.CONFIG.retention(), guard, catalog, runs::add, runs::add);
       heads.cutOff(CUTOFF);
       duringRun = () -> heads.cutOff(CUTOFF);
       runs.remove().run();

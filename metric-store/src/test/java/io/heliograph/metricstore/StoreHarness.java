@@ -90,7 +90,13 @@ final class StoreHarness {
 
   private MetricStore open() {
     return MetricStore.open(
-        config, directory.get(), clock, background, remote, guard, ServiceRules.COMPILER);
+        config,
+        directory.get(),
+        clock,
+        BlockThreads.of(background),
+        remote,
+        guard,
+        ServiceRules.COMPILER);
   }
 
   MetricStore store() {

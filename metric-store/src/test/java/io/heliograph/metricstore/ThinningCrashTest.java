@@ -111,7 +111,7 @@ class ThinningCrashTest {
               StoreHarness.CONFIG,
               files.path("/metrics"),
               harness.clock,
-              Runnable::run,
+              BlockThreads.of(Runnable::run),
               objects,
               RetentionGuard.none(),
               ServiceRules.COMPILER);

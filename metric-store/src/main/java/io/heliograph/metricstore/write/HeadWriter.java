@@ -72,21 +72,21 @@ public final class HeadWriter {
 
   /**
    * @param bytesMax the largest head size that triggers a checkpoint
-   * @param background runs checkpoints and compaction, concurrently if it has two threads
    */
   public HeadWriter(
       long bytesMax,
       Retention retention,
       RetentionGuard guard,
       BlockCatalog catalog,
-      Executor background) {
+      Executor checkpointThread,
+      Executor compactionThread) {
     this.bytesMax = bytesMax;
     this.guard = guard;
     this.catalog = catalog;
     checkpointer = new Checkpointer(catalog);
-    checkpoint = new BackgroundWork("checkpoint", background);
+    checkpoint = new BackgroundWork("checkpoint", checkpointThread);
     compactor = new Compactor(catalog, retention, guard);
-    compaction = new BackgroundWork("compaction", background);
+    compaction = new BackgroundWork("compaction", compactionThread);
   }
 
   /** Accounts for memory that a head has allocated. */

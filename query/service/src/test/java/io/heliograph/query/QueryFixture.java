@@ -23,6 +23,7 @@ import io.heliograph.ingestlog.LogEntry.GapReason;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.logindex.LogIndex;
 import io.heliograph.logindex.LogIndexConfig;
+import io.heliograph.metricstore.BlockThreads;
 import io.heliograph.metricstore.MetricStore;
 import io.heliograph.metricstore.MetricStoreConfig;
 import io.heliograph.query.cache.Estimator;
@@ -216,7 +217,7 @@ public class QueryFixture implements AutoCloseable {
                     config,
                     points,
                     clock,
-                    Runnable::run,
+                    BlockThreads.of(Runnable::run),
                     RemoteObjects.NONE,
                     guard,
                     SeriesThinner.COMPILER))

@@ -4,6 +4,7 @@ import io.heliograph.base.log.LogPosition;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.Signal;
+import io.heliograph.metricstore.BlockThreads;
 import io.heliograph.metricstore.MetricStore;
 import io.heliograph.metricstore.MetricStoreConfig;
 import io.heliograph.promql.engine.QueryEvaluation;
@@ -46,7 +47,7 @@ final class MetricQueries implements AutoCloseable {
           MetricStoreConfig.DEFAULT,
           FaultFileSystem.create().path("/metrics"),
           new VirtualClock(NOW),
-          Runnable::run,
+          BlockThreads.of(Runnable::run),
           RemoteObjects.NONE,
           RetentionGuard.none(),
           SeriesThinner.COMPILER);

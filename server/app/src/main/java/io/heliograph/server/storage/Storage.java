@@ -14,6 +14,7 @@ import io.heliograph.ingestlog.file.FileIngestLog;
 import io.heliograph.ingestlog.file.FileIngestLogConfig;
 import io.heliograph.logindex.LogIndex;
 import io.heliograph.logindex.LogIndexConfig;
+import io.heliograph.metricstore.BlockThreads;
 import io.heliograph.metricstore.MetricStore;
 import io.heliograph.metricstore.MetricStoreConfig;
 import io.heliograph.query.QueryService;
@@ -79,7 +80,7 @@ public final class Storage implements AutoCloseable {
    * @param random a source of random numbers, which must not be guessable by clients
    * @param lanes the threads that index spans and log records, seal their partitions and delete
    *     rows
-   * @param compaction writes and merges metric blocks, concurrently if it has two threads
+   * @param blocks write and merge metric blocks
    * @param pagesAtOnce the maximum number of pages that a search evaluates concurrently
    * @param remote provides the data that was evicted from the local disk
    * @param guard the trusted time and the free disk space
@@ -90,11 +91,35 @@ public final class Storage implements AutoCloseable {
       LongSupplier nanoTime,
       RandomGenerator random,
       LaneThreads lanes,
-      Executor compaction,
+      BlockThreads blocks,
       int pagesAtOnce,
       RemoteObjects remote,
       RetentionGuard guard,
-      LongUnaryOperator receivedTime) {}
+      LongUnaryOperator receivedTime) {
+
+    /** An environment with one executor for all work on metric blocks. */
+    public Environment(
+        InstantSource clock,
+        LongSupplier nanoTime,
+        RandomGenerator random,
+        LaneThreads lanes,
+        Executor blocks,
+        int pagesAtOnce,
+        RemoteObjects remote,
+        RetentionGuard guard,
+        LongUnaryOperator receivedTime) {
+      this(
+          clock,
+          nanoTime,
+          random,
+          lanes,
+          BlockThreads.of(blocks),
+          pagesAtOnce,
+          remote,
+          guard,
+          receivedTime);
+    }
+  }
 
   private Storage(
       Closeables open,
@@ -184,7 +209,7 @@ public final class Storage implements AutoCloseable {
                 config.metrics(),
                 directory.metrics(),
                 clock,
-                environment.compaction(),
+                environment.blocks(),
                 environment.remote(),
                 environment.guard(),
                 SeriesThinner.COMPILER));

@@ -5,7 +5,7 @@ import io.heliograph.base.process.CpuPriority;
 import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.base.time.GuardedClock;
 import io.heliograph.base.time.ServerClock;
-import io.heliograph.metricstore.MetricStore;
+import io.heliograph.metricstore.BlockThreads;
 import io.heliograph.server.config.ConfigKey;
 import io.heliograph.server.config.Settings;
 import io.heliograph.storage.RetentionGuard;
@@ -40,14 +40,15 @@ public final class StorageThreads {
     ExecutorService maintenance =
         pool("maintenance-", Math.max(1, threads / 2), CpuPriority.INDEXING);
     open.add(maintenance::shutdown);
-    ExecutorService compaction =
-        open.add(pool("metric-blocks-", MetricStore.BACKGROUND_THREADS, CpuPriority.ALERTING));
+    // Ingestion waits for checkpoints, but a merge of many seconds must not delay queries.
+    ExecutorService compaction = open.add(pool("metric-blocks-merge-", 1, CpuPriority.INDEXING));
+    ExecutorService checkpoints = open.add(pool("metric-blocks-", 1, CpuPriority.ALERTING));
     return new Storage.Environment(
         clock,
         clock::nanoTime,
         new SecureRandom(),
         LaneThreads.ofPools(lanes, maintenance, workers),
-        compaction,
+        new BlockThreads(checkpoints, compaction),
         threads,
         remote,
         new RetentionGuard(
