@@ -49,6 +49,13 @@ public final class QueryPort implements AutoCloseable {
    */
   private static final int CANCELLATIONS_PER_MINUTE_MAX = 60_000;
 
+  /**
+   * A request fails if it is sent while the server closes its idle connection. Armeria's default of
+   * 15 s equals the usual interval of scrapes and page refreshes. With this timeout, the client
+   * closes first: many proxies do so after 60 s, and Go programs after 90 s.
+   */
+  private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(100);
+
   private static final MediaType PROMETHEUS_TEXT =
       MediaType.parse("text/plain; version=0.0.4; charset=utf-8");
 
@@ -144,6 +151,7 @@ public final class QueryPort implements AutoCloseable {
             .bossGroupFactory(name -> EventLoops.start(1, name))
             .meterRegistry(NoopMeterRegistry.get())
             .requestTimeout(requestTimeout)
+            .idleTimeout(IDLE_TIMEOUT)
             .maxRequestLength(REQUEST_BYTES_MAX)
             .http1MaxInitialLineLength(REQUEST_LINE_BYTES_MAX)
             .http2MaxResetFramesPerWindow(CANCELLATIONS_PER_MINUTE_MAX, 60)
