@@ -23,7 +23,6 @@ import java.util.zip.GZIPOutputStream;
  */
 final class SharedJson {
 
-  private static final int BYTES_MIN = 8 << 10;
   private static final Pattern GZIP = Pattern.compile("(^|,) *gzip *(,|$)");
 
   /** By identity. An entry lasts only as long as the API keeps its message. */
@@ -35,8 +34,7 @@ final class SharedJson {
 
   HttpResponse toResponse(RequestHeaders request, Message message) {
     if (!request.get(HttpHeaderNames.CACHE_CONTROL, "").startsWith("max-age=")
-        || !GZIP.matcher(request.get(HttpHeaderNames.ACCEPT_ENCODING, "")).find()
-        || message.getSerializedSize() < BYTES_MIN) {
+        || !GZIP.matcher(request.get(HttpHeaderNames.ACCEPT_ENCODING, "")).find()) {
       return HttpResponse.of(
           HttpStatus.OK, MediaType.JSON_UTF_8, HttpData.wrap(MessageJson.write(message)));
     }
