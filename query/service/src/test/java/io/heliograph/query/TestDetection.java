@@ -117,6 +117,11 @@ public final class TestDetection implements Detection {
   }
 
   @Override
+  public boolean isEnabled() {
+    return true;
+  }
+
+  @Override
   public GetDetectionHealthResponse health(String tenant) {
     return GetDetectionHealthResponse.newBuilder().setStopped("a test of " + tenant).build();
   }

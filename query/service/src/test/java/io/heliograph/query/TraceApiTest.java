@@ -494,6 +494,26 @@ class TraceApiTest {
   }
 
   @Test
+  void environments_can_be_listed_without_services() {
+    ListServicesRequest.Builder request = ListServicesRequest.newBuilder().setWithMetrics(true);
+    var all = traces.listServices(request.build());
+    var only = traces.listServices(request.setOnlyEnvironments(true).build());
+
+    assertThat(only.getEnvironmentsList()).isEqualTo(all.getEnvironmentsList());
+    assertThat(only.getServicesList()).isEmpty();
+  }
+
+  @Test
+  void compact_calls_keep_their_nodes_and_figures() {
+    GetServiceGraphRequest.Builder request = GetServiceGraphRequest.newBuilder();
+    ServiceCalls.Builder whole = traces.getServiceGraph(request.build()).getCalls(0).toBuilder();
+    whole.getMetricsBuilder().clearDurationSeconds().clearPercentileError();
+
+    assertThat(traces.getServiceGraph(request.setCompactCalls(true).build()).getCalls(0))
+        .isEqualTo(whole.build());
+  }
+
+  @Test
   void service_graph_has_callers_and_callees() {
     ServiceCalls calls =
         traces.getServiceGraph(GetServiceGraphRequest.getDefaultInstance()).getCalls(0);

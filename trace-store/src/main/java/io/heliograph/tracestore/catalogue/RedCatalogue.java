@@ -45,6 +45,8 @@ public final class RedCatalogue {
           .thenComparing(OperationSeries::name)
           .thenComparingInt(OperationSeries::kind);
 
+  private static final String NO_ENVIRONMENT = "\0";
+
   private final Function<RedRequest, List<RedSums>> shards;
   private final ServiceNames names;
   private final boolean isDistributed;
@@ -137,6 +139,18 @@ public final class RedCatalogue {
     return new ServiceOverview(
         listing(ServiceOverview.services(sums, origins, steps, budget::reserve)),
         ServiceOverview.environments(origins));
+  }
+
+  /**
+   * Returns the environments that have spans, sorted.
+   *
+   * @param service the service, or empty for all
+   */
+  public Listing<String> environments(Optional<String> service, TimeRange range) {
+    // Shards report all environments, but decode only the sums of the requested one.
+    return listing(
+        serviceOverview(Optional.of(NO_ENVIRONMENT), service, Optional.empty(), new Steps(range, 0))
+            .environments());
   }
 
   /**

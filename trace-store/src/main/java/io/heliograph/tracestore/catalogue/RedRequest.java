@@ -226,6 +226,9 @@ public sealed interface RedRequest {
 
     @Override
     public RedSums read(RedReads reads) {
+      // Most keys are not wanted, and two names are cheaper to look up than four forms of a key.
+      Set<String> callees = keys.stream().map(key -> key.to().name()).collect(Collectors.toSet());
+      Set<String> callers = keys.stream().map(key -> key.from().name()).collect(Collectors.toSet());
       Map<RedKey, RedKey> firsts = new HashMap<>();
       groups.forEach(group -> group.forEach(key -> firsts.put(key, group.getFirst())));
       RedQuery<RedKey> query =
@@ -234,7 +237,10 @@ public sealed interface RedRequest {
               steps,
               key ->
                   Optional.of((RedKey.Calls) key)
-                      .filter(calls -> calls.isIn(keys))
+                      .filter(calls ->
+                          callees.contains(calls.to().name())
+                              && callers.contains(calls.from().name()))
+                      .filter(calls -> keys.contains(calls) || calls.isIn(keys))
                       .map(calls ->
                           keys.contains(calls) || keys.contains(calls.withoutSystem())
                               ? calls

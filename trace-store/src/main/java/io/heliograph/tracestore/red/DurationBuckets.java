@@ -1,5 +1,7 @@
 package io.heliograph.tracestore.red;
 
+import java.util.stream.IntStream;
+
 /**
  * Duration buckets, eight per power of two, as in an OTLP exponential histogram of scale 3. Bucket
  * {@code i} holds the durations in (2^(i/8), 2^((i+1)/8)] nanoseconds. A bucket's representative
@@ -15,6 +17,12 @@ public final class DurationBuckets {
 
   /** The bucket boundaries between 2^62 and 2^63. */
   private static final long[] BOUNDS = bounds();
+
+  /** The representative durations, because each takes two powers to compute. */
+  private static final long[] NANOS =
+      IntStream.rangeClosed(MIN, of(Long.MAX_VALUE))
+          .mapToLong(DurationBuckets::harmonicMean)
+          .toArray();
 
   private DurationBuckets() {}
 
@@ -40,6 +48,12 @@ public final class DurationBuckets {
 
   /** Returns a bucket's representative duration in nanoseconds. */
   public static long nanos(int bucket) {
+    return bucket >= MIN && bucket < MIN + NANOS.length
+        ? NANOS[bucket - MIN]
+        : harmonicMean(bucket);
+  }
+
+  private static long harmonicMean(int bucket) {
     double lower = StrictMath.pow(2, bucket / 8.0);
     double upper = StrictMath.pow(2, (bucket + 1) / 8.0);
     return Math.round(2 * lower * upper / (lower + upper));

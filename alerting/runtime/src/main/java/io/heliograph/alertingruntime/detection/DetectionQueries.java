@@ -347,6 +347,11 @@ public final class DetectionQueries implements Detection {
   }
 
   @Override
+  public boolean isEnabled() {
+    return detection.get().isPresent();
+  }
+
+  @Override
   public GetDetectionHealthResponse health(String tenant) {
     return detection
         .get()

@@ -1,18 +1,11 @@
 package io.heliograph.analysis.state;
 
 import io.heliograph.tracestore.red.DurationBuckets;
-import java.util.stream.IntStream;
 
 /** A weighted histogram with {@link DurationBuckets}. Durations are nanoseconds. Immutable. */
 final class Durations {
 
   static final Durations NONE = new Durations(0, new double[0], 0);
-
-  /** By bucket, because each takes two powers to compute. */
-  private static final long[] NANOS =
-      IntStream.rangeClosed(DurationBuckets.MIN, DurationBuckets.of(Long.MAX_VALUE))
-          .mapToLong(DurationBuckets::nanos)
-          .toArray();
 
   private final int offset;
   private final double[] weights;
@@ -54,10 +47,10 @@ final class Durations {
 
   /** Whether every quantile is certain to be at least {@code min}, and below {@code max}. */
   boolean isWithin(long min, long max) {
-    int first = offset - DurationBuckets.MIN;
+
     return weights.length > 0
-        && (zeros > 0 ? 0 : NANOS[first]) >= min
-        && NANOS[first + weights.length - 1] < max;
+        && (zeros > 0 ? 0 : DurationBuckets.nanos(offset)) >= min
+        && DurationBuckets.nanos(offset + weights.length - 1) < max;
   }
 
   long sizeBytes() {
@@ -91,7 +84,7 @@ final class Durations {
     while (remaining > 0 && index < weights.length - 1) {
       remaining -= weights[++index];
     }
-    return index < 0 ? 0 : NANOS[offset + index - DurationBuckets.MIN];
+    return index < 0 ? 0 : DurationBuckets.nanos(offset + index);
   }
 
   /** The fraction of the spans in the buckets above that of a duration. */

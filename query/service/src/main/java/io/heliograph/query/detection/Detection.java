@@ -83,6 +83,9 @@ public interface Detection {
   /** Returns the quality of anomaly detection for a tenant. */
   GetDetectionHealthResponse health(String tenant);
 
+  /** Whether this server runs anomaly detection. */
+  boolean isEnabled();
+
   /**
    * Starts a trial of a candidate model, or promotes or discards the candidate.
    *

@@ -7,6 +7,7 @@ import io.heliograph.api.v1.AcknowledgeIncidentResponse;
 import io.heliograph.api.v1.ChangeModelRequest;
 import io.heliograph.api.v1.DetectionServiceGrpc;
 import io.heliograph.api.v1.GetCalendarResponse;
+import io.heliograph.api.v1.GetDetectionHealthRequest;
 import io.heliograph.api.v1.GetDetectionHealthResponse;
 import io.heliograph.api.v1.GetIncidentRequest;
 import io.heliograph.api.v1.GetIncidentResponse;
@@ -77,8 +78,7 @@ public final class DetectionApi implements BindableService {
         .unary(
             DetectionServiceGrpc.getGetExpectationMethod(),
             (call, request) -> detection.expectation(call, ExpectationQuery.of(request)))
-        .light(
-            DetectionServiceGrpc.getGetDetectionHealthMethod(), (tenant, request) -> health(tenant))
+        .light(DetectionServiceGrpc.getGetDetectionHealthMethod(), this::health)
         .light(
             DetectionServiceGrpc.getGetCalendarMethod(),
             (tenant, request) ->
@@ -225,7 +225,10 @@ public final class DetectionApi implements BindableService {
     return LabelRootCauseResponse.newBuilder().setIncident(restricted(incident)).build();
   }
 
-  private GetDetectionHealthResponse health(String tenant) {
+  private GetDetectionHealthResponse health(String tenant, GetDetectionHealthRequest request) {
+    if (request.getOnlyEnabled() && detection.isEnabled()) {
+      return GetDetectionHealthResponse.getDefaultInstance();
+    }
     List<Integer> ranks =
         detection.incidents(CallScope.current()).stream()
             .map(GetIncidentResponse::getIncident)

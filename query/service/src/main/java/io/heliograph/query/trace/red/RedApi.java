@@ -11,6 +11,7 @@ import io.heliograph.api.v1.NodeMetrics;
 import io.heliograph.api.v1.OperationMetrics;
 import io.heliograph.api.v1.Service;
 import io.heliograph.api.v1.ServiceCalls;
+import io.heliograph.api.v1.SpanMetrics;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
@@ -53,6 +54,9 @@ public final class RedApi {
   /** Handles a ListServices request that needs more than the span counts in the index. */
   public ListServicesResponse services(Call call, ListServicesRequest request) {
     TimeRange range = ApiConversions.range(request.getRange(), "range");
+    if (request.getOnlyEnvironments()) {
+      return environments(call, request.getService(), range);
+    }
     ServiceOverview found =
         red(traces, call, request.getService())
             .serviceOverview(
@@ -69,6 +73,14 @@ public final class RedApi {
       response.addAllEnvironments(found.environments());
     }
     return response.build();
+  }
+
+  private ListServicesResponse environments(Call call, String service, TimeRange range) {
+    Listing<String> found = red(traces, call, service).environments(nonEmpty(service), range);
+    return ListServicesResponse.newBuilder()
+        .addAllEnvironments(found.entries())
+        .setStatistics(ApiConversions.statistics(found.outcome()))
+        .build();
   }
 
   private static Service service(ServiceRequests service, ListServicesRequest request) {
@@ -167,14 +179,22 @@ public final class RedApi {
     if (request.getWithNodes()) {
       response.addAllNodes(nodes(Dependency.of(found.entries(), call.budget()::reserve), edges));
     }
-    for (ServiceCall pair : edges) {
-      response.addCalls(
-          ServiceCalls.newBuilder()
-              .setFrom(marked(RedMessages.node(pair.from()), call))
-              .setTo(marked(RedMessages.node(pair.to()), call))
-              .setMetrics(RedMessages.metrics(pair.red(), request.getWithHistograms())));
-    }
+    edges.forEach(edge -> response.addCalls(edge(edge, call, request)));
     return response.build();
+  }
+
+  private static ServiceCalls edge(ServiceCall edge, Call call, GetServiceGraphRequest request) {
+    boolean isCompact = request.getCompactCalls();
+    SpanMetrics metrics = RedMessages.metrics(edge.red(), request.getWithHistograms());
+    return ServiceCalls.newBuilder()
+        .setFrom(
+            marked(isCompact ? RedMessages.name(edge.from()) : RedMessages.node(edge.from()), call))
+        .setTo(marked(isCompact ? RedMessages.name(edge.to()) : RedMessages.node(edge.to()), call))
+        .setMetrics(
+            isCompact
+                ? metrics.toBuilder().clearDurationSeconds().clearPercentileError().build()
+                : metrics)
+        .build();
   }
 
   private static boolean connects(ServiceCall edge, List<String> services) {

@@ -51,11 +51,12 @@ public final class RedMessages {
   }
 
   public static GraphNode node(io.heliograph.tracestore.red.GraphNode node) {
-    return GraphNode.newBuilder()
-        .setType(type(node))
-        .setName(node.name())
-        .setSpanCondition(NodeConditions.of(node))
-        .build();
+    return name(node).toBuilder().setSpanCondition(NodeConditions.of(node)).build();
+  }
+
+  /** A node without its span condition, which takes about 1 kB for a database. */
+  public static GraphNode name(io.heliograph.tracestore.red.GraphNode node) {
+    return GraphNode.newBuilder().setType(type(node)).setName(node.name()).build();
   }
 
   public static GraphNode.Type type(io.heliograph.tracestore.red.GraphNode node) {
