@@ -96,7 +96,7 @@ test("several responses cover what all of them cover", () => {
 });
 
 /** Loads that mark their results themselves, or read no telemetry. */
-const WITHOUT_SIGNAL = /tracked\(|loadTrace(FromFile)?\(|callWorker\("calls"|getDetectionHealth\(/;
+const WITHOUT_SIGNAL = /tracked\(|loadTrace(FromFile)?\(|callWorker\("calls"|checkIsDisabled\(/;
 /** Completions, and a setting. */
 const UNSHOWN = new Set(["logs/facets/useFacets.ts", "incidents/useExpectation.ts"]);
 

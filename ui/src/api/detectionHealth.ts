@@ -12,6 +12,12 @@ export function isDisabled({ stopped, services }: DetectionHealth): boolean {
   return stopped !== "" && services.length === 0;
 }
 
+/** As {@link isDisabled}, without loading the health of all services. */
+export async function checkIsDisabled(http: HttpClient): Promise<boolean> {
+  const json = await http.call("DetectionService/GetDetectionHealth", { onlyEnabled: true });
+  return isDisabled(readGetDetectionHealthResponse(json));
+}
+
 export async function getDetectionHealth(
   http: HttpClient,
   signal?: AbortSignal,

@@ -22,6 +22,7 @@ interface HostSelection {
   readonly orderBy: string;
   readonly limit: number;
   readonly withTrends?: boolean;
+  readonly trendsLimit?: number;
 }
 
 export async function listHosts(

@@ -91,8 +91,7 @@ export interface AllServiceFigures {
   readonly services: readonly ServiceFigures[];
   /** The number of stored spans of all kinds. */
   readonly spanCount: number;
-  /** All environments in the range, sorted, regardless of the selected one. */
-  readonly environments: readonly string[];
+
   readonly statistics: Statistics;
 }
 
@@ -124,9 +123,25 @@ export async function listServiceFigures(
       steps: readSteps(one.steps),
     })),
     spanCount: services.reduce((sum, one) => sum + readCount(one.spanCount), 0),
-    environments: json.environments ?? [],
+
     statistics: readStatistics(json.statistics),
   };
+}
+
+/** The environments of one or all services, sorted, regardless of the selected one. */
+export async function listEnvironments(
+  http: HttpClient,
+  range: ResolvedRange,
+  service: string | undefined,
+  signal: AbortSignal,
+) {
+  const request = {
+    range: timeRangeJson(range),
+    service,
+    withMetrics: true,
+    onlyEnvironments: true,
+  };
+  return (await http.call("TraceService/ListServices", request, signal)).environments ?? [];
 }
 
 /** The requests of one service, with histograms; no service if it has no spans. */
@@ -219,7 +234,7 @@ export async function getServiceGraph(
 ): Promise<ServiceGraph> {
   const json = await http.call(
     "TraceService/GetServiceGraph",
-    { range: timeRangeJson(range), service, withNodes: true, limit: EDGES_MAX },
+    { range: timeRangeJson(range), service, withNodes: true, compactCalls: true, limit: EDGES_MAX },
     signal,
   );
   return {

@@ -18,8 +18,8 @@ test("viewers in the same ten seconds send the same request, and steps stay", as
 
   const widened = { startUnixNano: "10000000000", endUnixNano: "80000000000" };
   expect(sent).toEqual([
-    ["max-age=10", { environment: "prod", endUnixNano: "80000000000" }],
-    ["max-age=10", { environment: "prod", range: widened }],
-    ["max-age=10", { environment: "prod", range, stepNanos: "1000000000" }],
+    ["max-age=40", { environment: "prod", endUnixNano: "80000000000" }],
+    ["max-age=40", { environment: "prod", range: widened }],
+    ["max-age=40", { environment: "prod", range, stepNanos: "1000000000" }],
   ]);
 });

@@ -1,7 +1,8 @@
 import type { HttpClient } from "./http";
 
-const MAX_AGE_SECONDS = 10;
-const PERIOD_NANOS = BigInt(MAX_AGE_SECONDS * 1e9);
+/** Allows the states that the server computes in the background. Other responses are at most one period old. */
+const MAX_AGE_SECONDS = 40;
+const PERIOD_NANOS = 10_000_000_000n;
 
 /** The request fields that follow the viewer's clock. */
 interface Timed {

@@ -32,7 +32,7 @@ const TABS = [
   ["pods", "Pods"],
 ] as const;
 
-function useHosts(selection: Parameters<typeof listHosts>[2]) {
+function useHosts(selection: Parameters<typeof listHosts>[2], enabled = true) {
   const { http, range, key } = useSession();
   return useQuery({
     queryKey: [...key, "hosts", selection],
@@ -40,6 +40,7 @@ function useHosts(selection: Parameters<typeof listHosts>[2]) {
       ...(await listHosts(http, range, selection, signal)),
       ...selection,
     }),
+    enabled,
     placeholderData: keepPreviousData,
   });
 }
@@ -55,12 +56,15 @@ export function HostList({ search }: { readonly search: HostsSearch }) {
   const contains = useSettled(filter.trim());
   const selection = { pods, contains, orderBy: search.sort ?? "", limit };
   // The map needs all hosts, and only the table's rows need trends. In a long range, the list does not wait for those.
+  const isLong = range.end - range.start > 6 * HOUR;
   const result = useHosts({
     ...selection,
     limit: pods ? limit : Math.max(limit, TILES_MAX),
-    withTrends: pods && range.end - range.start <= HOUR,
+    withTrends: !isLong,
+    trendsLimit: limit,
   });
-  const trends = useHosts({ ...selection, withTrends: true });
+  const later = useHosts({ ...selection, withTrends: true }, isLong);
+  const trends = isLong ? later : result;
   const { data } = result;
   const trendsOf = new Map(trends.data?.hosts.map((host) => [keyOf(host), host.trends]));
   const shared = keepShared(search);

@@ -1,5 +1,5 @@
 import { keepPreviousData, useQuery, useQueryClient } from "@tanstack/react-query";
-import { getDetectionHealth, isDisabled } from "../api/detectionHealth";
+import { checkIsDisabled } from "../api/detectionHealth";
 import { getExpectation, type ExpectationRequest } from "../api/expectation";
 import { useSession } from "../app/session";
 import { MINUTE, unixNanos } from "../time/units";
@@ -23,7 +23,7 @@ export function useExpectation({
   const fetchIsDisabled = () =>
     queries.fetchQuery({
       queryKey: ["detection disabled", http.tenant],
-      queryFn: async () => isDisabled(await getDetectionHealth(http)),
+      queryFn: () => checkIsDisabled(http),
       staleTime: SETTING_STALE_MILLIS,
     });
   const range = {

@@ -31,7 +31,7 @@ import { Unfiltered } from "../app/Restricted";
 import { nearest } from "./mapViews";
 import { Button } from "../controls/Button";
 import { useCauses } from "./useCauses";
-import { useServiceGroups } from "./useServiceGroups";
+import { useServiceGroups } from "../app/useServiceGroups";
 import css from "./services.module.css";
 
 const KEYS = [

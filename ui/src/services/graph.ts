@@ -59,6 +59,8 @@ export function graphOf(
     services.map(({ name }) => [name, { type: "service", name, spanCondition: "" }]),
   );
   calls.forEach((one) => [one.from, one.to].forEach((node) => ends.set(nodeId(node), node)));
+  // Only these have span conditions.
+  dependencies.forEach(({ node }) => ends.set(nodeId(node), node));
   const figures = new Map([
     ...services.map((one) => [one.name, one.requests] as const),
     ...dependencies.map((one) => [nodeId(one.node), one.figures] as const),

@@ -31,7 +31,8 @@ export function useHealth(
     enabled: service === "" || service.length > 0,
     queryFn: async ({ signal }) => {
       const { states, statistics } = await listStates(
-        rangeText.to === "now" && service === "" ? sharing(http) : http,
+        // One service is cheap to judge, so its page has its newest state.
+        rangeText.to === "now" && (service === "" || Array.isArray(service)) ? sharing(http) : http,
         subjects,
         service,
         range.end,

@@ -8,7 +8,7 @@ import { condensed, groupNames } from "./mapGroups";
 import { CONDENSED, GRID, WHOLE } from "./mapVariant";
 import { originsOf, pathsOf, withCauses, withNeighbours } from "./mapViews";
 import { useOpenIncidents } from "./useOpenIncidents";
-import { filterName, filtersOf, useServiceGroups } from "./useServiceGroups";
+import { filterName, filtersOf, useServiceGroups } from "../app/useServiceGroups";
 
 /** More nodes than these do not fit the page in layers, and in a grid. */
 const LAYERED_MAX = 40;

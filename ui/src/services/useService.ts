@@ -18,7 +18,7 @@ import { operationId } from "./useHealth";
 import { namesakesOf } from "./serviceSpans";
 import { serviceFiguresQuery } from "./serviceFiguresQuery";
 import { baselineQuery } from "./useServices";
-import { serviceGroupsQuery } from "./useServiceGroups";
+import { serviceGroupsQuery } from "../app/useServiceGroups";
 
 /** The server's maximum. */
 const OPERATIONS_MAX = 1_000;

@@ -7,15 +7,13 @@ import { deploysOf, VERSIONS_QUERY } from "../traces/deploys";
 import { heatStep } from "../traces/heat";
 import { serviceFiguresQuery } from "./serviceFiguresQuery";
 import { plainNamesOf } from "./serviceSpans";
-import { serviceGroupsQuery } from "./useServiceGroups";
+import { SCANNED_SERVICES_MAX, serviceGroupsQuery } from "../app/useServiceGroups";
 
 /**
  * The number of spans up to which versions are read from the spans. Span metrics cost the same at any volume, but lag
  * behind and omit late spans.
  */
 const SCANNED_SPANS_MAX = 2_000_000;
-/** Likewise for services: among many, the spans of one are spread over all pages. */
-const SCANNED_SERVICES_MAX = 150;
 
 /** The deploys in the session's range, and the versions that each service, or only one, ran last. */
 export function useVersions(only?: string) {

@@ -1,7 +1,8 @@
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { useNavigate, useParams } from "@tanstack/react-router";
 import { Select } from "../controls/fields";
-import { listServiceFigures } from "../api/red";
+import { listEnvironments } from "../api/red";
+import { sharing } from "../api/sharing";
 import { useSession } from "../app/session";
 import { MINUTE, unixNanos } from "../time/units";
 import css from "./environment.module.css";
@@ -17,7 +18,7 @@ function useEnvironments() {
   );
   return useQuery({
     queryKey: ["environments", service, ...listKey],
-    queryFn: ({ signal }) => listServiceFigures(http, { range: { start, end }, service }, signal),
+    queryFn: ({ signal }) => listEnvironments(sharing(http), { start, end }, service, signal),
     placeholderData: keepPreviousData,
   });
 }
@@ -25,7 +26,7 @@ function useEnvironments() {
 /** Lists the environments that have spans in the time range, on a service's page only its own. Renders nothing if there are none. */
 export default function EnvironmentSelect({ chosen }: { readonly chosen: string }) {
   const navigate = useNavigate();
-  const known = useEnvironments().data?.environments ?? [];
+  const known = useEnvironments().data ?? [];
   const names = [...new Set([...known, chosen])].filter((name) => name !== "");
   const choose = (env: string) =>
     void navigate({ to: ".", search: (before: object) => ({ ...before, env: env || undefined }) });

@@ -1,6 +1,6 @@
 import { useNavigate } from "@tanstack/react-router";
 import { Select } from "../controls/fields";
-import { filterName, filtersOf, useServiceGroups } from "../services/useServiceGroups";
+import { filterName, filtersOf, useServiceGroups } from "../app/useServiceGroups";
 import css from "./environment.module.css";
 
 /** Lists the teams and namespaces. Renders nothing if each of them has all services. */

@@ -5,6 +5,7 @@ import { querySpanSeries } from "../api/spanSeries";
 import { searchTraces, type TraceOrder } from "../api/traces";
 import { ESTIMATED } from "../app/queries";
 import { useSession } from "../app/session";
+import { SCANNED_SERVICES_MAX, useServiceGroups } from "../app/useServiceGroups";
 import { topLevelParts, withoutPart } from "../query/edit";
 import { parseQuery } from "../query/filter";
 import { spanset } from "../query/traceql";
@@ -87,15 +88,18 @@ export function useSpanSeries(query: string, enabled: boolean) {
 /** Service version changes in the session's range. */
 export function useDeploys(plot: ReturnType<typeof useHeat>) {
   const { http, range, key } = useSession();
+  const groups = useServiceGroups();
+  const isWide = (groups.data?.services.length ?? 0) > SCANNED_SERVICES_MAX;
   return useQuery({
     queryKey: ["deploys", ...key],
     queryFn: async ({ signal }) => {
       const stepNanos = heatStep(range);
       const scan = (own: AbortSignal) =>
         querySpanSeries(http, { range, query: VERSIONS_QUERY, stepNanos }, own);
-      const quick = coverageOfResult(plot.data).isEstimate
-        ? undefined
-        : await tracked(scan, AbortSignal.any([signal]), "ACCURACY_ESTIMATE");
+      const quick =
+        isWide || coverageOfResult(plot.data).isEstimate
+          ? undefined
+          : await tracked(scan, AbortSignal.any([signal]), "ACCURACY_ESTIMATE");
       if (quick && !quick.statistics.estimate) {
         report(signal, [quick.statistics]);
         return deploysOf(quick.series, stepNanos);
@@ -107,7 +111,7 @@ export function useDeploys(plot: ReturnType<typeof useHeat>) {
       return deploysOf(counted.length > 0 ? counted : (await scan(signal)).series, stepNanos);
     },
     // The plot is answered first, and shows whether the range has too many spans to scan.
-    enabled: plot.data !== undefined && !plot.isPlaceholderData,
+    enabled: isWide || (!groups.isPending && plot.data !== undefined && !plot.isPlaceholderData),
     placeholderData: keepPreviousData,
   });
 }

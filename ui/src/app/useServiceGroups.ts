@@ -1,7 +1,10 @@
 import { keepPreviousData, queryOptions, useQuery } from "@tanstack/react-query";
 import { tracked } from "../api/completeness";
 import { listServiceGroups, type ServiceGroups } from "../api/serviceGroups";
-import { useSession, type Session } from "../app/session";
+import { useSession, type Session } from "./session";
+
+/** With more services, versions are read from span metrics, because the spans of one service are spread over all pages. */
+export const SCANNED_SERVICES_MAX = 150;
 
 export function serviceGroupsQuery({ http, listKey }: Session) {
   return queryOptions({
