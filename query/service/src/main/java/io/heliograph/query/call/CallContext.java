@@ -3,6 +3,7 @@ package io.heliograph.query.call;
 import com.google.protobuf.Message;
 import io.grpc.Context;
 import io.heliograph.base.tenant.TenantScope;
+import java.time.Duration;
 
 /**
  * The properties of a call that are known before it runs.
@@ -10,6 +11,7 @@ import io.heliograph.base.tenant.TenantScope;
  * @param caller the data that the caller may read
  * @param method the full gRPC name, such as {@code heliograph.v1.TraceService/GetTrace}
  * @param mayUseCache false if the metadata requests bypassing the result cache
+ * @param maxAge see {@link CallScope#maxAge}
  * @param request the request message, once received
  */
 record CallContext(
@@ -17,6 +19,7 @@ record CallContext(
     ServiceFilter filter,
     CallShards shards,
     boolean mayUseCache,
+    Duration maxAge,
     String method,
     Received request) {
 

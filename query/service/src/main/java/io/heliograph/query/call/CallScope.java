@@ -2,6 +2,7 @@ package io.heliograph.query.call;
 
 import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.base.tenant.TenantScope;
+import java.time.Duration;
 
 /** Gives the caller's scope to an RPC that runs without a {@link Call}. */
 public final class CallScope {
@@ -10,6 +11,13 @@ public final class CallScope {
   /** The scope of the call that the current thread serves. */
   public static TenantScope current() {
     return CallContext.current().scope();
+  }
+
+  /**
+   * The age that a precomputed result may have, by {@code cache-control: max-age}; usually zero.
+   */
+  public static Duration maxAge() {
+    return CallContext.current().maxAge();
   }
 
   /**

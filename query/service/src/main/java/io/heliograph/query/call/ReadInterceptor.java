@@ -99,6 +99,7 @@ public final class ReadInterceptor implements ServerInterceptor {
                     ? CallShards.Policy.STRONG
                     : CallShards.Policy.PARTIAL),
             !bypassesCache(headers),
+            SharedResponses.dataAge(headers),
             call.getMethodDescriptor().getFullMethodName(),
             new CallContext.Received());
     return recording(

@@ -52,7 +52,7 @@ public final class SharedResponses implements ServerInterceptor {
           "heliograph.v1.TraceService/QueryTraceMetrics");
 
   private static final List<String> KEY_HEADERS =
-      List.of("x-scope-orgid", ServiceScope.HEADER, ServiceFilter.HEADER);
+      List.of("x-scope-orgid", ServiceScope.HEADER, ServiceFilter.HEADER, "cache-control");
 
   /** With any other directive, such as no-cache, nothing is shared. */
   private static final Pattern MAX_AGE = Pattern.compile("max-age=([1-9][0-9]{0,8})");
@@ -103,7 +103,8 @@ public final class SharedResponses implements ServerInterceptor {
   public <ReqT, RespT> ServerCall.Listener<ReqT> interceptCall(
       ServerCall<ReqT, RespT> call, Metadata headers, ServerCallHandler<ReqT, RespT> next) {
     String method = call.getMethodDescriptor().getFullMethodName();
-    long ageMillis = METHODS.contains(method) ? allowedAgeMillis(headers) : 0;
+    long ageMillis =
+        METHODS.contains(method) ? Math.min(AGE_MAX.toMillis(), allowedAgeMillis(headers)) : 0;
     if (ageMillis == 0) {
       return next.startCall(call, headers);
     }
@@ -116,10 +117,15 @@ public final class SharedResponses implements ServerInterceptor {
             threads.execute(() -> serve(new Key(method, caller, request), ageMillis, deferred)));
   }
 
+  /** The part of the allowed age that is left for a response's data, if it is then shared. */
+  static Duration dataAge(Metadata headers) {
+    return Duration.ofMillis(Math.max(0, allowedAgeMillis(headers) - AGE_MAX.toMillis()));
+  }
+
   private static long allowedAgeMillis(Metadata headers) {
     Matcher age = MAX_AGE.matcher(header(headers, "cache-control"));
     return age.matches() && !header(headers, "x-heliograph-consistency").contains("strong")
-        ? Math.min(AGE_MAX.toMillis(), 1_000 * Long.parseLong(age.group(1)))
+        ? 1_000 * Long.parseLong(age.group(1))
         : 0;
   }
 
