@@ -17,13 +17,13 @@ export function useServiceCalls(service: string) {
     .filter(({ from, to }) => from.name === service && !to.outsideScope)
     .map(({ to }) => to);
   const services = callees.filter(({ type }) => type === "service").map(({ name }) => name);
-  // The states of dependencies cannot be requested by name, and only matter for calls with errors.
+  // The states of dependencies only matter for calls with errors.
   const hasDependencyErrors = data?.calls.some(
     ({ to, figures }) => to.type !== "service" && figures.errorCount > 0,
   );
   const states = [
     useHealth("services", data ? [...new Set([service, ...services])].sort() : [], true).data,
-    useHealth("dependencies", hasDependencyErrors ? "" : [], true).data,
+    useHealth("dependencies", hasDependencyErrors ? service : [], true).data,
   ];
   const health = new Map(states.flatMap((one) => [...(one ?? [])]));
   return (

@@ -244,6 +244,7 @@ record Alerting(
               now);
           recorder.record(call, now);
         },
+        WorkStates.UPDATES_PER_MINUTE,
         (call, now) -> {
           if (watermark.mark(Language.TRACEQL).awaitApplied(INDEXING_WAIT)) {
             states.refresh(call, now);

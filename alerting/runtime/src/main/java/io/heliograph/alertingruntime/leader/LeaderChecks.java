@@ -56,6 +56,7 @@ public final class LeaderChecks implements AutoCloseable {
   private final BackgroundCheck kind;
   private final Leader leader;
   private final Check standby;
+  private final int rounds;
   private final CountDownLatch closing = new CountDownLatch(1);
   private final Thread thread;
 
@@ -66,7 +67,9 @@ public final class LeaderChecks implements AutoCloseable {
       Leader leader,
       Supplier<Iterable<String>> tenants,
       Check check,
+      int rounds,
       Check standby) {
+    this.rounds = rounds;
     this.standby = standby;
     this.kind = kind;
     this.leader = leader;
@@ -85,13 +88,15 @@ public final class LeaderChecks implements AutoCloseable {
       Leader leader,
       Supplier<Iterable<String>> tenants,
       Check check) {
-    return start(kind, name, interval, leader, tenants, check, (_, _) -> {});
+    return start(kind, name, interval, leader, tenants, check, 1, (_, _) -> {});
   }
 
   /**
    * Starts checks that have a cache.
    *
-   * @param standby runs instead while another server leads, to keep that cache warm
+   * @param rounds the parts of each interval. The check runs after the last
+   * @param standby runs after the other rounds, and after all while another server leads, to update
+   *     that cache
    */
   public static LeaderChecks start(
       BackgroundCheck kind,
@@ -100,17 +105,22 @@ public final class LeaderChecks implements AutoCloseable {
       Leader leader,
       Supplier<Iterable<String>> tenants,
       Check check,
+      int rounds,
       Check standby) {
-    LeaderChecks checks = new LeaderChecks(kind, name, interval, leader, tenants, check, standby);
+    LeaderChecks checks =
+        new LeaderChecks(kind, name, interval, leader, tenants, check, rounds, standby);
     checks.thread.start();
     return checks;
   }
 
   private void run(Duration interval, Supplier<Iterable<String>> tenants, Check check) {
     try {
-      while (ServerClock.of(leader.clock).awaitNextRound(closing, interval)) {
+      Duration pause = interval.dividedBy(rounds);
+      for (long round = 1; ServerClock.of(leader.clock).awaitNextRound(closing, pause); round++) {
         for (String tenant : tenants.get()) {
-          if (!isClosing() && leader.isLeader.getAsBoolean()) {
+          if (round % rounds != 0) {
+            standBy(tenant);
+          } else if (!isClosing() && leader.isLeader.getAsBoolean()) {
             check(tenant, check);
           } else {
             leader.health.stopped(kind);

@@ -24,7 +24,7 @@ import java.util.Objects;
 final class FailingCallers {
 
   private final Reading reading;
-  private final Map<GraphNode, RequestHistory> failing = new HashMap<>();
+  private final Map<GraphNode, LatestWork> failing = new HashMap<>();
 
   FailingCallers(Reading reading) {
     this.reading = reading;
@@ -33,7 +33,7 @@ final class FailingCallers {
   /**
    * @param history the work that makes the node failing
    */
-  void add(GraphNode node, RequestHistory history) {
+  void add(GraphNode node, LatestWork history) {
     failing.put(node, history);
   }
 
@@ -42,12 +42,12 @@ final class FailingCallers {
     if (failing.isEmpty()) {
       return states;
     }
-    var byCallee = Multimaps.index(read().entrySet(), one -> RedMessages.node(one.getKey().to()));
+    var byCallee = Multimaps.index(read().entrySet(), one -> RedMessages.name(one.getKey().to()));
     List<SubjectState> completed = new ArrayList<>();
     for (SubjectState state : states) {
       SubjectState.Builder builder = state.toBuilder();
       byCallee
-          .get(state.getNode())
+          .get(state.getNode().toBuilder().clearSpanCondition().build())
           .forEach(one ->
               builder
                   .addFailingCallersBuilder()
@@ -61,8 +61,7 @@ final class FailingCallers {
   /** The error ratios of the failing edges, the most frequent edge first. */
   private Map<ServiceCall, Double> read() {
     Steps recent = reading.timeline.recent;
-    long first =
-        failing.values().stream().mapToLong(one -> one.current().start()).min().orElseThrow();
+    long first = failing.values().stream().mapToLong(one -> one.start()).min().orElseThrow();
     TimeRange range =
         new TimeRange(Math.max(first, recent.range().startUnixNanos()), reading.timeline.end);
     List<Dependency> edges =
@@ -78,8 +77,8 @@ final class FailingCallers {
     List<List<Step>> series =
         reading.entries(reading.stored.catalogue().dependencySeries(edges, steps), steps);
     for (int i = 0; i < edges.size(); i++) {
-      RequestHistory history = Objects.requireNonNull(failing.get(edges.get(i).node()));
-      Share errors = errorsSince(history.current().start(), series.get(i));
+      LatestWork history = Objects.requireNonNull(failing.get(edges.get(i).node()));
+      Share errors = errorsSince(history.start(), series.get(i));
       if (history.isFailing(errors)) {
         ratios.put(edges.get(i).callers().getFirst(), errors.ratio());
       }

@@ -283,6 +283,15 @@ final class Faults {
     return all;
   }
 
+  /** A copy that has only the baseline, and so {@link #proves} the same. */
+  Faults withoutSteps() {
+    Faults copy = new Faults(measure, kind, List.of(), 0, excluded);
+    copy.baseline = baseline;
+    copy.threshold = threshold;
+    copy.usual = usual;
+    return copy;
+  }
+
   Measure measure() {
     return measure;
   }

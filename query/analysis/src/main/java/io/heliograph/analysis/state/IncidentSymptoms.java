@@ -210,7 +210,7 @@ final class IncidentSymptoms {
   /**
    * @param environment empty for all
    */
-  List<Symptom> of(Subject subject, Optional<String> environment, RequestHistory history) {
+  List<Symptom> of(Subject subject, Optional<String> environment, LatestWork history) {
     Stream<Symptom> own =
         symptoms.get(subject).stream()
             .filter(one -> environment.stream().allMatch(one.countsIn))
@@ -225,7 +225,7 @@ final class IncidentSymptoms {
   }
 
   /** Low traffic is silence only if the subject has no requests at all. */
-  private static Symptom lowTraffic(Symptom symptom, RequestHistory history) {
+  private static Symptom lowTraffic(Symptom symptom, LatestWork history) {
     boolean isSilent = history.pauseNanos() > 0;
     return new Symptom(
         isSilent ? State.STATE_SILENT : State.STATE_ALERTING,

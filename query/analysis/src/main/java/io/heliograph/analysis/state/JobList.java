@@ -39,13 +39,13 @@ final class JobList {
         work.jobs()
             .forEach((name, history) -> {
               SubjectState.Builder state =
-                  reading.decide(subject, List.of(history)).state(List.of());
+                  reading
+                      .decide(subject, List.of(history))
+                      .state(Reading.describe(subject, work))
+                      .with(List.of());
               jobs.add(
                   job(history.pause())
-                      .setState(
-                          Reading.describe(subject, work, state)
-                              .setOperation(name)
-                              .clearIgnoredOperations())
+                      .setState(state.setOperation(name).clearIgnoredOperations())
                       .build());
             }));
     return jobs;

@@ -12,7 +12,7 @@ import io.heliograph.tracestore.read.ReadOutcome;
 import io.heliograph.tracestore.red.SpanRole;
 import io.heliograph.tracestore.red.Steps;
 import io.heliograph.wire.trace.SpanWork;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +55,15 @@ final class Reading {
   Reading inAllEnvironments() {
     return new Reading(
         stored, history, Optional.empty(), timeline, calendar, corrections, known, recoveries);
+  }
+
+  /** The names and documents that states depend on. If they change, kept states are not used. */
+  Object settings() {
+    return List.of(
+        WorkHistory.Naming.of(stored.names(), corrections.operations()),
+        corrections,
+        known.stated().values().stream().map(one -> one.message()).toList(),
+        calendar.zone());
   }
 
   /** The periods to read, newest first. Without the day, the response gets a warning. */
@@ -141,7 +150,7 @@ final class Reading {
         treatment != Treatment.TREATMENT_UNSPECIFIED);
   }
 
-  StateDecision decide(Subject subject, ServiceWork work) {
+  private StateDecision decide(Subject subject, ServiceWork work) {
     return decide(subject, work.histories());
   }
 
@@ -152,17 +161,15 @@ final class Reading {
         corrections.acceptedAt(subject));
   }
 
-  /** The states without the symptoms of incidents. */
-  List<SubjectState> states(Map<Subject, ServiceWork> subjects) {
-    List<SubjectState> states = new ArrayList<>();
+  Map<Subject, OwnState> states(Map<Subject, ServiceWork> subjects) {
+    Map<Subject, OwnState> states = new HashMap<>();
     subjects.forEach((subject, work) ->
-        states.add(describe(subject, work, decide(subject, work).state(List.of())).build()));
+        states.put(subject, decide(subject, work).state(describe(subject, work))));
     return states;
   }
 
-  static SubjectState.Builder describe(
-      Subject subject, ServiceWork work, SubjectState.Builder state) {
-    return state
+  static SubjectState.Builder describe(Subject subject, ServiceWork work) {
+    return SubjectState.newBuilder()
         .setNode(RedMessages.node(subject.node()))
         .setOperation(subject.operation().orElse(""))
         .setKindValue(subject.kind())

@@ -259,11 +259,6 @@ final class RequestHistory {
     return name.isEmpty() ? text : text + " (" + name + ")";
   }
 
-  /** Whether some calls fail more often than the baseline. */
-  boolean isFailing(Share errors) {
-    return faults.getFirst().proves(errors);
-  }
-
   WorkKind kind() {
     return kind;
   }
@@ -299,28 +294,18 @@ final class RequestHistory {
     return steps.stream().mapToDouble(Requests::samples).sum();
   }
 
-  /** The time for which there has been no work, in whole steps. */
-  long pauseNanos() {
-    return pause.nanos();
-  }
-
   String pauseText() {
     return kind == WorkKind.IGNORED ? "only probes, empty polls or housekeeping" : pause.text();
   }
 
-  /** Whether the work lasted until about this time. */
-  boolean wasActiveAt(long time) {
-    return kind.isEvidence() && steps.getLast().end() > time - 5 * MINUTE;
-  }
-
-  /** This time, or the end of the pause that follows it: only work can show a recovery. */
-  long resumedAfter(long time) {
-    long next =
+  LatestWork latestWork() {
+    long from = Math.min(steps.getLast().end(), end - 2 * RECENT);
+    List<TimeRange> times =
         steps.stream()
-            .filter(step -> step.end() > time + MINUTE)
-            .mapToLong(Requests::start)
-            .findFirst()
-            .orElse(time);
-    return next - time >= 2 * MINUTE ? next : time;
+            .filter(step -> step.end() >= from)
+            .map(step -> new TimeRange(step.start(), step.end()))
+            .toList();
+    return new LatestWork(
+        kind, current.start(), pause.nanos(), pauseText(), times, faults.getFirst().withoutSteps());
   }
 }

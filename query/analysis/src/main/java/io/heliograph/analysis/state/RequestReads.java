@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Reads the work of operations or dependencies from the rollups. Confined to the call's thread. */
 final class RequestReads {
@@ -57,10 +58,17 @@ final class RequestReads {
     return listed();
   }
 
-  Map<Subject, ServiceWork> dependencies() {
+  /**
+   * @param callers the services whose dependencies are wanted; empty for all
+   */
+  Map<Subject, ServiceWork> dependencies(Set<String> callers) {
     List<Dependency> all =
         Dependency.of(reading.graph(timeline.aroundRecent()), stored.call().budget()::reserve)
             .stream()
+            .filter(one ->
+                callers.isEmpty()
+                    || one.callers().stream()
+                        .anyMatch(edge -> callers.contains(edge.from().name())))
             .limit(SUBJECTS_MAX)
             .toList();
     for (Steps steps : List.of(timeline.recent, timeline.earlier)) {

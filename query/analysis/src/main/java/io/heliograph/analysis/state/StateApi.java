@@ -22,6 +22,7 @@ import io.heliograph.query.admin.ShardStatuses;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.CallRunner;
+import io.heliograph.query.call.CallScope;
 import io.heliograph.query.call.Rpcs;
 import io.heliograph.query.detection.Detection;
 import io.heliograph.query.detection.IncidentStates;
@@ -101,13 +102,15 @@ public final class StateApi implements BindableService {
     long time = requested > 0 ? Math.min(requested, now) : now;
     Optional<String> environment = nonEmpty(request.getEnvironment());
     List<Incident> incidents = work.incidents(call);
-    Reading reading = work.read(call, environment, incidents, indexedUntil(call, time, now));
+    WorkStates.Query query =
+        work.query(
+            work.read(call, environment, incidents, indexedUntil(call, time, now)),
+            incidents,
+            CallScope.maxAge());
+    Reading reading = query.reading();
     StateList list =
         new StateList(
-            work,
-            reading,
-            request,
-            environments -> symptoms(reading, incidents, environments, time));
+            work, query, request, environments -> symptoms(reading, incidents, environments, time));
     return ListStatesResponse.newBuilder()
         .addAllStates(list.states())
         .setStatistics(ApiConversions.statistics(reading.outcome()))

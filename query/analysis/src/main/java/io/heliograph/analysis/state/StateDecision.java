@@ -5,14 +5,12 @@ import io.heliograph.api.v1.StateFigures;
 import io.heliograph.api.v1.SubjectState;
 import io.heliograph.api.v1.SubjectState.Expectation;
 import io.heliograph.api.v1.SubjectState.State;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
- * Combines the symptoms of a subject's work and of its incidents into its state.
+ * Combines the kinds of a subject's work into its {@link OwnState}.
  *
  * <p>A service can have several kinds of work, such as requests and an hourly job, and they can
  * disagree. Healthy requests must not hide a failing job, and a job that rarely runs must not make
@@ -96,66 +94,32 @@ final class StateDecision {
             .orElseThrow();
   }
 
-  /** The work that decides the state. */
-  RequestHistory history() {
-    return deciding.history;
-  }
-
   /**
-   * @param reported the symptoms of incidents and alerts
+   * @param result has the subject's names
    */
-  SubjectState.Builder state(List<Symptom> reported) {
+  OwnState state(SubjectState.Builder result) {
     RequestHistory history = deciding.history;
-    List<Symptom> symptoms = Stream.concat(deciding.symptom.stream(), reported.stream()).toList();
-    List<Symptom> ongoing = symptoms.stream().filter(Symptom::isOngoing).toList();
+
     boolean isIdle = deciding.rank() >= 9;
-    SubjectState.Builder result = SubjectState.newBuilder();
-    if (!ongoing.isEmpty()) {
-      setAbnormal(result, ongoing);
-    } else if (isIdle && !isComplete) {
+
+    if (isIdle && !isComplete) {
       result.setState(State.STATE_UNKNOWN).setReason("the latest requests could not be read");
     } else if (isIdle) {
       String closure = history.pause().isClosed() ? ", during a closure of the calendar" : "";
       result.setState(State.STATE_IDLE).setReason(history.pauseText() + closure);
     } else if (history.doubt().isPresent()) {
       result.setState(State.STATE_UNKNOWN).setReason(history.doubt().orElseThrow());
-    } else if (!symptoms.isEmpty()) {
-      result
-          .setState(State.STATE_RECOVERED)
-          .setSinceUnixNano(history.resumedAfter(recovery(symptoms)));
+
     } else if (history.hasBaseline()) {
       result.setState(State.STATE_NORMAL);
     } else {
       result.setState(State.STATE_UNKNOWN).setReason("no baseline yet");
     }
-    return withFigures(result, isIdle || result.getState() == State.STATE_SILENT);
-  }
-
-  /** The requests have the most recent figures, and an incident has the most exact start. */
-  private static void setAbnormal(SubjectState.Builder result, List<Symptom> ongoing) {
-    Symptom worst = Collections.min(ongoing, Comparator.comparing(Symptom::state));
-    List<Symptom> reported = ongoing.stream().filter(Symptom::hasIncident).toList();
-    result
-        .setState(worst.state())
-        .setReason(worst.reason())
-        .setSinceUnixNano(
-            reported.stream()
-                .filter(one -> one.state() == worst.state())
-                .mapToLong(Symptom::start)
-                .min()
-                .orElse(worst.start()))
-        .addAllIncidentIds(reported.stream().map(Symptom::incidentId).distinct().sorted().toList());
-  }
-
-  /**
-   * The last end of a symptom. That of an incident wins unless the requests show a later minute.
-   */
-  private static long recovery(List<Symptom> ended) {
-    return Collections.max(
-            ended,
-            Comparator.comparingLong(
-                one -> one.end() + (one.hasIncident() ? RequestHistory.MINUTE : 0)))
-        .end();
+    return new OwnState(
+        withFigures(result, isIdle).build(),
+        deciding.symptom,
+        !isIdle && history.doubt().isEmpty(),
+        history.latestWork());
   }
 
   private SubjectState.Builder withFigures(SubjectState.Builder result, boolean hasNoWork) {

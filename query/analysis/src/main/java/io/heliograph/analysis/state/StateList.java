@@ -33,6 +33,7 @@ final class StateList {
 
   private final WorkStates work;
   private final Reading reading;
+  private final Optional<Map<Subject, OwnState>> current;
   private final ListStatesRequest request;
 
   /** The names of the requested services; empty for all. */
@@ -44,11 +45,12 @@ final class StateList {
 
   StateList(
       WorkStates work,
-      Reading reading,
+      WorkStates.Query query,
       ListStatesRequest request,
       Function<Environments, IncidentSymptoms> incidents) {
     this.work = work;
-    this.reading = reading;
+    this.reading = query.reading();
+    this.current = query.current();
     this.request = request;
     this.services =
         request.getService().isEmpty() ? request.getServicesList() : List.of(request.getService());
@@ -62,8 +64,9 @@ final class StateList {
       throw ApiErrors.invalid("services", "not allowed with service, operations or dependencies");
     }
     ServiceBatch selected = reading.stored.select(services);
-    Reading all = reading.inAllEnvironments();
-    environments.use(() -> work.services(all, selected, all::states));
+    environments.use(() ->
+        withoutIncidents(
+            current.orElseGet(() -> work.states(reading.inAllEnvironments(), selected))));
     return callers.complete(read(selected)).stream().sorted(MOST_URGENT_FIRST).toList();
   }
 
@@ -81,36 +84,38 @@ final class StateList {
   }
 
   private List<SubjectState> read(ServiceBatch selected) {
+    Set<String> wanted = new HashSet<>(services);
+    services.forEach(text -> wanted.addAll(reading.stored.names().resolve(text)));
     return switch (request.getSubjects()) {
-      case SUBJECTS_UNSPECIFIED, SUBJECTS_SERVICES -> {
-        Set<String> wanted = new HashSet<>(services);
-        services.forEach(text -> wanted.addAll(reading.stored.names().resolve(text)));
-        yield work.services(
-            reading,
-            selected,
-            batch ->
-                judge(
-                    Maps.filterKeys(
-                        batch, one -> wanted.isEmpty() || wanted.contains(one.node().name()))));
-      }
+      case SUBJECTS_UNSPECIFIED, SUBJECTS_SERVICES ->
+          judge(
+              Maps.filterKeys(
+                  current.orElseGet(() -> work.states(reading, selected)),
+                  one -> isWanted(one, wanted)));
       case SUBJECTS_OPERATIONS ->
-          judge(new RequestReads(reading).operations(services.stream().findFirst()));
-      case SUBJECTS_DEPENDENCIES -> {
-        if (!services.isEmpty()) {
-          throw ApiErrors.invalid("service", "not allowed with dependencies");
-        }
-        yield judge(new RequestReads(reading).dependencies());
-      }
+          judge(
+              reading.states(new RequestReads(reading).operations(services.stream().findFirst())));
+      case SUBJECTS_DEPENDENCIES ->
+          judge(reading.states(new RequestReads(reading).dependencies(wanted)));
       case UNRECOGNIZED ->
           throw ApiErrors.invalid(
               "subjects", "unknown (expected: services, operations or dependencies)");
     };
   }
 
+  private boolean isWanted(Subject service, Set<String> names) {
+    return (names.isEmpty() || names.contains(service.node().name()))
+        && reading.environment.map(service.environment()::equals).orElse(true);
+  }
+
+  private static List<SubjectState> withoutIncidents(Map<Subject, OwnState> states) {
+    return states.values().stream().map(one -> one.with(List.of()).build()).toList();
+  }
+
   /** The state of each subject over its environments, unordered. */
-  private List<SubjectState> judge(Map<Subject, ServiceWork> subjects) {
+  private List<SubjectState> judge(Map<Subject, OwnState> subjects) {
     if (reading.environment.isEmpty()) {
-      environments.use(() -> reading.states(subjects));
+      environments.use(() -> withoutIncidents(subjects));
     }
     List<SubjectState> states = new ArrayList<>();
     Multimaps.index(subjects.entrySet(), one -> one.getKey().in(""))
@@ -119,21 +124,17 @@ final class StateList {
     return states;
   }
 
-  private SubjectState overall(Subject subject, Collection<Map.Entry<Subject, ServiceWork>> all) {
+  private SubjectState overall(Subject subject, Collection<Map.Entry<Subject, OwnState>> all) {
     List<SubjectState> states = new ArrayList<>();
-    Map<String, RequestHistory> deciding = new HashMap<>();
-    for (Map.Entry<Subject, ServiceWork> one : all) {
+    Map<String, LatestWork> deciding = new HashMap<>();
+    for (Map.Entry<Subject, OwnState> one : all) {
       Subject located = one.getKey();
-      StateDecision decision = reading.decide(located, one.getValue());
+      OwnState own = one.getValue();
       Optional<String> environment =
           areServices() ? Optional.of(located.environment()) : reading.environment;
-      SubjectState.Builder state =
-          Reading.describe(
-              located,
-              one.getValue(),
-              decision.state(incidents.of(subject, environment, decision.history())));
+      SubjectState.Builder state = own.with(incidents.of(subject, environment, own.work()));
       states.add(state.setSinceUnixNano(incidents.since(state)).build());
-      deciding.put(located.environment(), decision.history());
+      deciding.put(located.environment(), own.work());
     }
     SubjectState overall = Environments.overall(states);
     if (overall.getState() == State.STATE_FAILING

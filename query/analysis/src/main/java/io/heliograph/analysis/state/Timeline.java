@@ -56,7 +56,7 @@ final class Timeline {
   /** Most of the week, as one step. Whole days are single slices. */
   final Steps lastDays;
 
-  private final long time;
+  final long time;
 
   Timeline(long time) {
     this.time = time;

@@ -2,6 +2,7 @@ package io.heliograph.analysis.state;
 
 import io.heliograph.base.process.ProcessBudget;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -19,6 +20,8 @@ public final class WorkHistories {
   private final long maxBytes;
   private final Map<String, WorkHistory> tenants = new ConcurrentHashMap<>();
 
+  private final Map<String, CurrentStates> current = new ConcurrentHashMap<>();
+
   public WorkHistories() {
     this(ProcessBudget.OF_THIS_PROCESS.stateHistoryBytes());
   }
@@ -31,12 +34,21 @@ public final class WorkHistories {
     return tenants.getOrDefault(tenant, WorkHistory.NONE);
   }
 
+  Optional<CurrentStates> current(String tenant) {
+    return Optional.ofNullable(current.get(tenant));
+  }
+
+  void publish(String tenant, CurrentStates states) {
+    current.put(tenant, states);
+  }
+
   /** Replaces a tenant's history. Each is valid for its own versions, so any may win a race. */
   void put(String tenant, WorkHistory history) {
     WorkHistory sized = history.limitedTo(maxBytes);
     synchronized (this) {
       tenants.values().removeIf(one -> one.end() < history.end() - UNUSED_MAX);
       tenants.put(tenant, sized);
+      current.keySet().retainAll(tenants.keySet());
       long share = shareBytes();
       tenants.replaceAll((_, one) -> one.sizeBytes() > share ? one.limitedTo(share) : one);
     }

@@ -1,5 +1,6 @@
 package io.heliograph.analysis.state;
 
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Streams;
 import io.heliograph.analysis.schedule.ActivityDocuments;
 import io.heliograph.analysis.schedule.StatedSchedules;
@@ -21,6 +22,8 @@ import io.heliograph.query.shard.Shards;
 import io.heliograph.query.spans.Traces;
 import io.heliograph.tracestore.catalogue.ServiceBatch;
 import io.heliograph.tracestore.red.Steps;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,8 +42,17 @@ public final class WorkStates {
    */
   public record Abnormal(List<SubjectState> states, boolean isComplete, int activeCount) {}
 
-  /** The services that are decoded from the history at a time. */
-  private static final int BATCH_SIZE = 50;
+  /** The services that are decoded from the history at a time. Their steps fit into a CPU cache. */
+  private static final int BATCH_SIZE = 10;
+
+  /** Up to this many services are judged by each query, so a small system shows its newest data. */
+  private static final int ON_DEMAND_SERVICES_MAX = 50;
+
+  /** How often a server should call {@link #abnormal} or {@link #refresh}. */
+  public static final int UPDATES_PER_MINUTE = 3;
+
+  /** A query for states, and the {@link CurrentStates} that it can use. */
+  record Query(Reading reading, Optional<Map<Subject, OwnState>> current) {}
 
   private final Shards shards;
   private final Traces traces;
@@ -75,7 +87,8 @@ public final class WorkStates {
    */
   public Abnormal abnormal(Call call, long unixNanos) {
     Reading reading = readInBackground(call, unixNanos);
-    List<SubjectState> states = services(reading, ServiceBatch.ALL, reading::states);
+    List<SubjectState> states = new ArrayList<>();
+    update(reading).values().forEach(one -> states.add(one.with(List.of()).build()));
     int active = (int) states.stream().filter(one -> one.getState() != State.STATE_IDLE).count();
     states.removeIf(one -> one.getStateValue() > State.STATE_SLOW_VALUE);
     // A gap before the last hours stays in the history for days, and no later read can fill it.
@@ -83,9 +96,60 @@ public final class WorkStates {
     return new Abnormal(states, reading.isComplete() && hasHistory, active);
   }
 
-  /** Brings a tenant's history up to date, so that the next query has little to read. */
+  /** Updates a tenant's history, and its {@link CurrentStates} if it has many services. */
   public void refresh(Call call, long unixNanos) {
-    var _ = services(readInBackground(call, unixNanos), ServiceBatch.ALL, _ -> List.of());
+    Reading reading = readInBackground(call, unixNanos);
+    if (isLarge(reading) || Math.abs(unixNanos - reading.history.end()) >= RequestHistory.MINUTE) {
+      var _ = update(reading);
+    }
+  }
+
+  private static boolean isLarge(Reading reading) {
+    return reading.stored.names().all().size() > ON_DEMAND_SERVICES_MAX;
+  }
+
+  /** Judges all services, and publishes their states. */
+  private Map<Subject, OwnState> update(Reading reading) {
+    if (!isLarge(reading)) {
+      return states(reading, ServiceBatch.ALL);
+    }
+    Call call = reading.stored.call();
+    DataVersions versions =
+        reading.history.versions().update(shards, call, ChangedStore.TRACES).versions();
+    Map<Subject, OwnState> states = states(reading, ServiceBatch.ALL);
+    if (reading.outcome().isComplete()
+        && call.shards().isCacheable()
+        && call.budget().thinned().isEmpty()) {
+      histories.publish(
+          call.tenant(),
+          new CurrentStates(reading.timeline.time, versions, reading.settings(), states));
+    }
+    return states;
+  }
+
+  /**
+   * Moves a query to the time of the current states, if it can use them. A scope cannot, because
+   * hidden namesakes and incidents affect them.
+   */
+  Query query(Reading reading, List<Incident> incidents, Duration maxAge) {
+    Call call = reading.stored.call();
+    long now = UnixNanos.of(detection.now());
+    return histories
+        .current(call.tenant())
+        .filter(one -> call.scope().isAll() && one.areRecent(reading.timeline.time, now, maxAge))
+        .filter(one -> one.settings().equals(reading.settings()))
+        .filter(one ->
+            !one.versions().update(shards, call, ChangedStore.TRACES).changes().hasRemovals())
+        .map(one ->
+            new Query(
+                read(call, reading.environment, incidents, one.time()), Optional.of(one.states())))
+        .orElseGet(() -> new Query(reading, Optional.empty()));
+  }
+
+  /** Judges some services, with their namesakes. */
+  Map<Subject, OwnState> states(Reading reading, ServiceBatch selected) {
+    return ImmutableMap.copyOf(
+        services(reading, selected, batch -> List.copyOf(reading.states(batch).entrySet())));
   }
 
   Reading readInBackground(Call call, long unixNanos) {

@@ -141,6 +141,8 @@ class StateApiTest {
         .asString()
         .startsWith("redis");
     assertThat(states(at(minute(16)).setSubjects(subjects))).isEmpty();
+    assertThat(states(at(minute(15)).setSubjects(subjects).setService("quotes"))).hasSize(1);
+    assertThat(states(at(minute(15)).setSubjects(subjects).setService("feed"))).isEmpty();
   }
 
   @Test

@@ -64,7 +64,8 @@ class StateDecisionTest {
   private static SubjectState.Builder state(
       WorkKind kind, String runs, LongPredicate isClosed, long acceptedAt) {
     return new StateDecision(List.of(history(kind, runs, isClosed)), true, acceptedAt)
-        .state(List.of());
+        .state(SubjectState.newBuilder())
+        .with(List.of());
   }
 
   private static void check(
@@ -215,7 +216,11 @@ class StateDecisionTest {
   void incomplete_read_is_no_silence() {
     RequestHistory history = history(WorkKind.REQUESTS, "30:100 3:0", _ -> false);
 
-    assertThat(new StateDecision(List.of(history), false, 0).state(List.of()).getState())
+    assertThat(
+            new StateDecision(List.of(history), false, 0)
+                .state(SubjectState.newBuilder())
+                .with(List.of())
+                .getState())
         .isEqualTo(State.STATE_UNKNOWN);
   }
 }

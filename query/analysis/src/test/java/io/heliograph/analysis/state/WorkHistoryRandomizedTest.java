@@ -13,11 +13,15 @@ import io.heliograph.api.v1.AdminServiceGrpc.AdminServiceFutureStub;
 import io.heliograph.api.v1.Comparison;
 import io.heliograph.api.v1.CorrectStateRequest;
 import io.heliograph.api.v1.DeleteSpansRequest;
+import io.heliograph.api.v1.FiredRule;
+import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.ListStatesRequest;
 import io.heliograph.api.v1.ListStatesResponse;
 import io.heliograph.api.v1.StateServiceGrpc;
+import io.heliograph.api.v1.SubjectState;
 import io.heliograph.api.v1.SubjectState.State;
 import io.heliograph.base.tenant.ServiceScope;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.base.time.UnixNanos;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.query.QueryFixture;
@@ -25,7 +29,9 @@ import io.heliograph.query.QueryService;
 import io.heliograph.query.ShardedFixture;
 import io.heliograph.query.Telemetry;
 import io.heliograph.query.Ticks;
+import io.heliograph.query.call.Call;
 import io.heliograph.storage.Retention;
+import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.testkit.Rounds;
 import io.heliograph.testkit.Seeds;
@@ -119,6 +125,88 @@ class WorkHistoryRandomizedTest {
     assertThat(seen).contains(State.STATE_FAILING, State.STATE_NORMAL);
   }
 
+  @Test
+  void current_states_equal_those_from_scratch_at_their_time() {
+    for (int round = 0; round < Rounds.of(10, 200); round++) {
+      if (round % 11 == 0) {
+        addManyServices();
+      }
+      advance(random.nextLong(11 * SECOND, 3 * MINUTE));
+      send("shop", pick(SERVICES), 0, MINUTE, 0.7);
+      disturb(round % 11);
+      refresh();
+      ListStatesRequest.Builder request = request();
+      List<SubjectState> expected = list(request, "", "no-cache").getStatesList();
+      advance(15 * SECOND);
+
+      assertThat(list(request, "", "max-age=40").getStatesList()).isEqualTo(expected);
+    }
+  }
+
+  @Test
+  void current_states_get_new_alerts_without_reading_spans() {
+    addManyServices();
+    refresh();
+    advance(15 * SECOND);
+    FiredRule.Builder rule = FiredRule.newBuilder().putLabels("service", "cart");
+    cluster
+        .front()
+        .server
+        .detection
+        .put(Incident.newBuilder().setId("new").setStartUnixNano(now()).setRule(rule).build());
+
+    var response = list(ListStatesRequest.newBuilder().addServices("cart"), "", "max-age=40");
+
+    assertThat(response.getStates(0).getIncidentIdsList()).containsExactly("new");
+    assertThat(response.getStatistics().getBytesDecoded()).isZero();
+    assertThat(response.getStates(0).getWindow().getEndUnixNano()).isLessThan(now() - 15 * SECOND);
+  }
+
+  @Test
+  void current_states_are_not_used_if_they_could_mislead() {
+    assertThat(usesCurrent("", "max-age=40", () -> {})).as("a small system").isFalse();
+    addManyServices();
+    assertThat(usesCurrent("", "max-age=40", () -> {})).isTrue();
+    assertThat(usesCurrent("", "", () -> {})).isFalse();
+    assertThat(usesCurrent("", "max-age=20", () -> {})).isFalse();
+    assertThat(usesCurrent(SCOPES.getFirst(), "max-age=40", () -> {})).isFalse();
+    assertThat(usesCurrent("", "max-age=600", () -> advance(20 * SECOND))).isFalse();
+    assertThat(usesCurrent("", "max-age=40", () -> delete("service.name", "wide", Timeline.HOUR)))
+        .isFalse();
+    assertThat(usesCurrent("", "max-age=40", () -> correct(1))).isFalse();
+    assertThat(usesCurrent("", "max-age=40", () -> cluster.stop(1))).isFalse();
+  }
+
+  private boolean usesCurrent(String scope, String cacheControl, Runnable change) {
+    refresh();
+    long judged = now();
+    advance(11 * SECOND);
+    change.run();
+    return list(ListStatesRequest.newBuilder().addServices("cart"), scope, cacheControl)
+            .getStates(0)
+            .getWindow()
+            .getEndUnixNano()
+        <= judged;
+  }
+
+  private void addManyServices() {
+    for (int i = 0; i < 50; i++) {
+      send("shop", "other-" + i, 0, 20 * MINUTE, 0);
+    }
+  }
+
+  /** Does the background work of a server. */
+  private void refresh() {
+    cluster.tick();
+    QueryFixture front = cluster.front();
+    var limits = new SearchBudget.Limits(Duration.ofMinutes(10), Long.MAX_VALUE, 1 << 26);
+    try (SearchBudget budget = new SearchBudget(limits, new MemoryBudget(1 << 26), () -> 0)) {
+      new WorkStates(
+              front.shards(), front.documents(), front::change, front.server.detection, histories)
+          .refresh(new Call(TenantScope.all(TENANT), budget), now());
+    }
+  }
+
   private void disturb(int kind) {
     switch (kind) {
       case 1, 6 ->
@@ -146,7 +234,7 @@ class WorkHistoryRandomizedTest {
         assertThat(list(request(), "", "").getStatistics().getComplete()).isFalse();
         cluster.start(1);
       }
-      case 9 -> correct();
+      case 9 -> correct(random.nextInt(3));
       case 10 -> {
         // The deleted namesake is forgotten, and old partitions expire.
         advance(Timeline.HOUR);
@@ -267,13 +355,13 @@ class WorkHistoryRandomizedTest {
             cluster::tick);
   }
 
-  private void correct() {
+  private void correct(int treatment) {
     CorrectStateRequest.Builder request = CorrectStateRequest.newBuilder();
     request
         .getCorrectionBuilder()
         .setService(pick(SERVICES))
         .setOperation("work-1")
-        .setTreatmentValue(random.nextInt(3));
+        .setTreatmentValue(treatment);
     var _ = StateServiceGrpc.newBlockingStub(service.channel()).correctState(request.build());
   }
 
