@@ -3,13 +3,7 @@ import { ChevronDown, ChevronRight } from "lucide-react";
 import { useState } from "react";
 import { coverageOfResult } from "../api/completeness";
 import * as conventions from "../api/generated/conventions";
-import {
-  listAttributeKeys,
-  listAttributeValues,
-  VALUES_MAX,
-  type KnownKey,
-  type ValueSource,
-} from "../api/traces";
+import { listAttributeValues, VALUES_MAX, type KnownKey, type ValueSource } from "../api/traces";
 import { BasedOn } from "../app/pageStatus";
 import { ESTIMATED } from "../app/queries";
 import { useSession } from "../app/session";
@@ -27,6 +21,7 @@ import { chosenValues, serverQuery, withToggledValue, type TraceQuery } from "..
 import { formatCount, formatShort } from "../time/format";
 import type { ResolvedRange } from "../time/range";
 import css from "./traces.module.css";
+import { useFacetKeys } from "./useFacetKeys";
 
 const SHOWN_AT_FIRST = 8;
 const FOUND_MAX = 20;
@@ -71,15 +66,9 @@ interface FacetsProps {
 
 /** Fields and attributes with their most frequent values; choosing one writes the condition into the query. */
 export function Facets({ range, query, change }: FacetsProps) {
-  const { http, key } = useSession();
   const [wanted, setWanted] = useState("");
   const [open, setOpen] = useRemembered("open facets", OPEN_AT_FIRST);
-  const known = useQuery({
-    queryKey: ["attribute keys", ...key],
-    queryFn: ({ signal }) => listAttributeKeys(http, range, signal),
-    meta: ESTIMATED,
-    placeholderData: keepPreviousData,
-  });
+  const known = useFacetKeys(range, wanted !== "");
   const facets = [...OWN, ...attributeFacets(known.data ?? [], wanted)].filter((one) =>
     one.name.toLowerCase().includes(wanted.toLowerCase()),
   );
