@@ -20,8 +20,10 @@ collector_options() {
     esac
   done
   if has_large_heap; then
-    echo -XX:+UseG1GC -XX:+ExplicitGCInvokesConcurrent -XX:MaxGCPauseMillis=100 \
-      -XX:GCTimeRatio=4 -XX:MinHeapFreeRatio=10 -XX:MaxHeapFreeRatio=30
+    echo -XX:+UseG1GC -XX:+ExplicitGCInvokesConcurrent -XX:MaxGCPauseMillis=100 -XX:GCTimeRatio=4
+    # G1 starts marking at a share of the heap's current size. If a cycle leaves the heap fuller than
+    # that, the next one starts at once. Here it leaves at most 60%, and the next one starts at 70%.
+    echo -XX:MinHeapFreeRatio=40 -XX:MaxHeapFreeRatio=50 -XX:-G1UseAdaptiveIHOP -XX:InitiatingHeapOccupancyPercent=70
     # All of the young generation is resident, and G1 would give it 60% of the heap.
     case $cpus in [1-8]) echo "-XX:MaxNewSize=$((cpus * 128))m" ;; esac
   else
