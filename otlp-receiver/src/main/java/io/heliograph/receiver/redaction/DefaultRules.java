@@ -2,6 +2,7 @@ package io.heliograph.receiver.redaction;
 
 import io.heliograph.receiver.redaction.words.CardNumberFinder;
 import io.heliograph.receiver.redaction.words.CredentialFinders;
+import io.heliograph.receiver.redaction.words.FixCredentialFinder;
 import io.heliograph.receiver.redaction.words.ParameterFinder;
 import io.heliograph.receiver.redaction.words.WordFinder;
 import java.util.List;
@@ -25,6 +26,7 @@ public final class DefaultRules {
         masking("bearer-tokens", CredentialFinders.BearerToken::new),
         masking("url-passwords", CredentialFinders.UrlPassword::new),
         masking("credential-parameters", ParameterFinder::new),
+        masking("fix-credentials", FixCredentialFinder::new),
         masking("card-numbers", CardNumberFinder::new));
   }
 

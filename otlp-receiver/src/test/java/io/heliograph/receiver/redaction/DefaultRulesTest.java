@@ -26,6 +26,11 @@ final class DefaultRulesTest {
   private static final List<String> PIECES =
       List.of(
           "bearer ",
+          "8=FIX.4.4|",
+          "8=FIX.4.4|9=",
+          "|554=",
+          "\\u00011=",
+          "password=a|b",
           "eyJ",
           "eyJaaaaaaaaaa.",
           "aeyJaaaaaaaaa.",
@@ -71,6 +76,22 @@ final class DefaultRulesTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
+        "in 8=FIX.4.4\u00019=7\u000135=A\u0001553=desk\u0001554=«a b|c»\u000196=«k»\u0001141=Y\u000110=007\u0001",
+        "in 8=FIX.4.4|9=7|35=A|553=desk|554=«a b|c»|96=«k»|141=Y|10=007|",
+        "in 8=FIX.4.4^A9=7^A35=A^A553=desk^A554=«a b|c»^A96=«k»^A141=Y^A10=007^A",
+        "in 8=FIX.4.4#0019=7#00135=A#001553=desk#001554=«a b|c»#00196=«k»#001141=Y#00110=007#001",
+        "in 8=FIX.4.4\\x019=7\\x0135=A\\x01553=desk\\x01554=«a b|c»\\x0196=«k»\\x01141=Y\\x0110=007\\x01",
+        "in 8=FIX.4.4<SOH>9=7<SOH>35=A<SOH>553=desk<SOH>554=«a b|c»<SOH>96=«k»<SOH>141=Y<SOH>10=007<SOH>",
+        "in 8=FIX.4.4;9=7;35=A;553=desk;554=«a b|c»;96=«k»;141=Y;10=007;",
+        "{\"m\":\"8=FIX.4.4\\u00019=7\\u0001554=«a\\\"b»\\u0001925=«c»\",\"n\":1}",
+        "{\"m\":\"8\\u003dFIX.4.4\\u00019\\u003d7\\u0001554\\u003d«a»\\u0001141\\u003dY\"}",
+        "35=A\\\\u0001554=«a»\\\\u0001141=Y",
+        "cut off 553=desk|554=«a»",
+        "8=FIX.4.4|35=B|96=news|1554=x|58=see 554=y|10=007|",
+        "8=FIX.4.4|35=5|58=password=«x»|141=Y|10=007|",
+        "password=«a|b»^Auser=ann token=«7|YQ==»",
+        "8=FIX.4.4|35=D|11=4111111111111111|58=«4111111111111111»|10=007|",
+        "card#011«4111111111111111»",
         "sent Bearer «mF_9.B5f-4.1JqM» twice",
         "BEARER  «abc123==», then",
         "bearer authentication failed; Bearer Authentication. the bearer of news",

@@ -1,5 +1,8 @@
 package io.heliograph.receiver.redaction.words;
 
+import io.heliograph.base.text.FixFields;
+import java.util.Set;
+
 /**
  * Finds payment card numbers: separate words, contiguous or grouped as printed on cards, with an
  * issuer's prefix and length and a valid Luhn check digit.
@@ -16,6 +19,18 @@ public final class CardNumberFinder extends WordFinder {
 
   private static final int DIGITS_MIN = 14;
 
+  /** The FIX tags of the IDs of orders, executions, quotes and trades. */
+  private static final Set<Integer> FIX_IDS =
+      Set.of(11, 17, 19, 37, 41, 66, 117, 131, 198, 526, 527, 571, 880, 1003);
+
+  private final FixFields fix = FixFields.ofMessages();
+
+  @Override
+  public void reset(byte[] array, int from, int to) {
+    super.reset(array, from, to);
+    fix.reset(array, from, to);
+  }
+
   @Override
   public boolean isTrigger(int character) {
     return character >= '2' && character <= '6';
@@ -28,13 +43,22 @@ public final class CardNumberFinder extends WordFinder {
       if (isTrigger(text[from]) && !continuesWord(from) && !isFraction(from)) {
         for (int[] layout : LAYOUTS) {
           int to = endOf(layout, from);
-          if (to >= 0 && isCardNumber(from, to)) {
+          if (to >= 0 && isCardNumber(from, to) && !isFixId(from, to)) {
             return found(from, to);
           }
         }
       }
     }
     return false;
+  }
+
+  private boolean isFixId(int from, int to) {
+    while (fix.valueEnd() < to) {
+      if (!fix.next()) {
+        return false;
+      }
+    }
+    return fix.valueStart() == from && fix.valueEnd() == to && FIX_IDS.contains(fix.tag());
   }
 
   private boolean isFraction(int index) {

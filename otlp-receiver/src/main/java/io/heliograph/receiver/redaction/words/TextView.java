@@ -1,5 +1,6 @@
 package io.heliograph.receiver.redaction.words;
 
+import io.heliograph.base.text.Escapes;
 import java.util.function.IntPredicate;
 
 /** A range of bytes, with the look-ups that scanners share. Confined to one thread. */
@@ -72,7 +73,8 @@ abstract class TextView {
     return isAlphanumeric(at(index - 1))
         && at(index - 2) != '\\'
         && at(index - 3) != '%'
-        && !has(index - 6, "\\u00");
+        && !has(index - 6, "\\u00")
+        && Escapes.start(text, begin, index) == index;
   }
 
   static boolean isDigit(int c) {

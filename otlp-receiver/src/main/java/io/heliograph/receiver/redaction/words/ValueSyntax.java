@@ -1,5 +1,6 @@
 package io.heliograph.receiver.redaction.words;
 
+import io.heliograph.base.text.Escapes;
 import io.heliograph.receiver.redaction.words.Parameter.Style;
 
 /**
@@ -111,7 +112,9 @@ final class ValueSyntax extends TextView {
     while (index < limit) {
       int next = afterBackslashes(index);
       int c = at(next);
-      if (isQuote(c)) {
+      if (!isItem && startsDelimitedPair(index)) {
+        return index;
+      } else if (isQuote(c)) {
         if (closesEnclosingString(next) || (nesting == 0 && endsJsonString(next))) {
           return Math.max(index, beforeQuote(next));
         }
@@ -135,6 +138,21 @@ final class ValueSyntax extends TextView {
       }
     }
     return limit;
+  }
+
+  /**
+   * Whether a pipe or an escaped control character is followed by a pair, as in {@code |141=Y}.
+   * Cookies and tokens can contain such text.
+   */
+  private boolean startsDelimitedPair(int index) {
+    int key = Escapes.delimiterEnd(text, index, limit);
+    if (key == index) {
+      return false;
+    }
+    int sign = skip(key, hasParameters() ? TextView::isDigit : TextView::isNameCharacter);
+    int value = Escapes.equalsEnd(text, sign, limit);
+    // The padding of Base64, as in 7|YQ==, is no pair.
+    return sign > key && value > sign && isBase64Url(at(value));
   }
 
   /** The start of the string may be missing, if a long line was split. */

@@ -1,0 +1,191 @@
+package io.heliograph.base.text;
+
+import java.util.Arrays;
+
+/**
+ * Iterates over the fields of the FIX messages in a log line, in linear time.
+ *
+ * <p>FIX separates fields with the byte SOH, which every logger writes differently. A message shows
+ * its own separator, though: it is whatever follows the version. In {@code 8=FIX.4.4^A9=61^A35=D}
+ * it is {@code ^A}. A value ends only where the separator is followed by a tag, so {@code
+ * 58=a|b|10=007} has the text {@code a|b}. Lengths and checksums are not verified, because loggers
+ * and redaction change messages.
+ *
+ * <p>Reusable; confined to one thread.
+ */
+public final class FixFields {
+  public static final int BEGIN_STRING = 8;
+  public static final int MESSAGE_TYPE = 35;
+
+  private static final int CHECKSUM = 10;
+  private static final int NONE = -1;
+
+  private final boolean readsFragments;
+
+  private byte[] text = {};
+  private int from;
+  private int to;
+
+  /** Where the search for the next message continues. */
+  private int position;
+
+  private int separator;
+  private int separatorLength;
+  private int nextField = NONE;
+  private int tag;
+  private int valueStart;
+  private int valueEnd;
+
+  private FixFields(boolean readsFragments) {
+    this.readsFragments = readsFragments;
+  }
+
+  /** A reader of messages that start with their version. */
+  public static FixFields ofMessages() {
+    return new FixFields(false);
+  }
+
+  /** A reader that also starts at any tag after a {@linkplain Escapes#delimiterEnd delimiter}. */
+  public static FixFields ofFragments() {
+    return new FixFields(true);
+  }
+
+  /** Starts before the first field in {@code line[start, end)}. */
+  public void reset(byte[] line, int start, int end) {
+    text = line;
+    from = start;
+    to = end;
+    position = start;
+    valueStart = start;
+    valueEnd = start;
+    nextField = NONE;
+  }
+
+  /** Starts a message if {@code 8=FIX} and a version are at this position. */
+  public boolean startAt(int at) {
+    int version = Escapes.equalsEnd(text, at + 1, to);
+    int end =
+        text[at] == '8' && version > at + 1 ? FixSyntax.versionEnd(text, version, to) : version;
+    return end > version && start(at, end, FixSyntax.separatorEnd(text, end, to));
+  }
+
+  private boolean start(int field, int separatorStart, int separatorEnd) {
+    separator = separatorStart;
+    separatorLength = separatorEnd - separatorStart;
+    nextField = separatorLength > 0 && isField(separatorEnd) ? field : NONE;
+    return nextField != NONE;
+  }
+
+  /** Moves to the next field of this or a later message; false if there is none. */
+  public boolean next() {
+    return nextInMessage() || (findMessage() && nextInMessage());
+  }
+
+  /** Moves to the next field of this message; false if there is none. */
+  public boolean nextInMessage() {
+    if (nextField == NONE) {
+      return false;
+    }
+    int at = nextField;
+    for (tag = 0; FixSyntax.isDigit(text[at]); at++) {
+      tag = 10 * tag + text[at] - '0';
+    }
+    valueStart = Escapes.equalsEnd(text, at, to);
+    nextField = NONE;
+    valueEnd = tag == CHECKSUM ? readChecksum() : readValue();
+    return true;
+  }
+
+  private boolean findMessage() {
+    for (int at = position + 1; at < to; at++) {
+      if ((text[at] == '=' || text[at] == '\\')
+          && FixSyntax.isDigit(text[at - 1])
+          && (startAt(at - 1) || (readsFragments && startFragment(at)))) {
+        return true;
+      }
+    }
+    position = to;
+    return false;
+  }
+
+  private boolean startFragment(int tagEnd) {
+    int delimiter = FixSyntax.delimiterBefore(text, position, tagEnd);
+    int field = Escapes.delimiterEnd(text, delimiter, tagEnd);
+    return start(field, delimiter, field);
+  }
+
+  private int readChecksum() {
+    position = valueStart;
+    while (position < to && FixSyntax.isDigit(text[position])) {
+      position++;
+    }
+    return position;
+  }
+
+  /**
+   * The last value of a truncated message ends at the last separator of its line or JSON string.
+   */
+  private int readValue() {
+    byte first = text[separator];
+    int lastSeparator = NONE;
+    int at = valueStart;
+    for (; at < to; at++) {
+      if (text[at] == first && isSeparator(at)) {
+        if (isField(at + separatorLength)) {
+          nextField = at + separatorLength;
+          return at;
+        }
+        lastSeparator = at;
+      } else if (text[at] == '"' && closesJsonString(at)) {
+        break;
+      } else if (text[at] == '='
+          && at > valueStart
+          && text[at - 1] == '8'
+          && FixSyntax.versionEnd(text, at + 1, to) > at + 1) {
+        // Another message begins, which may have another separator.
+        at--;
+        break;
+      }
+    }
+    position = at;
+    return lastSeparator == NONE ? at : lastSeparator;
+  }
+
+  private boolean isSeparator(int at) {
+    return Arrays.equals(
+        text, at, Math.min(to, at + separatorLength), text, separator, separator + separatorLength);
+  }
+
+  private boolean isField(int at) {
+    return FixSyntax.keyEnd(text, at, to) > at;
+  }
+
+  private boolean closesJsonString(int quote) {
+    return isInJson()
+        && text[quote - 1] != '\\'
+        && quote + 1 < to
+        && ",}]".indexOf(text[quote + 1]) >= 0;
+  }
+
+  /** Whether the line is a JSON object, so that values have its escapes. */
+  public boolean isInJson() {
+    return text[from] == '{';
+  }
+
+  /** The end of the field, including its separator if it has one. */
+  public int fieldEnd() {
+    return isSeparator(valueEnd) ? valueEnd + separatorLength : valueEnd;
+  }
+
+  public int tag() {
+    return tag;
+  }
+
+  public int valueStart() {
+    return valueStart;
+  }
+
+  public int valueEnd() {
+    return valueEnd;
+  }
+}
