@@ -40,13 +40,23 @@ public final class LevelNames {
       return first % 4 == 1 ? first + name.charAt(last) - '1' : 0;
     }
     return switch (name.toLowerCase(Locale.ROOT)) {
-      case "trace", "trc", "trce", "verbose", "vrb", "finest", "finer" -> 1;
-      case "debug", "dbg", "dbug", "fine" -> 5;
+      case "trace", "trc", "trce", "trac", "verbose", "vrb", "finest", "finer" -> 1;
+      case "debug", "dbg", "dbug", "debu", "fine" -> 5;
       case "info", "inf", "information", "informational" -> INFO;
       case "notice" -> 10;
       case "warn", "warning", "wrn" -> 13;
-      case "error", "err", "severe", "fail" -> 17;
-      case "fatal", "ftl", "critical", "crit", "alert", "emergency", "emerg", "panic" -> 21;
+      case "error", "err", "erro", "eror", "severe", "fail" -> 17;
+      case "fatal",
+          "ftl",
+          "fata",
+          "dpanic",
+          "critical",
+          "crit",
+          "alert",
+          "emergency",
+          "emerg",
+          "panic" ->
+          21;
       default -> 0;
     };
   }

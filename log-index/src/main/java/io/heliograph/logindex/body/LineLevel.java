@@ -21,14 +21,8 @@ final class LineLevel {
   /** A level without a key must be among this many leading words. */
   private static final int LEADING_WORDS = 8;
 
-  private static final String OPENING = " \t[<(|*";
-  private static final String CLOSING = " \t]>)|*:,!";
-
   /** A syslog message begins with 8 times its facility plus its severity, at most 191. */
   private static final Pattern PRIORITY = Pattern.compile("<(0?\\d?\\d|1[0-8]\\d|19[01])>");
-
-  /** Before 4.4, MongoDB writes {@code 2026-10-02T09:30:00.123+0200 W NETWORK [conn1]}. */
-  private static final Pattern MONGO_COMPONENT = Pattern.compile(" +([A-Z_]{2,}|-) +\\[");
 
   private LineLevel() {}
 
@@ -58,29 +52,34 @@ final class LineLevel {
 
   private static int ofShown(byte[] text, int from, int end, int lineEnd) {
     int words = 0;
-    boolean hasName = false;
+    LevelWord word = new LevelWord(text, from, end);
     int at = from;
     while (at < end) {
       if (text[at] == '"') {
         at = Math.max(at, EscapedText.closingQuote(text, at + 1, end)) + 1;
-      } else if (text[at] == '{' && JsonFields.begins(text, at, end)) {
+      } else if (text[at] == '{' && JsonFields.begins(text, at, end) && text[at + 1] != '}') {
         return JsonLevel.of(text, at, end, lineEnd, true);
+      } else if (LevelWord.isNoBreakSpace(text, at, end)) {
+        words++;
+        at += 2;
       } else if (!isWordByte(text[at])) {
-        words += JsonFields.isSpace(text[at++]) ? 1 : 0;
+        // Padding counts as one space.
+        words += JsonFields.isSpace(text[at]) && (at == from || text[at - 1] != ' ') ? 1 : 0;
+        at++;
       } else {
         int stop = at;
-        while (stop < end && isWordByte(text[stop])) {
+        while (stop < end && isWordByte(text[stop]) && !LevelWord.isNoBreakSpace(text, stop, end)) {
           stop++;
         }
         boolean isKey = stop < end && text[stop] == '=';
         int level =
             isKey
                 ? ofPair(text, from, at, stop, end)
-                : words < LEADING_WORDS ? ofWord(text, from, at, stop, end, hasName) : 0;
+                : words < LEADING_WORDS ? word.severity(at, stop) : 0;
         if (level > 0) {
           return level;
         }
-        hasName |= isLetter(text[at]);
+        word.skip(at);
         at = isKey ? endOfValue(text, stop + 1, end) : stop;
       }
     }
@@ -121,7 +120,7 @@ final class LineLevel {
       return close < 0 ? end : close + 1;
     }
     int at = from;
-    while (at < end && !JsonFields.isSpace(text[at])) {
+    while (at < end && !JsonFields.isSpace(text[at]) && text[at] != '|') {
       at++;
     }
     return at;
@@ -129,45 +128,5 @@ final class LineLevel {
 
   private static boolean isAfter(String delimiters, byte[] text, int from, int at) {
     return at == from || delimiters.indexOf(text[at - 1]) >= 0;
-  }
-
-  /**
-   * @param hasName whether a word other than a timestamp precedes this one
-   */
-  private static int ofWord(byte[] text, int from, int word, int stop, int end, boolean hasName) {
-    byte next = stop < end ? text[stop] : (byte) ' ';
-    if (word == from && isGlog(text, word, stop)) {
-      return text[word] == 'D' ? 0 : LevelNames.ofLetter(text, word, word + 1);
-    }
-    int letter = hasName || word == from ? 0 : LevelNames.ofLetter(text, word, stop);
-    if (letter > 0 && MONGO_COMPONENT.matcher(start(text, stop, end)).lookingAt()) {
-      return letter;
-    }
-    boolean isBracketed =
-        (next == ']' || next == '>' || next == '\t') && isAfter("[<:\t", text, from, word);
-    boolean isFirst = next == ':' && !hasName;
-    boolean isUpperCase = isUpperCase(text, word, stop) && isAfter(OPENING, text, from, word);
-    return (isBracketed || isFirst || isUpperCase) && CLOSING.indexOf(next) >= 0
-        ? LevelNames.severity(text, word, stop)
-        : 0;
-  }
-
-  private static boolean isUpperCase(byte[] text, int from, int to) {
-    for (int at = from; at < to; at++) {
-      if (text[at] < 'A' || text[at] > 'Z') {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  /** Google's loggers begin a line with a letter and the date: {@code E1002 09:30:00.123456}. */
-  private static boolean isGlog(byte[] text, int from, int to) {
-    for (int at = from + 1; at < to; at++) {
-      if (text[at] < '0' || text[at] > '9') {
-        return false;
-      }
-    }
-    return to - from == 5;
   }
 }
