@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LogPatternsTest {
 
@@ -165,6 +166,78 @@ class LogPatternsTest {
             "order <*> failed…",
             "failed:\r\nError: closed\r\n    at run (a.js:<*>)",
             "order <*> failed\nat the venue");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "2027-01-04 09:30:00.123 INFO [main] gateway - %s",
+        "Jan  4 09:30:00 db-a.example.org shop[7]: %s",
+        "{\"level\":\"info\",\"app\":\"shop\",\"msg\":\"%s\"}",
+        "level=info app=shop msg=\"%s\""
+      })
+  void shortMessages_stayApartAfterAHeader(String form) {
+    Stream<String> messages =
+        Stream.of(
+            "order was rejected",
+            "cache warmed up",
+            "lost the connection",
+            "new day started",
+            "config file reloaded",
+            "user logged in",
+            "disk almost full");
+    assertThat(templates(messages.map(form::formatted).toArray(String[]::new))).hasSize(7);
+  }
+
+  @Test
+  void hostsAndThreads_doNotSplitAPattern_butLevelsTagsAndProseDo() {
+    assertThat(
+            templates(
+                "Jan  4 09:30:00 alpha sshd[7]: closed",
+                "Jan  4 09:30:00 web123 sshd[8]: closed",
+                "09:30:00 INFO [main] a.Cart - full",
+                "09:30:00 INFO [IO worker 2] a.Cart - full",
+                "09:30:00 WARN [main] a.Cart - full",
+                "09:30:00 INFO [BUY] sent",
+                "09:30:00 INFO [SELL] sent",
+                "5 orders rejected: late",
+                "5 quotes rejected: late"))
+        .containsExactlyInAnyOrder(
+            "<*> sshd[<*>]: closed",
+            "<*> INFO [<*>] a.Cart - full",
+            "<*> WARN [main] a.Cart - full",
+            "<*> INFO [BUY] sent",
+            "<*> INFO [SELL] sent",
+            "<*> orders rejected: late",
+            "<*> quotes rejected: late");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"|", "\u0001", "\\u0001", "^A", "#001"})
+  void fixMessages_haveAPatternForEachType(String separator) {
+    List<String> bodies = new ArrayList<>();
+    List<String> expected = new ArrayList<>();
+    for (String type : List.of("0", "5", "A", "D", "F", "G", "H", "AE")) {
+      String form =
+          ("in 8=FIX.4.4|9=#n|35=" + type + "|55=#s|58=took #n ms|10=#n| ok")
+              .replace("|", separator);
+      bodies.add(form.replace("#n", "7").replace("#s", "ACME"));
+      bodies.add(form.replace("#n", "120").replace("#s", "EUR/USD".repeat(100)));
+      expected.add(form.replaceAll("#[ns]", "<*>"));
+    }
+    assertThat(templates(bodies.toArray(String[]::new)))
+        .containsExactlyInAnyOrderElementsOf(expected);
+  }
+
+  @Test
+  void accessLog_hasAPatternForEachStatus() {
+    assertThat(
+            templates(
+                Stream.of(200, 200, 201, 302, 400, 404, 500)
+                    .map(status -> "\"GET /cart HTTP/1.1\" " + status + " 512")
+                    .toArray(String[]::new)))
+        .hasSize(6)
+        .contains("\"GET /cart HTTP/<*>\" 500 <*>");
   }
 
   @Test

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.dataformat.csv.CsvMapper;
 import com.fasterxml.jackson.dataformat.csv.CsvSchema;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -42,8 +43,13 @@ record LoghubSample(String system, double drainPercent) {
           new LoghubSample("Thunderbird", 95.5),
           new LoghubSample("Zookeeper", 96.65));
 
-  /** Reads the messages, grouped by their label. */
-  List<List<String>> readGroups(Path loghub) throws IOException {
+  /** Reads the messages, or the whole lines with their headers, grouped by their label. */
+  List<List<String>> readGroups(Path loghub, boolean hasHeaders) throws IOException {
+    List<String> lines =
+        hasHeaders
+            ? Files.readAllLines(loghub.resolve(system).resolve(system + "_2k.log"))
+            : List.of();
+    int line = 0;
     Path file = loghub.resolve(system).resolve(system + "_2k.log_structured.csv");
     Map<String, List<String>> groups = new LinkedHashMap<>();
     try (MappingIterator<Map<String, String>> rows =
@@ -53,7 +59,7 @@ record LoghubSample(String system, double drainPercent) {
             .readValues(file.toFile())) {
       for (Map<String, String> row : rows.readAll()) {
         String label = row.get("EventId");
-        String message = row.get("Content");
+        String message = hasHeaders ? lines.get(line++).strip() : row.get("Content");
         if (label == null || message == null) {
           throw new IOException(file + ": a row lacks the column EventId or Content");
         }

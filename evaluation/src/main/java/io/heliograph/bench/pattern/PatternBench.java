@@ -24,27 +24,33 @@ public final class PatternBench {
    */
   public static List<Section> run(Path loghub, Path work) throws IOException {
     return List.of(
-        section("Held-out samples", LoghubSample.HELD_OUT, loghub, work),
-        section("Tuning samples", LoghubSample.TUNING, loghub, work),
+        section("Held-out samples", LoghubSample.HELD_OUT, false, loghub, work),
+        section("Tuning samples", LoghubSample.TUNING, false, loghub, work),
+        section("Held-out samples, whole lines", LoghubSample.HELD_OUT, true, loghub, work),
+        section("Tuning samples, whole lines", LoghubSample.TUNING, true, loghub, work),
         new Section(
             "Method",
             List.of(),
             List.of(
                 "Grouping accuracy is the share of messages whose pattern contains exactly the messages with their label."
                     + " The labels are loghub's.",
+                "Whole lines include their headers, such as the time, host and thread. Drain is given each header's format, so it has no such figure.",
                 "A mixed pattern contains messages with different labels. All other errors split a label into several patterns.",
                 "Heliograph uses the same rules for all samples. Drain's figures are from logpai/logparser at c82e548,"
                     + " with regular expressions and parameters chosen for each sample.")));
   }
 
-  private static Section section(String title, List<LoghubSample> samples, Path loghub, Path work)
+  private static Section section(
+      String title, List<LoghubSample> samples, boolean hasHeaders, Path loghub, Path work)
       throws IOException {
     List<Figure> figures = new ArrayList<>();
     int labels = 0;
     int patterns = 0;
     for (LoghubSample sample : samples) {
-      List<List<String>> groups = sample.readGroups(loghub);
-      GroupingScore score = GroupingScore.measure(groups, work.resolve(sample.system()));
+      List<List<String>> groups = sample.readGroups(loghub, hasHeaders);
+      GroupingScore score =
+          GroupingScore.measure(
+              groups, work.resolve(sample.system() + (hasHeaders ? "-lines" : "")));
       figures.add(Figure.of(HELIOGRAPH, sample.system(), score.accuracyPercent(), "%"));
       figures.add(Figure.of(DRAIN, sample.system(), sample.drainPercent(), "%"));
       figures.add(Figure.of(MIXED, sample.system(), score.mixedPercent(), "%"));
@@ -52,6 +58,7 @@ public final class PatternBench {
       patterns += score.patterns();
     }
     figures.addAll(List.of(mean(HELIOGRAPH, figures), mean(DRAIN, figures), mean(MIXED, figures)));
+    figures.removeIf(figure -> hasHeaders && figure.subject().equals(DRAIN));
     return new Section(title, figures, List.of(patterns + " patterns for " + labels + " labels."));
   }
 

@@ -28,7 +28,7 @@ class GroupingScoreTest {
         7,cache was emptied by hand,split
         8,cache is cold,split
         """);
-    List<List<String>> groups = new LoghubSample("Shop", 0).readGroups(directory);
+    List<List<String>> groups = new LoghubSample("Shop", 0).readGroups(directory, false);
 
     assertThat(groups.getFirst()).containsExactly("sold 1, \"gift\" wrap", "sold 2, \"gift\" wrap");
     assertThat(GroupingScore.measure(groups, directory.resolve("index")))

@@ -21,9 +21,14 @@ public enum PatternRollup implements RollupKind<PatternSummary> {
     return "patterns";
   }
 
-  /** Raise it also when the template of a message changes. */
   @Override
   public int version() {
+    return 1;
+  }
+
+  /** Raise it when the template of a message changes. */
+  @Override
+  public int definition() {
     return 1;
   }
 

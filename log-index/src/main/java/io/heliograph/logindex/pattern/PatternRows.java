@@ -43,7 +43,8 @@ public final class PatternRows implements PageUsageReader.Services {
             .map(new PageTemplates(page, MessageExtent.WHOLE).into(texts, dated::set))
             .toArray();
     int[] patterns =
-        new TemplateMerge(texts, () -> {}).patterns(IntStream.range(0, texts.size()).toArray());
+        new TemplateMerge(texts, () -> {})
+            .patternsWithOrigins(IntStream.range(0, texts.size()).toArray());
     int[] resourceOfRow = page.resources().toInts();
     IntFunction<String> services = RecordServices.namesByRow(page);
     RowSet strings = page.stringBodies().rows();

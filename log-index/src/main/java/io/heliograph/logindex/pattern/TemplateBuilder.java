@@ -2,6 +2,7 @@ package io.heliograph.logindex.pattern;
 
 import static io.heliograph.logindex.pattern.TextRuns.WILDCARD;
 
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.storage.filter.UuidText;
 import io.heliograph.storage.page.Bytes;
 import java.nio.charset.StandardCharsets;
@@ -18,7 +19,8 @@ final class TemplateBuilder {
 
   private static final byte[] ELLIPSIS = "…".getBytes(StandardCharsets.UTF_8);
 
-  static final int TEMPLATE_BYTES_MAX = LENGTH_MAX + ELLIPSIS.length;
+  static final int ELLIPSIS_BYTES = ELLIPSIS.length;
+  static final int TEMPLATE_BYTES_MAX = LENGTH_MAX + ELLIPSIS_BYTES;
 
   /** A word that starts with a letter is an ID if it has this many digits; utf8 and k8s are not. */
   private static final int ID_DIGITS = 3;
@@ -26,9 +28,13 @@ final class TemplateBuilder {
   /** Minimum length of a hexadecimal ID, which must include a decimal digit. */
   private static final int HEX_ID_LENGTH = 8;
 
+  private static final byte[] HTTP = "HTTP/".getBytes(StandardCharsets.UTF_8);
+
   private final MessageExtent extent;
   private final byte[] template = new byte[TEMPLATE_BYTES_MAX];
+  private final FixTemplate fix = new FixTemplate();
   private int length;
+  private boolean isTruncated;
 
   /** The length of the template after the last wildcard that stands for a date. */
   private int dateEnd;
@@ -47,7 +53,7 @@ final class TemplateBuilder {
   void make(byte[] text, int offset, int textLength) {
     length = 0;
     dateEnd = 0;
-    boolean isTruncated = textLength > LENGTH_MAX;
+    isTruncated = textLength > LENGTH_MAX;
     int end = offset + Math.min(textLength, LENGTH_MAX);
     boolean isFirstLine = true;
     int at = offset;
@@ -75,6 +81,12 @@ final class TemplateBuilder {
           isFirstLine = false;
         }
         template[length++] = text[at++];
+      } else if (text[at] == '8' && fix.startsAt(text, offset, at, offset + textLength)) {
+        at = fix.make(text, at);
+        boolean fits = append(fix.template());
+        // The limit applies to the template here, so the lengths of values do not move the cut.
+        end = fits ? Math.min(offset + textLength, at + LENGTH_MAX - length) : at;
+        isTruncated = !fits || end < offset + textLength;
       } else if (isUuid(text, at, end)) {
         wildcard(false);
         at += UuidText.LENGTH;
@@ -86,7 +98,7 @@ final class TemplateBuilder {
           break;
         }
         int addressEnd = stop < end && text[stop] == ':' ? HexAddress.end(text, at, end) : at;
-        if (varies || addressEnd > at) {
+        if ((varies && !isHttpStatus(text, offset, at, stop)) || addressEnd > at) {
           length = begin;
           wildcard(false);
         } else if (DateNames.isAt(text, at, stop)
@@ -101,6 +113,29 @@ final class TemplateBuilder {
       System.arraycopy(ELLIPSIS, 0, template, length, ELLIPSIS.length);
       length += ELLIPSIS.length;
     }
+  }
+
+  /** Appends as many whole words as fit, and returns whether all did. */
+  private boolean append(ByteOutput part) {
+    int count = Math.min(part.length(), LENGTH_MAX - length);
+    while (count > 0 && count < part.length() && TextRuns.kind(part.array()[count]) != 0) {
+      count--;
+    }
+    System.arraycopy(part.array(), 0, template, length, count);
+    length += count;
+    return count == part.length();
+  }
+
+  /**
+   * Whether the word is the status in an access log, which follows the request: {@code HTTP/1.1"
+   * 500}.
+   */
+  private static boolean isHttpStatus(byte[] text, int offset, int from, int to) {
+    int protocol = from - "HTTP/1.1\" ".length();
+    return to - from == 3
+        && protocol >= offset
+        && text[from - 2] == '"'
+        && Arrays.equals(text, protocol, protocol + HTTP.length, HTTP, 0, HTTP.length);
   }
 
   /** Derives the template of a message's first line from that of the whole message. */
@@ -217,5 +252,10 @@ final class TemplateBuilder {
 
   int length() {
     return length;
+  }
+
+  /** Whether the last template ends with an ellipsis. */
+  boolean isTruncated() {
+    return isTruncated;
   }
 }

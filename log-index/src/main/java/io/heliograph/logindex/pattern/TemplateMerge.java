@@ -3,6 +3,7 @@ package io.heliograph.logindex.pattern;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.page.BytesDictionary;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
 import java.util.regex.Pattern;
@@ -17,6 +18,10 @@ import java.util.stream.IntStream;
  * variables (names, symbols), and the group becomes one template. If too few positions are
  * constant, however, the templates have too little in common and the group is split again. These
  * steps run once for each {@link MergePass}.
+ *
+ * <p>A header or the keys of JSON add constant words to any message. After {@code INFO [main]
+ * gateway}, "cache warmed up" and "disk almost full" would seem similar. So the {@link
+ * MessageWords} alone must have enough constants too.
  *
  * <p>Templates are identified by their numbers in a dictionary, to which merged templates are
  * added.
@@ -48,6 +53,13 @@ final class TemplateMerge {
 
   /** Returns the pattern of each template. */
   int[] patterns(int[] templates) {
+    return MaskedHeaders.merge(texts, templates, this::patternsWithOrigins);
+  }
+
+  /**
+   * The same without masking the origins in headers, for which a wildcard can cover several words.
+   */
+  int[] patternsWithOrigins(int[] templates) {
     return new Run(compounds, true, new Run(words, true, templates).merged()).merged();
   }
 
@@ -116,13 +128,36 @@ final class TemplateMerge {
 
     /** The position by which a group must be split, or {@link #NONE} if it is one template. */
     private int splitPosition(int[] group) {
+      if (group.length == 1) {
+        return NONE;
+      }
+      int words = wordsOf[group[0]].length;
+      int position = splitPosition(group, 0, words);
+      if (position != NONE) {
+        return position;
+      }
+      MessageWords message = MessageWords.of(least(group), parser.pass());
+      return message.to() - message.from() == words
+          ? NONE
+          : splitPosition(group, message.from(), message.to());
+    }
+
+    /** A template that represents the group, whatever the order of its members. */
+    private Bytes least(int[] group) {
+      return Arrays.stream(group)
+          .mapToObj(member -> texts.entry(templates[member]))
+          .min(Comparator.naturalOrder())
+          .orElseThrow();
+    }
+
+    private int splitPosition(int[] group, int from, int to) {
       int distinguishing = NONE;
       int distinguishingWords = DISTINGUISHING_WORDS_MAX + 1;
       int leastVarying = NONE;
       long leastVaryingWords = Long.MAX_VALUE;
       int same = 0;
       int varying = 0;
-      for (int position = 0; position < wordsOf[group[0]].length; position++) {
+      for (int position = from; position < to; position++) {
         int[] distinct = parser.distinct(wordsOf, group, position);
         boolean hasWildcard = parser.hasWildcard(distinct);
         if (distinct.length == 1) {

@@ -1,6 +1,7 @@
 package io.heliograph.logindex.pattern;
 
 import com.google.common.primitives.Ints;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.page.BytesDictionary;
 import java.util.ArrayList;
@@ -35,6 +36,9 @@ final class TemplateWords {
 
   private int calls;
 
+  private final FixTemplate fix = new FixTemplate();
+  private final ByteOutput key = new ByteOutput(TemplateBuilder.LENGTH_MAX);
+
   TemplateWords(BytesDictionary templates, MergePass pass) {
     this.templates = templates;
     this.pass = pass;
@@ -56,7 +60,10 @@ final class TemplateWords {
     return wordsOf[template];
   }
 
-  /** A number that templates share if they differ only in words. Call {@link #words} first. */
+  /**
+   * A number that templates share if they differ only in words that can be variables. Call {@link
+   * #words} first.
+   */
   int shape(int template) {
     return shapeOf[template];
   }
@@ -65,18 +72,29 @@ final class TemplateWords {
     byte[] text = templates.entry(template).unsafeArray();
     int count = 0;
     int length = 0;
+    key.clear();
     for (int at = 0; at < text.length; ) {
       int end = pass.wordEnd(text, at);
       if (end == at) {
         shapeBuffer[length++] = text[at++];
       } else {
         shapeBuffer[length++] = WORD;
+        // A template has a number only where it names the kind of message, as an HTTP status does.
+        if (TextRuns.isDigit(text[at])) {
+          key.bytes(text, at, end - at);
+        }
         // The word's position and length, until the shape is known.
         wordBuffer[count++] = at << Short.SIZE | (end - at);
         at = end;
       }
     }
-    int shape = shapes.add(shapeBuffer, 0, length);
+    if (key.length() > 0) {
+      fix.writeKind(text, key);
+    }
+    int kindLength = key.length();
+    key.bytes(shapeBuffer, 0, length);
+    key.u32(kindLength);
+    int shape = shapes.add(key.array(), 0, key.length());
     int[] numbers = new int[count];
     if (shape == firstOfShape.size()) {
       firstOfShape.add(numbers);
