@@ -9,6 +9,7 @@ import io.heliograph.wire.Slice;
 /** Finds the values at a path in bodies and in map attributes. Confined to one thread. */
 public final class BodyFieldReader {
 
+  private final FixValues fix;
   private final JsonFields json;
   private final LogfmtFields logfmt;
   private final MapFields maps;
@@ -23,13 +24,14 @@ public final class BodyFieldReader {
    */
   public BodyFieldReader(String path, ValueSink sink) {
     BodyPath keys = new BodyPath(path);
+    this.fix = new FixValues(keys, sink);
     this.json = new JsonFields(keys, sink);
     this.logfmt = new LogfmtFields(keys, json, sink);
     this.maps = new MapFields(keys, json, sink);
     this.attributes = new MapFields(keys, null, sink);
   }
 
-  /** Searches a string, as JSON if it starts like JSON and otherwise as logfmt. */
+  /** Searches a string as the first format that it has: FIX, JSON or logfmt. */
   public void text(byte[] source, int offset, int length) {
     if (VisibleText.hides(source, offset, offset + length)) {
       Bytes shown = VisibleText.shown(source, offset, offset + length);
@@ -40,6 +42,9 @@ public final class BodyFieldReader {
   }
 
   private void shownText(byte[] source, int offset, int end) {
+    if (fix.read(source, offset, end, 0)) {
+      return;
+    }
     if (JsonFields.begins(source, offset, end)) {
       json.value(source, offset, end, 0, 0);
     } else {

@@ -2,6 +2,7 @@ package io.heliograph.logindex.body;
 
 import io.heliograph.storage.page.Bytes;
 import java.util.Arrays;
+import java.util.regex.Pattern;
 
 /**
  * The path to a value, as keys joined by dots. {@code http.status} matches both {@code status}
@@ -12,10 +13,20 @@ final class BodyPath {
   /** Returned by {@link #after} for a key that isn't on the path. */
   static final int ELSEWHERE = -1;
 
+  private static final Pattern TAG = Pattern.compile("[1-9][0-9]{0,8}");
+
   private final byte[] keys;
+
+  /** The last key as a FIX tag, and its position. */
+  private final int tag;
+
+  private final int tagPosition;
 
   BodyPath(String path) {
     this.keys = Bytes.utf8(path).toArray();
+    String last = path.substring(path.lastIndexOf('.') + 1);
+    this.tag = TAG.matcher(last).matches() ? Integer.parseInt(last) : ELSEWHERE;
+    this.tagPosition = keys.length - last.length();
   }
 
   /**
@@ -37,5 +48,10 @@ final class BodyPath {
   /** Whether the whole path has been matched at this position. */
   boolean endsAt(int position) {
     return position == keys.length;
+  }
+
+  /** The rest of the path as a FIX tag, or {@link #ELSEWHERE} if it is not a number. */
+  int tagAt(int position) {
+    return position == tagPosition ? tag : ELSEWHERE;
   }
 }

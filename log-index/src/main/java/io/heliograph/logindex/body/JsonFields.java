@@ -17,10 +17,12 @@ final class JsonFields {
 
   private final BodyPath path;
   private final ValueSink sink;
+  private final FixValues fix;
 
   JsonFields(BodyPath path, ValueSink sink) {
     this.path = path;
     this.sink = sink;
+    this.fix = new FixValues(path, sink);
   }
 
   /** Whether a JSON object, possibly in arrays, starts at {@code from}. A bracket is not enough. */
@@ -127,10 +129,11 @@ final class JsonFields {
     }
   }
 
-  private void plainText(byte[] text, int from, int to, int position, int depth) {
+  /** Reads a string without escapes, which may contain JSON or a FIX message. */
+  void plainText(byte[] text, int from, int to, int position, int depth) {
     if (path.endsAt(position)) {
       sink.text(text, from, to - from);
-    } else if (begins(text, from, to)) {
+    } else if (!fix.read(text, from, to, position) && begins(text, from, to)) {
       value(text, from, to, position, depth + 1);
     }
   }

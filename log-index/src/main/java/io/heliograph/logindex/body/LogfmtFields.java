@@ -1,11 +1,12 @@
 package io.heliograph.logindex.body;
 
+import io.heliograph.base.text.Escapes;
 import io.heliograph.storage.filter.EscapedText;
 
 /**
  * Finds the values at a path in a string that contains {@code key=value} pairs. A value is quoted,
- * is JSON, or extends to the next space, excluding a trailing comma or semicolon. Confined to one
- * thread.
+ * is JSON, or extends to the next space, excluding a trailing comma or semicolon. A pipe or an
+ * escaped control character also separates pairs: {@code side=buy|qty=5}. Confined to one thread.
  */
 final class LogfmtFields {
 
@@ -15,6 +16,9 @@ final class LogfmtFields {
 
   /** No closing quote follows this index, so later quotes are ordinary characters. */
   private int unclosedQuoteIndex;
+
+  /** Whether a delimiter precedes the current key, so that one can also end its value. */
+  private boolean isDelimited;
 
   LogfmtFields(BodyPath path, JsonFields json, ValueSink sink) {
     this.path = path;
@@ -31,13 +35,47 @@ final class LogfmtFields {
         at++;
       }
       if (at < end && text[at] == '=' && at > word) {
-        at = value(text, at + 1, end, path.after(0, text, keyStart(text, word, at), at));
+        int key = afterDelimiters(text, word, at);
+        int position = path.after(0, text, keyStart(text, word, at), at);
+        if (position == BodyPath.ELSEWHERE && key > word) {
+          position = path.after(0, text, key, at);
+        }
+        isDelimited = key > word;
+        at = value(text, at + 1, end, position);
       } else if (at < end && text[at] == '"') {
         at = Math.max(at, closingQuote(text, at, end)) + 1;
       } else {
         at++;
       }
     }
+  }
+
+  private static int afterDelimiters(byte[] text, int from, int to) {
+    for (int at = to - 1; at >= from; at--) {
+      int end = Escapes.delimiterEnd(text, at, to);
+      if (end > at) {
+        return end;
+      }
+    }
+    return from;
+  }
+
+  /**
+   * A delimiter can be part of a value, as in {@code flags=a|b}, unless another pair follows it.
+   */
+  private boolean endsValue(byte[] text, int at, int end) {
+    int key = Escapes.delimiterEnd(text, at, end);
+    if (key == at) {
+      return false;
+    }
+    int next = key;
+    while (next < end
+        && (Character.isLetterOrDigit(text[next]) || "_.-".indexOf(text[next]) >= 0)) {
+      next++;
+    }
+    return next > key
+        ? next < end && text[next] == '='
+        : isDelimited && (next == end || JsonFields.isSpace(text[next]));
   }
 
   /* The start of the first key, after any punctuation such as an opening bracket. */
@@ -62,7 +100,7 @@ final class LogfmtFields {
       return after < 0 ? end : after;
     }
     int to = from;
-    while (to < end && !JsonFields.isSpace(text[to])) {
+    while (to < end && !JsonFields.isSpace(text[to]) && !endsValue(text, to, end)) {
       to++;
     }
     if (position != BodyPath.ELSEWHERE && path.endsAt(position)) {

@@ -16,6 +16,7 @@ final class MapFields {
   private final BodyPath path;
   private final @Nullable JsonFields json;
   private final ValueSink sink;
+  private final FixValues fix;
 
   /**
    * @param json parses strings that contain JSON; null to leave them unparsed
@@ -24,6 +25,7 @@ final class MapFields {
     this.path = path;
     this.json = json;
     this.sink = sink;
+    this.fix = new FixValues(path, sink);
   }
 
   void map(AttributesView entries, int position) {
@@ -33,7 +35,32 @@ final class MapFields {
       int after = path.after(position, key.array(), key.offset(), key.end());
       if (after != BodyPath.ELSEWHERE) {
         value(entry.value(), after);
+      } else if (json != null && position == 0 && path.tagAt(0) != BodyPath.ELSEWHERE) {
+        findTag(entry.value());
       }
+    }
+  }
+
+  /** A tag alone finds a FIX message under any key, as it does in a JSON line. */
+  private void findTag(AnyValueView value) {
+    switch (value.type()) {
+      case STRING -> {
+        Slice text = value.content();
+        fix.read(text.array(), text.offset(), text.end(), 0);
+      }
+      case KVLIST -> {
+        AttributesView entries = value.kvlist();
+        for (int i = 0; i < entries.size(); i++) {
+          findTag(entries.at(i).value());
+        }
+      }
+      case ARRAY -> {
+        ArrayView values = value.array();
+        for (int i = 0; i < values.size(); i++) {
+          findTag(values.at(i));
+        }
+      }
+      case EMPTY, BOOL, INT, DOUBLE, BYTES, STRING_INDEX -> {}
     }
   }
 
@@ -68,8 +95,8 @@ final class MapFields {
   private void string(Slice text, int position) {
     if (path.endsAt(position)) {
       sink.text(text.array(), text.offset(), text.length());
-    } else if (json != null && JsonFields.begins(text.array(), text.offset(), text.end())) {
-      json.value(text.array(), text.offset(), text.end(), position, 0);
+    } else if (json != null) {
+      json.plainText(text.array(), text.offset(), text.end(), position, 0);
     }
   }
 

@@ -2,8 +2,10 @@ package io.heliograph.logindex.record;
 
 import io.heliograph.logindex.body.JsonBodyText;
 import io.heliograph.storage.attribute.AttributeTerms;
+import io.heliograph.storage.filter.CandidateDerivation;
+import io.heliograph.storage.filter.Field;
+import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Filter.Comparison;
-import io.heliograph.storage.filter.Tokenizer;
 import io.heliograph.storage.filter.Value;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.page.Bytes;
@@ -34,10 +36,10 @@ final class BodyFieldTerms {
           JsonBodyText.isPlain(utf8.utf8())
               ? Candidates.allOf(List.of(words(utf8), exists(name)))
               : exists(name);
-      case Value.Int(long number) -> inText(name, NumberWords.candidates(number));
+      case Value.Int(long number) -> inText(name, integer(number));
       case Value.Real(double number) -> {
         Long integer = AttributeTerms.wholeNumber(number);
-        yield integer == null ? exists(name) : inText(name, NumberWords.candidates(integer));
+        yield integer == null ? exists(name) : inText(name, integer(integer));
       }
       case Value.Bool(boolean truth) -> inText(name, words(Bytes.utf8(Boolean.toString(truth))));
       case Value.Binary ignored -> Candidates.NONE;
@@ -55,15 +57,14 @@ final class BodyFieldTerms {
     return Candidates.anyOf(List.of(Candidates.allOf(List.of(ofPath, ofValue)), HAS_MAPS));
   }
 
-  private static Candidates words(Bytes text) {
+  private static Candidates integer(long number) {
     return Candidates.anyOf(
-        new Tokenizer().indexedWords(text).stream().map(BodyFieldTerms::terms).toList());
+        List.of(words(Bytes.utf8(Long.toString(number))), NumberWords.otherNotations(number)));
   }
 
-  private static Candidates terms(List<Bytes> words) {
-    return Candidates.allOf(
-        words.stream()
-            .<Candidates>map(word -> new Candidates.Term(RecordTerms.WORD_FIELD, word))
-            .toList());
+  private static Candidates words(Bytes text) {
+    return CandidateDerivation.derive(
+        new Filter.Phrase(Field.intrinsic(RecordFields.BODY), text.utf8()),
+        RecordIndexedFields.INSTANCE);
   }
 }

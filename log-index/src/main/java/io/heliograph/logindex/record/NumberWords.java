@@ -56,13 +56,13 @@ final class NumberWords {
     return true;
   }
 
-  /** Selects the pages whose text may contain the number. The sign is not part of a word. */
-  static Candidates candidates(long number) {
+  /**
+   * Selects the pages whose text may contain the number with a fraction or exponent. The sign is
+   * not part of a word.
+   */
+  static Candidates otherNotations(long number) {
     Bytes digits = Bytes.utf8(Long.toString(number).replace("-", ""));
     return Candidates.anyOf(
-        List.of(
-            new Candidates.Term(RecordTerms.WORD_FIELD, digits),
-            new Candidates.Term(FIELD, digits),
-            new Candidates.Term(FIELD, EXPONENT)));
+        List.of(new Candidates.Term(FIELD, digits), new Candidates.Term(FIELD, EXPONENT)));
   }
 }

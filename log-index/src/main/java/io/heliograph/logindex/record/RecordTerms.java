@@ -124,7 +124,7 @@ final class RecordTerms {
   }
 
   private void addWords(byte[] utf8, int offset, int length) {
-    tokenizer.tokenize(utf8, offset, length, addWord);
+    tokenizer.tokenizeForIndex(utf8, offset, length, addWord);
   }
 
   /* A word whose hash the page already has may be another word, so it still needs its terms. */

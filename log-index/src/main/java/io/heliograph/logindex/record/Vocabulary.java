@@ -12,8 +12,8 @@ import java.util.Arrays;
  * Reduces the strings of a page to their distinct tokens, so that words and n-grams cost time per
  * distinct token and not per row. Reusable; confined to one thread.
  *
- * <p>A token is a maximal sequence of the bytes {@code -}, {@code .}, digits, and those from
- * {@code @} upwards. No word and no n-gram contains any other byte, or depends on it.
+ * <p>A token is a maximal sequence of the bytes {@code #$%-.;}, digits, and those from {@code @}
+ * upwards. No word, escape or n-gram contains any other byte, or depends on it.
  */
 final class Vocabulary implements TextSink {
 
@@ -91,10 +91,14 @@ final class Vocabulary implements TextSink {
       long ascii = bytes & ~HIGH_BITS;
       // Each bound either begins or ends a range of token bytes.
       long inRanges =
-          atLeast(ascii, '-')
+          atLeast(ascii, '#')
+              ^ atLeast(ascii, '&')
+              ^ atLeast(ascii, '-')
               ^ atLeast(ascii, '/')
               ^ atLeast(ascii, '0')
               ^ atLeast(ascii, ':')
+              ^ atLeast(ascii, ';')
+              ^ atLeast(ascii, '<')
               ^ atLeast(ascii, '@');
       bits |= ((((inRanges | bytes) & HIGH_BITS) * GATHER) >>> (Long.SIZE - Byte.SIZE)) << at;
     }

@@ -1,5 +1,7 @@
 package io.heliograph.logindex.searchbox;
 
+import static io.heliograph.logindex.searchbox.PastedLine.quoted;
+
 import io.heliograph.storage.filter.Field;
 import java.util.List;
 import java.util.Optional;
@@ -67,9 +69,5 @@ public record Interpretation(String part, String name, boolean isText, String ot
 
   private static String replace(String query, TextRange span, String part) {
     return query.substring(0, span.start()) + part + query.substring(span.end());
-  }
-
-  private static String quoted(String text) {
-    return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
   }
 }

@@ -1,5 +1,6 @@
 package io.heliograph.logindex.searchbox;
 
+import io.heliograph.base.text.Escapes;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.PageFilter;
@@ -31,18 +32,21 @@ final class RegexFilters {
     for (String piece : glob.split("(?<=\\*)|(?=\\*)")) {
       word.append(piece.equals("*") ? "[" + WORD + "]*" : anySpelling(piece));
     }
-    return whole(
-        field,
-        "(?:(?s:.*)(?:[^"
-            + WORD
-            + "]|"
-            + COLOUR
-            + "))?(?i:"
-            + word
-            + ")(?:[^"
-            + WORD
-            + "](?s:.*))?",
-        span);
+    return betweenSeparators(field, word.toString(), WORD, span);
+  }
+
+  /** Matches two words with an equals sign or a colon between them. */
+  static Filter pair(Field field, String key, String value, TextRange span)
+      throws SearchBoxException {
+    String gap = "(?:\\W|" + COLOUR + ")*";
+    return betweenSeparators(
+        field, quote(key) + gap + "(?:[=:]|u003d|%3d)" + gap + quote(value), "\\w", span);
+  }
+
+  private static Filter betweenSeparators(
+      Field field, String pattern, String wordClass, TextRange span) throws SearchBoxException {
+    String before = "(?:(?s:.*)(?:[^" + wordClass + "]|" + COLOUR + "|" + Escapes.REGEX + "))?";
+    return whole(field, before + "(?i:" + pattern + ")(?:[^" + wordClass + "](?s:.*))?", span);
   }
 
   /** A regular expression sees the text as it was sent, with precomposed or combining accents. */

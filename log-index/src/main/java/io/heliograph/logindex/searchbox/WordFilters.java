@@ -1,5 +1,8 @@
 package io.heliograph.logindex.searchbox;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.heliograph.base.text.Escapes;
 import io.heliograph.logindex.LogFields;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
@@ -7,7 +10,9 @@ import io.heliograph.storage.filter.Tokenizer;
 import io.heliograph.storage.page.Bytes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Filters that match the words of a field rather than its whole value. */
 record WordFilters(Field field) implements FieldFilters {
@@ -15,6 +20,7 @@ record WordFilters(Field field) implements FieldFilters {
   static final WordFilters BODY = new WordFilters(LogFields.BODY);
 
   private static final Pattern WORD = Pattern.compile("[A-Za-z0-9_]+");
+  private static final Pattern NUMERIC_PAIR = Pattern.compile("([0-9]{1,6})=([0-9]{1,6})");
   private static final String FEWER_WORDS = "fewer words, or several conditions";
 
   /**
@@ -55,13 +61,54 @@ record WordFilters(Field field) implements FieldFilters {
     return text(text, span);
   }
 
-  /* Uses a word or phrase filter, or a substring filter if the text contains no word. */
   private Filter text(String text, TextRange span) throws SearchBoxException {
-    return switch (new Tokenizer().words(Bytes.utf8(text)).size()) {
+    Matcher pair = NUMERIC_PAIR.matcher(text);
+    if (pair.matches()) {
+      // As a phrase, the FIX field 54=1 would also match a value and the next tag: 34=54|1=DESK.
+      return Filter.and(words(text), RegexFilters.pair(field, pair.group(1), pair.group(2), span));
+    }
+    byte[] utf8 = text.getBytes(UTF_8);
+    if (Escapes.next(utf8, 0, utf8.length) == utf8.length) {
+      return words(text);
+    }
+    // The text b\nc, copied from a\nb\nc, has its words in neither reading of that line.
+    String unescaped = new String(Escapes.blanked(utf8, 0, utf8.length), UTF_8);
+    return new Filter.Or(
+        List.of(
+            words(text), Filter.and(words(unescaped), new Filter.Substring(field, text, true))));
+  }
+
+  /* Uses a word or phrase filter, or a substring filter if the text contains no word. */
+  private Filter words(String text) {
+    List<Bytes> words = new Tokenizer().words(Bytes.utf8(text));
+    return switch (words.size()) {
       case 0 -> new Filter.Substring(field, text, false);
       case 1 -> new Filter.Word(field, text);
-      default -> RegexFilters.checked(new Filter.Phrase(field, text), span, FEWER_WORDS);
+      default ->
+          words.size() <= Filter.Phrase.MAX_WORDS
+              ? new Filter.Phrase(field, text)
+              : longPhrase(words);
     };
+  }
+
+  /**
+   * A pasted line can have more words than a phrase filter. It becomes phrases that overlap by
+   * half.
+   */
+  private Filter longPhrase(List<Bytes> words) {
+    int step = Filter.Phrase.MAX_WORDS / 2;
+    List<Filter> parts = new ArrayList<>();
+    for (int from = 0; from + step < words.size(); from += step) {
+      parts.add(
+          new Filter.Phrase(
+              field,
+              words.stream()
+                  .skip(from)
+                  .limit(Filter.Phrase.MAX_WORDS)
+                  .map(Bytes::utf8)
+                  .collect(Collectors.joining(" "))));
+    }
+    return new Filter.And(parts);
   }
 
   /* The text before the first star is a word prefix, which is looked up in the index. */

@@ -129,7 +129,7 @@ class SearchBoxTest {
         "shop/cart:1.4.2",
         "http://shop.example/cart?id=1",
         "path:/var/log/app.log",
-        "C:\\temp",
+        "C:\\data",
         "{\"id\":7,\"name\":\"Ada L\"}",
         "[{\"id\": 7}, {\"id\": 8}]",
       })

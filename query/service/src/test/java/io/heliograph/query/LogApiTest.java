@@ -1,6 +1,7 @@
 package io.heliograph.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grpc.Status;
 import io.heliograph.api.v1.AttributeKey;
@@ -136,6 +137,19 @@ class LogApiTest {
     assertThat(reading.getOtherQuery()).isEqualTo("\"localhost\":8080");
     assertThat(search(SearchLogsRequest.newBuilder().setQuery("heartbeat").build()))
         .noneMatch(SearchLogsResponse::hasReading);
+  }
+
+  @Test
+  void pasted_line_with_search_syntax_gets_the_offer_of_a_phrase() {
+    assertThat(
+            search(SearchLogsRequest.newBuilder().setQuery("heartbeat -1500").build())
+                .getLast()
+                .getTextQuery())
+        .isEqualTo("\"heartbeat -1500\"");
+    assertThat(search(SearchLogsRequest.newBuilder().setQuery("heartbeat -late").build()))
+        .allMatch(part -> part.getTextQuery().isEmpty());
+    assertThatThrownBy(() -> search(SearchLogsRequest.newBuilder().setQuery("a - b").build()))
+        .hasMessageContaining("To search for the text, use \"a - b\"");
   }
 
   @Test

@@ -322,7 +322,8 @@ public final class HeliographServer implements WarmUp.ScratchServer {
             status,
             alerting.documents(),
             secrets,
-            new LoggedChanges(backend.ingestLog(), storage, backend.clock()),
+            new LoggedChanges(
+                backend.ingestLog(), storage, backend.clock(), backend.running()::serversWithout),
             alerting.tester(),
             alerting.detectionQueries(),
             ingest.ledger(),
@@ -401,7 +402,11 @@ public final class HeliographServer implements WarmUp.ScratchServer {
         backend.meter(), backend.storage(), backend.publishedLog(), backend.agents());
     SeriesMetrics.register(backend.meter(), backend.storage().metrics());
     LoggedChanges deletions =
-        new LoggedChanges(backend.ingestLog(), backend.storage(), backend.clock());
+        new LoggedChanges(
+            backend.ingestLog(),
+            backend.storage(),
+            backend.clock(),
+            backend.running()::serversWithout);
     Shards shards = shards(settings, backend, status, open);
     ServerRetention retention = retention(settings, backend);
     open.add(RulePeriodsFeed.start(backend.ingestLog(), retention));

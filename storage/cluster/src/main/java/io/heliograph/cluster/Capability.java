@@ -30,7 +30,9 @@ public enum Capability {
   /** Reads teams with pods, hosts or namespace patterns. */
   TEAM_DETAILS(9),
   /** Reads metric blocks of version 4. */
-  PAGED_METRIC_BLOCKS(10);
+  PAGED_METRIC_BLOCKS(10),
+  /** Finds the words after escapes, and the fields of FIX messages. */
+  ESCAPED_WORDS(11);
 
   private final int code;
 
@@ -44,6 +46,9 @@ public enum Capability {
 
   /** Whether a receiver, which stores only documents, may lack it without blocking the feature. */
   boolean exemptsReceivers() {
-    return this == BUSY_TENANT_LANES || this == SCOPED_SERIES_RULES || this == PAGED_METRIC_BLOCKS;
+    return this == BUSY_TENANT_LANES
+        || this == SCOPED_SERIES_RULES
+        || this == PAGED_METRIC_BLOCKS
+        || this == ESCAPED_WORDS;
   }
 }

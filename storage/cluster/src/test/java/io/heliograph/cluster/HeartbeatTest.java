@@ -97,7 +97,7 @@ class HeartbeatTest {
 
   @Test
   void capabilities_keepTheirCodes() {
-    assertThat(IntStream.rangeClosed(1, 10))
+    assertThat(IntStream.rangeClosed(1, 11))
         .flatMap(code -> decode("0000000000" + "01%02x".formatted(code)).capabilities())
         .containsExactly(
             Capability.SHARDS,
@@ -109,7 +109,8 @@ class HeartbeatTest {
             Capability.SCOPED_SERIES_RULES,
             Capability.SAMPLE_ANNOUNCEMENTS,
             Capability.TEAM_DETAILS,
-            Capability.PAGED_METRIC_BLOCKS);
+            Capability.PAGED_METRIC_BLOCKS,
+            Capability.ESCAPED_WORDS);
   }
 
   /** The list is 300, 6 and 99, and a further field follows it. */

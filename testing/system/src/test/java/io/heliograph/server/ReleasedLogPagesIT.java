@@ -52,6 +52,24 @@ class ReleasedLogPagesIT {
     }
   }
 
+  /** The terms of these pages lack the words after escapes. */
+  @Test
+  void words_after_escapes_are_found_in_released_pages(@TempDir Path directory) throws Exception {
+    ReleasedData data = new ReleasedData(ReleasedDataIT.RELEASES.resolve("064b7a6-escapes"));
+    data.unpack(directory);
+    try (HeliographServer server = data.start(directory.resolve("data"), Map.of());
+        ServerClient client = ServerClient.of(server)) {
+      for (String query : List.of("timeout", "time*", "\"failed timeout\"")) {
+        assertThat(search(client, query).numbers()).as(query).containsExactly(0);
+      }
+      for (String query : List.of("35=D", "body.35:D", "body.38:100")) {
+        assertThat(search(client, query).numbers()).as(query).containsExactly(1);
+      }
+      assertThat(search(client, "refused").numbers()).as("in an exception").containsExactly(2);
+      assertThat(search(client, "zebra")).isEqualTo(new Found(List.of(), 0));
+    }
+  }
+
   private static List<Integer> numbers(int first, int step) {
     return IntStream.iterate(first, n -> n < RECORDS, n -> n + step).boxed().toList();
   }

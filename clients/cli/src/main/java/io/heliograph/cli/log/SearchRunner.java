@@ -32,6 +32,9 @@ record SearchRunner(HeliographClient client, RangeOptions range, LogPrinter prin
         SearchLogsResponse part = parts.next();
         boolean printedAll = printer.print(part.getBatch());
         hasMore = !printedAll || (printer.isFull() && !part.getNextCursor().isEmpty());
+        if (!part.getTextQuery().isEmpty()) {
+          notices.print("if the query is a pasted line, search for " + part.getTextQuery());
+        }
       }
     }
     if (hasMore) {

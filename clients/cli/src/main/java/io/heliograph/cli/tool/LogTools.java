@@ -73,6 +73,9 @@ record LogTools(HeliographClient client, Links links) {
         found += part.getBatch().getEntriesCount();
         LogBatch batch = part.getBatch();
         LogLineView.printWithIds(batch, page);
+        if (!part.getTextQuery().isEmpty()) {
+          page.note("if the query is a pasted line, search for " + part.getTextQuery());
+        }
         if (!part.getNextCursor().isEmpty()) {
           page.note("more results: cursor=" + part.getNextCursor());
         }

@@ -49,6 +49,7 @@ final class RecordDeletions {
 
   private DeletedRows deleteIn(LocalShard shard, Call call, Selection records)
       throws InterruptedException {
+    rows.checkLogFilter(records.filter);
     CompletableFuture<DeletedSeries> series =
         patterns.delete(shard.metrics(), call.tenant(), records.filter, records.range);
     BooleanSupplier isCancelled = call.budget()::isAbandoned;

@@ -32,4 +32,10 @@ public interface RowDeletions {
 
   /** Deletes the data points within a range of the series that match. */
   CompletableFuture<DeletedSeries> dataPoints(String tenant, Filter filter, TimeRange range);
+
+  /**
+   * Throws a status if log records cannot be deleted by this filter now. Call it before deleting
+   * derived data.
+   */
+  default void checkLogFilter(Filter filter) {}
 }

@@ -1,6 +1,7 @@
 package io.heliograph.query.filter;
 
 import io.heliograph.logindex.searchbox.Interpretation;
+import io.heliograph.logindex.searchbox.PastedLine;
 import io.heliograph.logindex.searchbox.SearchBox;
 import io.heliograph.logindex.searchbox.SearchBoxException;
 import io.heliograph.query.call.ApiErrors;
@@ -10,6 +11,9 @@ import java.util.function.Predicate;
 
 /** Builds the filter of a log request from a structured filter, a search box query, or both. */
 public final class LogFilters {
+
+  /** An error travels in a gRPC trailer, whose size is limited. */
+  private static final int OFFER_LENGTH_MAX = 500;
 
   private LogFilters() {}
 
@@ -49,7 +53,15 @@ public final class LogFilters {
       Filter typed = SearchBox.filter(query, isKey);
       return structured.equals(Filter.ALL) ? typed : Filter.and(structured, typed);
     } catch (SearchBoxException e) {
-      throw ApiErrors.invalid(path + "query", String.valueOf(e.getMessage()));
+      throw ApiErrors.invalid(path + "query", e.getMessage() + offer(query));
     }
+  }
+
+  private static String offer(String query) {
+    String quoted = PastedLine.quoted(query.strip());
+    return ". To search for the text, "
+        + (quoted.length() <= OFFER_LENGTH_MAX
+            ? "use " + quoted
+            : "put it in quotation marks, with a backslash before each \" and \\");
   }
 }

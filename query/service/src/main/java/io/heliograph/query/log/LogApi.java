@@ -22,6 +22,7 @@ import io.heliograph.logindex.result.LogContext;
 import io.heliograph.logindex.result.LogKeys;
 import io.heliograph.logindex.result.LogSearchResult;
 import io.heliograph.logindex.search.Sampling;
+import io.heliograph.logindex.searchbox.PastedLine;
 import io.heliograph.logindex.searchbox.SearchBox;
 import io.heliograph.query.cache.CachedLogql;
 import io.heliograph.query.cache.EstimatedLogHistogram;
@@ -144,6 +145,9 @@ public final class LogApi implements BindableService {
       if (isLast) {
         if (request.getCursor().isEmpty() && remaining == limit) {
           addInterpretation(request.getQuery(), isKey, response);
+        }
+        if (request.getCursor().isEmpty()) {
+          PastedLine.offer(request.getQuery(), remaining < limit).ifPresent(response::setTextQuery);
         }
         responses.send(
             response

@@ -226,7 +226,9 @@ public final class ServerRetention implements RetentionHost {
 
   @Override
   public boolean doAllRunLogql() {
-    return running.serversWithout(Capability.LOGQL_RETENTION_RULES).isEmpty();
+    // A rule can contain a search, for which replicas must keep the same records.
+    return running.serversWithout(Capability.LOGQL_RETENTION_RULES).isEmpty()
+        && running.serversWithout(Capability.ESCAPED_WORDS).isEmpty();
   }
 
   @Override

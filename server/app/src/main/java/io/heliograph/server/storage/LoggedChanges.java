@@ -2,6 +2,7 @@ package io.heliograph.server.storage;
 
 import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.base.time.UnixNanos;
+import io.heliograph.cluster.Capability;
 import io.heliograph.consumer.RowDeletion;
 import io.heliograph.ingestlog.AppendResult;
 import io.heliograph.ingestlog.FrameKind;
@@ -16,8 +17,10 @@ import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
 import java.io.IOException;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /**
  * Writes deletions through the log, so that every replica applies them at the same position. The
@@ -31,14 +34,20 @@ public final class LoggedChanges implements RowDeletions {
   private final Outcomes<DeletedSeries> dataPoints;
   private final Outcomes<Boolean> documents;
   private final InstantSource clock;
+  private final Function<Capability, List<String>> serversWithout;
 
-  public LoggedChanges(IngestLog log, Storage storage, InstantSource clock) {
+  public LoggedChanges(
+      IngestLog log,
+      Storage storage,
+      InstantSource clock,
+      Function<Capability, List<String>> serversWithout) {
     this.log = log;
     this.spans = storage.traces().consumer().deletions();
     this.logRecords = storage.logs().consumer().deletions();
     this.dataPoints = storage.metrics().deletions();
     this.documents = storage.documents().deletions().outcomes();
     this.clock = clock;
+    this.serversWithout = serversWithout;
   }
 
   @Override
@@ -48,6 +57,7 @@ public final class LoggedChanges implements RowDeletions {
 
   @Override
   public CompletableFuture<DeletedRows> logRecords(String tenant, Filter filter, TimeRange range) {
+
     return delete(tenant, deletion(Signal.LOGS, filter, range), logRecords);
   }
 
@@ -55,6 +65,11 @@ public final class LoggedChanges implements RowDeletions {
   public CompletableFuture<DeletedSeries> dataPoints(
       String tenant, Filter filter, TimeRange range) {
     return delete(tenant, deletion(Signal.METRICS, filter, range), dataPoints);
+  }
+
+  @Override
+  public void checkLogFilter(Filter filter) {
+    WordDeletions.check(filter, serversWithout.apply(Capability.ESCAPED_WORDS));
   }
 
   private static RowDeletion deletion(Signal signal, Filter filter, TimeRange range) {

@@ -12,6 +12,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Derives the pages that can contain a match of a filter: a superset, in the worst case all pages.
@@ -50,10 +51,12 @@ public final class CandidateDerivation {
                   .toList());
       case Filter.Exists exists -> exists(exists.field(), EnumSet.allOf(ValueType.class));
       case Filter.Regex regex -> regex(regex.field(), Regex.compileWithAnyDot(regex.pattern()));
-      case Filter.Word word -> anyForm(word.word(), words -> words(word.field(), words));
-      case Filter.Phrase phrase -> anyForm(phrase.text(), words -> words(phrase.field(), words));
+      case Filter.Word word ->
+          anyForm(word.field(), word.word(), words -> words(word.field(), words));
+      case Filter.Phrase phrase ->
+          anyForm(phrase.field(), phrase.text(), words -> words(phrase.field(), words));
       case Filter.WordPrefix prefix ->
-          anyForm(prefix.prefix(), words -> wordPrefix(prefix.field(), words));
+          anyForm(prefix.field(), prefix.prefix(), words -> wordPrefix(prefix.field(), words));
       case Filter.Substring(Field field, String text, boolean _) ->
           Candidates.allOf(List.of(wholeWords(field, text), fields.substring(field, text)));
     };
@@ -83,11 +86,22 @@ public final class CandidateDerivation {
     return words(field, WordsOfSubstring.of(Bytes.utf8(substring)));
   }
 
-  private Candidates anyForm(String text, Function<List<Bytes>, Candidates> candidatesForWords) {
+  private Candidates anyForm(
+      Field field, String text, Function<List<Bytes>, Candidates> candidatesForWords) {
     List<List<Bytes>> forms = tokenizer.indexedWords(Bytes.utf8(text));
-    return forms.size() == 1
-        ? candidatesForWords.apply(forms.getFirst())
-        : Candidates.anyOf(forms.stream().map(candidatesForWords).toList());
+    List<Candidates> pages = new ArrayList<>(forms.stream().map(candidatesForWords).toList());
+    pages.add(olderPages(field, forms.getFirst()));
+    return Candidates.anyOf(pages);
+  }
+
+  /**
+   * For {@code failed\nTimeout}, an older page has the term ntimeout, but not timeout. It can
+   * therefore be skipped only if it lacks a word even as a substring.
+   */
+  private Candidates olderPages(Field field, List<Bytes> words) {
+    String substrings = words.stream().map(Bytes::utf8).collect(Collectors.joining(" "));
+    return Candidates.allOf(
+        List.of(ErrorWords.OLDER_PAGES, text(field), fields.substring(field, substrings)));
   }
 
   private Candidates compare(Field field, Filter.Comparison comparison, Value value) {

@@ -20,9 +20,17 @@ public record ErrorWords(List<Field> fields) {
 
   /**
    * Marks a page that has the terms. A term would not do as the mark: another term's hash could
-   * collide with it, and hide an older page's matches.
+   * collide with it, and hide an older page's matches. The value is the version of all the page's
+   * word terms: 2 adds the words after escapes.
    */
-  public static final PageRange INDEXED = new PageRange("error.words", 1, 1);
+  public static final PageRange INDEXED = new PageRange("error.words", 2, 2);
+
+  /** The pages whose terms, in any field, lack the words after escapes. */
+  static final Candidates OLDER_PAGES =
+      Candidates.anyOf(
+          List.of(
+              new Candidates.Range(INDEXED.name(), 1, 1),
+              new Candidates.WithoutRange(INDEXED.name())));
 
   private static final String TERM_FIELD = "error";
 
@@ -40,7 +48,8 @@ public record ErrorWords(List<Field> fields) {
   public void collect(ColumnResolver page, PageTerms terms) {
     Tokenizer tokenizer = new Tokenizer();
     Tokenizer.TokenSink words = terms.field(TERM_FIELD)::add;
-    forEachString(page, (utf8, offset, length) -> tokenizer.tokenize(utf8, offset, length, words));
+    forEachString(
+        page, (utf8, offset, length) -> tokenizer.tokenizeForIndex(utf8, offset, length, words));
   }
 
   /** Visits the strings of the fields. Reads them as a filter does, so both see the same ones. */

@@ -23,7 +23,10 @@ public interface IndexedFields {
   /** Pages in which the intrinsic field's text may contain a word with the prefix. */
   Candidates wordPrefix(String intrinsic, Bytes prefix);
 
-  /** Pages in which a field's or an attribute's text may contain a substring, in any case. */
+  /**
+   * Pages in which a field's or an attribute's text may contain each space-separated part of a
+   * string, in any case.
+   */
   default Candidates substring(Field field, String text) {
     return Candidates.ALL;
   }

@@ -38,6 +38,10 @@ final class PhrasePredicate implements ValuePredicate, Tokenizer.TokenSink {
     state = 0;
     matched = false;
     tokenizer.tokenize(data, offset, length, this);
+    if (!matched) {
+      state = 0;
+      tokenizer.tokenizeUnescaped(data, offset, length, this);
+    }
     return matched;
   }
 

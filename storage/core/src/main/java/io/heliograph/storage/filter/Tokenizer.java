@@ -1,5 +1,6 @@
 package io.heliograph.storage.filter;
 
+import io.heliograph.base.text.Escapes;
 import io.heliograph.storage.page.Bytes;
 import java.lang.Character.UnicodeScript;
 import java.util.ArrayList;
@@ -24,6 +25,8 @@ public final class Tokenizer {
    * Everything else is a separator, so paths, URLs and key=value text split at their punctuation.
    * Lower-casing works per code point, independent of locale. Invalid UTF-8 bytes are also
    * separators. Invisible characters are removed first; see VisibleText.
+   *
+   * A string with escaped separators has a second reading, in which they are spaces; see Escapes.
    */
 
   /** An ASCII letter, digit or underscore. */
@@ -79,6 +82,52 @@ public final class Tokenizer {
     } else {
       byte[] visible = VisibleText.of(text, offset, offset + length);
       tokenizeAsWritten(visible, 0, visible.length, sink);
+    }
+  }
+
+  /**
+   * Passes the words of the string's second reading, in which {@linkplain Escapes escapes} are
+   * separators. Passes nothing if it has no escapes.
+   */
+  void tokenizeUnescaped(byte[] text, int offset, int length, TokenSink sink) {
+    if (VisibleText.isPlain(text, offset, offset + length)) {
+      tokenizeBlanked(text, offset, offset + length, sink);
+    } else {
+      byte[] visible = VisibleText.of(text, offset, offset + length);
+      tokenizeBlanked(visible, 0, visible.length, sink);
+    }
+  }
+
+  private void tokenizeBlanked(byte[] text, int from, int to, TokenSink sink) {
+    if (Escapes.next(text, from, to) < to) {
+      tokenizeAsWritten(Escapes.blanked(text, from, to), 0, to - from, sink);
+    }
+  }
+
+  /**
+   * Passes each word of both readings at least once, in any order: for {@code a\nb}, a, nb and b.
+   */
+  public void tokenizeForIndex(byte[] text, int offset, int length, TokenSink sink) {
+    if (VisibleText.isPlain(text, offset, offset + length)) {
+      tokenizeBothReadings(text, offset, offset + length, sink);
+    } else {
+      byte[] visible = VisibleText.of(text, offset, offset + length);
+      tokenizeBothReadings(visible, 0, visible.length, sink);
+    }
+  }
+
+  /** The readings differ only between an escape and the next space. */
+  private void tokenizeBothReadings(byte[] text, int from, int to, TokenSink sink) {
+    tokenizeAsWritten(text, from, to - from, sink);
+    int escape = Escapes.next(text, from, to);
+    while (escape < to) {
+      int start = Escapes.end(text, escape, to);
+      escape = Escapes.next(text, start, to);
+      int end = start;
+      while (end < escape && text[end] != ' ') {
+        end++;
+      }
+      tokenizeAsWritten(text, start, end - start, sink);
     }
   }
 

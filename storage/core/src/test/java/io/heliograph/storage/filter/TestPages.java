@@ -77,7 +77,8 @@ final class TestPages implements AutoCloseable {
     Tokenizer tokenizer = new Tokenizer();
     for (TestRow row : rows) {
       terms.field("id").add(row.id());
-      tokenizer.words(Bytes.utf8(row.body())).forEach(word -> terms.field("token").add(word));
+      byte[] body = Bytes.utf8(row.body()).toArray();
+      tokenizer.tokenizeForIndex(body, 0, body.length, terms.field("token")::add);
     }
     resources.collectTerms(terms);
     items.collectTerms(terms);
@@ -93,7 +94,8 @@ final class TestPages implements AutoCloseable {
         times.getMax(),
         0,
         0,
-        List.of(new PageRange("duration", durations.getMin(), durations.getMax())));
+        List.of(
+            new PageRange("duration", durations.getMin(), durations.getMax()), ErrorWords.INDEXED));
   }
 
   void clear() {
