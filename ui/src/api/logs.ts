@@ -97,6 +97,8 @@ export interface LogPageOfResults {
   readonly nextCursor: string;
   /** Only where nothing was found. */
   readonly reading: QueryReading | undefined;
+  /** The search for the query as a pasted line; empty if the server offers none. */
+  readonly textQuery: string;
 }
 
 export async function searchLogs(
@@ -123,6 +125,7 @@ export async function searchLogs(
     records,
     nextCursor: readText(last.nextCursor),
     reading: last.reading && readQueryReading(last.reading),
+    textQuery: readText(last.textQuery),
   };
 }
 

@@ -3,9 +3,9 @@ import type { Problem } from "./language";
 
 /**
  * The formats in which the server reports an error's position: `position 6: …`, `1:62: …`, `parse error at line 1, col
- * 28: …`.
+ * 28: …`. A log search also offers a quoted query, for which the page has a button.
  */
-const POSITION = /^position (\d+): ([^]*)$/;
+const POSITION = /^position (\d+): ([^]*?)(?:\. To search for the text, [^]*)?$/;
 const LINE_AND_COLUMN =
   /^(?:parse error at line )?(\d+)(?::|, col )(\d+): (?:parse error: )?([^]*)$/;
 

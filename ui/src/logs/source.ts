@@ -27,6 +27,8 @@ export interface NewestLogs {
   readonly series: QueryResponseJson | undefined;
   /** How the query was interpreted, if it matched nothing and is ambiguous. */
   readonly reading?: QueryReading | undefined;
+  /** The search for the query as a pasted line, if the server offers one. */
+  readonly textQuery?: string;
 }
 
 /** The records that a query in either language matches within a range. */
@@ -70,6 +72,7 @@ export function searchSource(http: HttpClient, query: string, range: ResolvedRan
         isWhole: page.nextCursor === "",
         series: undefined,
         reading: page.reading,
+        textQuery: page.textQuery,
       };
     },
     load: async (part, limit, signal) =>

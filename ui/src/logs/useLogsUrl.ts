@@ -44,9 +44,16 @@ export function useLogsUrl() {
         }),
       filter: (field, value, isNegated) =>
         runQuery(
-          isLogql
-            ? `${query} | ${field.replace(/\W/g, "_")}${isNegated ? "!=" : "="}${JSON.stringify(value)}`
-            : withCondition(query, field, value, isNegated),
+          isLogql && /^body\.\d+$/.test(field)
+            ? // A FIX tag is not a label, so LogQL needs the search syntax for it.
+              query.replace(
+                /\{\s*(}?)/,
+                (_, end: string) =>
+                  `{__search__=${JSON.stringify(withCondition("", field, value, isNegated))}${end || ", "}`,
+              )
+            : isLogql
+              ? `${query} | ${field.replace(/\W/g, "_")}${isNegated ? "!=" : "="}${JSON.stringify(value)}`
+              : withCondition(query, field, value, isNegated),
         ),
     };
     return {

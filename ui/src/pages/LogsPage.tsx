@@ -42,6 +42,8 @@ const LiveRecords = lazy(async () => ({
 }));
 const EmptyLogs = lazy(async () => ({ default: (await import("../logs/EmptyLogs")).EmptyLogs }));
 
+const TextOffer = lazy(async () => ({ default: (await import("../logs/TextOffer")).TextOffer }));
+
 const KEYS = [
   { keys: ["j", "k"], does: "move" },
   { keys: ["Enter"], does: "open" },
@@ -122,6 +124,12 @@ export function LogsPage() {
           <FacetPanel {...facets} toggle={url.toggleFacet} />
         </BasedOn>
         <section className={css.surface} aria-label="Results">
+          {language === "search" &&
+            (problem || (!newest.isPlaceholderData && newest.data?.textQuery)) && (
+              <Suspense>
+                <TextOffer query={query} runQuery={url.runQuery} />
+              </Suspense>
+            )}
           {newest.error && !problem && <Failure what="The search failed" query={newest} />}
           {problem && (
             <Message title="Invalid query">

@@ -30,6 +30,8 @@ const StackTraceView = lazy(async () => ({
   default: (await import("../../trace/stack/StackTraceView")).StackTraceView,
 }));
 
+const FixTables = lazy(async () => ({ default: (await import("../fix/FixTables")).FixTables }));
+
 const BODY_CHARACTERS_IN_ROW = 110;
 
 /** The whole record: its body if too long for a row, every field with its type, and the surrounding records. */
@@ -41,6 +43,11 @@ export function LogDetails({ record: shown, shared, actions }: LogDetailsProps) 
   const texts = record.attributes.filter((one) => one.text.includes("\n"));
   return (
     <div className={css.details}>
+      {/FIXT?\.\d/.test(record.body) && (
+        <Suspense>
+          <FixTables body={record.body} className={css.whole} filter={actions.filter} />
+        </Suspense>
+      )}
       {needsBody && (
         <Whole
           name="Body"
