@@ -80,7 +80,15 @@ final class ReferenceFilter {
     return lower.toString();
   }
 
+  /** Tries both readings of the text. Knows only the escapes of control characters in JSON. */
   private static boolean phrase(String text, String wanted, boolean lastIsPrefix) {
+    return phraseAsWritten(text, wanted, lastIsPrefix)
+        || (text.contains("\\")
+            && phraseAsWritten(
+                text.replaceAll("\\\\([bfnrt]|u00[01]\\p{XDigit})", " "), wanted, lastIsPrefix));
+  }
+
+  private static boolean phraseAsWritten(String text, String wanted, boolean lastIsPrefix) {
     List<String> words = words(text);
     List<String> phrase = words(wanted);
     for (int at = 0; at + phrase.size() <= words.size(); at++) {

@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 
 /**
  * Reference implementation of patterns, on word lists. Applies to messages that are processed in
- * full.
+ * full, and have no header.
  */
 final class ReferencePatterns {
 
