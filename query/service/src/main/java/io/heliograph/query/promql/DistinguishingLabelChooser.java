@@ -30,6 +30,15 @@ final class DistinguishingLabelChooser {
           "container_id",
           "process_pid");
 
+  private static final List<String> CONTAINER_LABELS =
+      List.of(
+          "k8s_pod_name",
+          "k8s_container_name",
+          "k8s_namespace_name",
+          "k8s_cluster_name",
+          "otel_scope_name",
+          "process_pid");
+
   private final SeriesScan.Reader reader;
   private final SampleRange range;
   private final boolean areOneProcess;
@@ -96,7 +105,22 @@ final class DistinguishingLabelChooser {
                   return Succession.millis(times, range);
                 })
                 .toList())
-        .isSideBySide(areOneProcess);
+        .isSideBySide(areOneProcess || areOneContainer(members));
+  }
+
+  /**
+   * A pod runs one container of a name at a time. Each restart changes its ID, and a container that
+   * crashes at once has a single sample, from which the timestamps cannot show that it has stopped.
+   */
+  private static boolean areOneContainer(List<Member> members) {
+    SeriesNaming first = members.getFirst().naming();
+    return !first.originValue("k8s_pod_name").isEmpty()
+        && !first.originValue("k8s_container_name").isEmpty()
+        && CONTAINER_LABELS.stream()
+            .allMatch(name ->
+                members.stream()
+                    .allMatch(
+                        one -> one.naming().originValue(name).equals(first.originValue(name))));
   }
 
   /** The first preferred label that differs, else the one with the most values, else empty. */
