@@ -8,6 +8,7 @@ import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Value;
+import io.opentelemetry.proto.common.v1.KeyValue;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -37,6 +38,8 @@ public final class ResourceClues {
 
   /** The limit for series of rare events, whose variation a short baseline does not show. */
   private static final double RARE_EVENT_STRENGTH_MAX = 0.3;
+
+  private static final Pattern OF_HOST = Pattern.compile("(system|node|k8s.node)[._].*");
 
   private ResourceClues() {}
 
@@ -76,7 +79,7 @@ public final class ResourceClues {
     for (SeriesChange change : changes) {
       double strength = strength(change);
       if (strength > 0) {
-        add(change, owners(change, instances), strength, clues);
+        add(change, instances, strength, clues);
       }
     }
     return clues;
@@ -118,9 +121,24 @@ public final class ResourceClues {
             .filter(name -> !attribute(change, "service.name").isEmpty() && id.isSelectedBy(name))
             .distinct()
             .toList();
-    List<String> inPod = services(instances, Instance::pod, attribute(change, Instance.POD_KEY));
+    String pod = pod(change, instances);
     List<String> onHost = services(instances, Instance::host, attribute(change, Instance.HOST_KEY));
-    return !named.isEmpty() ? named : !inPod.isEmpty() ? inPod : onHost;
+    return !named.isEmpty()
+        ? named
+        : pod.isEmpty() ? onHost : services(instances, Instance::pod, pod);
+  }
+
+  /**
+   * The pod that a series describes; empty for a host. A Collector can add its own pod to any
+   * resource that has none, such as those of cAdvisor and of the node.
+   */
+  private static String pod(SeriesChange change, Collection<Instance> instances) {
+    String label = attribute(change.getAttributesList(), "pod");
+    String pod = label.isEmpty() ? attribute(change, Instance.POD_KEY) : label;
+    return OF_HOST.matcher(change.getMetric()).matches()
+            && services(instances, Instance::pod, pod).isEmpty()
+        ? ""
+        : pod;
   }
 
   private static List<String> services(
@@ -134,8 +152,8 @@ public final class ResourceClues {
   }
 
   private static void add(
-      SeriesChange change, List<String> services, double strength, List<Clue> clues) {
-    String pod = attribute(change, Instance.POD_KEY);
+      SeriesChange change, Collection<Instance> instances, double strength, List<Clue> clues) {
+    String pod = pod(change, instances);
     String location = pod.isEmpty() ? attribute(change, Instance.HOST_KEY) : pod;
     String text =
         "%s%s averages %s, up from %s"
@@ -144,7 +162,7 @@ public final class ResourceClues {
                 location.isEmpty() ? "" : " on " + Wording.quoted(location),
                 Wording.number(change.getMean()),
                 Wording.number(change.getBaselineMean()));
-    for (String service : services) {
+    for (String service : owners(change, instances)) {
       clues.add(
           Clue.ofService(
               service,
@@ -155,7 +173,11 @@ public final class ResourceClues {
   }
 
   private static String attribute(SeriesChange change, String key) {
-    return change.getResource().getAttributesList().stream()
+    return attribute(change.getResource().getAttributesList(), key);
+  }
+
+  private static String attribute(List<KeyValue> attributes, String key) {
+    return attributes.stream()
         .filter(attribute -> attribute.getKey().equals(key))
         .map(attribute -> attribute.getValue().getStringValue())
         .findFirst()
