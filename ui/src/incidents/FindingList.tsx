@@ -85,7 +85,7 @@ export function FindingList({ findings, origin, chosen, choose, children }: Find
               </b>
               <span className="number text2">{baselineText(one)}</span>
               <span className="number text3">
-                {one.signal === "climb" ? "" : formatCount(one.callCount)}
+                {["climb", "replicas"].includes(one.signal) ? "" : formatCount(one.callCount)}
               </span>
               {one.end > 0n ? (
                 <span className="number okText" title="Recovered">

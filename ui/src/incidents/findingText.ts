@@ -17,6 +17,7 @@ export const SIGNAL_NAMES: Readonly<Record<DetectedSignal, string>> = {
   instance_duration: "Instance latency",
   error_pattern: "Error pattern",
   climb: "Use of the limit",
+  replicas: "Available pods",
 };
 
 /** The chart unit of each signal. */
@@ -33,6 +34,7 @@ export const SIGNAL_UNITS: Readonly<Record<DetectedSignal, string>> = {
   instance_duration: "s",
   error_pattern: "1/s",
   climb: "ratio",
+  replicas: "ratio",
 };
 
 /** The operation, or the other part of the service, that a finding is about. */

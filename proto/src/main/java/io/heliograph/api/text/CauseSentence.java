@@ -112,8 +112,7 @@ public record CauseSentence(String text, Optional<TimeRange> range) {
     String version =
         suspect.getDetailsList().stream()
             .filter(detail -> detail.getKind() == Evidence.Kind.KIND_DEPLOY)
-            .map(Evidence::getVersion)
-            .map(name -> name.isEmpty() ? "a new version of " : "version " + name + " of ")
+            .map(CauseSentence::deploy)
             .findFirst()
             .orElse("");
     String change = suspect.getChange().isEmpty() ? "" : ": " + suspect.getChange();
@@ -121,6 +120,13 @@ public record CauseSentence(String text, Optional<TimeRange> range) {
         suspect.getDetailsList().stream()
             .anyMatch(detail -> detail.getKind() == Evidence.Kind.KIND_IMBALANCE);
     return (isUnbalanced ? "unbalanced traffic to " : version) + suspect.getService() + change;
+  }
+
+  private static String deploy(Evidence detail) {
+    if (!detail.getVersion().isEmpty()) {
+      return "version " + detail.getVersion() + " of ";
+    }
+    return detail.getReplicaSet().isEmpty() ? "a new version of " : "a rollout of ";
   }
 
   /** The whole sentence with its range in UTC, for readers whose time zone is unknown. */

@@ -9,6 +9,7 @@ import io.heliograph.analysis.errors.scan.ExceptionReads;
 import io.heliograph.analysis.group.ServiceGroupApi;
 import io.heliograph.analysis.host.HostApi;
 import io.heliograph.analysis.host.PlacementRollup;
+import io.heliograph.analysis.host.PodApi;
 import io.heliograph.analysis.latency.LatencyApi;
 import io.heliograph.analysis.slo.SloApi;
 import io.heliograph.analysis.state.StateApi;
@@ -61,6 +62,7 @@ public final class Analyses {
         ErrorApi.feature(),
         HostApi.feature(),
         LatencyApi.feature(),
+        PodApi.feature(),
         ServiceGroupApi.feature(),
         SloApi.feature(),
         StateApi.feature(histories));

@@ -193,7 +193,9 @@ class HiddenServicesIT {
           .matches(text -> !reveals(text), "reveals nothing");
     }
     checkRoutes(question ->
-        question.subject().matches(".*(MetricService|HostService|/prometheus/|/hosts).*"));
+        question
+            .subject()
+            .matches(".*(MetricService|HostService|PodService|/prometheus/|/hosts|/pods).*"));
   }
 
   @AfterAll

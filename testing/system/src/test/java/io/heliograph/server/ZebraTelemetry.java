@@ -24,6 +24,7 @@ final class ZebraTelemetry {
   private static String resource(String service) {
     return """
     "resource":{"attributes":[{"key":"service.name","value":{"stringValue":"%s"}},
+      {"key":"k8s.pod.name","value":{"stringValue":"zebra-0"}},
       {"key":"host.name","value":{"stringValue":"zebra-host"}}]}\
     """
         .formatted(service);

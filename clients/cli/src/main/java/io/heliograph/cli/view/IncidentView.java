@@ -165,6 +165,7 @@ public final class IncidentView {
             case DETECTED_SIGNAL_INSTANCE_DURATION -> "instance latency";
             case DETECTED_SIGNAL_ERROR_PATTERN -> "error pattern";
             case DETECTED_SIGNAL_CLIMB -> "steady climb";
+            case DETECTED_SIGNAL_REPLICAS -> "available pods";
             case DETECTED_SIGNAL_UNSPECIFIED, UNRECOGNIZED -> "";
           },
           value(finding, finding.getSeen()),
@@ -184,6 +185,7 @@ public final class IncidentView {
           DETECTED_SIGNAL_TAIL_LATENCY,
           DETECTED_SIGNAL_CALL_ERRORS,
           DETECTED_SIGNAL_INSTANCE_ERRORS,
+          DETECTED_SIGNAL_REPLICAS,
           DETECTED_SIGNAL_CLIMB ->
           String.format(Locale.ROOT, "%.2f %%", 100 * value);
       case DETECTED_SIGNAL_DURATION,

@@ -145,13 +145,17 @@ public final class RootCauses {
       Investigation investigation = new Investigation(sources, call, parts, query);
       Findings findings = investigation.run();
       List<Suspect> suspects = suspects(investigation, findings, limit);
+      RootCause ofSpans = CauseMessages.rootCause(query, findings, suspects);
+      PodCauses pods = new PodCauses(sources.spans.shards(), call, query);
+      RootCause cause =
+          parts.begin("conditions of pods", ofSpans, () -> pods.explain(ofSpans)).value();
       QueryStatistics statistics = merged(changes.getStatistics(), parts.statistics(call.budget()));
-      RootCause cause = CauseMessages.rootCause(query, findings, suspects);
+
       // The samplers report to the call, whose warnings are not in the statistics yet.
       boolean isComplete = statistics.getComplete() && call.shards().warnings().isEmpty();
       return changes.toBuilder()
           .setRootCause(isComplete ? cause : marked(cause, MissingData.MISSING_DATA_NOT_READ))
-          .addAllSuspects(suspects)
+          .addAllSuspects(cause.getSuspectsList())
           .setStatistics(statistics)
           .build();
     }

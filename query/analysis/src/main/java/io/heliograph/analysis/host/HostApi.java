@@ -1,5 +1,6 @@
 package io.heliograph.analysis.host;
 
+import com.google.common.collect.Lists;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
 import io.heliograph.api.v1.GetHostRequest;
@@ -20,6 +21,7 @@ import io.heliograph.query.call.CallScope;
 import io.heliograph.query.call.Rpcs;
 import io.heliograph.query.feature.QueryContext;
 import io.heliograph.query.feature.QueryFeature;
+import io.heliograph.query.shard.Shards;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -46,12 +48,14 @@ public final class HostApi implements BindableService {
           .thenComparing(HostEntry::cluster)
           .thenComparing(HostEntry::node);
 
+  private final Shards shards;
   private final AlertQueries queries;
   private final Placements placements;
   private final CallRunner calls;
   private final InstantSource clock;
 
   private HostApi(QueryContext context) {
+    this.shards = context.shards();
     this.queries = new AlertQueries(context.shards(), context.clock());
     this.placements = new Placements(context);
     this.calls = context.calls();
@@ -84,6 +88,8 @@ public final class HostApi implements BindableService {
             : seen.withPods(SeenTargets.podNames(placed.stream().filter(one -> !one.namesHost())));
     placed.forEach(inventory::addService);
     ServiceNames names = call.scope().services().names().get();
+    HostConditions conditions = new HostConditions(shards, call, range.end, warnings);
+    conditions.add(inventory, request, names);
     ServiceScope selected = CallScope.filter();
     List<HostEntry> matching =
         (request.getPods() ? inventory.pods() : inventory.hosts())
@@ -95,8 +101,12 @@ public final class HostApi implements BindableService {
                 .toList();
     metrics.addUsage(matching, range.end);
     List<HostEntry> listed = matching.stream().sorted(order).limit(limit).toList();
+    if (request.getPods() && request.getService().isEmpty()) {
+      conditions.complete(inventory, Lists.transform(listed, HostEntry::name));
+    }
     if (request.getWithTrends()) {
-      metrics.addTrends(listed, range.steps(TREND_STEPS_MAX));
+      int trended = request.getTrendsLimit() > 0 ? request.getTrendsLimit() : limit;
+      metrics.addTrends(listed.stream().limit(trended).toList(), range.steps(TREND_STEPS_MAX));
     }
     return ListHostsResponse.newBuilder()
         .addAllHosts(listed.stream().map(HostEntry::toRow).toList())
@@ -128,9 +138,13 @@ public final class HostApi implements BindableService {
               placements.between(
                   call, range.start, range.end, request.getEnvironment(), name, warnings));
     }
+    HostConditions conditions = new HostConditions(shards, call, time, warnings);
+    conditions.addNodes(inventory, request.getEnvironment());
+    conditions.complete(inventory, List.of(name));
     List<HostEntry> named = find(inventory, request);
     HostEntry host = first(named, request, warnings);
     List<HostEntry> pods = host.isPod() ? List.of() : inventory.podsOn(host);
+    conditions.complete(inventory, Lists.transform(pods, HostEntry::name));
     metrics.addUsage(Stream.concat(Stream.of(host), pods.stream()).toList(), time);
     EvaluationSteps steps = range.steps(STEPS_MAX);
     return GetHostResponse.newBuilder()
@@ -205,7 +219,10 @@ public final class HostApi implements BindableService {
     // used.
     Comparator<HostEntry> first =
         key.isEmpty()
-            ? highest(forPods ? HostMeasure.CPU_CORES : HostMeasure.CPU_UTILIZATION)
+            ? Comparator.comparing(HostEntry::isUnready)
+                .reversed()
+                .thenComparing(
+                    highest(forPods ? HostMeasure.CPU_CORES : HostMeasure.CPU_UTILIZATION))
             : highest(measure(key));
     return first.thenComparing(highest(HostMeasure.CPU_CORES)).thenComparing(BY_NAME);
   }

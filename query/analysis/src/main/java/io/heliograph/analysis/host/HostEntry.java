@@ -2,6 +2,8 @@ package io.heliograph.analysis.host;
 
 import io.heliograph.api.v1.Host;
 import io.heliograph.api.v1.HostSeries;
+import io.heliograph.api.v1.KubernetesCondition;
+import io.heliograph.api.v1.Pod;
 import io.heliograph.api.v1.UsageOrigin;
 import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.base.tenant.ServiceNames;
@@ -36,6 +38,7 @@ final class HostEntry {
   private final NavigableSet<String> services = new TreeSet<>();
   private final List<HostSeries> trends = new ArrayList<>();
   private final Set<ServiceId> serviceIds = new HashSet<>();
+  private Pod status = Pod.getDefaultInstance();
   private String node = "";
   private String zone = "";
   private long lastSeenUnixMillis;
@@ -110,9 +113,30 @@ final class HostEntry {
   }
 
   void addService(Placement placement) {
-    services.add(placement.service());
-    serviceIds.add(placement.serviceId());
+    addService(placement.serviceId());
     setZoneIfUnknown(placement.zone());
+  }
+
+  void addService(ServiceId id) {
+    services.add(id.name());
+    serviceIds.add(id);
+  }
+
+  void setCondition(KubernetesCondition condition) {
+    status = Pod.newBuilder().setCondition(condition).build();
+  }
+
+  void setStatus(Pod pod) {
+    status = pod;
+  }
+
+  /** Whether Kubernetes reports that it should be ready, and is not. */
+  boolean isUnready() {
+    return switch (status.getCondition().getKind()) {
+      case KIND_STARTING -> true;
+      case KIND_FAILED, KIND_EVICTED -> false;
+      default -> status.getCondition().getAbnormal();
+    };
   }
 
   boolean runsAnyOf(ServiceScope scope) {
@@ -176,6 +200,12 @@ final class HostEntry {
                     .distinct()
                     .toList())
             .setLastSeenUnixNano(TimeUnit.MILLISECONDS.toNanos(lastSeenUnixMillis));
+    if (status.hasCondition()) {
+      host.setCondition(status.getCondition());
+    }
+    if (status.hasRestartCount()) {
+      host.setRestartCount(status.getRestartCount());
+    }
     usage.forEach((measure, value) -> {
       host.putUsage(measure.key(), value.value());
       if (isShown.test(value.origin())) {

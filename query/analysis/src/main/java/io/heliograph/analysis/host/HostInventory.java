@@ -31,11 +31,11 @@ final class HostInventory {
   record Seen(HostSource source, Labels labels, LongSupplier firstUnixMillis, long lastUnixMillis) {
 
     private String cluster() {
-      return labels.get(Label.CLUSTER);
+      return labels.get(labels.get(Label.CLUSTER).isEmpty() ? "cluster" : Label.CLUSTER);
     }
 
     private String node() {
-      return labels.get(Label.NODE);
+      return labels.get(labels.get(Label.NODE).isEmpty() ? "node" : Label.NODE);
     }
 
     private HostTarget target() {
@@ -59,7 +59,7 @@ final class HostInventory {
   HostInventory(List<Seen> targets) {
     for (Seen seen :
         targets.stream().sorted(Comparator.comparing(one -> one.cluster().isEmpty())).toList()) {
-      if (seen.source == HostSource.KUBELET_POD) {
+      if (seen.source.isOfPods()) {
         addPod(seen);
       } else {
         addHost(seen);
@@ -87,7 +87,8 @@ final class HostInventory {
    */
   private void addPod(Seen seen) {
     String name = seen.source.name(seen.labels);
-    String namespace = seen.labels.get(Label.NAMESPACE);
+    String namespace =
+        seen.labels.get(seen.source == HostSource.CADVISOR ? "namespace" : Label.NAMESPACE);
     List<HostEntry> same =
         pods(seen.cluster(), namespace, name).stream()
             .filter(pod -> pod.namespace().equals(namespace))
@@ -210,7 +211,15 @@ final class HostInventory {
         .toList();
   }
 
-  private HostEntry hostOrNew(String cluster, String name) {
+  HostEntry podOrNew(String cluster, String namespace, String name, String node) {
+    HostEntry pod =
+        choose(pods(cluster, namespace, name), node)
+            .orElseGet(() -> newPod(cluster, namespace, name));
+    pod.setNodeIfUnknown(node);
+    return pod;
+  }
+
+  HostEntry hostOrNew(String cluster, String name) {
     return choose(hosts(cluster, name), "")
         .orElseGet(() -> {
           HostEntry host = new HostEntry(false, cluster, "", name);

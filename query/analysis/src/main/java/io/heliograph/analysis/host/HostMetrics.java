@@ -184,7 +184,10 @@ final class HostMetrics {
       // A pod has a target for each node that it ran on, the newest first.
       List<List<String>> texts =
           (entry.isPod() ? targets : List.of(target))
-              .stream().map(one -> chartQueries(one, measure, steps)).toList();
+              .stream()
+                  .filter(one -> one.source() == target.source())
+                  .map(one -> chartQueries(one, measure, steps))
+                  .toList();
       for (int index :
           usage
               .map(one -> IntStream.of(one.queryIndex()))

@@ -22,6 +22,7 @@ enum HostSource {
   KUBELET_NODE("kubeletstats", Label.NODE, List.of(), List.of(), List.of()),
   KUBELET_POD(
       "kubeletstats", Label.POD, List.of(Label.NAMESPACE, Label.NODE), List.of(), List.of()),
+  CADVISOR("cadvisor", "pod", List.of("cluster", "namespace"), List.of(), List.of()),
   /**
    * A process in a pod sees the node's CPU, memory and disks, but its own interfaces and mounts.
    */
@@ -76,6 +77,17 @@ enum HostSource {
     return nameLabel;
   }
 
+  boolean isOfPods() {
+    return this == KUBELET_POD || this == CADVISOR;
+  }
+
+  /** See {@link KubeletQueries#podSeen}. */
+  String podSeen(HostPromql q, String function, Duration range) {
+    return this == CADVISOR
+        ? CadvisorQueries.podSeen(q, function, range)
+        : KubeletQueries.podSeen(q, function, range);
+  }
+
   boolean isInPods() {
     return this == PODS_OF_NODE || this == PODS_OF_HOST;
   }
@@ -112,7 +124,7 @@ enum HostSource {
       case SYSTEM_OF_NODE, SYSTEM, PODS_OF_NODE, PODS_OF_HOST -> SystemQueries.lastSeen(q, range);
       case NODE_EXPORTER -> NodeExporterQueries.lastSeen(q, range);
       case KUBELET_NODE -> KubeletQueries.nodeSeen(q, range);
-      case KUBELET_POD -> KubeletQueries.podSeen(q, "ts_of_last_over_time", range);
+      case KUBELET_POD, CADVISOR -> podSeen(q, "ts_of_last_over_time", range);
     };
   }
 
@@ -136,6 +148,7 @@ enum HostSource {
       case NODE_EXPORTER -> NodeExporterQueries.of(q);
       case KUBELET_NODE -> KubeletQueries.ofNode(q);
       case KUBELET_POD -> KubeletQueries.ofPod(q);
+      case CADVISOR -> CadvisorQueries.ofPod(q);
     };
   }
 

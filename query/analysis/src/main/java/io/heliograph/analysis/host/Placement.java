@@ -112,6 +112,20 @@ public record Placement(
     return LABELS.containsValue(AttributeNaming.label(key));
   }
 
+  /** The deployment environment of an encoded OTLP Resource; empty if it has none. */
+  static String environment(Bytes resource) {
+    Labels labels = RecordLabels.stream(resource);
+    return EnvironmentKeys.ALL.stream()
+        .map(key -> labels.get(AttributeNaming.label(key)))
+        .filter(name -> !name.isEmpty())
+        .findFirst()
+        .orElse("");
+  }
+
+  boolean hasService() {
+    return !service.isEmpty() && !service.equals(RecordLabels.UNKNOWN_SERVICE);
+  }
+
   ServiceId serviceId() {
     return new ServiceId(serviceNamespace, service);
   }

@@ -5,7 +5,6 @@ import static io.heliograph.analysis.host.PlacementSummary.MINUTE_NANOS;
 import com.google.common.math.LongMath;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.feature.QueryContext;
-import io.heliograph.query.records.line.RecordLabels;
 import io.heliograph.query.shard.LocalShard;
 import io.heliograph.query.shard.Partials;
 import io.heliograph.query.shard.ShardCall;
@@ -43,7 +42,7 @@ final class Placements {
   static final ShardCall<Request, Found> READ =
       ShardCall.of("hosts.placements", Request.class, Found.class, Placements::read);
 
-  private static final long WINDOW_NANOS = 15 * MINUTE_NANOS;
+  static final long WINDOW_NANOS = 15 * MINUTE_NANOS;
 
   private final Shards shards;
   private final BiFunction<Call, Request, Found> duringUpgrade;
@@ -90,11 +89,7 @@ final class Placements {
   /** As {@link #at}, for the minutes that a range touches. */
   NavigableSet<Placement> in(
       Call call, TimeRange times, String environment, String name, Collection<String> warnings) {
-    TimeRange range =
-        new TimeRange(
-            Math.max(1, times.startUnixNanos() / MINUTE_NANOS * MINUTE_NANOS),
-            LongMath.saturatedMultiply(times.lastUnixNanos() / MINUTE_NANOS + 1, MINUTE_NANOS));
-    Request request = new Request(range, environment, name);
+    Request request = new Request(wholeMinutes(times), environment, name);
     List<Found> parts =
         shards
             .allIfKnown(call, READ, request)
@@ -105,8 +100,7 @@ final class Placements {
       found.addAll(part.placements);
       warnings.addAll(part.warnings);
     }
-    found.removeIf(
-        one -> one.service().isEmpty() || one.service().equals(RecordLabels.UNKNOWN_SERVICE));
+    found.removeIf(one -> !one.hasService());
     return found;
   }
 
@@ -114,17 +108,8 @@ final class Placements {
     Set<Bytes> resources = new HashSet<>();
     List<String> warnings = new ArrayList<>();
     for (PlacementRollup kind : PlacementRollup.values()) {
-      Rollups rollups =
-          kind == PlacementRollup.SPANS ? shard.traces().rollups() : shard.logs().rollups();
-      try (RollupReader reader = rollups.reader(call.scope(), call.budget())) {
-        RollupResult<PlacementSummary> result =
-            reader.readParts(kind, request.range, PlacementSummary::read);
-        result.steps().values().forEach(summary -> resources.addAll(summary.resources()));
-        warnings.addAll(result.warnings());
-      }
+      resources.addAll(resources(shard, call, kind, request.range, warnings));
     }
-    resources.removeIf(
-        resource -> !call.scope().services().containsResource(resource.unsafeArray()));
     call.budget().reserve(resources.stream().mapToLong(Bytes::length).sum());
     return new Found(
         resources.stream()
@@ -132,5 +117,27 @@ final class Placements {
             .filter(one -> request.name.isEmpty() || one.mayConcern(request.name))
             .toList(),
         warnings);
+  }
+
+  static TimeRange wholeMinutes(TimeRange times) {
+    return new TimeRange(
+        Math.max(1, times.startUnixNanos() / MINUTE_NANOS * MINUTE_NANOS),
+        LongMath.saturatedMultiply(times.lastUnixNanos() / MINUTE_NANOS + 1, MINUTE_NANOS));
+  }
+
+  /** The visible resources that sent rows in a range of whole minutes. */
+  static Set<Bytes> resources(
+      LocalShard shard, Call call, PlacementRollup kind, TimeRange range, List<String> warnings) {
+    Set<Bytes> resources = new HashSet<>();
+    Rollups rollups =
+        kind == PlacementRollup.SPANS ? shard.traces().rollups() : shard.logs().rollups();
+    try (RollupReader reader = rollups.reader(call.scope(), call.budget())) {
+      RollupResult<PlacementSummary> result = reader.readParts(kind, range, PlacementSummary::read);
+      result.steps().values().forEach(summary -> resources.addAll(summary.resources()));
+      warnings.addAll(result.warnings());
+    }
+    resources.removeIf(
+        resource -> !call.scope().services().containsResource(resource.unsafeArray()));
+    return resources;
   }
 }

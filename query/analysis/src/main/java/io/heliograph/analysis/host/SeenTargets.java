@@ -3,6 +3,7 @@ package io.heliograph.analysis.host;
 import io.heliograph.analysis.host.HostInventory.Seen;
 import io.heliograph.analysis.host.HostSource.Label;
 import io.heliograph.promql.series.Labels;
+import io.heliograph.syntax.Literals;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -45,35 +46,36 @@ final class SeenTargets {
 
   /** All hosts and pods. */
   HostInventory withAllPods() {
-    return inventory(read(HostSource.KUBELET_POD, List.of()));
+    return inventory(source -> read(source, List.of()));
   }
 
   /** All hosts, and at least the pods with some names. */
   HostInventory withPods(Set<String> names) {
-    return inventory(
-        names.isEmpty()
-            ? List.of()
-            : read(HostSource.KUBELET_POD, HostPromql.oneOf(Label.POD, names)));
+    return inventory(source ->
+        names.isEmpty() ? List.of() : read(source, HostPromql.oneOf(source.nameLabel(), names)));
   }
 
   /** The names of the pods that have run on a host, in any letter case and domain of its name. */
   Stream<String> podNamesOn(String host) {
     String regex = "(?i)" + HostPromql.escape(HostInventory.shortName(host)) + "(\\..*)?";
-    return read(HostSource.KUBELET_POD, List.of(HostPromql.eitherLabel(regex, Label.NODE))).stream()
-        .map(pod -> pod.labels().get(Label.POD));
+    return Stream.of(
+            read(HostSource.KUBELET_POD, List.of(HostPromql.eitherLabel(regex, Label.NODE))),
+            read(HostSource.CADVISOR, List.of("node=~" + Literals.quoted(regex))))
+        .flatMap(List::stream)
+        .map(pod -> pod.source().name(pod.labels()));
   }
 
-  private HostInventory inventory(List<Seen> pods) {
+  private HostInventory inventory(Function<HostSource, List<Seen>> pods) {
     return new HostInventory(
         Stream.of(HostSource.values())
             .flatMap(source ->
-                (source == HostSource.KUBELET_POD ? pods : read(source, List.of())).stream())
+                (source.isOfPods() ? pods.apply(source) : read(source, List.of())).stream())
             .toList());
   }
 
   private List<Seen> read(HostSource source, List<String> matchers) {
     String podStarts =
-        KubeletQueries.podSeen(source.seen(environment, matchers), "ts_of_first_over_time", range);
+        source.podSeen(source.seen(environment, matchers), "ts_of_first_over_time", range);
     List<Seen> all = new ArrayList<>();
     times(source.lastSeen(environment, range, matchers))
         .forEach((labels, last) -> {

@@ -3,7 +3,8 @@
  *
  * <p>Starting points: {@link io.heliograph.analysis.host.HostApi} serves the RPCs, {@code
  * HostSource} leads to the PromQL of each measure, and {@code HostTarget} chooses among reporters.
- * All reads are ordinary queries, on the call's thread.
+ * {@code PodApi} lists the pods of a service, which {@code ServiceWorkloads} finds. All reads run
+ * on the call's thread.
  */
 @NullMarked
 package io.heliograph.analysis.host;

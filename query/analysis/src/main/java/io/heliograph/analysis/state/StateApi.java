@@ -112,7 +112,11 @@ public final class StateApi implements BindableService {
         new StateList(
             work, query, request, environments -> symptoms(reading, incidents, environments, time));
     return ListStatesResponse.newBuilder()
-        .addAllStates(list.states())
+        .addAllStates(
+            list.areServices()
+                ? WorkloadStates.addTo(
+                    list.states(), work.workloads(call, time), call, request, incidents)
+                : list.states())
         .setStatistics(ApiConversions.statistics(reading.outcome()))
         .build();
   }

@@ -22,7 +22,7 @@ import java.util.function.Function;
 /** Computes the states that one request selects. Confined to the call's thread. */
 final class StateList {
 
-  private static final Comparator<SubjectState> MOST_URGENT_FIRST =
+  static final Comparator<SubjectState> MOST_URGENT_FIRST =
       Environments.PRODUCTION_FIRST
           .thenComparing(SubjectState::getState)
           .thenComparingDouble(one -> -impact(one))
@@ -79,7 +79,7 @@ final class StateList {
     };
   }
 
-  private boolean areServices() {
+  boolean areServices() {
     return request.getSubjectsValue() <= ListStatesRequest.Subjects.SUBJECTS_SERVICES_VALUE;
   }
 

@@ -17,6 +17,8 @@ public final class WorkHistories {
   /** A history that is this far behind another tenant's is no longer in use. */
   private static final long UNUSED_MAX = Timeline.HOUR;
 
+  final WorkloadFaults workloads = new WorkloadFaults();
+
   private final long maxBytes;
   private final Map<String, WorkHistory> tenants = new ConcurrentHashMap<>();
 

@@ -36,11 +36,18 @@ import java.util.stream.Stream;
 public final class WorkStates {
 
   /**
-   * @param states one for each service and environment, unordered
+   * @param states for each service and environment, at most one of its work and one of its
+   *     workloads
    * @param isComplete if false, other services may be abnormal too
    * @param activeCount the services and environments that are not idle, abnormal or not
+   * @param hasAllWorkloads if false, other Kubernetes workloads may have faults too
    */
-  public record Abnormal(List<SubjectState> states, boolean isComplete, int activeCount) {}
+  public record Abnormal(
+      List<SubjectState> states, boolean isComplete, int activeCount, boolean hasAllWorkloads) {
+    public Abnormal(List<SubjectState> states, boolean isComplete, int activeCount) {
+      this(states, isComplete, activeCount, true);
+    }
+  }
 
   /** The services that are decoded from the history at a time. Their steps fit into a CPU cache. */
   private static final int BATCH_SIZE = 10;
@@ -81,7 +88,7 @@ public final class WorkStates {
   }
 
   /**
-   * Lists the silent, failing and slow services.
+   * Lists the silent, failing and slow services, and those with a faulty workload.
    *
    * @param unixNanos a time up to which the spans are indexed
    */
@@ -93,11 +100,15 @@ public final class WorkStates {
     states.removeIf(one -> one.getStateValue() > State.STATE_SLOW_VALUE);
     // A gap before the last hours stays in the history for days, and no later read can fill it.
     boolean hasHistory = reading.outcome().isCompleteExceptForGaps();
-    return new Abnormal(states, reading.isComplete() && hasHistory, active);
+    boolean isComplete = reading.isComplete() && hasHistory;
+    WorkloadFaults.Found workloads = histories.workloads.read(shards, call, unixNanos);
+    states.addAll(WorkloadStates.of(workloads.faults().stream()));
+    return new Abnormal(states, isComplete, active, workloads.warnings().isEmpty());
   }
 
   /** Updates a tenant's history, and its {@link CurrentStates} if it has many services. */
   public void refresh(Call call, long unixNanos) {
+    histories.workloads.refresh(shards, call, unixNanos);
     Reading reading = readInBackground(call, unixNanos);
     if (isLarge(reading) || Math.abs(unixNanos - reading.history.end()) >= RequestHistory.MINUTE) {
       var _ = update(reading);
@@ -161,13 +172,25 @@ public final class WorkStates {
     return read(named, Optional.empty(), incidents(named), Math.max(Timeline.TIME_MIN, unixNanos));
   }
 
-  /** Adds the tenants with a stated schedule, whose jobs are due even if no span ever arrives. */
+  /**
+   * Adds the tenants with a stated schedule or with metrics: jobs and workloads need no span to
+   * have a state.
+   */
   public List<String> tenantsToCheck(Iterable<String> withSpans) {
-    return Stream.concat(Streams.stream(withSpans), schedules.tenants()).distinct().toList();
+    return Streams.concat(
+            Streams.stream(withSpans),
+            schedules.tenants(),
+            shards.local().metrics().tenants().stream())
+        .distinct()
+        .toList();
   }
 
   ActivityDocuments activities() {
     return activities;
+  }
+
+  WorkloadFaults.Found workloads(Call call, long time) {
+    return histories.workloads.get(shards, call, time);
   }
 
   Corrections corrections() {

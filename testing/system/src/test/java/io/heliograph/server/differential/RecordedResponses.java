@@ -39,6 +39,11 @@ public final class RecordedResponses {
           "burn",
           "covered",
           "zone",
+          "summary",
+          "condition",
+          "restart_count",
+          "workload",
+          "replica_set",
           "hidden_services",
           "burn_reason");
 

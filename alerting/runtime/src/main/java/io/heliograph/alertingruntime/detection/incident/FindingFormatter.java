@@ -159,6 +159,7 @@ public final class FindingFormatter {
   private static String sample(IncidentFinding finding) {
     SignalWords.Unit unit = SignalWords.of(finding.getSignal()).unit();
     if (unit == SignalWords.Unit.PER_SECOND
+        || WorkloadSymptoms.isOfWorkload(finding)
         || finding.getSignal() == DetectedSignal.DETECTED_SIGNAL_CLIMB) {
       return "";
     }

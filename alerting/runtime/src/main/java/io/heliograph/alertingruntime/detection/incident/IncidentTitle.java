@@ -74,6 +74,7 @@ public final class IncidentTitle {
           case DETECTED_SIGNAL_ERRORS -> "failing";
           case DETECTED_SIGNAL_DURATION, DETECTED_SIGNAL_TAIL_LATENCY -> "slow";
           case DETECTED_SIGNAL_TRAFFIC -> "losing traffic";
+          case DETECTED_SIGNAL_REPLICAS -> "losing pods";
           default -> "anomalous";
         };
     String deploy =
@@ -142,6 +143,7 @@ public final class IncidentTitle {
           "error \"" + part + "\"" + (hasValue ? " at " + value : "");
       case DETECTED_SIGNAL_CLIMB ->
           part + (hasValue ? " at " + value + " of its limit" : " climbed");
+      case DETECTED_SIGNAL_REPLICAS -> "unavailable pods" + joined(" in ", part);
       case DETECTED_SIGNAL_UNSPECIFIED, UNRECOGNIZED -> "anomaly" + joined(" in ", part);
     };
   }

@@ -31,6 +31,7 @@ record SignalWords(String name, String preposition, Unit unit) {
       case DETECTED_SIGNAL_INSTANCE_DURATION ->
           new SignalWords("instance latency", " on ", Unit.SECONDS);
       case DETECTED_SIGNAL_ERROR_PATTERN -> new SignalWords("error pattern", " ", Unit.PER_SECOND);
+      case DETECTED_SIGNAL_REPLICAS -> new SignalWords("available pods", " of ", Unit.RATIO);
       case DETECTED_SIGNAL_CLIMB -> new SignalWords("steady climb", " of ", Unit.RATIO);
       case DETECTED_SIGNAL_UNSPECIFIED, UNRECOGNIZED ->
           new SignalWords("anomaly", " of ", Unit.RATIO);

@@ -56,6 +56,7 @@ final class StateDocuments {
     Incident next = described(incident, states, now);
     boolean isCurrent =
         ongoing(next).equals(ongoing(incident))
+            && next.getSeverity().equals(incident.getSeverity())
             && now - incident.getUpdatedUnixNano() < REFRESH_NANOS;
     return isCurrent ? incident : next;
   }
@@ -86,11 +87,13 @@ final class StateDocuments {
   }
 
   private static Incident described(Incident incident, List<SubjectState> states, long now) {
-    Map<String, IncidentFinding> findings = new LinkedHashMap<>();
-    states.forEach(state -> findings.put(state.getNode().getName(), finding(state)));
+    Map<List<Object>, IncidentFinding> findings = new LinkedHashMap<>();
+    states.stream()
+        .map(one -> one.hasWorkload() ? WorkloadSymptoms.finding(one) : finding(one))
+        .forEach(one -> findings.put(key(one), one));
     for (IncidentFinding old : incident.getFindingsList()) {
       findings.merge(
-          old.getService(),
+          key(old),
           ended(old, now),
           (current, _) -> current.toBuilder().setStartUnixNano(old.getStartUnixNano()).build());
     }
@@ -102,14 +105,26 @@ final class StateDocuments {
             ? Stream.of(origin.getName())
             : Stream.empty();
     return incident.toBuilder()
+        .setSeverity(
+            states.stream().anyMatch(WorkloadSymptoms::isDown)
+                ? "critical"
+                : incident.getSeverity())
         .setSummary(first.getNode().getName() + place + ": " + first.getReason())
         .setUpdatedUnixNano(now)
         .clearEndUnixNano()
         .clearFindings()
         .addAllFindings(findings.values())
         .clearServices()
-        .addAllServices(Stream.concat(cause, findings.keySet().stream()).distinct().toList())
+        .addAllServices(
+            Stream.concat(cause, findings.values().stream().map(IncidentFinding::getService))
+                .distinct()
+                .toList())
         .build();
+  }
+
+  /** A service has one finding for its work, and one for its pods. */
+  private static List<Object> key(IncidentFinding finding) {
+    return List.of(finding.getService(), WorkloadSymptoms.isOfWorkload(finding));
   }
 
   private static IncidentFinding finding(SubjectState state) {

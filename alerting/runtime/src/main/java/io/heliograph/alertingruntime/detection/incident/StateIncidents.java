@@ -42,7 +42,7 @@ public final class StateIncidents {
   /** Longer than a restart, and than the detector takes for a busy service. */
   private static final long LASTING_NANOS = Duration.ofMinutes(5).toNanos();
 
-  private static final long RENEWAL_NANOS = Duration.ofHours(1).toNanos();
+  private static final long RENEWAL_NANOS = Duration.ofMinutes(10).toNanos();
 
   private final Incidents incidents;
   private final IncidentNotifier notifier;
@@ -85,25 +85,32 @@ public final class StateIncidents {
     requireSameNames(states.states(), names, incidents.names(tenant));
     Map<List<String>, Long> seen = observe(tenant, states.states(), now);
     List<Incident> known = all.stream().filter(one -> one.getMergedInto().isEmpty()).toList();
-    List<StateSymptom> symptoms =
-        unaccepted(tenant, states.states(), all, now).stream()
-            .map(state -> StateSymptom.of(state, causes))
-            .toList();
+    List<SubjectState> named =
+        states.states().stream().map(one -> WorkloadSymptoms.withKnownService(one, known)).toList();
+    List<StateSymptom> symptoms = WorkloadSymptoms.of(unaccepted(tenant, named, all, now), causes);
     List<Incident> open =
         known.stream().filter(one -> !one.hasRule() && one.getClosedUnixNano() == 0).toList();
     StateGroups groups = new StateGroups(open);
     StateSeverity severity = StateSeverity.of(states, isTrained);
     for (StateSymptom symptom : symptoms) {
       SubjectState state = symptom.state();
-      if (!groups.continues(symptom)
-          && severity.isSevere(state)
+      if (groups.continues(symptom)) {
+        continue;
+      }
+      if (state.hasWorkload()) {
+        // Its metrics have already shown that it lasts.
+        groups.add(symptom, true);
+      } else if (severity.isSevere(state)
           && known.stream().noneMatch(one -> symptom.wasLostIn(one, now))) {
         long since = Math.max(state.getSinceUnixNano(), seen.getOrDefault(subject(state), now));
         groups.add(symptom, now - since >= LASTING_NANOS && severity.isBeyondChance(state, now));
       }
     }
     for (Incident incident : open) {
-      update(tenant, incident, groups, now);
+      if (states.hasAllWorkloads()
+          || incident.getFindingsList().stream().noneMatch(WorkloadSymptoms::isOfWorkload)) {
+        update(tenant, incident, groups, now);
+      }
     }
     for (Incident incident : groups.opened(now)) {
       write(tenant, incident, now);
@@ -190,7 +197,10 @@ public final class StateIncidents {
     return List.of(state.getNode().getName(), state.getEnvironment());
   }
 
-  /** A state looks back only for hours, so its start would pass the time of the label. */
+  /**
+   * A state looks back only for hours, and that of a workload for 30 min, so its start would pass
+   * the time of the label.
+   */
   private void renew(String tenant, Incident accepting, long now) throws InterruptedException {
     if (accepting.getClosedUnixNano() != 0
         && now - StateLabels.acceptedUntil(accepting) >= RENEWAL_NANOS) {

@@ -38,7 +38,8 @@ record StateSymptom(SubjectState state, IncidentOrigin origin) {
 
   /** Whether an open incident has this cause, or already has this symptom. */
   boolean belongsTo(Incident incident) {
-    return (incident.getOrigin().equals(origin) && includesEnvironment(incident, state))
+    return ((incident.getOrigin().equals(origin) || WorkloadSymptoms.belongsTo(this, incident))
+            && includesEnvironment(incident, state))
         || findings(incident, state)
             .anyMatch(one ->
                 IncidentStates.stateOf(one) == state.getState()
@@ -67,6 +68,7 @@ record StateSymptom(SubjectState state, IncidentOrigin origin) {
     long closed = incident.getClosedUnixNano();
     long due = state.getSinceUnixNano();
     return state.getState() == SubjectState.State.STATE_SILENT
+        && state.getExpectation() != SubjectState.Expectation.EXPECTATION_STATED
         && (closed == 0
             || (due >= incident.getStartUnixNano()
                 && due <= closed

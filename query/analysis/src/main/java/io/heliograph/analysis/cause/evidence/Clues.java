@@ -80,7 +80,7 @@ public final class Clues {
     Compared<SpanNode> calls = requests.flatMap(ServiceRequest::calls);
     CallTargets targets = new CallTargets(calls);
     Exposure exposure = new Exposure(now.spans().seconds(), before.spans().seconds());
-    List<Clue> deploys = ServiceClues.deploys(requests);
+    List<Clue> deploys = DeployClues.find(requests);
     List<Clue> imbalances = ServiceClues.imbalances(requests, calls.now(), targets);
     ServiceConditions conditions = new ServiceConditions(requests, deploys, imbalances, exposure);
     long settled = settledUnixNanos();

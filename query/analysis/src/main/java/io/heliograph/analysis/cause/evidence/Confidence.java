@@ -10,7 +10,7 @@ import io.heliograph.analysis.cause.evidence.Ranking.Ranked;
 public final class Confidence {
 
   /** From this probability, a suspect is a likely root cause. */
-  private static final double STRONG = 0.75;
+  public static final double STRONG = 0.75;
 
   private static final double INTERCEPT = -1.5;
 

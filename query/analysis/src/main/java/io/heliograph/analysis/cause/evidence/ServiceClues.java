@@ -10,18 +10,16 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Finds events that concern a whole service: deploys, imbalances, notes and silence. */
+/** Finds events that concern a whole service: imbalances, notes and silence. */
 final class ServiceClues {
 
   /** Most deploys are harmless, so a deploy alone is weak evidence. */
-  private static final double DEPLOY_STRENGTH = 0.8;
+  static final double DEPLOY_STRENGTH = 0.8;
 
   private static final double NOTE_STRENGTH = 0.3;
 
@@ -35,65 +33,6 @@ final class ServiceClues {
   private static final double SILENCE_SHARE_MAX = 0.05;
 
   private ServiceClues() {}
-
-  /** A version counts as new if it handles more than twice its earlier share of requests. */
-  static List<Clue> deploys(Compared<ServiceRequest> requests) {
-    List<Clue> clues = new ArrayList<>();
-    requests
-        .groupBy(request -> request.entry().service())
-        .forEach((service, serviceRequests) -> {
-          for (String version :
-              serviceRequests.now().stream().map(ServiceClues::version).distinct().toList()) {
-            ShareShift shift =
-                ShareShift.of(
-                    serviceRequests,
-                    ServiceRequest::entry,
-                    request -> version(request).equals(version));
-            if (!version.isEmpty()
-                && shift.now().value() > 2 * shift.before().value()
-                && Clue.strength(shift.deviations()) > 0) {
-              clues.add(Clue.ofService(service, DEPLOY_STRENGTH, deploy(version, serviceRequests)));
-            }
-          }
-        });
-    return clues;
-  }
-
-  /**
-   * Counts the requests from the version's first to its last. Over a range that also covers time
-   * before the deploy or after a rollback, a full rollout would look like a canary.
-   */
-  private static Clue.Text deploy(String version, Compared<ServiceRequest> all) {
-    Predicate<ServiceRequest> hasVersion = request -> version(request).equals(version);
-    LongSummaryStatistics times =
-        all.now().stream().filter(hasVersion).mapToLong(ServiceClues::start).summaryStatistics();
-    List<ServiceRequest> meanwhile =
-        all.now().stream()
-            .filter(request -> start(request) >= times.getMin() && start(request) <= times.getMax())
-            .toList();
-    ShareShift shift =
-        ShareShift.of(new Compared<>(meanwhile, all.before()), ServiceRequest::entry, hasVersion);
-    String text =
-        "Version %s handles %s"
-            .formatted(
-                Wording.quoted(version),
-                meanwhile.size() == all.now().size()
-                    ? Wording.shares(shift, "request")
-                    : "%s of %s while it runs"
-                        .formatted(
-                            Wording.percent(shift.now().value()),
-                            Wording.count(meanwhile.size(), "request")));
-    return Clue.text(Evidence.Kind.KIND_DEPLOY, text, "")
-        .with(evidence -> evidence.setVersion(version));
-  }
-
-  private static long start(ServiceRequest request) {
-    return request.entry().span.startUnixNanos();
-  }
-
-  private static String version(ServiceRequest request) {
-    return request.entry().type().instance().version();
-  }
 
   /**
    * Finds instances that have taken over at least half of the requests of their peers. If calls get
@@ -117,7 +56,7 @@ final class ServiceClues {
           if (busiest.getValue().hasBoth()
               && 2 * (1 - shift.now().value()) <= 1 - shift.before().value()
               && Clue.strength(shift.deviations()) > 0
-              && instances.keySet().stream().map(Instance::version).distinct().count() == 1
+              && instances.keySet().stream().map(Instance::revision).distinct().count() == 1
               && calls.stream()
                       .filter(call ->
                           call.isFailedOrOverdue()

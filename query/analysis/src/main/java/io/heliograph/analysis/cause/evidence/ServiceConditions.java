@@ -75,9 +75,10 @@ final class ServiceConditions {
         })
         .map(Map.Entry::getKey)
         .filter(stopped ->
-            all.now().stream()
-                .anyMatch(request ->
-                    request.entry().type().instance().version().equals(stopped.version())))
+            instances.entrySet().stream()
+                .anyMatch(one ->
+                    !one.getValue().now().isEmpty()
+                        && one.getKey().revision().equals(stopped.revision())))
         .filter(stopped -> !stopped.name().isEmpty())
         .min(Comparator.comparing(stopped -> stopped.nameAmong(instances.keySet())))
         .map(stopped -> stop(stopped, stopped.nameAmong(instances.keySet())));

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Formats the values in sentences of evidence. */
-final class Wording {
+public final class Wording {
 
   private static final int QUOTE_LENGTH_MAX = 120;
 
@@ -62,7 +62,7 @@ final class Wording {
   }
 
   /** Quotes a name or message from telemetry, which can have any length. */
-  static String quoted(String text) {
+  public static String quoted(String text) {
     return '"' + cut(text, QUOTE_LENGTH_MAX) + '"';
   }
 

@@ -1,5 +1,6 @@
 package io.heliograph.analysis.cause.sample;
 
+import io.heliograph.analysis.kubernetes.PodNames;
 import io.heliograph.base.location.Location;
 import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.base.tenant.ServiceNames;
@@ -57,6 +58,16 @@ public record Instance(
   public static final String POD_KEY = "k8s.pod.name";
   public static final String HOST_KEY = "host.name";
   public static final String VERSION_KEY = "service.version";
+
+  /** Empty unless it runs in a pod of a Deployment. */
+  public String replicaSet() {
+    return PodNames.replicaSet(name());
+  }
+
+  /** Changes with each deploy, also with one of only a setting. */
+  public List<String> revision() {
+    return List.of(version, replicaSet());
+  }
 
   /** The name by which users know the instance; empty if it has none. */
   public String name() {

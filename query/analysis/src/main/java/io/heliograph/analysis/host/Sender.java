@@ -1,0 +1,69 @@
+package io.heliograph.analysis.host;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.heliograph.analysis.kubernetes.WorkloadStatus;
+import io.heliograph.base.tenant.ServiceId;
+import io.heliograph.query.call.Call;
+import io.heliograph.query.shard.LocalShard;
+import io.heliograph.query.shard.ShardCall;
+import io.heliograph.storage.page.Bytes;
+import io.heliograph.storage.search.TimeRange;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A placement, with what else is needed to give a Kubernetes workload its service.
+ *
+ * @param environment empty if it has none
+ * @param hasSpans false if it is that of log records
+ */
+record Sender(Placement placement, String environment, boolean hasSpans) {
+  /**
+   * @param prefixes of the name of the service or of the pod
+   */
+  record Request(TimeRange range, List<String> prefixes) {}
+
+  record Found(List<Sender> senders, List<String> warnings) {}
+
+  static final ShardCall<Request, Found> READ =
+      ShardCall.of("hosts.senders", Request.class, Found.class, Sender::read);
+
+  private static Found read(LocalShard shard, Call call, Request request) {
+    List<Sender> senders = new ArrayList<>();
+    List<String> warnings = new ArrayList<>();
+    for (PlacementRollup kind : PlacementRollup.values()) {
+      for (Bytes resource : Placements.resources(shard, call, kind, request.range, warnings)) {
+        // Searching the bytes is much faster than parsing the resources of all pods.
+        if (request.prefixes.stream()
+            .anyMatch(new String(resource.unsafeArray(), UTF_8)::contains)) {
+          Placement.of(resource, "")
+              .filter(one ->
+                  one.hasService()
+                      && request.prefixes.stream()
+                          .anyMatch(prefix ->
+                              one.service().startsWith(prefix)
+                                  || one.podOrHost().startsWith(prefix)))
+              .ifPresent(one ->
+                  senders.add(
+                      new Sender(
+                          one, Placement.environment(resource), kind == PlacementRollup.SPANS)));
+        }
+      }
+    }
+    return new Found(senders, warnings);
+  }
+
+  ServiceId service() {
+    return placement.serviceId();
+  }
+
+  boolean hasPod() {
+    return !placement.pod().isEmpty();
+  }
+
+  boolean runsIn(WorkloadStatus workload) {
+    return workload.key().mayBeIn(placement.cluster(), placement.namespace())
+        && workload.owns(placement.podOrHost());
+  }
+}

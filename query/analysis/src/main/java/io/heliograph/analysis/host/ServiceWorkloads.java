@@ -1,0 +1,209 @@
+package io.heliograph.analysis.host;
+
+import io.heliograph.analysis.kubernetes.ClusterReader;
+import io.heliograph.analysis.kubernetes.ClusterStatus;
+import io.heliograph.analysis.kubernetes.Events;
+import io.heliograph.analysis.kubernetes.PodNames;
+import io.heliograph.analysis.kubernetes.WorkloadStatus;
+import io.heliograph.api.v1.Workload;
+import io.heliograph.base.tenant.ServiceId;
+import io.heliograph.base.tenant.ServiceNames;
+import io.heliograph.query.call.Call;
+import io.heliograph.query.shard.Partials;
+import io.heliograph.query.shard.Shards;
+import io.heliograph.query.spans.Traces;
+import io.heliograph.storage.search.TimeRange;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Relates services to Kubernetes workloads. Confined to the call's thread.
+ *
+ * <p>Their names can differ, and the pods that matter most send nothing. So one pod that has sent
+ * spans gives its whole workload a service: the spans of checkout from {@code web-7d9f8b6c5d-x2k4p}
+ * also make it the service of the pending pod {@code web-5c6b7d8f9c-q8z2m}. A workload without
+ * telemetry is a service of its own name.
+ */
+public final class ServiceWorkloads {
+  /** A service that is down keeps its workloads for as long as it has a state. */
+  private static final long LOOKBACK_NANOS = Duration.ofHours(4).toNanos();
+
+  /**
+   * A lasting fault in a workload of a service.
+   *
+   * @param name that of the service, as users see it
+   */
+  public record Fault(ServiceId service, String name, String environment, Workload workload) {}
+
+  /**
+   * The workloads of one service.
+   *
+   * @param unreported its pods that send spans or log records, but whose workloads have no metrics
+   */
+  public record Found(List<WorkloadStatus> workloads, Events events, List<Placement> unreported) {}
+
+  private final Shards shards;
+  private final Call call;
+  private final Collection<String> warnings;
+  private final ClusterReader reader;
+
+  /**
+   * @param warnings receives the reasons why a result is incomplete
+   */
+  public ServiceWorkloads(Shards shards, Call call, Collection<String> warnings) {
+    this.shards = shards;
+    this.call = call;
+    this.warnings = warnings;
+    this.reader = new ClusterReader(shards, call, warnings);
+  }
+
+  /**
+   * @param environment empty for all
+   * @param range that of the metrics to read
+   */
+  public Found of(String service, String environment, TimeRange range) {
+    String name = service.substring(service.lastIndexOf('/') + 1);
+    long time = range.lastUnixNanos();
+    List<Sender> recent = sendersOf(service, time, Placements.WINDOW_NANOS);
+    List<Sender> all = recent.isEmpty() ? sendersOf(service, time, LOOKBACK_NANOS) : recent;
+    List<Sender> senders =
+        all.stream().filter(one -> mayBeIn(one.environment(), environment)).toList();
+    Set<String> names = new TreeSet<>(Set.of(name));
+    senders.forEach(one -> names.add(PodNames.workload(one.placement().podOrHost())));
+    names.remove("");
+    ClusterStatus status = reader.workloads(names, range);
+    List<WorkloadStatus> candidates = status.workloads();
+    boolean isByName =
+        all.stream().noneMatch(one -> one.hasPod() || candidates.stream().anyMatch(one::runsIn));
+    Predicate<WorkloadStatus> isOwn =
+        one ->
+            isByName
+                ? idOf(one).isSelectedBy(service) && mayBeIn(one.environment(), environment)
+                : senders.stream().anyMatch(sender -> sender.runsIn(one));
+    status =
+        reader.withEvents(
+            status,
+            candidates.stream().filter(isOwn).map(one -> one.key().name()).distinct().toList(),
+            time);
+    List<Placement> unreported =
+        recent.stream()
+            .filter(one ->
+                one.hasPod()
+                    && mayBeIn(one.environment(), environment)
+                    && candidates.stream()
+                        .noneMatch(
+                            workload -> one.runsIn(workload) && reportsOn(workload, one, time)))
+            .map(Sender::placement)
+            .toList();
+    return new Found(
+        status.workloads().stream().filter(isOwn).toList(), status.events(), unreported);
+  }
+
+  /** A pod without metrics was deleted, unless a scope hides a part of its workload's metrics. */
+  private boolean reportsOn(WorkloadStatus workload, Sender sender, long time) {
+    return call.scope().isAll()
+        || !workload.key().kind().isEmpty()
+        || workload.pods(time).stream()
+            .anyMatch(pod -> pod.key().name().equals(sender.placement().pod()));
+  }
+
+  /** Whether an environment is unknown or selected. An empty selection means all. */
+  public static boolean mayBeIn(String environment, String selected) {
+    return environment.isEmpty() || selected.isEmpty() || environment.equals(selected);
+  }
+
+  /** The lasting faults of all workloads. */
+  public List<Fault> faults(long time) {
+    List<ClusterReader.Fault> faults = reader.faults(time);
+    if (faults.isEmpty()) {
+      return List.of();
+    }
+    ServiceNames names = new Traces(shards).serviceNames(call);
+    List<Sender> senders =
+        senders(
+            faults.stream()
+                .map(one -> PodNames.prefix(one.message().getName()))
+                .distinct()
+                .toList(),
+            time,
+            LOOKBACK_NANOS);
+    return faults.stream().flatMap(one -> ofServices(one, senders, names).distinct()).toList();
+  }
+
+  private static Stream<Fault> ofServices(
+      ClusterReader.Fault fault, List<Sender> all, ServiceNames names) {
+    WorkloadStatus workload = fault.status();
+    String name = workload.key().name();
+    // Container logs get the workload's name, and a sidecar can send spans under its own.
+    List<Sender> senders =
+        preferring(
+            preferring(all.stream().filter(one -> one.runsIn(workload)).toList(), Sender::hasSpans),
+            one -> one.service().name().equals(name));
+    Optional<ServiceId> withoutPods =
+        names
+            .identify(name)
+            .filter(id ->
+                id.namespace().isEmpty()
+                    || id.equals(idOf(workload))
+                    || senders.stream().anyMatch(one -> one.service().equals(id)))
+            .filter(id ->
+                !fault.hasNamesake()
+                    && senders.stream().noneMatch(Sender::hasSpans)
+                    && all.stream().noneMatch(one -> one.hasPod() && one.service().equals(id)));
+    BiFunction<ServiceId, String, Fault> of =
+        (id, environment) -> {
+          boolean isAmbiguous = fault.hasNamesake() && !names.find(id.name()).contains(id);
+          return new Fault(
+              id,
+              isAmbiguous ? id.qualified() : names.distinctNameOf(id),
+              environment,
+              fault.message());
+        };
+    return senders.isEmpty() || withoutPods.isPresent()
+        ? Stream.of(of.apply(withoutPods.orElse(idOf(workload)), workload.environment()))
+        : senders.stream().map(one -> of.apply(one.service(), one.environment()));
+  }
+
+  private static List<Sender> preferring(List<Sender> senders, Predicate<Sender> isPreferred) {
+    return senders.stream().anyMatch(isPreferred)
+        ? senders.stream().filter(isPreferred).toList()
+        : senders;
+  }
+
+  /** The Collector's k8s_attributes processor derives the same service. */
+  private static ServiceId idOf(WorkloadStatus workload) {
+    return new ServiceId(workload.key().namespace(), workload.key().name());
+  }
+
+  private List<Sender> sendersOf(String service, long time, long nanos) {
+    List<String> names =
+        Stream.concat(
+                Stream.of(service), ServiceId.ofQualified(service).stream().map(ServiceId::name))
+            .toList();
+    return senders(names, time, nanos).stream()
+        .filter(one -> one.service().isSelectedBy(service))
+        .toList();
+  }
+
+  private List<Sender> senders(List<String> prefixes, long time, long nanos) {
+    var request =
+        new Sender.Request(
+            Placements.wholeMinutes(TimeRange.closed(Math.max(0, time - nanos), time)), prefixes);
+    List<Sender.Found> parts =
+        shards.allIfKnown(call, Sender.READ, request).map(Partials::values).orElse(List.of());
+    parts.forEach(part -> warnings.addAll(part.warnings()));
+    return parts.stream()
+        .flatMap(part -> part.senders().stream())
+        .distinct()
+        .sorted(Comparator.comparing(Sender::placement, Placement.ORDER))
+        .toList();
+  }
+}

@@ -1,0 +1,105 @@
+package io.heliograph.analysis.kubernetes;
+
+import com.google.common.collect.Table;
+import com.google.common.collect.TreeBasedTable;
+import io.heliograph.api.v1.KubernetesCondition;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The status of one object over time. Immutable.
+ *
+ * <p>No metric says that an object was deleted: its samples only stop, as they do when the
+ * Collector is down. So an object is judged at the time of its cluster's newest sample. If a pod's
+ * samples end at 12:00 and those of the nodes continue, the pod is gone. If all end at 12:00, it
+ * still exists, and its condition becomes unknown.
+ */
+final class ObjectStatus {
+  /** Remote write delivers one scrape in several requests. */
+  private static final long DELAY_NANOS_MAX = Duration.ofSeconds(45).toNanos();
+
+  static final long STALE_NANOS = Duration.ofMinutes(5).toNanos();
+
+  final ObjectKey key;
+
+  /** The time of its first sample in the range that was read. */
+  final long first;
+
+  private final Table<StatusField, String, History> fields = TreeBasedTable.create();
+  private final long gone;
+  private final long reportedUntil;
+
+  /**
+   * @param reportedUntil the time of the cluster's newest sample
+   */
+  ObjectStatus(ObjectKey key, Collection<StatusSeries> series, long reportedUntil) {
+    String uid =
+        series.stream()
+            .filter(one -> one.field() == StatusField.PHASE)
+            .max(Comparator.comparingLong(StatusSeries::last).thenComparing(StatusSeries::uid))
+            .map(StatusSeries::uid)
+            .orElse("");
+    long earliest = Long.MAX_VALUE;
+    long latest = 0;
+    for (StatusSeries one : series) {
+      if (uid.isEmpty() || one.uid().isEmpty() || one.uid().equals(uid)) {
+        fields.row(one.field()).merge(one.container(), new History(one.runs()), History::plus);
+        if (!one.field().isUsage()) {
+          earliest = Math.min(earliest, one.first());
+          latest =
+              Math.max(
+                  latest,
+                  one.last()
+                      + Math.clamp(one.intervalNanos() * 3 / 2, DELAY_NANOS_MAX, STALE_NANOS));
+        }
+      }
+    }
+    this.key = key;
+    this.first = earliest;
+    this.gone = latest;
+    this.reportedUntil = reportedUntil;
+  }
+
+  /** The latest time up to a given one for which the cluster has reported. */
+  long reported(long time) {
+    return Math.min(time, reportedUntil);
+  }
+
+  boolean exists(long time) {
+    return first <= time && reported(time) <= gone;
+  }
+
+  /** The condition of an object whose cluster has stopped reporting; empty while it reports. */
+  Optional<Condition> ifStale(long time) {
+    long silence = time - reportedUntil;
+    return silence > STALE_NANOS
+        ? Optional.of(
+            Condition.normal(
+                KubernetesCondition.Kind.KIND_UNSPECIFIED,
+                "no cluster metrics for " + Condition.duration(silence)))
+        : Optional.empty();
+  }
+
+  History of(StatusField field) {
+    return of(field, "");
+  }
+
+  History of(StatusField field, String container) {
+    return Objects.requireNonNullElse(fields.get(field, container), History.NONE);
+  }
+
+  /** The containers that have any of these fields, sorted. */
+  List<String> containers(StatusField... any) {
+    return Stream.of(any)
+        .flatMap(field -> fields.row(field).keySet().stream())
+        .filter(name -> !name.isEmpty())
+        .distinct()
+        .sorted()
+        .toList();
+  }
+}
