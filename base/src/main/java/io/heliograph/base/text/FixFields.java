@@ -29,6 +29,7 @@ public final class FixFields {
   /** Where the search for the next message continues. */
   private int position;
 
+  private boolean isFragment;
   private int separator;
   private int separatorLength;
   private int nextField = NONE;
@@ -45,7 +46,7 @@ public final class FixFields {
     return new FixFields(false);
   }
 
-  /** A reader that also starts at any tag after a {@linkplain Escapes#delimiterEnd delimiter}. */
+  /** A reader that also accepts a part of a message in one line, such as {@code 553=desk|554=x}. */
   public static FixFields ofFragments() {
     return new FixFields(true);
   }
@@ -63,10 +64,9 @@ public final class FixFields {
 
   /** Starts a message if {@code 8=FIX} and a version are at this position. */
   public boolean startAt(int at) {
-    int version = Escapes.equalsEnd(text, at + 1, to);
-    int end =
-        text[at] == '8' && version > at + 1 ? FixSyntax.versionEnd(text, version, to) : version;
-    return end > version && start(at, end, FixSyntax.separatorEnd(text, end, to));
+    int end = FixSyntax.beginStringEnd(text, at, to);
+    isFragment = false;
+    return end > at && start(at, end, FixSyntax.separatorEnd(text, end, to));
   }
 
   private boolean start(int field, int separatorStart, int separatorEnd) {
@@ -86,11 +86,8 @@ public final class FixFields {
     if (nextField == NONE) {
       return false;
     }
-    int at = nextField;
-    for (tag = 0; FixSyntax.isDigit(text[at]); at++) {
-      tag = 10 * tag + text[at] - '0';
-    }
-    valueStart = Escapes.equalsEnd(text, at, to);
+    tag = FixSyntax.tag(text, nextField);
+    valueStart = FixSyntax.keyEnd(text, nextField, to);
     nextField = NONE;
     valueEnd = tag == CHECKSUM ? readChecksum() : readValue();
     return true;
@@ -111,7 +108,10 @@ public final class FixFields {
   private boolean startFragment(int tagEnd) {
     int delimiter = FixSyntax.delimiterBefore(text, position, tagEnd);
     int field = Escapes.delimiterEnd(text, delimiter, tagEnd);
-    return start(field, delimiter, field);
+    isFragment = true;
+    return field > delimiter
+        && FixSyntax.hasSessionTag(text, from, tagEnd, to)
+        && start(field, delimiter, field);
   }
 
   private int readChecksum() {
@@ -131,24 +131,24 @@ public final class FixFields {
     int at = valueStart;
     for (; at < to; at++) {
       if (text[at] == first && isSeparator(at)) {
-        if (isField(at + separatorLength)) {
+        if (isField(at + separatorLength) && !beginsMessage(at + separatorLength)) {
           nextField = at + separatorLength;
           return at;
         }
         lastSeparator = at;
-      } else if (text[at] == '"' && closesJsonString(at)) {
-        break;
-      } else if (text[at] == '='
-          && at > valueStart
-          && text[at - 1] == '8'
-          && FixSyntax.versionEnd(text, at + 1, to) > at + 1) {
-        // Another message begins, which may have another separator.
-        at--;
+      } else if ((text[at] == '"' && closesJsonString(at))
+          || (text[at] == '\n' && isFragment)
+          || beginsMessage(at)) {
         break;
       }
     }
     position = at;
     return lastSeparator == NONE ? at : lastSeparator;
+  }
+
+  /** Another message ends this one, and may have another separator. */
+  private boolean beginsMessage(int at) {
+    return FixSyntax.beginStringEnd(text, at, to) > at;
   }
 
   private boolean isSeparator(int at) {

@@ -1,5 +1,7 @@
 package io.heliograph.base.text;
 
+import java.util.Set;
+
 /**
  * The parts of a logged FIX message. A method returns the position that it was given if its part is
  * not there.
@@ -7,11 +9,47 @@ package io.heliograph.base.text;
 final class FixSyntax {
   private static final int TAG_DIGITS_MAX = 6;
   private static final int SEPARATOR_BYTES_MAX = 16;
+  private static final int LOOK_BACK_BYTES = 64;
+  private static final Set<Integer> SESSION_TAGS = Set.of(34, 35, 49, 52, 56, 98, 108, 553);
 
   private FixSyntax() {}
 
+  /** The end of {@code 8=FIX} and its version. */
+  static int beginStringEnd(byte[] text, int from, int to) {
+    if (text[from] != '8') {
+      return from;
+    }
+    int version = Escapes.equalsEnd(text, from + 1, to);
+    int end = versionEnd(text, version, to);
+    return version > from + 1 && end > version ? end : from;
+  }
+
+  /**
+   * Whether a tag of the standard header or of a logon ends at {@code tagEnd}, or shortly before
+   * it.
+   */
+  static boolean hasSessionTag(byte[] text, int from, int tagEnd, int to) {
+    for (int at = tagEnd - 1; at >= Math.max(from, tagEnd - LOOK_BACK_BYTES); at--) {
+      boolean startsWord =
+          at == from || !isWordPart(text[at - 1]) || Escapes.start(text, from, at) < at;
+      if (startsWord && keyEnd(text, at, to) > at && SESSION_TAGS.contains(tag(text, at))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** The tag of the field that starts at {@code from}. */
+  static int tag(byte[] text, int from) {
+    int tag = 0;
+    for (int at = from; isDigit(text[at]); at++) {
+      tag = 10 * tag + text[at] - '0';
+    }
+    return tag;
+  }
+
   /** The end of a version, such as {@code FIX.4.4} or {@code FIXT.1.1}. */
-  static int versionEnd(byte[] text, int from, int to) {
+  private static int versionEnd(byte[] text, int from, int to) {
     if (!has(text, from, to, "FIX")) {
       return from;
     }

@@ -5,6 +5,8 @@ package io.heliograph.receiver.redaction.words;
  *
  * @param depth the nesting depth of the enclosing strings, as {@link QuoteContext} counts it
  * @param isCustomHeader whether the name starts with {@code X-}
+ * @param nameStart the index of the name
+ * @param fixFieldEnd the end of the FIX value that contains the name; -1 if there is none
  */
 record Parameter(
     CredentialName name,
@@ -12,7 +14,9 @@ record Parameter(
     int depth,
     boolean isInSingleQuotes,
     boolean isInBrackets,
-    boolean isCustomHeader) {
+    boolean isCustomHeader,
+    int nameStart,
+    int fixFieldEnd) {
 
   /** The syntax in which a name and its value are written. */
   enum Style {

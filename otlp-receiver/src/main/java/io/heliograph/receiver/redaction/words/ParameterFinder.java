@@ -1,5 +1,6 @@
 package io.heliograph.receiver.redaction.words;
 
+import io.heliograph.base.text.FixFields;
 import io.heliograph.receiver.redaction.words.Parameter.Style;
 
 /**
@@ -16,6 +17,7 @@ public final class ParameterFinder extends WordFinder {
 
   private final QuoteContext context = new QuoteContext();
   private final ParameterValues values = new ParameterValues();
+  private final FixFields fix = FixFields.ofFragments();
   private boolean isInValue;
 
   @Override
@@ -37,6 +39,7 @@ public final class ParameterFinder extends WordFinder {
     super.reset(array, from, to);
     context.reset(array, from, to);
     values.reset(array, from, to);
+    fix.reset(array, from, to);
     isInValue = false;
   }
 
@@ -95,9 +98,20 @@ public final class ParameterFinder extends WordFinder {
               hasDoubleQuotes ? QuoteContext.level(backslashesBefore(quote)) - 1 : context.depth(),
               context.isInSingleQuotes(),
               style == Style.QUOTED || context.isInBrackets(),
-              endsWith(nameStart + 1, "x") && at(nameStart + 1) == '-'));
+              endsWith(nameStart + 1, "x") && at(nameStart + 1) == '-',
+              nameStart,
+              fixFieldEnd(sign)));
     }
     return isCredential;
+  }
+
+  private int fixFieldEnd(int sign) {
+    while (fix.valueEnd() <= sign) {
+      if (!fix.next()) {
+        return -1;
+      }
+    }
+    return fix.valueStart() <= sign ? fix.valueEnd() : -1;
   }
 
   /** The end of the separator between a name and its value; the index itself if there is none. */

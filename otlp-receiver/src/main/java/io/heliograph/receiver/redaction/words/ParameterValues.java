@@ -26,7 +26,7 @@ final class ParameterValues extends WordFinder {
   }
 
   private Parameter parameter =
-      new Parameter(CredentialName.SPECIFIC, Style.COLON, 0, false, false, false);
+      new Parameter(CredentialName.SPECIFIC, Style.COLON, 0, false, false, false, 0, -1);
   private ValueSyntax syntax = new ValueSyntax(this, parameter);
   private State state = State.DONE;
   private int nesting;

@@ -2,6 +2,7 @@ package io.heliograph.receiver.redaction.words;
 
 import io.heliograph.base.text.Escapes;
 import io.heliograph.receiver.redaction.words.Parameter.Style;
+import java.util.Arrays;
 
 /**
  * Finds where a single value of a {@link Parameter} ends. A character such as {@code &} or {@code
@@ -112,7 +113,7 @@ final class ValueSyntax extends TextView {
     while (index < limit) {
       int next = afterBackslashes(index);
       int c = at(next);
-      if (!isItem && startsDelimitedPair(index)) {
+      if (!isItem && (index == parameter.fixFieldEnd() || startsDelimitedPair(index))) {
         return index;
       } else if (isQuote(c)) {
         if (closesEnclosingString(next) || (nesting == 0 && endsJsonString(next))) {
@@ -141,15 +142,22 @@ final class ValueSyntax extends TextView {
   }
 
   /**
-   * Whether a pipe or an escaped control character is followed by a pair, as in {@code |141=Y}.
-   * Cookies and tokens can contain such text.
+   * Whether the delimiter before the name is repeated here, and followed by a pair, as in {@code
+   * a=1|password=x|b=2}. Any other pipe or escape may be part of the credential.
    */
   private boolean startsDelimitedPair(int index) {
-    int key = Escapes.delimiterEnd(text, index, limit);
-    if (key == index) {
+    int before = parameter.nameStart() - 1;
+    if (before < begin || text[index] != text[before] || hasParameters()) {
       return false;
     }
-    int sign = skip(key, hasParameters() ? TextView::isDigit : TextView::isNameCharacter);
+    int length = Escapes.delimiterEnd(text, before, limit) - before;
+    int key = Escapes.delimiterEnd(text, index, limit);
+    if (length == 0
+        || key - index < length
+        || !Arrays.equals(text, key - length, key, text, before, before + length)) {
+      return false;
+    }
+    int sign = skip(key, TextView::isNameCharacter);
     int value = Escapes.equalsEnd(text, sign, limit);
     // The padding of Base64, as in 7|YQ==, is no pair.
     return sign > key && value > sign && isBase64Url(at(value));
