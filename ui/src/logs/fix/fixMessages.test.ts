@@ -29,6 +29,11 @@ test("reads several and truncated messages, but no session ID", () => {
   ]);
 });
 
+test("reads truncated JSON with many escaped quotes", () => {
+  const json = `{"m":"${'\\"'.repeat(50_000)} 8=FIX.4.4|58=a\\/b|`;
+  expect(read(json)).toEqual([["8=FIX.4.4", "58=a/b"]]);
+});
+
 test("names standard tags and values only", () => {
   expect([11, 151, 554, 9000].map(tagName)).toEqual([
     "ClOrdID",

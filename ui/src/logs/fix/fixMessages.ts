@@ -6,11 +6,15 @@ export interface FixField {
 /** A message shows its separator between its version and the next tag. The server's `FixFields` has the same rule. */
 const BEGINNING =
   /8=FIXT?\.\d\.\d((?:\\(?:u[\da-fA-F]{4}|x[\da-fA-F]{2}|[01][0-7]{2}|[nrt])|#0[0-7]{2}|%[\da-fA-F]{2}|\^A|<SOH>|\[SOH]|[^\w.-]){1,6})(?=[1-9]\d*=)/g;
-const JSON_STRING = /"(?:\\.|[^"\\])*"/g;
+/** A truncated string matches too. Otherwise, the search would start again at each of its escaped quotes. */
+const JSON_STRING = /"((?:\\.|[^"\\])*)"?/g;
 const CHECKSUM = 10;
 
 /** The FIX messages in a line, or in the strings of a JSON text. */
 export function fixMessages(text: string): FixField[][] {
+  if (!text.includes("FIX")) {
+    return [];
+  }
   const inStrings = /^\s*[[{]/.test(text) ? stringsOf(text).flatMap(fixMessages) : [];
   if (inStrings.length > 0) {
     return inStrings;
@@ -23,7 +27,7 @@ export function fixMessages(text: string): FixField[][] {
 
 function stringsOf(json: string): string[] {
   try {
-    return (json.match(JSON_STRING) ?? []).map((one) => JSON.parse(one) as string);
+    return [...json.matchAll(JSON_STRING)].map((one) => JSON.parse(`"${one[1]}"`) as string);
   } catch {
     return [];
   }
