@@ -155,11 +155,20 @@ class SeparatorsRandomizedTest {
 
   @Test
   void textThatResemblesAnEscapeOrDelimiter_isAlsoFoundAsWritten() throws SearchBoxException {
-    store(List.of("C:\\temp\\new order #0012", "INFO|side=buy|flags=a|b^Aqty=2|", "x\\ny\\nz"));
+    store(
+        List.of(
+            "C:\\temp\\new order #0012 filter=a|b=c",
+            "INFO|side=buy|flags=a|b^Aqty=2|",
+            "x\\ny\\nz"));
 
     for (String query :
         List.of(
-            "temp", "C:\\temp\\new", "#0012", "body.side:buy body.flags:a|b body.qty:2", "y\\nz")) {
+            "temp",
+            "body.filter:a|b=c body.filter:a",
+            "C:\\temp\\new",
+            "#0012",
+            "body.side:buy body.flags:a|b body.qty:2",
+            "y\\nz")) {
       assertThat(found(query)).as(query).hasSize(1);
     }
   }

@@ -20,6 +20,9 @@ final class LogfmtFields {
   /** Whether a delimiter precedes the current key, so that one can also end its value. */
   private boolean isDelimited;
 
+  /** Whether the current key is the first after a space. */
+  private boolean startsWord;
+
   LogfmtFields(BodyPath path, JsonFields json, ValueSink sink) {
     this.path = path;
     this.json = json;
@@ -37,6 +40,8 @@ final class LogfmtFields {
       if (at < end && text[at] == '=' && at > word) {
         int key = afterDelimiters(text, word, at);
         int position = path.after(0, text, keyStart(text, word, at), at);
+        startsWord =
+            position != BodyPath.ELSEWHERE && (word == from || JsonFields.isSpace(text[word - 1]));
         if (position == BodyPath.ELSEWHERE && key > word) {
           position = path.after(0, text, key, at);
         }
@@ -105,8 +110,22 @@ final class LogfmtFields {
     }
     if (position != BodyPath.ELSEWHERE && path.endsAt(position)) {
       readUnquoted(text, from, withoutComma(text, from, to));
+      if (startsWord) {
+        readUnsplit(text, from, to, end);
+      }
     }
     return to;
+  }
+
+  /** In {@code filter=a|b=c}, the value may also be all of {@code a|b=c}, so the key has both. */
+  private void readUnsplit(byte[] text, int from, int delimiter, int end) {
+    int to = delimiter;
+    while (to < end && !JsonFields.isSpace(text[to])) {
+      to++;
+    }
+    if (to > delimiter) {
+      readUnquoted(text, from, withoutComma(text, from, to));
+    }
   }
 
   private void readUnquoted(byte[] text, int from, int to) {

@@ -12,6 +12,10 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -32,6 +36,8 @@ import java.util.stream.IntStream;
  * @param deleted the summary of the deleted records that still existed
  */
 record PatternDeletion(PatternSummary summary, PatternSummary deleted, SliceDeletion deletion) {
+
+  private static final Pattern WORD = Pattern.compile("\\b[A-Za-z]+\\b");
 
   /** Returns whether the summary has changed. */
   boolean apply() {
@@ -79,7 +85,10 @@ record PatternDeletion(PatternSummary summary, PatternSummary deleted, SliceDele
         IntStream.range(0, counts.size()).mapToObj(cell -> text(summary, counts, cell)).toList();
     for (int cell = 0; cell < subtracted.size(); cell++) {
       long rest = subtracted.count(cell);
-      for (int owner : owners(texts, text(deleted, subtracted, cell))) {
+      String template = text(deleted, subtracted, cell);
+      List<Integer> owners = owners(texts, template);
+      boolean mayBeOmitted = left[counts.size()] >= rest;
+      for (int owner : owners.isEmpty() && !mayBeOmitted ? olderOwners(texts, template) : owners) {
         long taken = Math.min(rest, left[owner]);
         left[owner] -= taken;
         rest -= taken;
@@ -98,6 +107,24 @@ record PatternDeletion(PatternSummary summary, PatternSummary deleted, SliceDele
             Comparator.comparingInt(
                 cell -> -texts.get(cell).replace(MessagePattern.WILDCARD, "").length()))
         .toList();
+  }
+
+  /**
+   * The cells that have all words of a template, shortest first. A frozen summary keeps the
+   * templates of an older release, which had more words: a FIX message's symbol, or the whole map
+   * of a Kubernetes event.
+   */
+  static List<Integer> olderOwners(List<String> texts, String template) {
+    Set<String> words = words(template);
+    return IntStream.range(0, texts.size())
+        .filter(cell -> !words.isEmpty() && words(texts.get(cell)).containsAll(words))
+        .boxed()
+        .sorted(Comparator.comparingInt(cell -> texts.get(cell).length()))
+        .toList();
+  }
+
+  private static Set<String> words(String template) {
+    return WORD.matcher(template).results().map(MatchResult::group).collect(Collectors.toSet());
   }
 
   private static boolean covers(String general, String template) {

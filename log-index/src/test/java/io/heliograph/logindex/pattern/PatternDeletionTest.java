@@ -15,6 +15,7 @@ import io.heliograph.storage.search.TimeRange;
 import io.heliograph.testkit.otlp.OtlpValues;
 import io.opentelemetry.proto.resource.v1.Resource;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -159,5 +160,18 @@ final class PatternDeletionTest {
 
     assertThat(counts()).isEqualTo(Map.of(stored, isCovered ? 9L : 10L));
     assertThat(summary.counts(SHOP).omitted).isEqualTo(isCovered ? 8 : 7);
+  }
+
+  @Test
+  void templateOfAnOlderRelease_isFoundByItsWords() {
+    List<String> older =
+        List.of(
+            "<*>=FIX.<*>|<*>=F|<*>=ACME|",
+            "<*>=FIX.<*>|<*>=D|<*>=ACME|",
+            "{\"note\":\"Pulled image\"}");
+
+    assertThat(PatternDeletion.olderOwners(older, "8=FIX.4.4|35=D|55=<*>|")).containsExactly(1);
+    assertThat(PatternDeletion.olderOwners(older, "Pulled image")).containsExactly(2);
+    assertThat(PatternDeletion.olderOwners(older, "<*>")).isEmpty();
   }
 }

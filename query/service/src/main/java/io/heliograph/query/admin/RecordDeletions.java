@@ -75,6 +75,8 @@ final class RecordDeletions {
         call.shards().policy().needsAll() ? call : new Call(call.scope(), call.budget());
     Selection records = selection(allShardsCall, request);
     shards.requireReady();
+    // Each shard checks its own replicas later, when other shards may already have deleted records.
+    rows.checkLogFilter(records.filter);
     DeleteLogRecordsResponse.Builder response = DeleteLogRecordsResponse.newBuilder();
     for (DeletedRows deleted : shards.all(allShardsCall, delete, records).values()) {
       response
