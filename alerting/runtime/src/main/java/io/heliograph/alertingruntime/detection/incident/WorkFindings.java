@@ -62,6 +62,9 @@ public record WorkFindings(
   }
 
   private boolean isWorkByConvention(Finding finding) {
+    if (SpanWork.isBlocking(finding.operation().name())) {
+      return finding.signal() == DetectionSignal.ERRORS;
+    }
     return switch (workOf(finding.operation())) {
       case PROBE -> false;
       case RUN -> !SpanWork.isHousekeeping(finding.operation().name());
