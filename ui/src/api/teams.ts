@@ -22,6 +22,7 @@ export const OWNED_KINDS: ReadonlyMap<string, string> = new Map([
   ["alert-rule", "Rule"],
   ["rule-file", "Rule file"],
   ["slo", "SLO"],
+  ["job-schedule", "Schedule"],
   ["alert-receiver", "Receiver"],
   ["alert-silence", "Silence"],
 ]);

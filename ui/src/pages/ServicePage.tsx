@@ -44,6 +44,7 @@ const ExplainPanel = lazy(() => import("../explain/ExplainPanel"));
 const DeployPage = lazy(() => import("../deploys/DeployPage"));
 const CorrectState = lazy(() => import("../services/CorrectState"));
 const HiddenService = lazy(() => import("../services/HiddenService"));
+const Jobs = lazy(() => import("../services/Jobs"));
 const OverflowNotice = lazy(() => import("../services/OverflowNotice"));
 const ServiceAlerts = lazy(() => import("./ServiceAlerts"));
 const RuntimePanels = lazy(() => import("../dashboards/ready/RuntimePanels"));
@@ -265,6 +266,9 @@ function Overview() {
                 </>
               )}
             </ServiceCharts>
+            <Suspense>
+              <Jobs service={service} chosen={search.op} shared={shared} />
+            </Suspense>
             <OperationTable
               service={service}
               chosen={search.op}
