@@ -11,6 +11,7 @@ import io.heliograph.storage.rollup.EntryFilter;
 import io.heliograph.storage.rollup.SummaryEntry;
 import io.heliograph.tracestore.span.SpanField;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Applies a deletion of spans to the stored activities, by the rules for thinned data. A filter
@@ -49,12 +50,23 @@ public final class DeletedActivity implements DocumentFilter {
     }
     EntryFilter filter = new EntryFilter(deletion.filter());
     ActivityDocument after =
-        before.map((key, all) -> selects(filter, key) ? all.filter(this::isOutsideRange) : all);
+        before.map((key, all) ->
+            selects(filter, key)
+                ? Activity.of(all.periods().stream().flatMap(this::outsideRange))
+                : all);
     return after.equals(before) ? document.json() : after.json();
   }
 
-  private boolean isOutsideRange(Period period) {
-    return period.end() <= deletion.startUnixNanos() || period.start() >= deletion.endUnixNanos();
+  /** A period of traffic can last weeks, so it loses only the slots that the range overlaps. */
+  private Stream<Period> outsideRange(Period period) {
+    long from = Math.clamp(deletion.startUnixNanos(), period.start(), period.end());
+    long until = Math.clamp(deletion.endUnixNanos(), period.start(), period.end());
+    return from >= until
+        ? Stream.of(period)
+        : Stream.of(
+                period.part(period.start(), from - from % Activity.SLOT),
+                period.part(Math.ceilDiv(until, Activity.SLOT) * Activity.SLOT, period.end()))
+            .filter(one -> one.count() > 0);
   }
 
   private static boolean selects(EntryFilter filter, ActivityKey key) {

@@ -63,8 +63,10 @@ public final class StatedSchedule {
    * @param acceptedAt the runs until this time are no longer expected
    */
   public Timetable timetable(
-      Activity runs, long duration, LongPredicate isClosed, long acceptedAt) {
+      Activity runs, long duration, LongPredicate isClosed, long acceptedAt, long now) {
     long from = runs.isEmpty() || version.version() > 1 ? version.changedUnixNanos() : runs.start();
+    // If no run is known, an earlier one may have expired without being recorded.
+    from = runs.isEmpty() ? Math.max(from, now - Activity.DAY) : from;
     return new StatedTimetable(
         this,
         runs,

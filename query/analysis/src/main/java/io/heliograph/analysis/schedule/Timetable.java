@@ -34,7 +34,9 @@ public sealed interface Timetable permits StatedTimetable, FixedInterval, TimesO
    * @param duration that of a long run
    */
   static Optional<Timetable> guess(WeeklyPattern pattern, long interval, long duration) {
-    long found = interval > 0 ? interval : RoundIntervals.current(pattern.activity());
+    // Wide steps blur an interval, so that an hourly job can seem to run every 61 min.
+    long round = RoundIntervals.current(pattern.activity());
+    long found = interval == 0 || Math.abs(interval - round) < round / 20 ? round : interval;
     // Months differ in length, so a longer interval would expect runs on the wrong day.
     Optional<Timetable> fixed =
         found > 0 && found < 6 * DAY

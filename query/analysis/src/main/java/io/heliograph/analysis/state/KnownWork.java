@@ -141,11 +141,33 @@ final class KnownWork {
             .filter(one -> one.key().environment().equals(subject.environment()))
             .toList(),
         stated.get(service).stream()
-            .filter(one -> one.appliesIn(subject.environment()))
+            .filter(
+                one -> one.appliesIn(subject.environment()) && !hasMoved(one, subject, acceptedAt))
             .sorted(Comparator.comparing(one -> one.message().getEnvironment().isEmpty()))
             .collect(
                 Collectors.toMap(
                     one -> one.message().getOperation(), one -> one, (first, _) -> first)),
         acceptedAt);
+  }
+
+  /**
+   * Whether a job has left an environment, as after {@code prod} became {@code production}. It has
+   * run only elsewhere for a week, or someone has accepted that.
+   */
+  private boolean hasMoved(StatedSchedule schedule, Subject subject, long acceptedAt) {
+    long here = lastRun(schedule, subject, subject.environment()::equals);
+    return here > 0
+        && lastRun(schedule, subject, schedule::appliesIn)
+            > here + (acceptedAt > here ? Timeline.HOUR : Pause.OVERDUE_MAX);
+  }
+
+  private long lastRun(StatedSchedule schedule, Subject subject, Predicate<String> environments) {
+    return recorded.getOrDefault(subject.node().name(), List.of()).stream()
+        .filter(one ->
+            one.key().operation().equals(schedule.message().getOperation())
+                && environments.test(one.key().environment()))
+        .mapToLong(one -> one.activity().last().end())
+        .max()
+        .orElse(0);
   }
 }

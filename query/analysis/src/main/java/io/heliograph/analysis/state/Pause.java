@@ -131,7 +131,7 @@ final class Pause {
     long duration = before.durations().quantile(0.9);
     if (calendar.stated.isPresent()) {
       return calendar.stated.map(
-          one -> one.timetable(activity(), duration, calendar.isClosed, calendar.acceptedAt));
+          one -> one.timetable(activity(), duration, calendar.isClosed, calendar.acceptedAt, end));
     }
     // More frequent runs are judged as traffic.
     return Timetable.guess(pattern(activity()), Schedule.interval(steps), duration)

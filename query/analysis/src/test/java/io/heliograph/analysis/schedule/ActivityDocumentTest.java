@@ -16,6 +16,7 @@ import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Value;
 import io.heliograph.testkit.Rounds;
 import io.heliograph.testkit.Seeds;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -85,6 +86,28 @@ class ActivityDocumentTest {
         .flatMap(Activity::periods)
         .hasSize(remaining);
     assertThat(json.contains("settle")).isEqualTo(remaining > 0);
+  }
+
+  @Test
+  void deletion_of_a_minute_splits_a_long_period() {
+    String json =
+        ActivityDocument.parse(VERSION_1)
+            .map((_, _) -> new Activity(List.of(new Period(0, 2 * HOUR, 240, 0, 0))))
+            .json();
+    var version =
+        new DocumentVersion(
+            new DocumentKey(ActivityDocument.KIND, "part-1", ""), 1, 0, "", 0, false, "", "");
+    var deletion =
+        new DeletedActivity(
+            new RowDeletion(Signal.TRACES, Filter.ALL, 61 * MINUTE, 62 * MINUTE),
+            DocumentFilter.NONE);
+    assertThat(
+            ActivityDocument.parse(deletion.filter("default", new Document(version, json)))
+                .activities()
+                .values())
+        .flatMap(Activity::periods)
+        .containsExactly(
+            new Period(0, HOUR, 120, 0, 0), new Period(65 * MINUTE, 2 * HOUR, 110, 0, 0));
   }
 
   @Test

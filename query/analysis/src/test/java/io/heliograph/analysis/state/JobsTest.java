@@ -226,6 +226,34 @@ class JobsTest {
   }
 
   @Test
+  void run_that_may_have_expired_is_not_missed() {
+    put(
+        "job-schedule",
+        "close",
+        "{'service': 'ledger', 'operation': 'close', 'cron': '0 6 2 * *'}");
+    server.server.detection.now = Instant.EPOCH.plusNanos(NOW + 15 * DAY);
+    assertThat(state()).contains("IDLE");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5, true", "10, false"})
+  void stated_job_leaves_a_renamed_environment_after_a_week(int days, boolean isSilent)
+      throws InterruptedException {
+    put(
+        "job-schedule",
+        "close",
+        "{'service': 'ledger', 'operation': 'close', 'cron': '0 6 * * 6,1,2'}");
+    for (var age : Map.of("prod", days, "production", 2).entrySet()) {
+      long start = NOW - age.getValue() * DAY - 6 * HOUR;
+      var key = new ActivityKey(new ServiceId("", "ledger"), age.getKey(), "RUN", "close");
+      Activity run = new Activity(List.of(new Period(start, start + Activity.SLOT, 1, 0, MINUTE)));
+      new ActivityDocuments(server.documents(), server::change)
+          .add(QueryFixture.TENANT, Map.of(key, run), NOW - HOUR, () -> false);
+    }
+    assertThat(state().contains("SILENT")).isEqualTo(isSilent);
+  }
+
+  @Test
   void invalid_documents_are_rejected() {
     put("access-team", "desk", "{'services': ['cart']}");
     String start = "{'service': 'ledger', 'operation': 'close', 'cron': '0 * * * *', ";
