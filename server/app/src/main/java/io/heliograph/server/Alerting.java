@@ -86,6 +86,7 @@ record Alerting(
    *
    * @param documents writes users' document changes, on any server
    * @param areDocumentsReady whether the document store has applied all changes from before startup
+   * @param mayRecordActivity whether all servers apply deletions to the recorded activity
    * @param lease its holder writes rule results and sends notifications
    */
   record Dependencies(
@@ -94,6 +95,7 @@ record Alerting(
       ConsumerAgents agents,
       LoggedDocuments documents,
       BooleanSupplier areDocumentsReady,
+      BooleanSupplier mayRecordActivity,
       Secrets secrets,
       Lease lease,
       InstantSource clock) {
@@ -208,6 +210,7 @@ record Alerting(
               watchStates(
                   states,
                   new ActivityRecorder(states, storage.documents()),
+                  dependencies.mayRecordActivity(),
                   stateIncidents,
                   detection.get(),
                   ruleDependencies.watermark(),
@@ -221,6 +224,7 @@ record Alerting(
   private static LeaderChecks watchStates(
       WorkStates states,
       ActivityRecorder recorder,
+      BooleanSupplier mayRecord,
       StateIncidents incidents,
       ServerDetection detection,
       DataWatermark watermark,
@@ -242,7 +246,9 @@ record Alerting(
               trained::contains,
               detection.causes(call.tenant()),
               now);
-          recorder.record(call, now);
+          if (mayRecord.getAsBoolean()) {
+            recorder.record(call, now);
+          }
         },
         WorkStates.UPDATES_PER_MINUTE,
         (call, now) -> {

@@ -11,6 +11,7 @@ import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.base.file.UnknownVersionException;
 import io.heliograph.base.time.ServerClock;
 import io.heliograph.base.time.UnixNanos;
+import io.heliograph.cluster.Capability;
 import io.heliograph.cluster.Lease;
 import io.heliograph.cluster.Membership;
 import io.heliograph.documentstore.DocumentLoss;
@@ -490,6 +491,7 @@ public final class HeliographServer implements WarmUp.ScratchServer {
         backend.agents(),
         backend.documents(),
         backend::areDocumentsReady,
+        () -> backend.running().serversWithout(Capability.SERVICE_ACTIVITY).isEmpty(),
         secrets,
         backend.running().lease(),
         backend.clock());

@@ -32,7 +32,10 @@ public enum Capability {
   /** Reads metric blocks of version 4. */
   PAGED_METRIC_BLOCKS(10),
   /** Finds the words after escapes, and the fields of FIX messages. */
-  ESCAPED_WORDS(11);
+  ESCAPED_WORDS(11),
+
+  /** Applies deletions of spans to the recorded activity of services. */
+  SERVICE_ACTIVITY(12);
 
   private final int code;
 

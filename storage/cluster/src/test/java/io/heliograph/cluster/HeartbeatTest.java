@@ -97,7 +97,7 @@ class HeartbeatTest {
 
   @Test
   void capabilities_keepTheirCodes() {
-    assertThat(IntStream.rangeClosed(1, 11))
+    assertThat(IntStream.rangeClosed(1, 12))
         .flatMap(code -> decode("0000000000" + "01%02x".formatted(code)).capabilities())
         .containsExactly(
             Capability.SHARDS,
@@ -110,7 +110,8 @@ class HeartbeatTest {
             Capability.SAMPLE_ANNOUNCEMENTS,
             Capability.TEAM_DETAILS,
             Capability.PAGED_METRIC_BLOCKS,
-            Capability.ESCAPED_WORDS);
+            Capability.ESCAPED_WORDS,
+            Capability.SERVICE_ACTIVITY);
   }
 
   /** The list is 300, 6 and 99, and a further field follows it. */

@@ -93,6 +93,7 @@ final class AlertingServer implements AutoCloseable {
                 agents,
                 documents,
                 isReady,
+                () -> true,
                 secrets,
                 lease,
                 CLOCK),
