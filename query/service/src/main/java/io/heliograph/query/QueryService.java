@@ -192,6 +192,7 @@ public final class QueryService implements AutoCloseable {
                 Streams.concat(
                         shard.features.stream().map(it -> it.documents().apply(context)),
                         Stream.<DocumentCheck>of(
+                            new WeightedRuleCheck(server.status()::supportsWeights),
                             new TeamChanges(stores.documents(), server.status())::warn))
                     .toList()),
             new NoteApi(stores.documents(), server.documents(), calls, clock),

@@ -264,6 +264,12 @@ final class StatusReport implements ServerStatus, Readiness {
     return !mode.serversWithout(Capability.TEAM_DETAILS).isEmpty();
   }
 
+  /** The hint came in the same release as this capability. */
+  @Override
+  public boolean supportsWeights() {
+    return mode.serversWithout(Capability.PAGED_METRIC_BLOCKS).isEmpty();
+  }
+
   @Override
   public boolean hasObjectStore() {
     return archive.isPresent();

@@ -29,6 +29,13 @@ public interface ServerStatus {
     return false;
   }
 
+  /**
+   * Whether all running servers of this server's shard accept the TraceQL hint {@code extrapolate}.
+   */
+  default boolean supportsWeights() {
+    return true;
+  }
+
   default boolean hasObjectStore() {
     return false;
   }
