@@ -1,6 +1,7 @@
 package io.heliograph.detection;
 
 import java.util.Comparator;
+import java.util.stream.Stream;
 
 /**
  * An anomaly in one signal of an operation. Values are in the units of the signal.
@@ -39,6 +40,12 @@ public record Finding(
     Period latest) {
   /** A range of time. */
   public record Period(long startUnixSeconds, long endUnixSeconds) {
+
+    public Stream<Period> halves() {
+      long middle = (startUnixSeconds + endUnixSeconds) / 2;
+      return Stream.of(new Period(startUnixSeconds, middle), new Period(middle, endUnixSeconds));
+    }
+
     public long seconds() {
       return endUnixSeconds - startUnixSeconds;
     }

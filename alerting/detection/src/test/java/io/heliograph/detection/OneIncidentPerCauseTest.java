@@ -34,9 +34,14 @@ class OneIncidentPerCauseTest {
     run(16);
   }
 
-  private void run(int minutes) {
+  private void run(int minutes, Detector... replicas) {
     for (int i = 0; i < minutes * 6; i++) {
-      detector.step(requests.next()).forEach(one -> seen.put(one.id(), one));
+      Step step = requests.next();
+      List<Incident> changed = detector.step(step);
+      changed.forEach(one -> seen.put(one.id(), one));
+      for (Detector replica : replicas) {
+        assertThat(replica.step(step)).isEqualTo(changed);
+      }
     }
   }
 
@@ -56,6 +61,7 @@ class OneIncidentPerCauseTest {
     "auth, 0, 60, SERVICE auth, gateway",
     "broker, 0, 60, QUEUE, billing",
     "zone-0, 0.5, 1, ZONE zone-0, stock",
+    "from/zone-0, 0.9, 1, ZONE zone-0, admin",
     "zone-0, 0, 100, ZONE zone-0, admin"
   })
   void wideFault_isOneIncident_thatEndsWithIt(
@@ -69,6 +75,46 @@ class OneIncidentPerCauseTest {
 
     assertThat(causes()).containsExactly(cause);
     assertThat(detector.incidents()).isEmpty();
+  }
+
+  @Test
+  void silentZone_isTheCauseOfUnansweredCalls_alsoAfterARestart() {
+    requests.stop("zone-0");
+    run(4);
+    Detector restored = Detector.decode(DetectorSettings.STANDARD, detector.encode());
+    run(3, restored);
+    assertThat(restored.encode()).isEqualTo(detector.encode());
+
+    requests.repair();
+    run(7);
+
+    assertThat(causes()).containsExactly("ZONE zone-0");
+    assertThat(detector.incidents()).isEmpty();
+  }
+
+  @Test
+  void drainedZone_isNoFault_andExplainsNoLaterOne() {
+    requests.drain("zone-0");
+    run(6);
+    assertThat(seen).isEmpty();
+
+    requests.stop("search");
+    requests.stop("stock");
+    run(4);
+
+    assertThat(causes()).containsExactlyInAnyOrder("SERVICE search", "SERVICE stock");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, SERVICE auth", "2, SERVICE admin"})
+  void calleeThatOnlyLogsErrors_isTheCause_ifTheyBeganWithThoseOfItsCaller(
+      int minutesEarlier, String cause) {
+    requests.fault("logs/auth", 0.3, 1);
+    run(minutesEarlier);
+    requests.fault("admin", 0.5, 1);
+    run(8);
+
+    assertThat(causes()).contains(cause).hasSizeLessThanOrEqualTo(minutesEarlier == 0 ? 1 : 2);
   }
 
   @Test

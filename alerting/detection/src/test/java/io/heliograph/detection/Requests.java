@@ -19,6 +19,7 @@ final class Requests {
   private record Fault(double errorShare, double slowdown) {}
 
   private static final Fault HEALTHY = new Fault(0, 1);
+  private static final Outcome UNANSWERED = new Outcome(1, true);
   private static final int ZONES = 3;
 
   private final SplittableRandom random = new SplittableRandom(1);
@@ -26,6 +27,7 @@ final class Requests {
   private final Map<String, Double> entries = new LinkedHashMap<>();
   private final Map<String, Fault> faults = new HashMap<>();
   private final Set<String> down = new HashSet<>();
+  private final Set<String> drained = new HashSet<>();
   private final Map<Operation, Step.Counts> counts = new LinkedHashMap<>();
   private final Map<Operation, Step.Counts> sends = new LinkedHashMap<>();
   private final Set<Step.Call> calls = new LinkedHashSet<>();
@@ -45,18 +47,26 @@ final class Requests {
 
   /**
    * @param place a service, a dependency or {@code zone-0}; in staging with the prefix {@code
-   *     staging/}
+   *     staging/}. With {@code from/}, the calls from a zone fail. With {@code logs/}, a service
+   *     only logs errors
    */
   void fault(String place, double errorShare, double slowdown) {
     faults.put(place, new Fault(errorShare, slowdown));
   }
 
-  void stop(String service) {
-    down.add(service);
+  /** Calls to a service, or to production's pods in a zone, get no response. */
+  void stop(String place) {
+    down.add(place);
+  }
+
+  /** Moves the requests of a zone to the next one. */
+  void drain(String zone) {
+    drained.add(zone);
   }
 
   void repair() {
     faults.clear();
+    down.clear();
   }
 
   long unixSeconds() {
@@ -80,10 +90,18 @@ final class Requests {
   }
 
   private Outcome serve(String service) {
-    String zone = "zone-" + random.nextInt(ZONES);
+    int chosen = random.nextInt(ZONES);
+    String zone = "zone-" + (drained.contains("zone-" + chosen) ? (chosen + 1) % ZONES : chosen);
+    if (down.contains(zone) && environment.equals("production")) {
+      return UNANSWERED;
+    }
+    if (occurs("logs/" + service)) {
+      var _ =
+          count(counts, Operation.Role.ERROR_PATTERN.of(service, "full"), new Outcome(1, false));
+    }
     Outcome outcome = work(service, zone);
     for (String callee : callees.getOrDefault(service, List.of())) {
-      Outcome call = call(service, callee);
+      Outcome call = call(service, zone, callee);
       outcome = new Outcome(outcome.millis + call.millis, outcome.isFailed || call.isFailed);
     }
     Operation pod = Operation.Role.INSTANCE.of(service, environment + zone);
@@ -91,14 +109,20 @@ final class Requests {
     return count(counts, Traffic.operation(service, "get"), count(counts, pod, outcome));
   }
 
-  private Outcome call(String caller, String callee) {
+  private boolean occurs(String fault) {
+    return faults.containsKey(fault) && work(fault).isFailed;
+  }
+
+  private Outcome call(String caller, String zone, String callee) {
     if (callee.equals("broker")) {
       return count(sends, new Operation(caller, "send", "SPAN_KIND_PRODUCER"), work(callee));
     }
     boolean isService = callees.containsKey(callee);
     calls.add(new Step.Call(caller, callee, isService ? Cause.Kind.SERVICE : Cause.Kind.DATABASE));
     Outcome outcome =
-        down.contains(callee) ? new Outcome(1, true) : isService ? serve(callee) : work(callee);
+        down.contains(callee) || occurs("from/" + zone)
+            ? UNANSWERED
+            : isService ? serve(callee) : work(callee);
     return count(counts, Operation.Role.CALL.of(caller, callee), outcome);
   }
 

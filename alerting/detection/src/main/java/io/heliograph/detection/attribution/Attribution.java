@@ -1,13 +1,10 @@
 package io.heliograph.detection.attribution;
 
-import io.heliograph.base.location.Effect;
-import io.heliograph.base.location.LocationAnomaly;
 import io.heliograph.detection.Cause;
 import io.heliograph.detection.Finding;
 import io.heliograph.detection.Finding.Period;
 import io.heliograph.detection.Operation;
 import io.heliograph.detection.Step;
-import io.heliograph.detection.location.LocationMonitor;
 import io.heliograph.detection.model.State;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -23,7 +20,7 @@ public final class Attribution {
   public static final int HISTORY_SECONDS = CallHistory.STEPS * Step.SECONDS;
 
   private final CallGraph graph = new CallGraph();
-  private final LocationMonitor locations = new LocationMonitor();
+  private final Locations locations = new Locations();
 
   public CallGraph graph() {
     return graph;
@@ -51,9 +48,9 @@ public final class Attribution {
       Predicate<Operation> isMonitored,
       Predicate<String> isAffected,
       boolean hasSymptoms) {
-    locations.step(step, hasSymptoms);
     StepIntake intake = new StepIntake(graph, step, isMonitored, isAffected);
     intake.addCalls();
+    locations.step(step, graph, hasSymptoms);
     if (!step.placements().isEmpty()) {
       intake.addPods(locations.anomalies());
     }
@@ -72,8 +69,7 @@ public final class Attribution {
           _ -> false);
     }
     Node service = graph.find(operation.service());
-    CauseSearch search =
-        new CauseSearch(locations.anomalies(), Measure.of(finding.signal()), period);
+    CauseSearch search = new CauseSearch(locations, Measure.of(finding.signal()), period);
     Optional<Origin> ofEdge =
         switch (operation.role()) {
           case CALL -> Optional.ofNullable(service.callees.get(operation.name())).map(search::from);
@@ -86,7 +82,7 @@ public final class Attribution {
 
   /** The origin of a service's excess in a period. */
   public Origin of(String service, Measure measure, Period period) {
-    return new CauseSearch(locations.anomalies(), measure, period).from(graph.find(service));
+    return new CauseSearch(locations, measure, period).from(graph.find(service));
   }
 
   /** The origin of a service's symptom in one environment. The counts of edges include all. */
@@ -128,25 +124,9 @@ public final class Attribution {
         .flatMap(node -> node.isService() ? Stream.of(node.name) : node.callers.keySet().stream());
   }
 
-  /** The services in the location that a cause names; none unless that is anomalous now. */
+  /** The services in the location that a cause names; none unless that is anomalous or lost now. */
   public Stream<String> hosted(Cause cause) {
-    return locations.anomalies().stream()
-        .filter(one -> causeOf(one).isSamePlace(cause))
-        .flatMap(one -> one.hosted().stream());
-  }
-
-  static Cause causeOf(LocationAnomaly anomaly) {
-    Cause.Kind kind =
-        switch (anomaly.location().kind()) {
-          case REGION -> Cause.Kind.REGION;
-          case CLUSTER -> Cause.Kind.CLUSTER;
-          case ZONE -> Cause.Kind.ZONE;
-          case NODE -> Cause.Kind.NODE;
-          case HOST -> Cause.Kind.HOST;
-          case VERSION -> Cause.Kind.VERSION;
-        };
-    Measure measure = anomaly.effect() == Effect.ERRORS ? Measure.ERRORS : Measure.LATENCY;
-    return new Cause(kind, anomaly.location().name(), measure.signal(), "");
+    return locations.hosted(cause);
   }
 
   /** Removes the pods of some services. */

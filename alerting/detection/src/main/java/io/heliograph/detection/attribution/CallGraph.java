@@ -11,7 +11,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The services, dependencies and calls of the last week. Confined to one thread. */
@@ -30,6 +32,10 @@ public final class CallGraph {
 
   Collection<Node> nodes() {
     return nodes.values();
+  }
+
+  Set<String> names(Predicate<Node> isWanted) {
+    return nodes().stream().filter(isWanted).map(node -> node.name).collect(Collectors.toSet());
   }
 
   /** An unknown name gives a node without data. */

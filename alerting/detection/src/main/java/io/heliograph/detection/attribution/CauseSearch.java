@@ -1,12 +1,12 @@
 package io.heliograph.detection.attribution;
 
-import io.heliograph.base.location.LocationAnomaly;
 import io.heliograph.detection.Cause;
 import io.heliograph.detection.Finding.Period;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -36,13 +36,16 @@ final class CauseSearch {
   /** A service that has lost this share of its requests has stopped. */
   private static final double STOPPED_SHARE = 0.9;
 
-  private final List<LocationAnomaly> locations;
+  /** The estimated start of a symptom can be this late. */
+  private static final int ONSET_ERROR_SECONDS = 30;
+
+  private final Locations locations;
   private final Period period;
   private final Set<Node> visited = new HashSet<>();
   private Measure measure;
   private int distance;
 
-  CauseSearch(List<LocationAnomaly> locations, Measure measure, Period period) {
+  CauseSearch(Locations locations, Measure measure, Period period) {
     this.locations = locations;
     this.measure = measure;
     this.period = period;
@@ -62,7 +65,7 @@ final class CauseSearch {
   private Origin fromRequests(Node service, double inherited) {
     visited.add(service);
     Excess requests = service.requests.excess(measure, period);
-    Excess calls = calls(service, period);
+    Excess calls = service.calls(measure, period);
     if (hasOwnErrorsToo(service, requests, calls)) {
       return at(service, true);
     }
@@ -84,7 +87,38 @@ final class CauseSearch {
       distance++;
       return from(suspects.getFirst());
     }
-    return at(service, isOwn(requests, calls.upperBound()));
+    boolean isProven = requests.isOwn(calls.upperBound());
+    return fromErrorLogs(service, isProven).orElseGet(() -> at(service, isProven));
+  }
+
+  /**
+   * A callee can log an error and return a bad response without a failed span, so that only its
+   * caller fails. It is to blame if those logs began together with the caller's errors.
+   */
+  private Optional<Origin> fromErrorLogs(Node service, boolean isProven) {
+    if (measure != Measure.ERRORS || !service.requests.excess(measure, period).isSuspect()) {
+      return Optional.empty();
+    }
+    long start = period.startUnixSeconds();
+    Period before = new Period(start - Attribution.HISTORY_SECONDS, start - ONSET_ERROR_SECONDS);
+    for (Edge edge : service.callees.values()) {
+      Node callee = edge.callee;
+      if (edge.isAwaited()
+          && callee.hidesErrors(period)
+          && callee.errorLogs.excess(measure, before).isCertain()
+              == service.requests.excess(measure, before).isCertain()) {
+        distance++;
+        return Optional.of(
+            origin(
+                Cause.Kind.SERVICE,
+                callee.name,
+                callee,
+                callee,
+                isProven,
+                other -> own(service, other)));
+      }
+    }
+    return Optional.empty();
   }
 
   /**
@@ -99,11 +133,7 @@ final class CauseSearch {
     long start = period.startUnixSeconds();
     return service.callees.values().stream()
             .noneMatch(edge -> edge.calls.isEmpty() && excess(edge).isSuspect())
-        && calls(service, new Period(start - period.seconds(), start)).isSuspect();
-  }
-
-  private static boolean isOwn(Excess requests, double inheritedMax) {
-    return requests.isCertain() && requests.amount() > 2 * inheritedMax;
+        && service.calls(measure, new Period(start - period.seconds(), start)).isSuspect();
   }
 
   Origin from(Edge edge) {
@@ -112,8 +142,10 @@ final class CauseSearch {
     if (callee.isService()) {
       if (callee.requests.excess(measure, period).upperBound()
           >= EXPLAINED_SHARE * calls.amount()) {
+        Optional<Origin> ofCall = atEitherEnd(edge);
         distance++;
-        return fromRequests(callee, calls.amount());
+        Origin ofCallee = fromRequests(callee, calls.amount());
+        return ofCallee.isProven() ? ofCallee : ofCall.orElse(ofCallee);
       }
       if (measure == Measure.ERRORS
           && callee.requests.excess(Measure.LATENCY, period).isCertain()) {
@@ -127,9 +159,35 @@ final class CauseSearch {
   }
 
   /**
+   * A call can fail on its way: the callee's pod is lost, or the caller's node cannot reach it.
+   * Eleven such calls could also hide in the noise of a busy callee, but a known fault is the
+   * likelier cause.
+   */
+  private Optional<Origin> atEitherEnd(Edge edge) {
+    Function<Period, Excess> calls = calls(edge);
+    return locations
+        .lost(edge.callee)
+        .map(lost -> in(lost, edge.callee, calls))
+        .or(() ->
+            locations
+                .explaining(edge.caller, edge.callee, measure, period)
+                .map(anomalous -> in(anomalous, edge.caller, calls)));
+  }
+
+  /** The search can change its measure before the result is used. */
+  private Function<Period, Excess> calls(Edge edge) {
+    Measure current = measure;
+    return other -> edge.excess(current, other);
+  }
+
+  /**
    * No span of the callee shows the excess. It is to blame, unless it serves other callers well.
    */
   Origin between(Edge edge) {
+    return atEitherEnd(edge).orElseGet(() -> atCalleeOrCaller(edge));
+  }
+
+  private Origin atCalleeOrCaller(Edge edge) {
     Excess calls = excess(edge);
     List<Excess> others =
         edge.callee.callers.values().stream()
@@ -146,7 +204,7 @@ final class CauseSearch {
         site,
         edge.caller,
         calls.isCertain(),
-        other -> edge.excess(measure, other));
+        calls(edge));
   }
 
   private Origin fromLoss(Node service) {
@@ -158,7 +216,10 @@ final class CauseSearch {
         return fromLoss(edge.caller);
       }
     }
-    return at(service, lost.isCertain() && lost.perCall() >= STOPPED_SHARE);
+    return locations
+        .lost(service)
+        .map(location -> in(location, service, other -> own(service, other)))
+        .orElseGet(() -> at(service, lost.isCertain() && lost.perCall() >= STOPPED_SHARE));
   }
 
   /** The anomalous edges that lead to new nodes, the largest excess first. */
@@ -171,21 +232,6 @@ final class CauseSearch {
 
   private Excess excess(Edge edge) {
     return edge.excess(measure, period);
-  }
-
-  /** The excess of all calls that a service makes. */
-  private Excess calls(Node service, Period when) {
-    if (measure == Measure.LOSS) {
-      return Excess.NONE;
-    }
-    Excess sum = Excess.NONE.plus(service.sends.excess(measure, when));
-    for (Edge edge : service.callees.values()) {
-      sum = sum.plus(edge.excess(measure, when));
-    }
-    // The failed calls are known, and no estimate.
-    return measure == Measure.ERRORS
-        ? new Excess(sum.calls(), sum.amount(), 0, sum.deviations())
-        : sum;
   }
 
   private Origin at(Node service, boolean isProven) {
@@ -202,7 +248,7 @@ final class CauseSearch {
         !when.equals(period)
             && requests.perCall()
                 >= (1 - OWN_ERRORS_SHARE) * service.requests.excess(measure, period).perCall();
-    return wasAsBad ? requests : requests.less(calls(service, when).amount());
+    return wasAsBad ? requests : requests.less(service.calls(measure, when).amount());
   }
 
   /**
@@ -216,40 +262,19 @@ final class CauseSearch {
       Node witness,
       boolean isProven,
       Function<Period, Excess> own) {
-    Predicate<Period> wasHealthy = other -> own.apply(period).isAbsentFrom(own.apply(other));
-    for (LocationAnomaly anomaly : locations) {
-      if (explains(anomaly, witness, site)) {
-        return new Origin(
-            Attribution.causeOf(anomaly), witness.name, distance, true, period, wasHealthy);
-      }
+    Optional<Cause> location = locations.explaining(witness, site, measure, period);
+    if (location.isPresent()) {
+      return in(location.get(), witness, own);
     }
     Cause cause = new Cause(kind, name, measure.signal(), witness.environment(measure, period));
-    return new Origin(cause, site.name, distance, isProven, period, wasHealthy);
+    return new Origin(cause, site.name, distance, isProven, period, wasHealthy(own));
   }
 
-  /**
-   * A location explains a service that runs there, unless its pods elsewhere have the excess too.
-   * It also explains the time that its calls spend in the network.
-   */
-  private boolean explains(LocationAnomaly anomaly, Node service, Node site) {
-    if (Attribution.causeOf(anomaly).signal() != measure.signal()
-        || !anomaly.hosted().contains(service.name)) {
-      return false;
-    }
-    boolean isInCall = !site.equals(service);
-    if (isInCall
-        && (anomaly.services().contains(service.name)
-            || (site.isService() && measure == Measure.LATENCY))) {
-      return true;
-    }
-    Excess all = service.requests.excess(measure, period);
-    Excess elsewhere = service.elsewhere.excessOver(service.requests, measure, period);
-    double inherited =
-        isInCall
-            ? 0
-            : calls(service, period).upperBound() * elsewhere.calls() / Math.max(1, all.calls());
-    return !isOwn(elsewhere.less(elsewhere.spread()), inherited)
-        || !elsewhere.isCertain()
-        || elsewhere.perCall() < all.perCall() / 2;
+  private Origin in(Cause location, Node hosted, Function<Period, Excess> own) {
+    return new Origin(location, hosted.name, distance, true, period, wasHealthy(own));
+  }
+
+  private Predicate<Period> wasHealthy(Function<Period, Excess> own) {
+    return other -> own.apply(period).isAbsentFrom(own.apply(other));
   }
 }

@@ -30,6 +30,11 @@ record Excess(double calls, double amount, double spread, double deviations) {
     return amount > 0 && deviations >= CERTAIN;
   }
 
+  /** Whether it is certain, and calls with at most this excess explain less than half of it. */
+  boolean isOwn(double inheritedMax) {
+    return isCertain() && amount > 2 * inheritedMax;
+  }
+
   /** The highest amount that is plausible. */
   double upperBound() {
     return Math.max(0, amount) + 2 * spread;

@@ -21,6 +21,9 @@ final class Node {
   /** The messages that it sends. Their edges lead to consumers, and have no counts. */
   final CallHistory sends = new CallHistory();
 
+  /** Its requests again, with its exceptions and error records in place of their errors. */
+  final CallHistory errorLogs = new CallHistory();
+
   /** By the name of the other end. */
   final Map<String, Edge> callees = new TreeMap<>();
 
@@ -60,6 +63,48 @@ final class Node {
     return "";
   }
 
+  /** The excess of all calls that it makes. */
+  Excess calls(Measure measure, Period period) {
+    if (measure == Measure.LOSS) {
+      return Excess.NONE;
+    }
+    Excess sum = Excess.NONE.plus(sends.excess(measure, period));
+    for (Edge edge : callees.values()) {
+      sum = sum.plus(edge.excess(measure, period));
+    }
+    // The failed calls are known, and no estimate.
+    return measure == Measure.ERRORS
+        ? new Excess(sum.calls(), sum.amount(), 0, sum.deviations())
+        : sum;
+  }
+
+  /** Whether most of the failed calls to this service have no failed span in it. */
+  boolean hasUnansweredCalls(Period period) {
+    Excess own = requests.excess(Measure.ERRORS, period);
+    Excess seen =
+        callers.values().stream()
+            .map(edge -> edge.calls.excess(Measure.ERRORS, period))
+            .filter(one -> one.amount() > 0)
+            .reduce(Excess.NONE, Excess::plus);
+    return isService()
+        && seen.less(Math.max(0, own.amount())).isSuspect()
+        && seen.amount() > 2 * own.amount();
+  }
+
+  /** Whether it has lost requests, and none of its callers has. */
+  boolean hasOwnLoss(Period period) {
+    return requests.excess(Measure.LOSS, period).isSuspect()
+        && callers.values().stream()
+            .noneMatch(edge -> edge.caller.requests.excess(Measure.LOSS, period).isSuspect());
+  }
+
+  /** Whether it logs new errors throughout a period, while its requests and its calls succeed. */
+  boolean hidesErrors(Period period) {
+    return period.halves().allMatch(half -> errorLogs.excess(Measure.ERRORS, half).isCertain())
+        && !requests.excess(Measure.ERRORS, period).isSuspect()
+        && !calls(Measure.ERRORS, period).isSuspect();
+  }
+
   /** Whether most of its requests come from outside the graph. */
   boolean isEntry() {
     double called =
@@ -85,6 +130,9 @@ final class Node {
     node.requests.transfer(state);
     node.sends.transfer(state);
     node.elsewhere.transfer(state);
+    if (state.hasLostLocations()) {
+      node.errorLogs.transfer(state);
+    }
     state
         .all(
             environments.entrySet(),

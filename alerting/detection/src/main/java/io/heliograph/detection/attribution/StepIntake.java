@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Adds the counts of one step to the histories of a graph.
@@ -26,16 +27,17 @@ record StepIntake(
     Map<Key, Step.Counts> requests = new LinkedHashMap<>();
     Map<Key, Step.Counts> calls = new LinkedHashMap<>();
     Map<Key, Step.Counts> sends = new LinkedHashMap<>();
+    Map<Key, Step.Counts> errorLogs = new HashMap<>();
     for (Step.Counts counts : step.counts()) {
       switch (counts.operation().role()) {
         case SPANS -> sum(requests, "", counts);
         case CALL -> sum(calls, counts.operation().name(), counts);
+        case ERROR_PATTERN -> sum(errorLogs, "", counts);
         default -> {}
       }
     }
     step.sends().forEach(counts -> sum(sends, "", counts));
-    requests.forEach(
-        (key, sum) -> graph.add(key.service).requests.add(now, sum, isAffected.test(key.service)));
+    requests.forEach((key, sum) -> addRequests(key.service, sum, errorLogs.get(key)));
     sends.forEach(
         (key, sum) -> graph.add(key.service).sends.add(now, sum, isAffected.test(key.service)));
     calls.forEach((key, sum) -> {
@@ -44,6 +46,16 @@ record StepIntake(
         edge.calls.add(now, sum, isAffected.test(key.service));
       }
     });
+  }
+
+  private void addRequests(String service, Step.Counts requests, Step.@Nullable Counts errorLogs) {
+    Node node = graph.add(service);
+    long logged = errorLogs == null ? 0 : errorLogs.spans();
+    node.requests.add(step.unixSeconds(), requests, isAffected.test(service));
+    node.errorLogs.add(
+        step.unixSeconds(),
+        new Step.Counts(Operation.NONE, requests.spans(), logged, 0),
+        isAffected.test(service));
   }
 
   void addPods(List<LocationAnomaly> anomalies) {

@@ -152,13 +152,8 @@ public final class IncidentTracker {
     String service = finding.service();
     Optional<OpenIncident> known =
         membership.find(open(), origin, new Period(finding.startUnixSeconds(), unixSeconds));
-    if (known.isEmpty()) {
-      if (!source.canOpen(finding)) {
-        return;
-      }
-      known =
-          open().stream().filter(one -> membership.revealsCause(one, finding, origin)).findFirst();
-      known.ifPresent(one -> one.blameCallee(origin.cause()));
+    if (known.isEmpty() && !source.canOpen(finding)) {
+      return;
     }
     OpenIncident incident = known.orElseGet(() -> create(finding, origin, unixSeconds));
     boolean isOfCause =

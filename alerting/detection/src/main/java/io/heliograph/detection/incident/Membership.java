@@ -3,14 +3,12 @@ package io.heliograph.detection.incident;
 import io.heliograph.detection.Cause;
 import io.heliograph.detection.Finding;
 import io.heliograph.detection.Finding.Period;
-import io.heliograph.detection.Operation;
 import io.heliograph.detection.attribution.Attribution;
 import io.heliograph.detection.attribution.Measure;
 import io.heliograph.detection.attribution.Origin;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The one rule for whether a symptom belongs to an incident. It decides for new symptoms, for those
@@ -75,27 +73,11 @@ record Membership(Attribution attribution) {
                 .noneMatch(one -> one.isOpen() && belongs(one, origin, origin.period())));
   }
 
-  /**
-   * Whether a new error pattern explains an incident of its service's caller. A service can log
-   * errors and return bad responses without a failed span. The counts then blame the caller.
-   */
-  boolean revealsCause(OpenIncident incident, Finding finding, Origin origin) {
-    return finding.operation().role() == Operation.Role.ERROR_PATTERN
-        && !origin.isProven()
-        && origin.cause().kind() == Cause.Kind.SERVICE
-        && incident.cause().kind() == Cause.Kind.SERVICE
-        && incident.measure() == Measure.ERRORS
-        && !incident.hasRecovered()
-        && incident.cause().mayAffect(origin.cause().environment())
-        && Math.abs(finding.startUnixSeconds() - incident.startUnixSeconds()) <= TOLERANCE_SECONDS
-        && attribution.callers(origin.site()).anyMatch(incident.cause().name()::equals);
-  }
-
   /** Thousands of symptoms are checked in each step, so one odd request must not be enough. */
   private boolean isSteady(Finding finding, Origin origin) {
-    long start = origin.period().startUnixSeconds();
-    long end = origin.period().endUnixSeconds();
-    return Stream.of(new Period(start, (start + end) / 2), new Period((start + end) / 2, end))
+    return origin
+        .period()
+        .halves()
         .map(half -> attribution.of(finding, half))
         .allMatch(one -> one.isProven() && one.cause().isSamePlace(origin.cause()));
   }
@@ -167,17 +149,16 @@ record Membership(Attribution attribution) {
             .anyMatch(callee -> reaches(incident, callee));
   }
 
-  /** Whether the incident's cause can act on the site without an anomalous call between them. */
+  /** Whether the incident's cause can act on the site without any call between them. */
   private boolean isUnbounded(OpenIncident incident, Origin origin) {
-    return incident.cause().kind() == Cause.Kind.UNKNOWN
-        || ((incident.cause().kind().isLocation() || isCallerOfCause(incident, origin))
-            && origin.cause().kind() == Cause.Kind.SERVICE
-            && incident.sites.contains(origin.site()));
-  }
-
-  private boolean isCallerOfCause(OpenIncident incident, Origin origin) {
-    return incident.cause().kind() == Cause.Kind.SERVICE
-        && attribution.callers(incident.cause().name()).anyMatch(origin.site()::equals);
+    if (!incident.cause().kind().isLocation()) {
+      return incident.cause().kind() == Cause.Kind.UNKNOWN;
+    }
+    // Once a location is healthy again, the search blames the calls that failed there on their
+    // callees.
+    return (origin.cause().kind() == Cause.Kind.SERVICE && incident.sites.contains(origin.site()))
+        || (incident.hasRecovered()
+            && attribution.callers(origin.site()).anyMatch(incident.sites::contains));
   }
 
   /** Whether a service calls one of the incident's sites, directly or indirectly. */

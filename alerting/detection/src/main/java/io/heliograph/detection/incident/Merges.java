@@ -54,9 +54,7 @@ record Merges(Attribution attribution, List<OpenIncident> incidents, long unixSe
   }
 
   private void review(OpenIncident incident, Origin origin) {
-    boolean isWide =
-        incident.cause().kind().isLocation() || incident.cause().kind() == Cause.Kind.UNKNOWN;
-    if (isWide && !origin.cause().kind().isLocation()) {
+    if (isWide(incident.cause()) && !isWide(origin.cause())) {
       return;
     }
     List<OpenIncident> others =
@@ -78,6 +76,10 @@ record Merges(Attribution attribution, List<OpenIncident> incidents, long unixSe
     }
   }
 
+  private static boolean isWide(Cause cause) {
+    return cause.kind().isLocation() || cause.kind() == Cause.Kind.UNKNOWN;
+  }
+
   /** A fault does not become part of a later one, nor a proven one part of an earlier one. */
   private static boolean mayMerge(OpenIncident incident, OpenIncident other) {
     return other.startUnixSeconds() <= incident.openedUnixSeconds() + Membership.TOLERANCE_SECONDS
@@ -89,8 +91,7 @@ record Merges(Attribution attribution, List<OpenIncident> incidents, long unixSe
   private static boolean isBetter(Origin origin, OpenIncident incident) {
     return origin.isProven()
         && (!incident.isProven()
-            || (origin.cause().kind().isLocation()
-                && !origin.cause().isSamePlace(incident.cause())));
+            || (isWide(origin.cause()) && !origin.cause().isSamePlace(incident.cause())));
   }
 
   /** The other's cause explains the incident's, unless only the latter is proven. */

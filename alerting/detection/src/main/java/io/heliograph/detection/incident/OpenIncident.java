@@ -135,12 +135,6 @@ final class OpenIncident {
     }
   }
 
-  /** Moves the cause one call further from the symptoms so far. */
-  void blameCallee(Cause callee) {
-    members().filter(one -> one.distance < Member.FAR).forEach(one -> one.distance++);
-    blame(callee, isProven);
-  }
-
   void add(OpenAlert alert) {
     Optional<OpenAlert> same = alert.isOpen() ? openAlert(alert.service()) : Optional.empty();
     same.ifPresentOrElse(known -> known.addAll(alert), () -> alerts.add(alert));

@@ -7,14 +7,17 @@ import io.heliograph.base.location.LocationComparison;
 import io.heliograph.base.location.PodGroup;
 import io.heliograph.detection.Operation;
 import io.heliograph.detection.Step;
+import io.heliograph.detection.location.LocationActivity.Place;
 import io.heliograph.detection.model.State;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Keeps the recent requests and the baseline of each pod, and runs the {@link LocationComparison}
@@ -39,6 +42,7 @@ public final class LocationMonitor {
   private final Map<Location, Integer> ages = new TreeMap<>();
 
   private final List<LocationAnomaly> anomalies = new ArrayList<>();
+  private final LocationActivity activity = new LocationActivity();
   private int trainedSteps;
 
   /**
@@ -49,7 +53,10 @@ public final class LocationMonitor {
    */
   public void step(Step step, boolean hasSymptoms) {
     groups.values().forEach(this::age);
-    groups.values().removeIf(group -> group.now().isEmpty() && group.before().isEmpty());
+    if (groups.values().removeIf(group -> group.now().isEmpty() && group.before().isEmpty())) {
+      activity.retain(
+          groups.keySet().stream().map(PodGroup.Key::environment).collect(Collectors.toSet()));
+    }
     if (!step.placements().isEmpty()) {
       observe(step);
       trainedSteps = Math.min(TRAINING_STEPS, trainedSteps + 1);
@@ -63,6 +70,31 @@ public final class LocationMonitor {
   /** The anomalies after the last step, the strongest location first. */
   public List<LocationAnomaly> anomalies() {
     return List.copyOf(anomalies);
+  }
+
+  /** The places that send no spans, the most pods first. A zone's only node precedes the zone. */
+  public List<SilentLocation> silent() {
+    Map<Place, Integer> seconds = activity.silentSeconds();
+    if (seconds.isEmpty()) {
+      return List.of();
+    }
+    Map<Place, List<String>> hosted =
+        new TreeMap<>(
+            Comparator.comparing(Place::location).reversed().thenComparing(Place::environment));
+    for (PodGroup.Key pod : groups.keySet()) {
+      for (Location location : pod.locations()) {
+        Place place = new Place(location, pod.environment());
+        if (seconds.containsKey(place)) {
+          hosted.computeIfAbsent(place, _ -> new ArrayList<>()).add(pod.service());
+        }
+      }
+    }
+    return hosted.entrySet().stream()
+        .map(one ->
+            new SilentLocation(
+                one.getKey().location(), seconds.getOrDefault(one.getKey(), 0), one.getValue()))
+        .sorted(Comparator.comparingInt(one -> -one.hosted().size()))
+        .toList();
   }
 
   /** Removes all data of the matching services. */
@@ -88,6 +120,7 @@ public final class LocationMonitor {
   private void observe(Step step) {
     Map<Operation, Step.Placement> placements = HashMap.newHashMap(step.placements().size());
     step.placements().forEach(one -> placements.put(one.instance(), one));
+    List<PodGroup.Key> reported = new ArrayList<>();
     for (Step.Counts counts : step.counts()) {
       Step.Placement pod = placements.get(counts.operation());
       if (pod != null && counts.spans() > 0) {
@@ -100,8 +133,10 @@ public final class LocationMonitor {
                 (double) counts.spans(),
                 (double) counts.errors(),
                 counts.sumLogMillis() / counts.spans());
+        reported.add(key);
       }
     }
+    activity.step(reported);
   }
 
   private void compare() {
@@ -120,6 +155,9 @@ public final class LocationMonitor {
     anomalies.addAll(format.anomalies(anomalies));
     for (LocationAnomaly anomaly : anomalies) {
       ages.put(anomaly.location(), state.of(ages.getOrDefault(anomaly.location(), 0)));
+    }
+    if (state.hasLostLocations()) {
+      activity.transfer(state);
     }
   }
 }

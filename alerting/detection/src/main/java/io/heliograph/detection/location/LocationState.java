@@ -11,7 +11,7 @@ import java.util.Set;
 
 /** Transfers the parts of a {@link LocationMonitor}, with the results of {@link State#all}. */
 record LocationState(State state) {
-  private static final Location BLANK = new Location(Location.Kind.NODE, "");
+  static final Location BLANK = new Location(Location.Kind.NODE, "");
 
   List<PodGroup> groups(Collection<PodGroup> groups) {
     return state.all(groups, () -> new PodGroup(new PodGroup.Key("", "", List.of())), this::group);
@@ -41,7 +41,7 @@ record LocationState(State state) {
     return new PodGroup(key, group.now(), group.before());
   }
 
-  private Location location(Location location) {
+  Location location(Location location) {
     return new Location(
         constant(location.kind(), Location.Kind.ALL), state.verbatim(location.name()));
   }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class State {
 
   /** Increment when the content changes, or when the same steps would train a different model. */
-  public static final int VERSION = 8;
+  public static final int VERSION = 9;
 
   private final @Nullable ByteArrayDataOutput out;
   private final ByteArrayDataInput in;
@@ -90,6 +90,13 @@ public final class State {
   /** Whether the state has the causes of incidents, their evidence, and idle steps (version 8+). */
   public boolean hasCauses() {
     return version >= 8;
+  }
+
+  /**
+   * Whether the state has silent and lost locations, and the error logs of services (version 9+).
+   */
+  public boolean hasLostLocations() {
+    return version >= 9;
   }
 
   public long of(long value) {
