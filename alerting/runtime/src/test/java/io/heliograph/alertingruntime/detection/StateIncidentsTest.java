@@ -259,17 +259,14 @@ class StateIncidentsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"STATE_SILENT, 0, 34", "STATE_FAILING, 0.12, 42", "STATE_FAILING, 1, 6"})
-  void quietServiceOfALargeTenant_needsMoreEvidence(
-      SubjectState.State kind, double errorRatio, int minutes) throws Exception {
-    activeCount = 1_200;
-    SubjectState.Builder state = state("sync", kind);
-    state.getCurrentBuilder().setErrorRatio(errorRatio).setRequestsPerSecond(0.05);
-    state.getBaselineBuilder().setRequestsPerSecond(0.05);
+  @CsvSource({"10, 1", "1200, 0"})
+  void stateOfALargeTenant_needsMoreEvidence(int services, int incidents) throws Exception {
+    activeCount = services;
+    SubjectState.Builder state = state("sync", STATE_SLOW).setChancePerDay(0.005);
 
-    check(minutes - 1, state);
-    assertThat(openIncidents()).isEmpty();
-    check(1, state);
+    check(30, state);
+    assertThat(openIncidents()).hasSize(incidents);
+    check(1, state.setChancePerDay(1e-6));
     assertThat(openIncidents()).hasSize(1);
   }
 

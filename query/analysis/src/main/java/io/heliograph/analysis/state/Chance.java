@@ -29,6 +29,9 @@ final class Chance {
 
   private static final int RATE_STEPS = 40;
 
+  /** A history this short needs all its steps for a variance. */
+  private static final int SHORT_STEPS_MAX = 5;
+
   /** The shares of random arrivals that fit a schedule, if steps are very narrow or very wide. */
   private static final double FIT_MIN = 0.2;
 
@@ -73,10 +76,11 @@ final class Chance {
    * The first and the last step are omitted, because the work may have begun or ended within them.
    */
   static double burstSize(List<Requests> steps) {
-    if (steps.size() < 3) {
+    if (steps.isEmpty()) {
       return 1;
     }
-    List<Requests> latest = latest(steps.subList(1, steps.size() - 1));
+    int omitted = steps.size() > SHORT_STEPS_MAX ? 1 : 0;
+    List<Requests> latest = latest(steps.subList(omitted, steps.size() - omitted));
     double rate = samples(latest) / nanos(latest);
     double squares = 0;
     long end = latest.getFirst().start();
