@@ -39,7 +39,6 @@ final class AlertingServer implements AutoCloseable {
 
   static final String TENANT = "default";
 
-  private static final InstantSource CLOCK = InstantSource.system();
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   final SwitchedLease lease;
@@ -52,6 +51,10 @@ final class AlertingServer implements AutoCloseable {
   private final SelfTelemetry telemetry;
 
   AlertingServer(Path directory, IngestLog log, Map<String, String> options) {
+    this(directory, log, options, InstantSource.system());
+  }
+
+  AlertingServer(Path directory, IngestLog log, Map<String, String> options, InstantSource clock) {
     Settings settings = Settings.resolve(Optional.empty(), Map.of(), options);
     storage =
         open.add(
@@ -59,7 +62,7 @@ final class AlertingServer implements AutoCloseable {
                 StoreConfigs.storage(settings),
                 directory,
                 new Storage.Environment(
-                    CLOCK,
+                    clock,
                     System::nanoTime,
                     new SplittableRandom(1),
                     LaneThreads.ofConsumer(Runnable::run),
@@ -76,9 +79,9 @@ final class AlertingServer implements AutoCloseable {
                 DeadLetterDirectory.open(
                     directory.resolve(DataDirectory.SET_ASIDE), log.incarnation(), "test"),
                 System::nanoTime));
-    telemetry = open.add(SelfTelemetry.start(log, CLOCK, "test", false));
+    telemetry = open.add(SelfTelemetry.start(log, clock, "test", false));
     lease = new SwitchedLease(log);
-    documents = new LoggedDocuments(log, storage.documents(), CLOCK, TIMEOUT);
+    documents = new LoggedDocuments(log, storage.documents(), clock, TIMEOUT);
     incidents =
         new Incidents(
             storage.documents(), documents, RetentionGuard.none(), _ -> ServiceNames.NONE);
@@ -96,7 +99,7 @@ final class AlertingServer implements AutoCloseable {
                 () -> true,
                 secrets,
                 lease,
-                CLOCK),
+                clock),
             telemetry.api().getMeter("test"),
             open);
   }

@@ -2,10 +2,12 @@ package io.heliograph.server;
 
 import io.heliograph.cluster.Lease;
 import io.heliograph.ingestlog.AppendResult;
+import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.IngestLog;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 /**
  * A lease that the test grants and revokes. Its log rejects appends as a real one does.
@@ -17,6 +19,7 @@ final class SwitchedLease implements Lease {
   private volatile long epoch;
   private volatile long lastEpoch;
   private volatile Duration unavailable = Duration.ZERO;
+  private volatile Predicate<IngestFrame> isTooLate = _ -> false;
 
   SwitchedLease(IngestLog log) {
     fenced =
@@ -27,6 +30,10 @@ final class SwitchedLease implements Lease {
                 (proxy, method, arguments) -> {
                   if (method.getName().equals("equals")) {
                     return false;
+                  }
+                  if (method.getName().equals("append")
+                      && isTooLate.test((IngestFrame) arguments[0])) {
+                    hold(0);
                   }
                   if (!method.getName().equals("append") || isHeld()) {
                     return method.invoke(log, arguments);
@@ -42,6 +49,11 @@ final class SwitchedLease implements Lease {
     epoch = next;
     lastEpoch = next;
     unavailable = Duration.ZERO;
+  }
+
+  /** Takes it away just before a matching frame is appended. */
+  void loseBefore(Predicate<IngestFrame> frames) {
+    isTooLate = frames;
   }
 
   /** Simulates a long outage of the log, until the next {@link #hold}. */
