@@ -10,7 +10,7 @@ import java.util.List;
  *
  * <p>Example: a service had 120 requests in four hours, and none in the 40 min since. For
  * independent requests, that has a probability of 1 in 100 million. But they came in 24 bursts, so
- * it is 1 in 40. Each of a day's 144 bursts can be followed by such a pause, which makes 3.6 per
+ * it is 1 in 30. Each of a day's 144 bursts can be followed by such a pause, which makes 4.8 per
  * day.
  */
 final class Chance {
@@ -32,32 +32,22 @@ final class Chance {
   /** A history this short needs all its steps for a variance. */
   private static final int SHORT_STEPS_MAX = 5;
 
-  /** The shares of random arrivals that fit a schedule, if steps are very narrow or very wide. */
-  private static final double FIT_MIN = 0.2;
-
-  private static final double FIT_MAX = 0.8;
-
   private Chance() {}
 
   /**
    * The chance of the pause after some steps, for bursts that arrive at random with an unknown
    * rate.
-   *
-   * @param interval that of a guessed schedule, or 0. Random arrivals must then also have fitted it
    */
-  static double ofSilence(WorkKind kind, List<Requests> steps, long end, long interval) {
-    if (steps.isEmpty() || (kind == WorkKind.RUNS && interval > 0)) {
+  static double ofSilence(List<Requests> steps, long end) {
+    if (steps.isEmpty()) {
       return 0;
     }
     List<Requests> latest = latest(steps);
     double bursts = samples(latest) / burstSize(steps);
     double nanos = nanos(latest);
-    double probability = Math.pow(1 + (double) (end - steps.getLast().end()) / nanos, -bursts);
-    if (interval > 0) {
-      for (Requests step : latest) {
-        probability *= Math.min(FIT_MAX, FIT_MIN + (double) step.nanos() / (double) interval);
-      }
-    }
+    double evidence = bursts * Math.log1p((double) (end - steps.getLast().end()) / nanos);
+    // The burst size is an estimate too, so the tail is that of Student's distribution.
+    double probability = Math.pow(1 + 2 * evidence / RATE_STEPS, -RATE_STEPS / 2.0);
     return perDay(probability, bursts / nanos);
   }
 

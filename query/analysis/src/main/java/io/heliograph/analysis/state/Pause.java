@@ -241,7 +241,7 @@ final class Pause {
 
   /** See {@link Chance}. A job's runs are not random. */
   double chancePerDay() {
-    return timetable.isPresent() ? 0 : Chance.ofSilence(kind, steps, end, 0);
+    return timetable.isPresent() ? 0 : Chance.ofSilence(steps, end);
   }
 
   Optional<Symptom> symptom() {

@@ -7,7 +7,6 @@ import io.heliograph.tracestore.red.DurationBuckets;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -28,9 +27,8 @@ class ChanceTest {
     }
   }
 
-  private double ofSilence(int minutes, int intervalMinutes) {
-    return Chance.ofSilence(
-        WorkKind.REQUESTS, steps, now + minutes * MINUTE, intervalMinutes * MINUTE);
+  private double ofSilence(int minutes) {
+    return Chance.ofSilence(steps, now + minutes * MINUTE);
   }
 
   @ParameterizedTest
@@ -38,16 +36,8 @@ class ChanceTest {
   void twentyMissingRequests_areASilence_unlessTheyComeInBursts(int burst, boolean isShown) {
     add(120 / burst, 2 * burst, burst, 4);
 
-    assertThat(ofSilence(40, 0) <= Chance.SHOWN_MAX).isEqualTo(isShown);
-    assertThat(ofSilence(240, 0)).isLessThan(NOTIFIED_MAX);
-  }
-
-  @Test
-  void oneMissingRequest_isEnoughOnlyWithASchedule() {
-    add(20, 60, 1, 4);
-
-    assertThat(ofSilence(80, 0)).isGreaterThan(1);
-    assertThat(ofSilence(80, 60)).isLessThan(NOTIFIED_MAX);
+    assertThat(ofSilence(40) <= Chance.SHOWN_MAX).isEqualTo(isShown);
+    assertThat(ofSilence(300)).isLessThan(NOTIFIED_MAX);
   }
 
   @ParameterizedTest
