@@ -60,6 +60,7 @@ public final class HeliographCli {
           .put("metrics", MetricsCommand::new)
           .put("analyze", AnalyzeCommand::new)
           .put("hosts", HostsCommand::new)
+          .put("pods", PodsCommand::new)
           .put("clocks", ClocksCommand::new)
           .put("latency", LatencyCommand::new)
           .put("services", ServicesCommand::new)

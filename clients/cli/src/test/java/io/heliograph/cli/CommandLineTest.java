@@ -73,6 +73,7 @@ class CommandLineTest {
         "logs",
         "metrics",
         "hosts",
+        "pods",
         "clocks",
         "latency",
         "services",

@@ -65,6 +65,7 @@ class HostileAnswersTest {
           "metrics up+1 --since 1h",
           "metrics up+1 -o json",
           "hosts",
+          "pods cart",
           "hosts x",
           "clocks --windows",
           "latency a b --by name",

@@ -19,6 +19,7 @@ import io.heliograph.api.v1.HostServiceGrpc;
 import io.heliograph.api.v1.LatencyServiceGrpc;
 import io.heliograph.api.v1.LogServiceGrpc;
 import io.heliograph.api.v1.MetricServiceGrpc;
+import io.heliograph.api.v1.PodServiceGrpc;
 import io.heliograph.api.v1.RetentionServiceGrpc;
 import io.heliograph.api.v1.SloServiceGrpc;
 import io.heliograph.api.v1.StateServiceGrpc;
@@ -46,6 +47,7 @@ public final class HostileApi {
           RetentionServiceGrpc.getServiceDescriptor(),
           LatencyServiceGrpc.getServiceDescriptor(),
           HostServiceGrpc.getServiceDescriptor(),
+          PodServiceGrpc.getServiceDescriptor(),
           CorrelationServiceGrpc.getServiceDescriptor(),
           SloServiceGrpc.getServiceDescriptor(),
           ErrorServiceGrpc.getServiceDescriptor(),

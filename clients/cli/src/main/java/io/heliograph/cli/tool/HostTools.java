@@ -6,13 +6,17 @@ import io.heliograph.api.v1.Host;
 import io.heliograph.api.v1.HostServiceGrpc;
 import io.heliograph.api.v1.ListHostsRequest;
 import io.heliograph.api.v1.ListHostsResponse;
+import io.heliograph.api.v1.ListPodsRequest;
+import io.heliograph.api.v1.ListPodsResponse;
+import io.heliograph.api.v1.PodServiceGrpc;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.cli.view.HostTables;
+import io.heliograph.cli.view.PodTables;
 import io.heliograph.client.HeliographClient;
 import java.util.List;
 import java.util.Map;
 
-/** The tool for hosts and pods. */
+/** The tools for hosts and pods. */
 record HostTools(HeliographClient client, Links links) {
 
   List<Tool> all() {
@@ -41,7 +45,32 @@ record HostTools(HeliographClient client, Links links) {
                 .filter()
                 .range("1h")
                 .limit(50, 1_000, "Hosts or pods."),
-            this::respond));
+            this::respond),
+        new Tool(
+            "list_pods",
+            "Show a service's pods",
+            """
+            Shows why a service in Kubernetes is down or short of replicas: its pods with their \
+            status (such as a crash loop, OOM kill, failed image pull or lost node), restarts and \
+            limits, its recent events, and log searches for crashed containers.\
+            """,
+            new Schema(ListPodsRequest.getDescriptor())
+                .requiredField("service", "A service, or a workload without telemetry.")
+                .field("environment")
+                .text("until", "The time of the statuses: 15m (ago) or RFC 3339. Default: now.")
+                .limit(20, 1_000, "Pods."),
+            this::listPods));
+  }
+
+  private void listPods(ToolArguments arguments, BoundedPage page) {
+    ListPodsRequest request =
+        arguments
+            .fill(ListPodsRequest.newBuilder())
+            .setEndUnixNano(arguments.openRange().getEndUnixNano())
+            .setLimit(PodTables.LIMIT_MAX)
+            .build();
+    ListPodsResponse response = client.stub(PodServiceGrpc::newBlockingStub).listPods(request);
+    PodTables.print(response, page);
   }
 
   private void respond(ToolArguments arguments, BoundedPage page) {

@@ -32,19 +32,20 @@ public final class HostTables {
   private HostTables() {}
 
   /**
-   * One row per host or pod. Those with a high utilization come first, unless the request has an
-   * order.
+   * One row per host or pod. Those with an abnormal condition or a high utilization come first,
+   * unless the request has an order.
    */
   public static void list(ListHostsRequest request, ListHostsResponse response, Page page) {
-    Predicate<Host> isFirst = host -> request.getOrderBy().isEmpty() && isHigh(host);
+    Predicate<Host> isFirst = host -> request.getOrderBy().isEmpty() && isAbnormal(host);
     page.list(
         rows(response.getHostsList(), request.getPods(), isFirst, page)
             .withTotal(response.getTotalCount()));
   }
 
-  private static boolean isHigh(Host host) {
-    return host.getUsageMap().entrySet().stream()
-        .anyMatch(usage -> usage.getKey().endsWith("_utilization") && usage.getValue() >= HIGH);
+  private static boolean isAbnormal(Host host) {
+    return host.getCondition().getAbnormal()
+        || host.getUsageMap().entrySet().stream()
+            .anyMatch(usage -> usage.getKey().endsWith("_utilization") && usage.getValue() >= HIGH);
   }
 
   private static Listing rows(
@@ -60,7 +61,8 @@ public final class HostTables {
             ">WRITE",
             ">RECEIVE",
             ">TRANSMIT",
-            "~SERVICES");
+            "~SERVICES",
+            "STATUS");
     for (Host host : hosts) {
       list.row(
           isFirst.test(host),
@@ -72,9 +74,17 @@ public final class HostTables {
           usage(host, "disk_write"),
           usage(host, "network_receive"),
           usage(host, "network_transmit"),
-          Listing.names(host.getServicesList(), page));
+          Listing.names(host.getServicesList(), page),
+          status(host));
     }
-    return list;
+    return list.withOptionalLastColumn();
+  }
+
+  private static String status(Host host) {
+    return Formats.printable(host.getCondition().getLabel())
+        + (host.getRestartCount() > 0
+            ? ", " + Formats.count(host.getRestartCount(), "restart")
+            : "");
   }
 
   /** Prints one host: its services, its measures over the range, and its pods. */
@@ -82,6 +92,12 @@ public final class HostTables {
     Host host = response.getHost();
     page.title(host.getPod() ? "pod" : "host");
     page.line(name(host) + " at " + Formats.timeSeconds(response.getTimeUnixNano()));
+    if (host.hasCondition()) {
+      page.line("status: " + PodTables.describe(host.getCondition()));
+    }
+    if (host.hasRestartCount()) {
+      page.line("restarts: " + host.getRestartCount());
+    }
     if (!host.getNode().isEmpty()) {
       page.line("node: " + Formats.printable(host.getNode()));
     }
@@ -105,7 +121,7 @@ public final class HostTables {
     }
     if (response.getPodsCount() > 0) {
       page.title("pods");
-      page.list(rows(response.getPodsList(), true, HostTables::isHigh, page));
+      page.list(rows(response.getPodsList(), true, HostTables::isAbnormal, page));
     }
   }
 
@@ -129,9 +145,15 @@ public final class HostTables {
   }
 
   private static String name(Host host) {
-    String namespace = host.getNamespace().isEmpty() ? "" : host.getNamespace() + "/";
-    String cluster = host.getCluster().isEmpty() ? "" : " (" + host.getCluster() + ")";
-    return Formats.printable(namespace + host.getName() + cluster);
+    return name(host.getCluster(), host.getNamespace(), host.getName());
+  }
+
+  /** Such as {@code shop/cart-0 (eu-1)}. */
+  static String name(String cluster, String namespace, String name) {
+    return Formats.printable(
+        (namespace.isEmpty() ? "" : namespace + "/")
+            + name
+            + (cluster.isEmpty() ? "" : " (" + cluster + ")"));
   }
 
   private static UsageOrigin origin(Host host, String measure) {
