@@ -127,6 +127,7 @@ test.each([
   ["Collector", "collector.yaml"],
   ["Log files", "log-files.sh"],
   ["Tail sampling", "tail-sampling.sh"],
+  ["Kubernetes", "kubernetes.sh"],
   ["Prometheus", "prometheus.yaml"],
   ["Grafana", "grafana.yaml"],
 ])("the lines for %s are those that the tests of clients run", (name, file) => {
@@ -196,8 +197,11 @@ test("the Collector's pipelines name what is configured", () => {
 
 test("all Collector recipes have the same exporter, which outwaits a stall of Kafka", () => {
   const exporter = /^exporters:\n.*?key_file.*?$/ms;
+  // Helm values have it one level deeper.
+  const configOf = (file: string) =>
+    file.includes("\nconfig:") ? file.replace(/^ {2}/gm, "") : file;
   const recipes = LANGUAGES.filter(({ file }) => file.includes("pipelines:"));
-  const distinct = new Set(recipes.map(({ file }) => exporter.exec(file)?.[0]));
+  const distinct = new Set(recipes.map(({ file }) => exporter.exec(configOf(file))?.[0]));
   expect([...distinct]).toEqual([expect.stringContaining("timeout: 45s")]);
 });
 

@@ -6,7 +6,7 @@ import go from "./commands/go.sh?raw";
 import grafana from "./commands/grafana.yaml?raw";
 import hosts from "./commands/hosts.yaml?raw";
 import java from "./commands/java.sh?raw";
-import kubernetes from "./commands/kubernetes.yaml?raw";
+import kubernetes from "./commands/kubernetes.sh?raw";
 import logFiles from "./commands/log-files.sh?raw";
 import nodeExporter from "./commands/node-exporter.yaml?raw";
 import node from "./commands/node.sh?raw";
@@ -177,7 +177,7 @@ export const LANGUAGES: readonly Language[] = [
   },
   {
     name: "Kubernetes",
-    note: "Run otelcol-k8s with this configuration as a DaemonSet. Set K8S_NODE_NAME to spec.nodeName, and OTEL_RESOURCE_ATTRIBUTES to k8s.node.name=$(K8S_NODE_NAME). Its service account needs get on nodes/stats and nodes/pods (nodes/proxy before Kubernetes 1.33). Nodes and pods appear under Hosts. Needs Collector 0.153 or newer.",
+    note: "Installs the Collector's official Helm chart twice: for the cluster's pod statuses and events, and for each node's usage and container logs. Check that pods can reach the endpoint below. Your services then send OTLP to otel-node.otel, port 4317 or 4318. Before Kubernetes 1.33, replace nodes/pods with nodes/proxy.",
     file: kubernetes,
   },
   {
