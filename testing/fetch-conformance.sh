@@ -39,3 +39,6 @@ copy cmd/jaeger/internal/extension/jaegerquery/internal/apiv3/snapshots conforma
 
 fetch open-telemetry/opentelemetry-proto ac2c4b5d1f3a6079de62f9afec860158ecc8af09
 copy examples data/otlp
+
+fetch open-telemetry/opentelemetry-helm-charts dd5665c06f376c00a5e2147aa84b70c3d105ecfb
+copy charts/opentelemetry-collector conformance/collector-chart
