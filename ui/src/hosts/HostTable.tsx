@@ -10,6 +10,7 @@ import sections from "../controls/sections.module.css";
 import { ServiceSquare } from "../controls/text";
 import { formatWall } from "../time/format";
 import { Spark } from "../traces/Spark";
+import { Condition } from "./Condition";
 import {
   COLUMNS,
   isHigh,
@@ -38,6 +39,7 @@ interface HostTableProps {
 /** Hosts or pods with their usage and services. */
 export function HostTable({ hosts, arePods, shared, at, sorting }: HostTableProps) {
   const columns = COLUMNS.filter((one) => !arePods || !one.title.startsWith("Disk "));
+  const hasConditions = hosts.some((host) => host.condition);
   useRowKeys();
   const head = (title: string, key: string) => (
     <th
@@ -59,6 +61,12 @@ export function HostTable({ hosts, arePods, shared, at, sorting }: HostTableProp
       <thead>
         <tr>
           {head(arePods ? "Pod" : "Host", "name")}
+          {hasConditions && (
+            <th scope="col" className={sections.address}>
+              Status
+            </th>
+          )}
+          {hasConditions && arePods && <th scope="col">Restarts</th>}
           {columns.map((column) => head(column.title, sortKeyOf(column, arePods)))}
           {arePods && (
             <th scope="col" className={sections.address}>
@@ -79,10 +87,20 @@ export function HostTable({ hosts, arePods, shared, at, sorting }: HostTableProp
               </Link>{" "}
               <small className="text3">{plainText(placeOf(host))}</small>
             </th>
+            {hasConditions && (
+              <td className={sections.address}>
+                <Condition condition={host.condition} />
+              </td>
+            )}
+            {hasConditions && arePods && <td>{host.restartCount}</td>}
             {Object.keys(host.usage).length === 0 ? (
               <td colSpan={columns.length} className={`${sections.address} text3`}>
                 <IfComplete>
-                  {host.lastSeen ? `No data since ${formatWall(host.lastSeen)}` : "No metrics"}
+                  {host.lastSeen
+                    ? `No data since ${formatWall(host.lastSeen)}`
+                    : host.condition
+                      ? "No usage metrics"
+                      : "No metrics"}
                 </IfComplete>
               </td>
             ) : (

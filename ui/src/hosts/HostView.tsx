@@ -11,6 +11,7 @@ import sections from "../controls/sections.module.css";
 import { Failure, LoadingBar } from "../controls/states";
 import { StatusBar } from "../controls/StatusBar";
 import { formatWall } from "../time/format";
+import { Condition } from "./Condition";
 import { HostCharts } from "./HostCharts";
 import { HostTable, keyOf, placeOf, searchOf, ServiceLinks, Usage } from "./HostTable";
 import { COLUMNS, originText, uncertaintyText, usageText } from "./measures";
@@ -86,6 +87,23 @@ function Details({ details, shared, at }: DetailsProps) {
           <dt>At</dt>
           <dd>{formatWall(time)}</dd>
         </div>
+        {host.condition && (
+          <div>
+            <dt>Status</dt>
+            <dd>
+              <Condition condition={host.condition} />
+            </dd>
+            <dd>
+              <small>{plainText(host.condition.reason)}</small>
+            </dd>
+          </div>
+        )}
+        {host.restartCount !== undefined && (
+          <div>
+            <dt>Restarts</dt>
+            <dd>{host.restartCount}</dd>
+          </div>
+        )}
         {COLUMNS.filter((column) => usageText(host, column) !== "").map((column) => (
           <div key={column.title}>
             <dt>{column.title}</dt>

@@ -42,6 +42,7 @@ export function tilesOf(
     const describe = (one: Column) => `${one.title} ${usageText(host, one) || "unknown"}`;
     const problem = [
       origins.includes(host.name) && "cause of an incident",
+      host.condition?.abnormal && host.condition.label.toLowerCase(),
       Object.keys(host.usage).length === 0 &&
         host.lastSeen > 0n &&
         `no data since ${formatWall(host.lastSeen)}`,

@@ -12,7 +12,7 @@ import { SpanPlot, type Behind } from "../traces/SpanPlot";
 import type { Compared } from "./comparison";
 import type { Deploy } from "../traces/deploys";
 import { drawBaseline } from "./drawBaseline";
-import { isAbnormal, windowText, withCurrent } from "./health";
+import { hasCurrentFigures, windowText, withCurrent } from "./health";
 import type { useServiceChart } from "./useService";
 import css from "./services.module.css";
 
@@ -120,7 +120,8 @@ function Figure({
         <span>
           <b>{formatRate(now.count, seconds)}</b>{" "}
           <small>
-            {health && isAbnormal(health) ? windowText(health) : "average"} {ifComplete(rateChange)}
+            {health && hasCurrentFigures(health) ? windowText(health) : "average"}{" "}
+            {ifComplete(rateChange)}
           </small>
         </span>
       );

@@ -40,9 +40,14 @@ export function windowText({ window }: Health): string {
   return `last ${formatStep(Number(window.end - window.start))}`;
 }
 
+/** An abnormal workload without spans has no window, and so no figures. */
+export function hasCurrentFigures(health: Health): boolean {
+  return isAbnormal(health) && health.window.end > health.window.start;
+}
+
 /** The current figures of an abnormal subject, scaled to a range whose average would understate them. */
 export function currentFigures(health: Health | undefined, seconds: number) {
-  if (health === undefined || !isAbnormal(health)) {
+  if (health === undefined || !hasCurrentFigures(health)) {
     return undefined;
   }
   const { requestsPerSecond, errorRatio, p50Nanos, p99Nanos } = health.current;

@@ -1,0 +1,114 @@
+import { readFileSync } from "node:fs";
+import { gunzipSync } from "node:zlib";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { hasChromium, openBrowser, type OpenBrowser } from "./support/browser";
+import { testPage } from "./support/pageCheck";
+
+const url = process.env.HELIOGRAPH_URL;
+if (url === undefined) {
+  console.log("skipped: no HELIOGRAPH_URL (Kubernetes pods against a running server)");
+}
+
+const CAPTURES = new URL("../../testing/system/src/test/resources/kubernetes/", import.meta.url);
+const SECONDS = /(?<=UnixNano":")\d{10}/g;
+const END_SECONDS = Math.floor(Date.now() / 1e3) - 10;
+const TENANT = `pods-${END_SECONDS}`;
+const iso = (seconds: number) => new Date(seconds * 1e3).toISOString();
+// Conditions expire, so the pages show a fixed time.
+const SEARCH = `tenant=${TENANT}&from=${iso(END_SECONDS - 900)}&to=${iso(END_SECONDS + 5)}`;
+
+const captured = (signal: string) =>
+  gunzipSync(readFileSync(new URL(`collector-${signal}.jsonl.gz`, CAPTURES))).toString();
+
+async function post(path: string, body: string): Promise<void> {
+  const headers = {
+    "x-scope-orgid": TENANT,
+    "content-type": "application/json",
+    "x-heliograph-consistency": "strong",
+  };
+  const response = await fetch(url + path, { method: "POST", headers, body });
+  expect(response.status, await response.text()).toBe(200);
+}
+
+/** A line per minute from each run of a pod's container. */
+function containerLogs(pod: string) {
+  return [0, 1, 2, 3, 4, 5, 6].map((run) => {
+    const resource = {
+      "k8s.namespace.name": "shop",
+      "k8s.pod.name": pod,
+      "k8s.container.name": "app",
+      "k8s.container.restart_count": String(run),
+      "service.name": "pricing",
+      "service.namespace": "shop",
+    };
+    const logRecords = [0, 1, 2, 3, 4, 5].map((minutes) => ({
+      timeUnixNano: `${END_SECONDS - 60 * minutes}000000000`,
+      body: { stringValue: "loading all prices" },
+    }));
+    const attributes = Object.entries(resource).map(([key, stringValue]) => ({
+      key,
+      value: { stringValue },
+    }));
+    return { resource: { attributes }, scopeLogs: [{ logRecords }] };
+  });
+}
+
+/** The metrics and events are requests of the real Collector; see testing/kubernetes. */
+describe.skipIf(!hasChromium || url === undefined)("Kubernetes pods of a running server", () => {
+  let browser: OpenBrowser;
+
+  beforeAll(async () => {
+    const metrics = captured("metrics");
+    const shift = END_SECONDS - Number(metrics.match(SECONDS)?.toSorted().at(-1));
+    for (const signal of ["metrics", "logs"]) {
+      const moved = captured(signal).replace(SECONDS, (time) => String(Number(time) + shift));
+      for (const request of moved.trim().split("\n")) {
+        await post(`/v1/${signal}`, request);
+      }
+    }
+    const pod = metrics.match(/pricing-\w+-\w+/g)?.at(-1) ?? "";
+    await post("/v1/logs", JSON.stringify({ resourceLogs: containerLogs(pod) }));
+    await post("/api/heliograph/v1/HostService/ListHosts", "{}");
+    browser = await openBrowser();
+  });
+  afterAll(() => browser?.close());
+
+  test("a service's page names an OOM kill, and links to the last log lines", async () => {
+    const page = await browser.blankTab();
+    await page.goto(`${url}/services/pricing?${SEARCH}`);
+    const row = page.getByRole("table", { name: "Pods" }).locator("tbody tr");
+    expect(await row.innerText()).toMatch(/OOM killed\s+\d\s+0.5 CPU · 512 MiB\s+node-a/);
+    await row.getByRole("link", { name: "Last log lines" }).click();
+    await page.locator("[data-record]", { hasText: "loading all prices" }).first().waitFor();
+  });
+
+  test("an event is readable on its service's page and in Logs", async () => {
+    const page = await browser.blankTab();
+    await page.goto(`${url}/services/reports?${SEARCH}`);
+    await page.getByRole("tab", { name: "Recent events" }).click();
+    await page
+      .getByRole("table", { name: "Events" })
+      .getByText("Insufficient cpu")
+      .first()
+      .waitFor();
+    await page.goto(`${url}/logs?${SEARCH}&q=level:warn /^Node is not ready$/`);
+    await page.getByText("Pod shop/ledger-0 NodeNotReady: Node is not ready").first().waitFor();
+  });
+
+  test("Hosts shows the lost node", async () => {
+    const page = await browser.blankTab();
+    await page.goto(`${url}/hosts?${SEARCH}`);
+    expect(await page.getByRole("row", { name: "node-c" }).innerText()).toMatch(/not ready|lost/i);
+  });
+
+  testPage(() => browser, {
+    name: "service-pods",
+    url: () => `${url}/services/cart?${SEARCH}`,
+    ready: 'table[aria-label="Pods"]',
+  });
+  testPage(() => browser, {
+    name: "pod-conditions",
+    url: () => `${url}/hosts?${SEARCH}&view=pods`,
+    ready: "tbody",
+  });
+});
