@@ -47,6 +47,7 @@ const HiddenService = lazy(() => import("../services/HiddenService"));
 const Jobs = lazy(() => import("../services/Jobs"));
 const OverflowNotice = lazy(() => import("../services/OverflowNotice"));
 const ServiceAlerts = lazy(() => import("./ServiceAlerts"));
+const ServicePods = lazy(() => import("../hosts/ServicePods"));
 const RuntimePanels = lazy(() => import("../dashboards/ready/RuntimePanels"));
 
 const KEYS = [
@@ -277,6 +278,9 @@ function Overview() {
               shared={shared}
             />
           </BasedOn>
+          <Suspense>
+            <ServicePods service={service} shared={shared} />
+          </Suspense>
           <Suspense>
             <RuntimePanels service={service} shared={shared} />
           </Suspense>
