@@ -2,6 +2,7 @@ package io.heliograph.alertingruntime.incident;
 
 import io.heliograph.analysis.cause.ScopedCauses;
 import io.heliograph.api.text.CauseSentence;
+import io.heliograph.api.v1.DetectedSignal;
 import io.heliograph.api.v1.GraphNode;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.IncidentFinding;
@@ -43,6 +44,12 @@ public final class IncidentOrigins {
     RootCause cause = stored.getRootCause();
     if (stored.hasRootCauseLabel()) {
       return with(stored, labelled(stored));
+    }
+    if (detected.getKind() == Kind.KIND_UNSPECIFIED
+        && detected.getSignal() == DetectedSignal.DETECTED_SIGNAL_REPLICAS) {
+      // The analysis explains the pods of one service, which did not cause the faults of the
+      // others.
+      return stored.toBuilder().clearRootCause().build();
     }
     if (REPLACEABLE.contains(detected.getKind()) || blamesOnlyCaller(stored)) {
       return analysed(cause).map(origin -> with(stored, origin)).orElse(stored);
