@@ -20,6 +20,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Reads the status of Kubernetes objects within the scope of one call. Confined to its thread. */
 public final class ClusterReader {
@@ -65,14 +66,14 @@ public final class ClusterReader {
   }
 
   public ClusterStatus nodes(long time) {
-    return read(Filter.NONE, before(time), false);
+    return read(List.of(), before(time), false);
   }
 
   /** All current pods, with only enough of their status to tell which are ready. */
   public ClusterStatus allPods(long time) {
     Set<StatusField> fields = Set.of(StatusField.PHASE, StatusField.NODE, StatusField.READY);
     return read(
-        StatusMetric.filter(one -> fields.contains(one.field())),
+        filters(fields),
         TimeRange.closed(Math.max(0, time - ObjectStatus.STALE_NANOS), time),
         false);
   }
@@ -82,7 +83,7 @@ public final class ClusterReader {
     List<Value> values = names.stream().distinct().map(Value::of).toList();
     return withNeededEvents(
         read(
-            StatusMetric.filter(ObjectKey.POD, field -> new Filter.In(field, values)),
+            StatusMetric.filters(ObjectKey.POD, field -> new Filter.In(field, values)),
             before(time),
             false),
         time);
@@ -97,12 +98,12 @@ public final class ClusterReader {
             new Filter.Or(
                 patterns.stream().<Filter>map(one -> new Filter.Regex(field, one)).toList());
     return read(
-        new Filter.Or(
-            StatusMetric.ALL.stream()
-                .map(StatusMetric::kind)
-                .distinct()
-                .map(kind -> StatusMetric.filter(kind, isNamed))
-                .toList()),
+        StatusMetric.ALL.stream()
+            .map(StatusMetric::kind)
+            .distinct()
+            .filter(kind -> !kind.equals(ObjectKey.NODE))
+            .flatMap(kind -> StatusMetric.filters(kind, isNamed).stream())
+            .toList(),
         range,
         false);
   }
@@ -130,9 +131,7 @@ public final class ClusterReader {
     Set<StatusField> fields =
         Set.of(StatusField.DESIRED, StatusField.AVAILABLE, StatusField.RESTARTS);
     List<WorkloadStatus> all =
-        read(StatusMetric.filter(one -> fields.contains(one.field())), before(time), true)
-            .workloads()
-            .stream()
+        read(filters(fields), before(time), true).workloads().stream()
             .filter(one -> !one.key().kind().isEmpty())
             .toList();
     SetMultimap<String, String> namespaces = HashMultimap.create();
@@ -170,13 +169,19 @@ public final class ClusterReader {
             .anyMatch(one -> one.restarts().size() >= ContainerStatus.LOOP_RESTARTS - 1);
   }
 
+  private static List<Filter> filters(Set<StatusField> fields) {
+    return List.of(
+        StatusMetric.filter(
+            one -> fields.contains(one.field()) && !one.kind().equals(ObjectKey.NODE)));
+  }
+
   /** Finds nothing while a shard runs an earlier release, so all conditions are unknown. */
-  private ClusterStatus read(Filter filter, TimeRange range, boolean omitsZeros) {
+  private ClusterStatus read(List<Filter> filters, TimeRange range, boolean omitsZeros) {
     var request =
         new StatusScan.Request(
             new Metrics(shards).owners(call).withUnmergedSpanMetrics().in(range),
             range,
-            Filter.or(NODES, filter),
+            Stream.concat(Stream.of(NODES), filters.stream()).toList(),
             omitsZeros);
     List<StatusSeries> series = new ArrayList<>();
     for (StatusScan.Found part :

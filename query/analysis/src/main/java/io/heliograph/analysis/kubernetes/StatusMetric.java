@@ -138,13 +138,15 @@ record StatusMetric(
               all.add(Filter.equal(Field.attribute(Level.ITEM, key), Value.of(value))));
           any.add(new Filter.And(all));
         });
-    return new Filter.Or(any);
+    // The index finds candidates only for the plain conditions of a conjunction.
+    List<Value> names = ALL.stream().filter(isWanted).map(one -> Value.of(one.name)).toList();
+    return Filter.and(new Filter.In(Field.intrinsic("name"), names), new Filter.Or(any));
   }
 
   /** Selects all series of the objects of one kind whose names meet a condition. */
-  static Filter filter(String kind, Function<Field, Filter> ofName) {
+  static List<Filter> filters(String kind, Function<Field, Filter> ofName) {
     String word = kind.toLowerCase(Locale.ROOT);
-    return Filter.or(
+    return List.of(
         Filter.and(
             filter(one -> one.kind.equals(kind) && one.isOfCollector()),
             ofName.apply(Field.attribute(Level.RESOURCE, "k8s." + word + ".name"))),

@@ -27,9 +27,10 @@ import java.util.List;
  */
 final class StatusScan {
   /**
+   * @param filters disjoint. Their disjunction would have to test every series of the tenant
    * @param omitsZeros whether to omit the counts of pods and restarts that are always 0
    */
-  record Request(SeriesOwners owners, TimeRange range, Filter filter, boolean omitsZeros) {}
+  record Request(SeriesOwners owners, TimeRange range, List<Filter> filters, boolean omitsZeros) {}
 
   record Found(List<StatusSeries> series, List<String> warnings) {}
 
@@ -46,11 +47,13 @@ final class StatusScan {
 
   private static Found read(LocalShard shard, Call call, Request request) {
     OwnedSeries owned = new OwnedSeries(shard, call, request.owners);
+    Filter any = new Filter.Or(request.filters);
     List<StatusSeries> found = new ArrayList<>();
     IdentityHashMap<byte[], List<StatusMetric>> metrics = new IdentityHashMap<>();
     try (SeriesScan scan =
-        owned.scan(owned.open(request.range, CopyDetail.POINTS, request.filter), request.range)) {
-      List<SelectedSeries> selected = scan.select(request.filter);
+        owned.scan(owned.open(request.range, CopyDetail.POINTS, any), request.range)) {
+      List<SelectedSeries> selected =
+          request.filters.stream().flatMap(one -> scan.select(one).stream()).toList();
       try (SeriesScan.Reader reader = scan.reader()) {
         for (SelectedSeries series : selected) {
           for (StatusMetric metric :
@@ -64,7 +67,7 @@ final class StatusScan {
         }
       }
       if (!selected.isEmpty()) {
-        scan.warnOfLimits(request.filter);
+        scan.warnOfLimits(any);
       }
       return new Found(found, scan.statistics().warnings());
     }

@@ -50,6 +50,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -59,6 +60,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Both families of metrics give the same conditions. The metrics and the spans are in different
  * shards.
  */
+@Tag("slow")
 @ParameterizedClass
 @EnumSource(Family.class)
 class ConditionsTest {
