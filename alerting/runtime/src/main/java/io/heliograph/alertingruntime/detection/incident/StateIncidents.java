@@ -103,7 +103,7 @@ public final class StateIncidents {
       } else if (severity.isSevere(state)
           && known.stream().noneMatch(one -> symptom.wasLostIn(one, now))) {
         long since = Math.max(state.getSinceUnixNano(), seen.getOrDefault(subject(state), now));
-        groups.add(symptom, now - since >= LASTING_NANOS && severity.isBeyondChance(state, now));
+        groups.add(symptom, now - since >= LASTING_NANOS && severity.isBeyondChance(state));
       }
     }
     for (Incident incident : open) {

@@ -41,7 +41,7 @@ record StateSeverity(Predicate<String> isTrained, boolean areMostSilent, int act
    * Whether a state has enough evidence to open an incident. If chance gives it to a service once
    * in 200 days, it is a fault among 10 services. Among 1,200, it occurs six times per day.
    */
-  boolean isBeyondChance(SubjectState state, long unixNanos) {
+  boolean isBeyondChance(SubjectState state) {
     return state.getChancePerDay() * activeCount <= FALSE_PER_DAY_MAX;
   }
 
