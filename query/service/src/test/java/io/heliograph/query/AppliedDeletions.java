@@ -16,6 +16,7 @@ import io.heliograph.tracestore.TraceStore;
 import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -28,7 +29,8 @@ record AppliedDeletions(
     LogIndex logs,
     MetricStore metrics,
     Queue<IngestFrame> frames,
-    LongSupplier unixNanos)
+    LongSupplier unixNanos,
+    Consumer<Filter> logFilterCheck)
     implements RowDeletions {
 
   @Override
@@ -45,6 +47,11 @@ record AppliedDeletions(
   public CompletableFuture<DeletedSeries> dataPoints(
       String tenant, Filter filter, TimeRange range) {
     return delete(tenant, Signal.METRICS, filter, range, metrics.deletions());
+  }
+
+  @Override
+  public void checkLogFilter(Filter filter) {
+    logFilterCheck.accept(filter);
   }
 
   private <T> CompletableFuture<T> delete(

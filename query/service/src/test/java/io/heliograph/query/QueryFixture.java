@@ -107,6 +107,10 @@ public class QueryFixture implements AutoCloseable {
   private final QueryService queries;
   private final Server port;
   private final Queue<IngestFrame> deletions = new ConcurrentLinkedQueue<>();
+
+  /** Throws to reject a deletion of log records, as during a rolling upgrade. */
+  volatile Runnable logFilterCheck = () -> {};
+
   private long frames;
   private long changes;
 
@@ -258,7 +262,9 @@ public class QueryFixture implements AutoCloseable {
             setup.estimation()),
         new QueryService.Stores(shards, documents),
         server.view(
-            this::change, new AppliedDeletions(traces, logs, metrics, deletions, clock::unixNanos)),
+            this::change,
+            new AppliedDeletions(
+                traces, logs, metrics, deletions, clock::unixNanos, _ -> logFilterCheck.run())),
         setup.features().apply(shards),
         this::queryNanos);
   }

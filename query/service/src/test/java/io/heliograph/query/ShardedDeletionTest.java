@@ -3,6 +3,7 @@ package io.heliograph.query;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.grpc.Status;
 import io.heliograph.api.v1.AdminServiceGrpc;
 import io.heliograph.api.v1.AdminServiceGrpc.AdminServiceFutureStub;
 import io.heliograph.api.v1.Comparison;
@@ -126,6 +127,28 @@ class ShardedDeletionTest {
     assertThat(deletePoints(OF_ORDERS).getSeriesCount()).isEqualTo(2);
     Filter emptyPart = Filter.newBuilder().setNot(Filter.getDefaultInstance()).build();
     assertThatThrownBy(() -> deleteRecords(emptyPart)).hasMessageContaining("has an empty part");
+  }
+
+  @Test
+  void frontServerThatKnowsAnOlderServer_rejectsBeforeAnyShardDeletes() {
+    send();
+    shards.front().logFilterCheck = ShardedDeletionTest::rejectForUpgrade;
+    assertThatThrownBy(() -> deleteRecords(OF_ORDERS))
+        .hasMessageContaining("FAILED_PRECONDITION: upgrade b");
+
+    shards.front().logFilterCheck = () -> {};
+    assertThat(deleteRecords(OF_ORDERS).getDeletedCount()).isEqualTo(2);
+  }
+
+  @Test
+  void shardWithAnOlderReplica_rejectsTheDeletion() {
+    shards.replica(1, 0).logFilterCheck = ShardedDeletionTest::rejectForUpgrade;
+
+    assertThatThrownBy(() -> deleteRecords(OF_ORDERS)).hasMessageContaining("upgrade b");
+  }
+
+  private static void rejectForUpgrade() {
+    throw Status.FAILED_PRECONDITION.withDescription("upgrade b").asRuntimeException();
   }
 
   @Test
