@@ -9,13 +9,12 @@ import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.logindex.record.OpenPages;
 import io.heliograph.logindex.record.RecordRows;
 import io.heliograph.logindex.search.RecordDeletion;
-import io.heliograph.logindex.search.RecordQuery;
 import io.heliograph.storage.engine.LanePart;
 import io.heliograph.storage.engine.lane.Lane;
 import io.heliograph.storage.engine.stripe.Stripe;
 import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.filter.Separators;
 import io.heliograph.storage.partition.maintenance.PageEdit;
-import io.heliograph.storage.search.ScanOrder;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.wire.ResourceView;
 import io.heliograph.wire.ScopeView;
@@ -63,8 +62,8 @@ final class RecordIntake implements PageStoreConsumer.Intake<OpenPages> {
   }
 
   @Override
-  public PageEdit deletion(Filter filter, TimeRange range) {
-    return new RecordDeletion(filter, RecordQuery.of(filter, range, ScanOrder.NEWEST_FIRST));
+  public PageEdit deletion(Filter filter, TimeRange range, Separators separators) {
+    return RecordDeletion.of(filter, range, separators);
   }
 
   /** Adds the records of one frame to a stripe. */

@@ -156,6 +156,10 @@ final class LogIndexFixture implements AutoCloseable {
 
   /** Deletes records through the log. */
   CompletableFuture<DeletedRows> delete(Filter filter, TimeRange range) {
+    return delete(filter, range, RowDeletion.FORMAT);
+  }
+
+  CompletableFuture<DeletedRows> delete(Filter filter, TimeRange range, int version) {
     UUID request = new UUID(0, frames.size());
     CompletableFuture<DeletedRows> outcome = index.consumer().deletions().await(request);
     byte[] payload =
@@ -167,7 +171,7 @@ final class LogIndexFixture implements AutoCloseable {
                 FrameKind.DELETION,
                 TENANT,
                 clock.unixNanos(),
-                RowDeletion.FORMAT,
+                version,
                 payload,
                 0,
                 payload.length,

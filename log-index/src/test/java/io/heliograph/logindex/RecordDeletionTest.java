@@ -2,6 +2,9 @@ package io.heliograph.logindex;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.consumer.RowDeletion;
+import io.heliograph.logindex.searchbox.SearchBox;
+import io.heliograph.logindex.searchbox.SearchBoxException;
 import io.heliograph.storage.engine.deletion.DeletedRows;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
@@ -12,19 +15,59 @@ import io.opentelemetry.proto.logs.v1.LogsData;
 import io.opentelemetry.proto.logs.v1.ScopeLogs;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class RecordDeletionTest {
 
   private static final long START = LogIndexFixture.START_UNIX_NANOS;
 
   private static long delete(LogIndexFixture logs, String word, TimeRange range) {
-    CompletableFuture<DeletedRows> outcome =
-        logs.delete(new Filter.Word(Field.intrinsic("body"), word), range);
+    return count(logs, logs.delete(new Filter.Word(Field.intrinsic("body"), word), range));
+  }
+
+  private static long count(LogIndexFixture logs, CompletableFuture<DeletedRows> outcome) {
     for (int tick = 0; tick < 10; tick++) {
       logs.tick();
     }
     assertThat(outcome).isCompleted();
     return outcome.join().count();
+  }
+
+  private static long deletedByVersion(int version, Filter filter, String body) {
+    LogsData.Builder request = LogsData.newBuilder();
+    request
+        .addResourceLogsBuilder()
+        .addScopeLogsBuilder()
+        .addLogRecordsBuilder()
+        .setTimeUnixNano(START)
+        .setBody(OtlpValues.text(body));
+    try (LogIndexFixture logs =
+        new LogIndexFixture(LogIndexConfig.DEFAULT, FaultFileSystem.create().path("/logs"))) {
+      logs.send(request.build());
+      return count(logs, logs.delete(filter, TimeRange.ALL, version));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "timeout,           failed Timeout,                       1, 1",
+    "timeout,           failed\\nTimeout,                     0, 1",
+    "time* OR refused,  failed\\nTimeout,                     0, 1",
+    "\"failed timeout\", failed\\nTimeout,                    0, 1",
+    "failed -timeout,   failed\\nTimeout,                     1, 0",
+    "body.qty:5,        side=buy qty=5,                       1, 1",
+    "body.qty:5,        side=buy|qty=5,                       0, 1",
+    "body.side:buy,     side=buy|qty=5,                       0, 1",
+    "body.35:D,         8=FIX.4.4|9=5|35=D|10=000|,           0, 1",
+    "body.m.35:D,       {\"m\":\"8=FIX.4.4|9=5|35=D|10=000|\"}, 0, 1",
+  })
+  void frame_deletesByTheRulesOfItsVersion(String query, String body, long released, long current)
+      throws SearchBoxException {
+    Filter filter = SearchBox.filter(query);
+
+    assertThat(deletedByVersion(1, filter, body)).isEqualTo(released);
+    assertThat(deletedByVersion(RowDeletion.FORMAT, filter, body)).isEqualTo(current);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.heliograph.logindex.body;
 
+import io.heliograph.storage.filter.Separators;
 import io.heliograph.storage.page.Bytes;
 import java.util.Arrays;
 import java.util.regex.Pattern;
@@ -22,10 +23,11 @@ final class BodyPath {
 
   private final int tagPosition;
 
-  BodyPath(String path) {
+  BodyPath(String path, Separators separators) {
     this.keys = Bytes.utf8(path).toArray();
     String last = path.substring(path.lastIndexOf('.') + 1);
-    this.tag = TAG.matcher(last).matches() ? Integer.parseInt(last) : ELSEWHERE;
+    boolean isTag = separators == Separators.EXTENDED && TAG.matcher(last).matches();
+    this.tag = isTag ? Integer.parseInt(last) : ELSEWHERE;
     this.tagPosition = keys.length - last.length();
   }
 
@@ -50,7 +52,7 @@ final class BodyPath {
     return position == keys.length;
   }
 
-  /** The rest of the path as a FIX tag, or {@link #ELSEWHERE} if it is not a number. */
+  /** The rest of the path as a FIX tag, or {@link #ELSEWHERE} if it is not read as one. */
   int tagAt(int position) {
     return position == tagPosition ? tag : ELSEWHERE;
   }

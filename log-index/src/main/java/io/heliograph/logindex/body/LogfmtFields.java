@@ -2,6 +2,7 @@ package io.heliograph.logindex.body;
 
 import io.heliograph.base.text.Escapes;
 import io.heliograph.storage.filter.EscapedText;
+import io.heliograph.storage.filter.Separators;
 
 /**
  * Finds the values at a path in a string that contains {@code key=value} pairs. A value is quoted,
@@ -11,6 +12,7 @@ import io.heliograph.storage.filter.EscapedText;
 final class LogfmtFields {
 
   private final BodyPath path;
+  private final Separators separators;
   private final JsonFields json;
   private final ValueSink sink;
 
@@ -23,8 +25,9 @@ final class LogfmtFields {
   /** Whether the current key is the first after a space. */
   private boolean startsWord;
 
-  LogfmtFields(BodyPath path, JsonFields json, ValueSink sink) {
+  LogfmtFields(BodyPath path, Separators separators, JsonFields json, ValueSink sink) {
     this.path = path;
+    this.separators = separators;
     this.json = json;
     this.sink = sink;
   }
@@ -55,9 +58,13 @@ final class LogfmtFields {
     }
   }
 
-  private static int afterDelimiters(byte[] text, int from, int to) {
+  private int delimiterEnd(byte[] text, int at, int end) {
+    return separators == Separators.EXTENDED ? Escapes.delimiterEnd(text, at, end) : at;
+  }
+
+  private int afterDelimiters(byte[] text, int from, int to) {
     for (int at = to - 1; at >= from; at--) {
-      int end = Escapes.delimiterEnd(text, at, to);
+      int end = delimiterEnd(text, at, to);
       if (end > at) {
         return end;
       }
@@ -69,7 +76,7 @@ final class LogfmtFields {
    * A delimiter can be part of a value, as in {@code flags=a|b}, unless another pair follows it.
    */
   private boolean endsValue(byte[] text, int at, int end) {
-    int key = Escapes.delimiterEnd(text, at, end);
+    int key = delimiterEnd(text, at, end);
     if (key == at) {
       return false;
     }

@@ -96,7 +96,8 @@ final class MapFields {
     if (path.endsAt(position)) {
       sink.text(text.array(), text.offset(), text.length());
     } else if (json != null) {
-      json.plainText(text.array(), text.offset(), text.end(), position, 0);
+      // The string is not inside JSON, so the JSON in it starts at depth 0.
+      json.plainText(text.array(), text.offset(), text.end(), position, -1);
     }
   }
 

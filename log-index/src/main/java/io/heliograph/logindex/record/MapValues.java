@@ -4,6 +4,7 @@ import io.heliograph.logindex.body.BodyFieldReader;
 import io.heliograph.storage.attribute.AttributeColumns;
 import io.heliograph.storage.attribute.ValueType;
 import io.heliograph.storage.attribute.Values;
+import io.heliograph.storage.filter.Separators;
 import io.heliograph.storage.page.Bytes;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +41,12 @@ final class MapValues {
           if (type == ValueType.KVLIST && values.get() instanceof Values.Binary maps) {
             TypedBodies bodies = new TypedBodies(maps.column(), rows);
             found.addAll(
-                BodyFields.find(path, bodies, attributes.rowCount(), BodyFieldReader::attribute)
+                BodyFields.find(
+                        path,
+                        Separators.EXTENDED,
+                        bodies,
+                        attributes.rowCount(),
+                        BodyFieldReader::attribute)
                     .values());
           }
         });

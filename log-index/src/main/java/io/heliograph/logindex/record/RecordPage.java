@@ -9,6 +9,7 @@ import io.heliograph.storage.attribute.Values;
 import io.heliograph.storage.filter.ColumnResolver;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.filter.Separators;
 import io.heliograph.storage.origin.OriginColumns;
 import io.heliograph.storage.origin.OriginEncoder;
 import io.heliograph.storage.page.Bytes;
@@ -38,6 +39,7 @@ public final class RecordPage implements ColumnResolver {
 
   private final PageReader page;
   private final Predicate<Filter> index;
+  private final Separators separators;
   private final Map<Level, AttributeColumns> attributes = new EnumMap<>(Level.class);
   private @Nullable FrameParts parts;
   private @Nullable BodyColumns bodies;
@@ -51,8 +53,18 @@ public final class RecordPage implements ColumnResolver {
    * @param index implements {@link #canMatch}
    */
   public RecordPage(PageReader page, Predicate<Filter> index) {
+    this(page, index, Separators.EXTENDED);
+  }
+
+  /** Reads body fields by the given rules. */
+  public RecordPage(PageReader page, Separators separators) {
+    this(page, _ -> true, separators);
+  }
+
+  private RecordPage(PageReader page, Predicate<Filter> index, Separators separators) {
     this.page = page;
     this.index = index;
+    this.separators = separators;
   }
 
   @Override
@@ -201,7 +213,7 @@ public final class RecordPage implements ColumnResolver {
 
   BodyColumns bodies() {
     if (bodies == null) {
-      bodies = new BodyColumns(page);
+      bodies = new BodyColumns(page, separators);
     }
     return bodies;
   }

@@ -26,6 +26,7 @@ import io.heliograph.storage.engine.stripe.PageStoreConfig;
 import io.heliograph.storage.engine.stripe.PageStoreEnvironment;
 import io.heliograph.storage.engine.stripe.StripeRows;
 import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.filter.Separators;
 import io.heliograph.storage.partition.maintenance.PageEdit;
 import io.heliograph.storage.search.TimeRange;
 import java.io.IOException;
@@ -82,7 +83,7 @@ public final class PageStoreConsumer<R extends StripeRows> implements LogConsume
      *
      * @throws IllegalArgumentException if the filter is malformed
      */
-    PageEdit deletion(Filter filter, TimeRange range);
+    PageEdit deletion(Filter filter, TimeRange range, Separators separators);
 
     /** Called on each tick, for flushing pages by time. */
     default void tick(PageStore<R> store) {}
@@ -125,7 +126,9 @@ public final class PageStoreConsumer<R extends StripeRows> implements LogConsume
             logState,
             rows ->
                 intake.deletion(
-                    rows.filter(), new TimeRange(rows.startUnixNanos(), rows.endUnixNanos())));
+                    rows.filter(),
+                    new TimeRange(rows.startUnixNanos(), rows.endUnixNanos()),
+                    rows.separators()));
     deletions.resume();
     logState.reportGapsWithin(store.retention());
     this.nanoTime = nanoTime;

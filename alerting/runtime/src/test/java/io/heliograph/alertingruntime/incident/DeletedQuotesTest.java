@@ -87,6 +87,19 @@ class DeletedQuotesTest {
   }
 
   @Test
+  void releasedFrame_keepsAWordAfterAnEscape() throws InterruptedException {
+    Incident.Builder incident = detected();
+    incident.getFindingsBuilder(0).setSubject("failed\\nTimeout");
+    write(incident);
+
+    delete(Signal.LOGS, new Filter.Word(BODY, "timeout"), 1);
+    assertThat(read()).isEqualTo(incident.build());
+
+    delete(Signal.LOGS, new Filter.Word(BODY, "timeout"));
+    assertThat(read().getFindings(0).getSubject()).isEqualTo("(deleted)");
+  }
+
+  @Test
   void deletionByService_findsTheQuotesOfOneNamesake() throws InterruptedException {
     Incident.Builder incident = detected();
     for (String namespace : List.of("shop", "billing")) {
@@ -192,10 +205,13 @@ class DeletedQuotesTest {
   }
 
   private void delete(Signal signal, Filter filter) {
+    delete(signal, filter, RowDeletion.FORMAT);
+  }
+
+  private void delete(Signal signal, Filter filter, int version) {
     byte[] payload = new RowDeletion(signal, filter, 0, Long.MAX_VALUE).toPayload();
     apply(
-        new IngestFrame(
-            FrameKind.DELETION, TENANT, 1, RowDeletion.FORMAT, payload, 0, payload.length, null));
+        new IngestFrame(FrameKind.DELETION, TENANT, 1, version, payload, 0, payload.length, null));
   }
 
   private void apply(IngestFrame frame) {

@@ -62,10 +62,15 @@ public final class PageFilter {
    *     words
    */
   public static PageFilter compile(Filter filter) {
-    return new PageFilter(node(filter));
+    return compile(filter, Separators.EXTENDED);
   }
 
-  private static Node node(Filter filter) {
+  /** The same, with the given rules for words. */
+  public static PageFilter compile(Filter filter, Separators separators) {
+    return new PageFilter(node(filter, separators));
+  }
+
+  private static Node node(Filter filter, Separators separators) {
     return switch (filter) {
       case Filter.All all -> new Constant(true);
       case Filter.None none -> new Constant(false);
@@ -73,20 +78,22 @@ public final class PageFilter {
           new And(
               and.parts().stream()
                   .sorted(Comparator.comparingInt(PageFilter::effort))
-                  .map(PageFilter::node)
+                  .map(part -> node(part, separators))
                   .toList());
-      case Filter.Or or -> new Or(or.parts().stream().map(PageFilter::alternative).toList());
-      case Filter.Not not -> new Not(node(not.part()));
+      case Filter.Or or ->
+          new Or(or.parts().stream().map(part -> alternative(part, separators)).toList());
+      case Filter.Not not -> new Not(node(not.part(), separators));
       case Filter.Compare compare ->
           new Leaf(compare.field(), ComparisonPredicates.of(compare.comparison(), compare.value()));
       case Filter.In in -> new Leaf(in.field(), ComparisonPredicates.AnyOf.of(in.values()));
       case Filter.Exists exists -> new Leaf(exists.field(), new ComparisonPredicates.Anything());
       case Filter.Regex regex -> new Leaf(regex.field(), RegexPredicate.of(regex.pattern()));
-      case Filter.Word word -> new Leaf(word.field(), TextPredicates.phrase(word.word(), false));
+      case Filter.Word word ->
+          new Leaf(word.field(), TextPredicates.phrase(word.word(), false, separators));
       case Filter.Phrase phrase ->
-          new Leaf(phrase.field(), TextPredicates.phrase(phrase.text(), false));
+          new Leaf(phrase.field(), TextPredicates.phrase(phrase.text(), false, separators));
       case Filter.WordPrefix prefix ->
-          new Leaf(prefix.field(), TextPredicates.phrase(prefix.prefix(), true));
+          new Leaf(prefix.field(), TextPredicates.phrase(prefix.prefix(), true, separators));
       case Filter.Substring substring ->
           new Leaf(
               substring.field(),
@@ -94,13 +101,20 @@ public final class PageFilter {
     };
   }
 
-  private static Node alternative(Filter part) {
-    return effort(part) >= TEXT_SEARCH_EFFORT ? new Guarded(part, node(part)) : node(part);
+  private static Node alternative(Filter part, Separators separators) {
+    return effort(part) >= TEXT_SEARCH_EFFORT
+        ? new Guarded(part, node(part, separators))
+        : node(part, separators);
   }
 
   /** The predicate that a filter of one field applies to its values. */
   public static ValuePredicate valuePredicate(Filter filter) {
-    return ((Leaf) node(filter)).test();
+    return valuePredicate(filter, Separators.EXTENDED);
+  }
+
+  /** The same, with the given rules for words. */
+  public static ValuePredicate valuePredicate(Filter filter, Separators separators) {
+    return ((Leaf) node(filter, separators)).test();
   }
 
   /**

@@ -5,6 +5,7 @@ import com.google.common.collect.Comparators;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.PageFilter;
+import io.heliograph.storage.filter.Separators;
 import io.heliograph.storage.filter.Value;
 import io.heliograph.storage.filter.ValuePredicate;
 import io.heliograph.storage.page.Bytes;
@@ -58,11 +59,17 @@ public final class EntryFilter {
   }
 
   private final Filter filter;
+  private final Separators separators;
   private final Map<Filter, ValuePredicate> predicates = new HashMap<>();
   private final Map<String, MaskedPhrase> phrases = new HashMap<>();
 
   public EntryFilter(Filter filter) {
+    this(filter, Separators.EXTENDED);
+  }
+
+  public EntryFilter(Filter filter, Separators separators) {
     this.filter = filter;
+    this.separators = separators;
   }
 
   /** Whether the filter matches every row of an entry. */
@@ -210,7 +217,8 @@ public final class EntryFilter {
   }
 
   private boolean test(Filter.Leaf leaf, Value value) {
-    ValuePredicate predicate = predicates.computeIfAbsent(leaf, PageFilter::valuePredicate);
+    ValuePredicate predicate =
+        predicates.computeIfAbsent(leaf, _ -> PageFilter.valuePredicate(leaf, separators));
     return switch (value) {
       case Value.Text(Bytes utf8) -> predicate.text(utf8.unsafeArray(), 0, utf8.length());
       case Value.Binary(Bytes bytes) -> predicate.binary(bytes.unsafeArray(), 0, bytes.length());

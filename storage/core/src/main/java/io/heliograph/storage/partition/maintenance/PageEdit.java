@@ -2,6 +2,7 @@ package io.heliograph.storage.partition.maintenance;
 
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.filter.Separators;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.page.RowSet;
@@ -29,6 +30,11 @@ public interface PageEdit {
   /** Selects the rows that only summaries still count, because thinning has removed them. */
   default Filter filter() {
     return Filter.NONE;
+  }
+
+  /** The rules by which {@link #filter} finds words. */
+  default Separators separators() {
+    return Separators.EXTENDED;
   }
 
   /**
