@@ -8,6 +8,7 @@ import static io.heliograph.analysis.kubernetes.SimulatedCluster.attributes;
 import static io.heliograph.analysis.kubernetes.SimulatedCluster.time;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Streams;
 import com.google.protobuf.ByteString;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
@@ -25,8 +26,10 @@ import io.heliograph.api.v1.ListHostsRequest;
 import io.heliograph.api.v1.ListPodsRequest;
 import io.heliograph.api.v1.ListPodsResponse;
 import io.heliograph.api.v1.ListStatesRequest;
+import io.heliograph.api.v1.LogServiceGrpc;
 import io.heliograph.api.v1.Pod;
 import io.heliograph.api.v1.PodServiceGrpc;
+import io.heliograph.api.v1.SearchLogsRequest;
 import io.heliograph.api.v1.StateServiceGrpc;
 import io.heliograph.api.v1.SubjectState;
 import io.heliograph.base.tenant.ServiceScope;
@@ -241,6 +244,48 @@ class ConditionsTest {
     assertThat(cause("setting")).contains("is a rollout of setting");
     assertThat(cause("stock")).contains("is node \"c\": it is not ready");
     assertThat(cause("probe")).contains("is not ready, with the event \"Readiness probe failed\"");
+  }
+
+  @Test
+  void crashLogQuery_findsOnlyTheLinesOfTheCrashedContainer() {
+    Replica again = cluster.deploy("again", "a").getFirst().restart(300, 300, 1, "Error", true);
+    Replica down = cluster.deploy("down", "a").getFirst().restart(300, 300, 1, "Error", false);
+    for (Replica pod : List.of(again, down)) {
+      String run = "k8s.namespace.name=shop k8s.container.name=app k8s.container.restart_count=";
+      log(pod, 330, "k8s.namespace.name=shop", "from the SDK");
+      log(pod, 320, run + 0, "first run");
+      log(pod, 310, run + 1, "second run");
+      log(pod, 320, "k8s.namespace.name=shop k8s.container.name=app-proxy", "sidecar");
+      log(pod, 320, "k8s.namespace.name=shop-test k8s.container.name=app", "other namespace");
+    }
+    send(0);
+    assertThat(crashLog("again")).containsExactly("first run", "from the SDK");
+    assertThat(crashLog("down")).containsExactly("second run", "first run", "from the SDK");
+  }
+
+  private void log(Replica pod, int ago, String pairs, String line) {
+    LogsData.Builder data = LogsData.newBuilder();
+    var resource = data.addResourceLogsBuilder();
+    resource.getResourceBuilder().addAllAttributes(attributes(pairs + " k8s.pod.name=" + pod.name));
+    resource
+        .addScopeLogsBuilder()
+        .addLogRecordsBuilder()
+        .setTimeUnixNano(time(ago))
+        .getBodyBuilder()
+        .setStringValue(line);
+    servers.send(1, Signal.LOGS, tenant, data.build());
+  }
+
+  private List<String> crashLog(String service) {
+    Pod pod = pods(service).getPods(0);
+    var request =
+        SearchLogsRequest.newBuilder()
+            .setQuery(pod.getCrashLogQuery())
+            .setRange(pod.getCrashLogRange());
+    return Streams.stream(LogServiceGrpc.newBlockingStub(channel()).searchLogs(request.build()))
+        .flatMap(part -> part.getBatch().getEntriesList().stream())
+        .map(one -> one.getBody().getStringValue())
+        .toList();
   }
 
   private void slowDown(String service, Replica before, Replica after) {
