@@ -95,6 +95,16 @@ describe.skipIf(!hasChromium || url === undefined)("Kubernetes pods of a running
     await page.getByText("Pod shop/ledger-0 NodeNotReady: Node is not ready").first().waitFor();
   });
 
+  test("a pod's page has events and links to the last log lines", async () => {
+    const page = await browser.blankTab();
+    await page.goto(`${url}/services/pricing?${SEARCH}`);
+    await page.getByRole("table", { name: "Pods" }).getByRole("link", { name: "pricing-" }).click();
+    const usage = page.getByRole("region", { name: "Usage" });
+    await usage.getByRole("link", { name: "Last log lines" }).waitFor();
+    await usage.getByRole("tab", { name: "Recent events" }).click();
+    await usage.getByRole("table", { name: "Events" }).waitFor();
+  });
+
   test("Hosts shows the lost node", async () => {
     const page = await browser.blankTab();
     await page.goto(`${url}/hosts?${SEARCH}`);

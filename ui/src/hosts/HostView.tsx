@@ -15,6 +15,7 @@ import { Condition } from "./Condition";
 import { HostCharts } from "./HostCharts";
 import { HostTable, keyOf, placeOf, searchOf, ServiceLinks, Usage } from "./HostTable";
 import { COLUMNS, originText, uncertaintyText, usageText } from "./measures";
+import ServicePods from "./ServicePods";
 import css from "./hosts.module.css";
 
 /** One host or pod: its usage at one time and over the range, its services and its pods. */
@@ -164,6 +165,9 @@ function Details({ details, shared, at }: DetailsProps) {
           <b>{column.title}</b> is uncertain. {plainText(uncertaintyText(host, column))}
         </p>
       ))}
+      {host.pod && host.condition && host.services.length > 0 && (
+        <ServicePods service={host.services[0]} time={time} shared={shared} />
+      )}
       {series.length > 0 ? (
         <HostCharts details={details} isTimeMarked={at !== undefined} />
       ) : (

@@ -10,21 +10,24 @@ import { plainText } from "../controls/plainText";
 import { Tabs } from "../controls/Tabs";
 import { useFigures } from "../controls/useFigures";
 import { formatClock } from "../time/format";
+import type { UnixNanos } from "../time/units";
 import { Condition } from "./Condition";
 import { EventTable, PodTable } from "./PodTables";
 import css from "./pods.module.css";
 
 interface ServicePodsProps {
   readonly service: string;
+  /** Default: the end of the range. */
+  readonly time?: UnixNanos;
   readonly shared: SharedSearch;
 }
 
-/** A service's pods and their events at the end of the range; nothing outside Kubernetes. */
-export default function ServicePods({ service, shared }: ServicePodsProps) {
+/** A service's pods and their events at one time; nothing outside Kubernetes. */
+export default function ServicePods({ service, time, shared }: ServicePodsProps) {
   const { http, range, key } = useSession();
   const result = useQuery({
-    queryKey: [...key, "pods", service],
-    queryFn: ({ signal }) => listPods(http, service, range.end, signal),
+    queryKey: [...key, "pods", service, String(time)],
+    queryFn: ({ signal }) => listPods(http, service, time ?? range.end, signal),
   });
   const list = useLasting(JSON.stringify([http.tenant, http.environment, service]), result.data);
   if (result.error) {
