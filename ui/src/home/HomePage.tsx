@@ -1,12 +1,13 @@
-import { useMemo, useState } from "react";
+import { lazy, Suspense, useMemo, useState } from "react";
 import { sharing } from "../api/sharing";
 import { isEmpty } from "../api/status";
 import { SessionClient, useSession } from "../app/session";
 import { Button } from "../controls/Button";
 import { Failure, LoadingBar } from "../controls/states";
 import { Overview } from "./Overview";
-import { SendDataPage } from "./SendDataPage";
 import { useLiveStatus } from "./StatusLights";
+
+const SendDataPage = lazy(async () => ({ default: (await import("./SendDataPage")).SendDataPage }));
 
 /** Whether anything is wrong now. An empty server shows how to send data instead. */
 export function HomePage() {
@@ -26,16 +27,18 @@ export function HomePage() {
     );
   }
   return emptyMillis === nowMillis ? (
-    <SendDataPage>
-      {!isEmpty(data) && (
-        <p role="status">
-          <b className="okText">Your first data has arrived.</b>{" "}
-          <Button variant="primary" onClick={refresh}>
-            Show the overview
-          </Button>
-        </p>
-      )}
-    </SendDataPage>
+    <Suspense fallback={<LoadingBar on />}>
+      <SendDataPage>
+        {!isEmpty(data) && (
+          <p role="status">
+            <b className="okText">Your first data has arrived.</b>{" "}
+            <Button variant="primary" onClick={refresh}>
+              Show the overview
+            </Button>
+          </p>
+        )}
+      </SendDataPage>
+    </Suspense>
   ) : (
     <SessionClient http={rangeText.to === "now" ? shared : http}>
       <Overview status={data} fetchedMillis={dataUpdatedAt} />
