@@ -76,8 +76,8 @@ class HiddenServicesIT {
   private static final Pattern WITHOUT_HIDDEN_STRINGS =
       Pattern.compile(
           ".*/(Get(Spans|LogContext|LogHistogram|Document|Slo|Incident|Expectation|Operations)|PlanExport|PreviewSlo"
-              + "|List(ClockOffsets|DocumentVersions|Secrets)|spans(/metrics)?|clocks|slos(/:)?|documents/.*|secrets|incidents/:"
-              + "|expectations|index/stats|api/metrics/.*|operations|remoteServices)|list_clock_offsets|read_(incident|slo)");
+              + "|List(ClockOffsets|DocumentVersions|Pods|Secrets)|spans(/metrics)?|clocks|pods|slos(/:)?|documents/.*|secrets|incidents/:"
+              + "|expectations|index/stats|api/metrics/.*|operations|remoteServices)|list_(clock_offsets|pods)|read_(incident|slo)");
 
   /** The routes and tools of RPCs that do not support scopes. */
   private static final Pattern UNSUPPORTED =
@@ -388,27 +388,18 @@ class HiddenServicesIT {
   void no_mcp_tool_reveals_a_hidden_service() {
     String trace = requireNonNull(variables.get("trace"));
     Map<String, Map<String, Object>> arguments =
-        Map.of(
-            "read_trace",
-            Map.of("trace_id", trace),
-            "compare_traces",
-            Map.of("trace_id", trace, "other_trace_id", trace),
-            "correlate",
-            Map.of("what", trace),
-            "analyze",
-            Map.of("query", "{} | count_over_time() by (name)"),
-            "explain_difference",
-            Map.of("query", "{ status = error }"),
-            "analyze_latency",
-            Map.of("operation", "{}", "by", "name"),
-            "query_metrics",
-            Map.of("promql", "last_over_time(zebra_depth[1h])"),
-            "read_error",
-            Map.of("id", "e0160330166bc641"),
-            "read_incident",
-            Map.of("id", "zebra"),
-            "read_slo",
-            Map.of("name", "zebra"));
+        Map.ofEntries(
+            Map.entry("read_trace", Map.of("trace_id", trace)),
+            Map.entry("compare_traces", Map.of("trace_id", trace, "other_trace_id", trace)),
+            Map.entry("correlate", Map.of("what", trace)),
+            Map.entry("analyze", Map.of("query", "{} | count_over_time() by (name)")),
+            Map.entry("explain_difference", Map.of("query", "{ status = error }")),
+            Map.entry("analyze_latency", Map.of("operation", "{}", "by", "name")),
+            Map.entry("query_metrics", Map.of("promql", "last_over_time(zebra_depth[1h])")),
+            Map.entry("read_error", Map.of("id", "e0160330166bc641")),
+            Map.entry("read_incident", Map.of("id", "zebra")),
+            Map.entry("read_slo", Map.of("name", "zebra")),
+            Map.entry("list_pods", Map.of("service", "zebra-shop")));
     Toolbox whole = toolbox(administrator);
     Toolbox scoped = toolbox(member);
     SoftAssertions softly = new SoftAssertions();
