@@ -78,6 +78,7 @@ class ArchitectureTest {
           "traceql.Queries",
           "traceql.SpanIntervals",
           "traceql.TraceMetrics",
+          "traceql.WeightedQueries",
           "alert.AlertQueries",
           "alert.ValueSeries",
           "promql.OrderedParallelEvaluator",

@@ -1,11 +1,10 @@
 package io.heliograph.analysis.schedule;
 
 import io.heliograph.base.tenant.ServiceId;
-import io.heliograph.consumer.RowDeletion;
 import io.heliograph.documentstore.Document;
 import io.heliograph.documentstore.DocumentFilter;
 import io.heliograph.documentstore.DocumentKey;
-import io.heliograph.ingestlog.Signal;
+import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Value;
 import io.heliograph.storage.rollup.EntryFilter;
 import io.heliograph.storage.rollup.SummaryEntry;
@@ -20,21 +19,25 @@ import java.util.stream.Stream;
  */
 public final class DeletedActivity implements DocumentFilter {
 
-  private final RowDeletion deletion;
+  private final Filter spans;
+  private final long startUnixNanos;
+  private final long endUnixNanos;
   private final DocumentFilter others;
 
   /**
    * @param others applies the deletion to the other kinds of documents
    */
-  public DeletedActivity(RowDeletion deletion, DocumentFilter others) {
-    this.deletion = deletion;
+  public DeletedActivity(
+      Filter spans, long startUnixNanos, long endUnixNanos, DocumentFilter others) {
+    this.spans = spans;
+    this.startUnixNanos = startUnixNanos;
+    this.endUnixNanos = endUnixNanos;
     this.others = others;
   }
 
   @Override
   public boolean appliesTo(DocumentKey key) {
-    return others.appliesTo(key)
-        || (deletion.signal() == Signal.TRACES && key.kind().equals(ActivityDocument.KIND));
+    return others.appliesTo(key) || key.kind().equals(ActivityDocument.KIND);
   }
 
   @Override
@@ -48,7 +51,7 @@ public final class DeletedActivity implements DocumentFilter {
     } catch (IllegalArgumentException e) {
       return document.json();
     }
-    EntryFilter filter = new EntryFilter(deletion.filter());
+    EntryFilter filter = new EntryFilter(spans);
     ActivityDocument after =
         before.map((key, all) ->
             selects(filter, key)
@@ -59,8 +62,8 @@ public final class DeletedActivity implements DocumentFilter {
 
   /** A period of traffic can last weeks, so it loses only the slots that the range overlaps. */
   private Stream<Period> outsideRange(Period period) {
-    long from = Math.clamp(deletion.startUnixNanos(), period.start(), period.end());
-    long until = Math.clamp(deletion.endUnixNanos(), period.start(), period.end());
+    long from = Math.clamp(startUnixNanos, period.start(), period.end());
+    long until = Math.clamp(endUnixNanos, period.start(), period.end());
     return from >= until
         ? Stream.of(period)
         : Stream.of(

@@ -5,12 +5,10 @@ import static io.heliograph.analysis.schedule.Activity.MINUTE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.heliograph.consumer.RowDeletion;
 import io.heliograph.documentstore.Document;
 import io.heliograph.documentstore.DocumentFilter;
 import io.heliograph.documentstore.DocumentKey;
 import io.heliograph.documentstore.DocumentVersion;
-import io.heliograph.ingestlog.Signal;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Value;
@@ -74,9 +72,7 @@ class ActivityDocumentTest {
         new Filter.Compare(Field.intrinsic(field), Filter.Comparison.EQUAL, Value.of(value));
     DocumentKey key = new DocumentKey(ActivityDocument.KIND, "part-1", "");
     var deletion =
-        new DeletedActivity(
-            new RowDeletion(Signal.TRACES, filter, fromHour * HOUR, Long.MAX_VALUE),
-            DocumentFilter.NONE);
+        new DeletedActivity(filter, fromHour * HOUR, Long.MAX_VALUE, DocumentFilter.NONE);
     String json =
         deletion.filter(
             "default",
@@ -97,10 +93,7 @@ class ActivityDocumentTest {
     var version =
         new DocumentVersion(
             new DocumentKey(ActivityDocument.KIND, "part-1", ""), 1, 0, "", 0, false, "", "");
-    var deletion =
-        new DeletedActivity(
-            new RowDeletion(Signal.TRACES, Filter.ALL, 61 * MINUTE, 62 * MINUTE),
-            DocumentFilter.NONE);
+    var deletion = new DeletedActivity(Filter.ALL, 61 * MINUTE, 62 * MINUTE, DocumentFilter.NONE);
     assertThat(
             ActivityDocument.parse(deletion.filter("default", new Document(version, json)))
                 .activities()

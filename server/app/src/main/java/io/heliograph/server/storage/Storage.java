@@ -5,6 +5,8 @@ import io.heliograph.alertingruntime.rules.RuleFileFilter;
 import io.heliograph.analysis.Analyses;
 import io.heliograph.analysis.schedule.DeletedActivity;
 import io.heliograph.base.log.LaneRule;
+import io.heliograph.consumer.RowDeletion;
+import io.heliograph.documentstore.DocumentFilter;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.LogConsumer;
@@ -220,7 +222,7 @@ public final class Storage implements AutoCloseable {
                 nanoTime,
                 environment.guard().disk(),
                 new RuleFileFilter(),
-                deletion -> new DeletedActivity(deletion, new DeletedQuotes(deletion))));
+                Storage::deletionInDocuments));
     IngestLog ingestLog = open.add(log.open(consumers(traces, logs, metrics, documents)));
     return new Storage(
         open,
@@ -232,6 +234,14 @@ public final class Storage implements AutoCloseable {
         ingestLog,
         pages.columnCache(),
         environment);
+  }
+
+  private static DocumentFilter deletionInDocuments(RowDeletion deletion) {
+    DocumentFilter quotes = new DeletedQuotes(deletion);
+    return deletion.signal() == Signal.TRACES
+        ? new DeletedActivity(
+            deletion.filter(), deletion.startUnixNanos(), deletion.endUnixNanos(), quotes)
+        : quotes;
   }
 
   public Path root() {
