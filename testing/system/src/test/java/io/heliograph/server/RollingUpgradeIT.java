@@ -51,7 +51,10 @@ class RollingUpgradeIT {
 
   /** RPCs whose results were corrected after a release. They must still be complete. */
   private static final Set<String> CORRECTED =
-      Set.of("LogService/GetLogPatterns", "CorrelationService/FindRootCause");
+      Set.of(
+          "LogService/GetLogPatterns",
+          "CorrelationService/FindRootCause",
+          "LatencyService/AnalyzeLatency");
 
   private static final String NO_METADATA = "-D" + LocalS3.NO_METADATA_PROPERTY + "=true";
 
