@@ -53,6 +53,19 @@ function containerLogs(pod: string) {
   });
 }
 
+function spanOf(service: string) {
+  const span = {
+    traceId: "1".repeat(32),
+    spanId: "1".repeat(16),
+    name: "serve",
+    kind: 2,
+    startTimeUnixNano: `${END_SECONDS - 61}000000000`,
+    endTimeUnixNano: `${END_SECONDS - 60}000000000`,
+  };
+  const attributes = [{ key: "service.name", value: { stringValue: service } }];
+  return { resource: { attributes }, scopeSpans: [{ spans: [span] }] };
+}
+
 /** The metrics and events are requests of the real Collector; see testing/kubernetes. */
 describe.skipIf(!hasChromium || url === undefined)("Kubernetes pods of a running server", () => {
   let browser: OpenBrowser;
@@ -68,6 +81,7 @@ describe.skipIf(!hasChromium || url === undefined)("Kubernetes pods of a running
     }
     const pod = metrics.match(/pricing-\w+-\w+/g)?.at(-1) ?? "";
     await post("/v1/logs", JSON.stringify({ resourceLogs: containerLogs(pod) }));
+    await post("/v1/traces", JSON.stringify({ resourceSpans: [spanOf("checkout")] }));
     await post("/api/heliograph/v1/HostService/ListHosts", "{}");
     browser = await openBrowser();
   });
@@ -103,6 +117,17 @@ describe.skipIf(!hasChromium || url === undefined)("Kubernetes pods of a running
     await usage.getByRole("link", { name: "Last log lines" }).waitFor();
     await usage.getByRole("tab", { name: "Recent events" }).click();
     await usage.getByRole("table", { name: "Events" }).waitFor();
+  });
+
+  test("a rollout without a new version is in the deploys, the chart and Changes", async () => {
+    const page = await browser.blankTab();
+    // Only wide charts label their markers.
+    await page.setViewportSize({ width: 3200, height: 900 });
+    await page.goto(`${url}/services/checkout?${SEARCH}`);
+    await page.getByRole("link", { name: /rollout \w+ no new version/ }).waitFor();
+    await page.locator("[data-deploys]", { hasText: "checkout rollout" }).first().waitFor();
+    await page.goto(`${url}/changes?${SEARCH}`);
+    await page.getByRole("link", { name: "web rollout 57d76d5fdf no new version" }).waitFor();
   });
 
   test("Hosts shows the lost node", async () => {

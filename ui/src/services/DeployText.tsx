@@ -14,7 +14,9 @@ export function DeployText({ deploy, omitsService }: DeployTextProps) {
     <span className="cut">
       <b className="medium">{plainText(omitsService ? version : `${service} ${version}`)}</b>{" "}
       <span className="text3">
-        {isRollback ? "rollback from" : "after"} {plainText(before)}
+        {deploy.isRollout
+          ? "no new version"
+          : `${isRollback ? "rollback from" : "after"} ${plainText(before)}`}
       </span>
     </span>
   );

@@ -55,7 +55,7 @@ export function ServiceSide({ service, changes, deploys, version, shared }: Serv
           >
             <span className="text2">{formatClock(one.time)}</span>
             <DeployText deploy={one} omitsService />
-            <span className="accentText">Compare</span>
+            {!one.isRollout && <span className="accentText">Compare</span>}
           </Link>
         ))}
         {deploys?.length === 0 && (

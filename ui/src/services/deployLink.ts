@@ -8,14 +8,17 @@ interface Version {
   readonly version: string;
   /** The approximate time of the deploy. Without it, the latest deploy of the version is meant. */
   readonly time?: UnixNanos | undefined;
+  readonly isRollout?: boolean;
 }
 
-/** The link that compares a version with its predecessor. */
-export function deployLink({ service, version, time }: Version, shared: SharedSearch) {
+/** The link that compares a version with its predecessor. A rollout links to its service. */
+export function deployLink({ service, version, time, isRollout }: Version, shared: SharedSearch) {
   return linkOptions({
     to: "/services/$service",
     params: { service },
-    search: { ...shared, version, at: time ? formatIso(time) : undefined },
-    title: "Compare with the previous version",
+    search: isRollout ? shared : { ...shared, version, at: time ? formatIso(time) : undefined },
+    title: isRollout
+      ? "A Kubernetes rollout without a new version"
+      : "Compare with the previous version",
   });
 }

@@ -43,7 +43,12 @@ export function useVersions(only?: string) {
         const text = `${one.labels.length > 2 && namespace.type === "str" ? namespace.text : ""}/${service.text}`;
         return qualified.has(text) ? { ...one, labels: [{ ...service, text }, version] } : one;
       });
-      return { deploys: deploysOf(series, stepNanos), current: currentVersions(series) };
+      const { listRollouts, withRollouts } = await import("./rollouts");
+      const rollouts = await listRollouts(http, range, only, signal);
+      return {
+        deploys: withRollouts(deploysOf(series, stepNanos), rollouts, stepNanos),
+        current: currentVersions(series),
+      };
     },
     structuralSharing: false,
     placeholderData: keepPreviousData,

@@ -22,7 +22,11 @@ export function DeployLabel({ deploys, style }: DeployLabelProps) {
       key={`${nameOf(one)} ${one.time}`}
       to="/services/$service"
       params={{ service: one.service }}
-      search={(old) => ({ ...keepShared(old), version: one.version, at: formatIso(one.time) })}
+      search={(old) =>
+        one.isRollout
+          ? keepShared(old)
+          : { ...keepShared(old), version: one.version, at: formatIso(one.time) }
+      }
       title={text}
       className="cut"
     >

@@ -8,6 +8,8 @@ export interface Deploy {
   readonly before: string;
   /** Whether the version ran before the one that it replaces, or has a lower number. */
   readonly isRollback: boolean;
+  /** Whether it is a Kubernetes rollout without a new version. Then `version` is only a label. */
+  readonly isRollout?: boolean;
   readonly time: UnixNanos;
 }
 

@@ -11,6 +11,8 @@ import io.heliograph.analysis.kubernetes.WorkloadStatus;
 import io.heliograph.api.v1.KubernetesEvent;
 import io.heliograph.api.v1.ListPodsRequest;
 import io.heliograph.api.v1.ListPodsResponse;
+import io.heliograph.api.v1.ListRolloutsRequest;
+import io.heliograph.api.v1.ListRolloutsResponse;
 import io.heliograph.api.v1.Pod;
 import io.heliograph.api.v1.PodServiceGrpc;
 import io.heliograph.base.time.UnixNanos;
@@ -22,6 +24,8 @@ import io.heliograph.query.call.Rpcs;
 import io.heliograph.query.feature.QueryContext;
 import io.heliograph.query.feature.QueryFeature;
 import io.heliograph.query.shard.Shards;
+import io.heliograph.storage.search.TimeRange;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -34,6 +38,15 @@ public final class PodApi implements BindableService {
   private static final int PODS_DEFAULT = 200;
   private static final int PODS_MAX = 10_000;
   private static final int EVENTS_MAX = 20;
+
+  /** 600 Deployments keep 6,600 ReplicaSets, which have 2.4 million samples per hour. */
+  private static final Duration ALL_ROLLOUTS_RANGE_MAX = Duration.ofHours(6);
+
+  private static final Duration SERVICE_ROLLOUTS_RANGE_MAX = Duration.ofDays(7);
+
+  private static final String ROLLOUTS_WARNING =
+      "Rollouts without a new version are listed only for the last %d hours of the range, or the last %d days for one service."
+          .formatted(ALL_ROLLOUTS_RANGE_MAX.toHours(), SERVICE_ROLLOUTS_RANGE_MAX.toDays());
 
   private static final String SCOPE_HINT =
       "Your scope may hide cluster metrics: an administrator can add NAMESPACE/* to the pods of your team.";
@@ -62,6 +75,7 @@ public final class PodApi implements BindableService {
   public ServerServiceDefinition bindService() {
     return new Rpcs(calls, PodServiceGrpc.getServiceDescriptor())
         .unary(PodServiceGrpc.getListPodsMethod(), this::list)
+        .unary(PodServiceGrpc.getListRolloutsMethod(), this::listRollouts)
         .build();
   }
 
@@ -98,6 +112,30 @@ public final class PodApi implements BindableService {
     return response
         .setStatistics(ApiConversions.statistics(List.copyOf(warnings), call.budget().statistics()))
         .build();
+  }
+
+  private ListRolloutsResponse listRollouts(Call call, ListRolloutsRequest request) {
+    TimeRange range = ApiConversions.boundedRange(request.getRange(), "range");
+    long end =
+        Math.clamp(UnixNanos.of(clock.instant()), range.startUnixNanos(), range.endUnixNanos());
+    Duration limit =
+        request.getService().isEmpty() ? ALL_ROLLOUTS_RANGE_MAX : SERVICE_ROLLOUTS_RANGE_MAX;
+    long start = Math.max(range.startUnixNanos(), end - limit.toNanos());
+    Set<String> warnings = new LinkedHashSet<>();
+    ListRolloutsResponse.Builder response = ListRolloutsResponse.newBuilder();
+    boolean hasMetrics = new ClusterReader(shards, call, warnings).hasMetrics(end);
+    if (hasMetrics) {
+      response.addAllRollouts(
+          new ServiceWorkloads(shards, call, warnings)
+              .rollouts(
+                  request.getService(), request.getEnvironment(), TimeRange.closed(start, end)));
+    }
+    response.setStatistics(
+        ApiConversions.statistics(List.copyOf(warnings), call.budget().statistics()));
+    if (hasMetrics && start > range.startUnixNanos()) {
+      response.getStatisticsBuilder().addWarnings(ROLLOUTS_WARNING);
+    }
+    return response.build();
   }
 
   private static Set<Pod> pods(ServiceWorkloads.Found found, long time) {

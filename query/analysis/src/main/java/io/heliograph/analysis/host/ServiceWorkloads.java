@@ -3,8 +3,10 @@ package io.heliograph.analysis.host;
 import io.heliograph.analysis.kubernetes.ClusterReader;
 import io.heliograph.analysis.kubernetes.ClusterStatus;
 import io.heliograph.analysis.kubernetes.Events;
+import io.heliograph.analysis.kubernetes.ObjectKey;
 import io.heliograph.analysis.kubernetes.PodNames;
 import io.heliograph.analysis.kubernetes.WorkloadStatus;
+import io.heliograph.api.v1.Rollout;
 import io.heliograph.api.v1.Workload;
 import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.base.tenant.ServiceNames;
@@ -14,14 +16,17 @@ import io.heliograph.query.shard.Shards;
 import io.heliograph.query.spans.Traces;
 import io.heliograph.storage.search.TimeRange;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -50,6 +55,8 @@ public final class ServiceWorkloads {
    */
   public record Found(List<WorkloadStatus> workloads, Events events, List<Placement> unreported) {}
 
+  private record Owner(ServiceId service, String name, String environment) {}
+
   private final Shards shards;
   private final Call call;
   private final Collection<String> warnings;
@@ -70,16 +77,12 @@ public final class ServiceWorkloads {
    * @param range that of the metrics to read
    */
   public Found of(String service, String environment, TimeRange range) {
-    String name = service.substring(service.lastIndexOf('/') + 1);
     long time = range.lastUnixNanos();
     List<Sender> recent = sendersOf(service, time, Placements.WINDOW_NANOS);
     List<Sender> all = recent.isEmpty() ? sendersOf(service, time, LOOKBACK_NANOS) : recent;
     List<Sender> senders =
         all.stream().filter(one -> mayBeIn(one.environment(), environment)).toList();
-    Set<String> names = new TreeSet<>(Set.of(name));
-    senders.forEach(one -> names.add(PodNames.workload(one.placement().podOrHost())));
-    names.remove("");
-    ClusterStatus status = reader.workloads(names, range);
+    ClusterStatus status = reader.workloads(workloadNames(service, senders), range);
     List<WorkloadStatus> candidates = status.workloads();
     boolean isByName =
         all.stream().noneMatch(one -> one.hasPod() || candidates.stream().anyMatch(one::runsIn));
@@ -105,6 +108,13 @@ public final class ServiceWorkloads {
             .toList();
     return new Found(
         status.workloads().stream().filter(isOwn).toList(), status.events(), unreported);
+  }
+
+  private static Set<String> workloadNames(String service, List<Sender> senders) {
+    Set<String> names = new TreeSet<>(Set.of(service.substring(service.lastIndexOf('/') + 1)));
+    senders.forEach(one -> names.add(PodNames.workload(one.placement().podOrHost())));
+    names.remove("");
+    return names;
   }
 
   /** A pod without metrics was deleted, unless a scope hides a part of its workload's metrics. */
@@ -135,12 +145,59 @@ public final class ServiceWorkloads {
                 .toList(),
             time,
             LOOKBACK_NANOS);
-    return faults.stream().flatMap(one -> ofServices(one, senders, names).distinct()).toList();
+    return faults.stream()
+        .flatMap(one ->
+            owners(one.status(), one.hasNamesake(), senders, names)
+                .map(owner ->
+                    new Fault(owner.service, owner.name, owner.environment, one.message())))
+        .toList();
   }
 
-  private static Stream<Fault> ofServices(
-      ClusterReader.Fault fault, List<Sender> all, ServiceNames names) {
-    WorkloadStatus workload = fault.status();
+  /** The rollouts in a range, oldest first. An empty service or environment means all. */
+  List<Rollout> rollouts(String service, String environment, TimeRange range) {
+    long time = range.lastUnixNanos();
+    List<WorkloadStatus> all =
+        reader.replicaSets(
+            service.isEmpty()
+                ? Set.of()
+                : workloadNames(service, sendersOf(service, time, LOOKBACK_NANOS)),
+            range);
+    List<WorkloadStatus> changed =
+        all.stream().filter(one -> !one.rollouts(range).isEmpty()).toList();
+    if (changed.isEmpty()) {
+      return List.of();
+    }
+    Map<String, Set<String>> namespaces =
+        all.stream()
+            .map(WorkloadStatus::key)
+            .collect(
+                Collectors.groupingBy(
+                    ObjectKey::name, Collectors.mapping(ObjectKey::namespace, Collectors.toSet())));
+    ServiceNames names = new Traces(shards).serviceNames(call);
+    List<Sender> senders =
+        senders(
+            changed.stream().map(one -> PodNames.prefix(one.key().name())).toList(),
+            time,
+            LOOKBACK_NANOS);
+    List<Rollout> found = new ArrayList<>();
+    for (WorkloadStatus workload : changed) {
+      boolean hasNamesake = namespaces.getOrDefault(workload.key().name(), Set.of()).size() > 1;
+      owners(workload, hasNamesake, senders, names)
+          .filter(one -> service.isEmpty() || one.service.isSelectedBy(service))
+          .filter(one -> mayBeIn(one.environment, environment))
+          .forEach(owner ->
+              workload
+                  .rollouts(range)
+                  .forEach(one -> found.add(one.toBuilder().setService(owner.name).build())));
+    }
+    return found.stream()
+        .distinct()
+        .sorted(Comparator.comparingLong(Rollout::getTimeUnixNano))
+        .toList();
+  }
+
+  private static Stream<Owner> owners(
+      WorkloadStatus workload, boolean hasNamesake, List<Sender> all, ServiceNames names) {
     String name = workload.key().name();
     // Container logs get the workload's name, and a sidecar can send spans under its own.
     List<Sender> senders =
@@ -155,21 +212,18 @@ public final class ServiceWorkloads {
                     || id.equals(idOf(workload))
                     || senders.stream().anyMatch(one -> one.service().equals(id)))
             .filter(id ->
-                !fault.hasNamesake()
+                !hasNamesake
                     && senders.stream().noneMatch(Sender::hasSpans)
                     && all.stream().noneMatch(one -> one.hasPod() && one.service().equals(id)));
-    BiFunction<ServiceId, String, Fault> of =
+    BiFunction<ServiceId, String, Owner> of =
         (id, environment) -> {
-          boolean isAmbiguous = fault.hasNamesake() && !names.find(id.name()).contains(id);
-          return new Fault(
-              id,
-              isAmbiguous ? id.qualified() : names.distinctNameOf(id),
-              environment,
-              fault.message());
+          boolean isAmbiguous = hasNamesake && !names.find(id.name()).contains(id);
+          return new Owner(
+              id, isAmbiguous ? id.qualified() : names.distinctNameOf(id), environment);
         };
     return senders.isEmpty() || withoutPods.isPresent()
         ? Stream.of(of.apply(withoutPods.orElse(idOf(workload)), workload.environment()))
-        : senders.stream().map(one -> of.apply(one.service(), one.environment()));
+        : senders.stream().map(one -> of.apply(one.service(), one.environment())).distinct();
   }
 
   private static List<Sender> preferring(List<Sender> senders, Predicate<Sender> isPreferred) {

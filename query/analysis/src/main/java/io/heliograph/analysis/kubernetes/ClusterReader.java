@@ -108,6 +108,23 @@ public final class ClusterReader {
         false);
   }
 
+  /**
+   * Workloads with only enough of their status to find the rollouts in a range.
+   *
+   * @param names empty for all
+   */
+  public List<WorkloadStatus> replicaSets(Collection<String> names, TimeRange range) {
+    List<Filter> filters =
+        names.isEmpty()
+            ? List.of(
+                StatusMetric.filter(one ->
+                    one.kind().equals(ObjectKey.REPLICA_SET) && one.field() == StatusField.DESIRED))
+            : StatusMetric.filters(
+                ObjectKey.REPLICA_SET, field -> new Filter.Regex(field, PodNames.regex(names)));
+    long start = Math.max(0, range.startUnixNanos() - ObjectStatus.STALE_NANOS);
+    return read(filters, new TimeRange(start, range.endUnixNanos()), true).workloads();
+  }
+
   /** Adds the events of some workloads and of their pods. */
   public ClusterStatus withEvents(ClusterStatus status, Collection<String> workloads, long time) {
     return status.with(Events.read(new Logs(shards), call, workloads, time, warnings));

@@ -108,17 +108,28 @@ record Replicas(String kind, List<ObjectStatus> controllers) {
   /** The latest rollout or rollback that began in the range that was read. */
   Optional<Rollout> rollout(long time) {
     return activeSets(time)
-        .map(one ->
-            new Rollout(one.key, one.of(StatusField.DESIRED).since(time, run -> run.value() > 0)))
-        .filter(rollout ->
-            ofKind(ObjectKey.REPLICA_SET)
-                .anyMatch(other ->
-                    !other.key.equals(rollout.replicaSet)
-                        && other
-                                .of(StatusField.DESIRED)
-                                .lastTime(rollout.start - 1, run -> run.value() > 0)
-                            > 0))
+        .flatMap(one -> rolloutOf(one, time).stream())
         .max(Comparator.comparingLong(Rollout::start));
+  }
+
+  /** All rollouts and rollbacks that began in the range that was read. */
+  Stream<Rollout> rollouts(long time) {
+    return ofKind(ObjectKey.REPLICA_SET).count() < 2
+        ? Stream.empty()
+        : changes(time).flatMap(change -> rollout(change).stream()).distinct();
+  }
+
+  /** A scale-up from zero is no rollout: the same ReplicaSet was the last to have pods. */
+  private Optional<Rollout> rolloutOf(ObjectStatus set, long time) {
+    long start = set.of(StatusField.DESIRED).since(time, run -> run.value() > 0);
+    long own = lastActive(set, start - 1);
+    return ofKind(ObjectKey.REPLICA_SET).anyMatch(other -> lastActive(other, start - 1) > own)
+        ? Optional.of(new Rollout(set.key, start))
+        : Optional.empty();
+  }
+
+  private static long lastActive(ObjectStatus set, long time) {
+    return set.of(StatusField.DESIRED).lastTime(time, run -> run.value() > 0);
   }
 
   /**

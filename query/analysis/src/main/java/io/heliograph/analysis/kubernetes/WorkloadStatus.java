@@ -1,7 +1,9 @@
 package io.heliograph.analysis.kubernetes;
 
 import io.heliograph.api.v1.KubernetesCondition.Kind;
+import io.heliograph.api.v1.Rollout;
 import io.heliograph.api.v1.Workload;
+import io.heliograph.storage.search.TimeRange;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -55,6 +57,20 @@ public final class WorkloadStatus {
 
   public List<PodStatus> pods(long time) {
     return pods.stream().filter(pod -> pod.status.exists(time)).toList();
+  }
+
+  /** The rollouts that began in a range, without their service. */
+  public List<Rollout> rollouts(TimeRange range) {
+    return replicas
+        .rollouts(range.lastUnixNanos())
+        .filter(one -> one.start() >= range.startUnixNanos())
+        .map(one ->
+            Rollout.newBuilder()
+                .setWorkload(key.name())
+                .setReplicaSet(one.replicaSet().name())
+                .setTimeUnixNano(one.start())
+                .build())
+        .toList();
   }
 
   List<PodStatus> livePods(long time) {

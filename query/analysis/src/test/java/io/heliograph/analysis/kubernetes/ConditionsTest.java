@@ -25,6 +25,8 @@ import io.heliograph.api.v1.KubernetesEvent;
 import io.heliograph.api.v1.ListHostsRequest;
 import io.heliograph.api.v1.ListPodsRequest;
 import io.heliograph.api.v1.ListPodsResponse;
+import io.heliograph.api.v1.ListRolloutsRequest;
+import io.heliograph.api.v1.ListRolloutsResponse;
 import io.heliograph.api.v1.ListStatesRequest;
 import io.heliograph.api.v1.LogServiceGrpc;
 import io.heliograph.api.v1.Pod;
@@ -247,6 +249,38 @@ class ConditionsTest {
   }
 
   @Test
+  void rollouts_areListedOnce_withinTheScope() {
+    assertThat(listRollouts("", LONG_AGO).getStatistics().getWarningsList()).isEmpty();
+    cluster.deploy("web", "a").getFirst().delete(1_140);
+    cluster.pod("web", NEW, "a", 1_200).delete(540);
+    cluster.pod("web", NEW, "b", 1_110).delete(540);
+    spans("checkout", cluster.pod("web", OLD, "a", 600).name, 60, 0, 1);
+    cluster.deploy("web-idle", "a").getFirst().delete(900);
+    cluster.pod("web-idle", NEW, "a", 900).delete(600);
+    cluster.pod("web-idle", NEW, "a", 300);
+    cluster.deploy("scaled", "a");
+    cluster.pod("scaled", OLD, "b", 300);
+    cluster.pod("first", NEW, "b", 300);
+    send(0);
+    String rollout = "checkout web-" + NEW + " " + time(1_200);
+    String rollback = "checkout web-" + OLD + " " + time(600);
+    assertThat(rollouts("", 3_600))
+        .containsExactly(rollout, "web-idle web-idle-" + NEW + " " + time(900), rollback);
+    assertThat(rollouts("", 700)).containsExactly(rollback);
+    assertThat(rollouts("checkout", 3_600)).containsExactly(rollout, rollback);
+    assertThat(listRollouts("", LONG_AGO).getStatistics().getWarnings(0)).contains("6 hours");
+
+    scope = ServiceScope.of(List.of("desk"), List.of("checkout"));
+    assertThat(rollouts("", 3_600)).isEmpty();
+    scope = scope.with(new TeamDetails(List.of("shop/*"), List.of(), Map.of()));
+    assertThat(rollouts("checkout", 3_600)).containsExactly(rollout, rollback);
+    scope =
+        ServiceScope.of(List.of("desk"), List.of("other"))
+            .with(new TeamDetails(List.of("shop/*"), List.of(), Map.of()));
+    assertThat(rollouts("", 3_600)).hasSize(3).noneMatch(one -> one.contains("checkout"));
+  }
+
+  @Test
   void crashLogQuery_findsOnlyTheLinesOfTheCrashedContainer() {
     Replica again = cluster.deploy("again", "a").getFirst().restart(300, 300, 1, "Error", true);
     Replica down = cluster.deploy("down", "a").getFirst().restart(300, 300, 1, "Error", false);
@@ -285,6 +319,18 @@ class ConditionsTest {
     return Streams.stream(LogServiceGrpc.newBlockingStub(channel()).searchLogs(request.build()))
         .flatMap(part -> part.getBatch().getEntriesList().stream())
         .map(one -> one.getBody().getStringValue())
+        .toList();
+  }
+
+  private ListRolloutsResponse listRollouts(String service, int ago) {
+    ListRolloutsRequest.Builder request = ListRolloutsRequest.newBuilder().setService(service);
+    request.getRangeBuilder().setStartUnixNano(time(ago)).setEndUnixNano(NOW);
+    return PodServiceGrpc.newBlockingStub(channel()).listRollouts(request.build());
+  }
+
+  private List<String> rollouts(String service, int ago) {
+    return listRollouts(service, ago).getRolloutsList().stream()
+        .map(one -> one.getService() + " " + one.getReplicaSet() + " " + one.getTimeUnixNano())
         .toList();
   }
 
