@@ -510,6 +510,39 @@ class RootCauseOutageTest {
   }
 
   @Test
+  void errorThatAlsoFollowsTheOldVersionOfACallee_isNotBlamedOnItsDeploy() {
+    assertThat(
+            change(
+                "visits",
+                _ -> portal(visits(call("insurance", insurance()))),
+                i ->
+                    failing(
+                        visits(
+                            call(
+                                "insurance",
+                                i % 2 == 0 ? insurance() : insurance().version("2"))))))
+        .contains("cannot book");
+  }
+
+  @Test
+  void errorThatAlsoOccursWithoutACallee_isNotBlamedOnItsDeploy() {
+    assertThat(
+            change(
+                "visits",
+                i ->
+                    portal(
+                        i % 2 == 0
+                            ? server("visits", "cancel")
+                            : visits(call("insurance", insurance()))),
+                i ->
+                    failing(
+                        i % 2 == 0
+                            ? server("visits", "cancel")
+                            : visits(call("insurance", insurance().version("2"))))))
+        .contains("cannot book");
+  }
+
+  @Test
   void timeoutThatIsTooShortForAnOutsideHost_isBlamedOnTheCaller() {
     assertThat(
             change(

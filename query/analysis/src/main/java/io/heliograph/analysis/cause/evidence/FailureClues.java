@@ -24,11 +24,16 @@ final class FailureClues {
   /** The maximum number of exception types per operation. */
   private static final int EXCEPTIONS_MAX = 10;
 
+  private final List<ServiceRequest> all;
   private final UnreachableDependencies dependencies;
   private final ServiceConditions conditions;
   private final List<Clue> clues = new ArrayList<>();
 
-  private FailureClues(UnreachableDependencies dependencies, ServiceConditions conditions) {
+  private FailureClues(
+      List<ServiceRequest> all,
+      UnreachableDependencies dependencies,
+      ServiceConditions conditions) {
+    this.all = all;
     this.conditions = conditions;
     this.dependencies = dependencies;
   }
@@ -37,7 +42,7 @@ final class FailureClues {
       Compared<ServiceRequest> requests,
       UnreachableDependencies dependencies,
       ServiceConditions conditions) {
-    FailureClues found = new FailureClues(dependencies, conditions);
+    FailureClues found = new FailureClues(requests.now(), dependencies, conditions);
     requests.groupBy(request -> request.entry().operation()).values().forEach(found::compare);
     return found.clues;
   }
@@ -83,11 +88,11 @@ final class FailureClues {
       Clue.Text text = Clue.text(Evidence.Kind.KIND_FAILURE, sentence + errors.text(), change);
       text.evidence().setMessage(errors.message());
       Affected affected = Affected.of(requests.now(), ServiceRequest::entry, fails);
-      clues.add(blame(Clue.ofSpans(operation, strength, text, affected), failed));
+      clues.add(blame(Clue.ofSpans(operation, strength, text, affected), failed, fails));
     }
   }
 
-  private Clue blame(Clue clue, List<ServiceRequest> failed) {
+  private Clue blame(Clue clue, List<ServiceRequest> failed, Predicate<ServiceRequest> fails) {
     Clue blamed = dependencies.blame(clue, clue.evidence().getMessage());
     if (!blamed.suspect().equals(clue.suspect()) || conditions.hasNewVersion(clue.suspect())) {
       return blamed;
@@ -97,7 +102,20 @@ final class FailureClues {
         new Explanation(
             service + " fails after its response",
             "after " + service + " calls it, " + clue.change());
-    return deployedCallee(failed).map(clue.after(explanation)::against).orElse(clue);
+    return deployedCallee(failed)
+        .filter(callee -> followCallsTo(callee, withSameError(clue, fails)))
+        .map(clue.after(explanation)::against)
+        .orElse(clue);
+  }
+
+  /** The requests to any operation of the clue's service that failed with the clue's message. */
+  private List<ServiceRequest> withSameError(Clue clue, Predicate<ServiceRequest> fails) {
+    return all.stream()
+        .filter(request -> request.entry().service().equals(clue.suspect().name()))
+        .filter(fails)
+        .filter(request ->
+            SpanErrors.of(request.spans()).message().equals(clue.evidence().getMessage()))
+        .toList();
   }
 
   static boolean originates(ServiceRequest request, Predicate<SpanNode> hasProblem) {
@@ -109,20 +127,33 @@ final class FailureClues {
     return false;
   }
 
-  /** A new version can break its callers with a response that reports success. */
+  /**
+   * A new version can break its callers with a response that reports success. In a large fleet,
+   * some callee is often being deployed by chance. It is not the cause if the error also follows
+   * its old version, or occurs in an operation that does not call it.
+   */
   private Optional<GraphNode> deployedCallee(List<ServiceRequest> failed) {
-    Multiset<GraphNode> last = TreeMultiset.create();
-    for (ServiceRequest request : failed) {
-      request.calls().stream()
-          .max(Comparator.comparingLong(call -> call.span.startUnixNanos()))
-          .filter(call -> !call.isProducer())
-          .flatMap(SpanNode::callee)
-          .ifPresent(callee -> last.add(Clue.service(callee.service())));
-    }
-    return last.elementSet().stream()
-        .filter(callee ->
-            last.count(callee) >= LAST_CALL_SHARE_MIN * failed.size()
-                && conditions.hasNewVersion(callee))
+    return failed.stream()
+        .flatMap(request -> lastCalleeIfNew(request).stream())
+        .distinct()
+        .filter(callee -> followCallsTo(callee, failed))
         .findFirst();
+  }
+
+  private boolean followCallsTo(GraphNode callee, List<ServiceRequest> failed) {
+    return failed.stream()
+            .flatMap(one -> lastCalleeIfNew(one).stream())
+            .filter(callee::equals)
+            .count()
+        >= LAST_CALL_SHARE_MIN * failed.size();
+  }
+
+  private Optional<GraphNode> lastCalleeIfNew(ServiceRequest request) {
+    return request.calls().stream()
+        .max(Comparator.comparingLong(call -> call.span.startUnixNanos()))
+        .filter(call -> !call.isProducer())
+        .flatMap(SpanNode::callee)
+        .filter(conditions::isOfNewVersion)
+        .map(callee -> Clue.service(callee.service()));
   }
 }

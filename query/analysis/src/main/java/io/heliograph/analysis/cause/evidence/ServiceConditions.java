@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -29,7 +28,7 @@ final class ServiceConditions {
 
   private final Compared<ServiceRequest> requests;
   private final Exposure exposure;
-  private final Set<GraphNode> deployed;
+  private final Map<GraphNode, List<Clue>> deploys;
   private final Map<String, Optional<Explanation>> found = new HashMap<>();
 
   ServiceConditions(
@@ -37,7 +36,7 @@ final class ServiceConditions {
       List<Clue> deploys,
       List<Clue> imbalances,
       Exposure exposure) {
-    this.deployed = deploys.stream().map(Clue::suspect).collect(Collectors.toSet());
+    this.deploys = deploys.stream().collect(Collectors.groupingBy(Clue::suspect));
     // The idle instances of these services have not stopped.
     imbalances.forEach(clue -> found.put(clue.suspect().name(), Optional.empty()));
     this.requests = requests;
@@ -45,7 +44,18 @@ final class ServiceConditions {
   }
 
   boolean hasNewVersion(GraphNode node) {
-    return deployed.contains(node);
+    return deploys.containsKey(node);
+  }
+
+  /** Whether a new version or ReplicaSet recorded the span. */
+  boolean isOfNewVersion(SpanNode span) {
+    Instance instance = span.type().instance();
+    return deploys.getOrDefault(Clue.service(span.service()), List.of()).stream()
+        .map(Clue::evidence)
+        .anyMatch(deploy ->
+            deploy.getVersion().isEmpty()
+                ? deploy.getReplicaSet().equals(instance.replicaSet())
+                : deploy.getVersion().equals(instance.version()));
   }
 
   /** The condition of a node, if it has one. */
