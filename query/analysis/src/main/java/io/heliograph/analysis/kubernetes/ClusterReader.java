@@ -10,7 +10,6 @@ import io.heliograph.query.series.Metrics;
 import io.heliograph.query.shard.Partials;
 import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.query.shard.Shards;
-import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Value;
 import io.heliograph.storage.search.TimeRange;
@@ -19,7 +18,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Reads the status of Kubernetes objects within the scope of one call. Confined to its thread. */
@@ -91,18 +89,13 @@ public final class ClusterReader {
 
   /** At least the workloads with some names, and their pods. */
   public ClusterStatus workloads(Collection<String> names, TimeRange range) {
-    List<String> patterns =
-        Lists.transform(Lists.partition(List.copyOf(names), BATCH_SIZE), PodNames::regex);
-    Function<Field, Filter> isNamed =
-        field ->
-            new Filter.Or(
-                patterns.stream().<Filter>map(one -> new Filter.Regex(field, one)).toList());
     return read(
         StatusMetric.ALL.stream()
             .map(StatusMetric::kind)
             .distinct()
             .filter(kind -> !kind.equals(ObjectKey.NODE))
-            .flatMap(kind -> StatusMetric.filters(kind, isNamed).stream())
+            .flatMap(
+                kind -> StatusMetric.filters(kind, field -> PodNames.filter(field, names)).stream())
             .toList(),
         range,
         false);
@@ -119,8 +112,7 @@ public final class ClusterReader {
             ? List.of(
                 StatusMetric.filter(one ->
                     one.kind().equals(ObjectKey.REPLICA_SET) && one.field() == StatusField.DESIRED))
-            : StatusMetric.filters(
-                ObjectKey.REPLICA_SET, field -> new Filter.Regex(field, PodNames.regex(names)));
+            : StatusMetric.filters(ObjectKey.REPLICA_SET, field -> PodNames.filter(field, names));
     long start = Math.max(0, range.startUnixNanos() - ObjectStatus.STALE_NANOS);
     return read(filters, new TimeRange(start, range.endUnixNanos()), true).workloads();
   }

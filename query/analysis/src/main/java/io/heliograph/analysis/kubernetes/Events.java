@@ -78,8 +78,7 @@ public final class Events {
             ? workload
             : PodNames.parent(PodNames.prefix(workload));
     return Filter.or(
-        new Filter.Regex(
-            Field.attribute(Level.RESOURCE, "k8s.object.name"), PodNames.regex(List.of(workload))),
+        PodNames.filter(Field.attribute(Level.RESOURCE, "k8s.object.name"), List.of(workload)),
         Filter.and(
             Filter.equal(Field.attribute(Level.ITEM, "k8s.resource.name"), Value.of("events")),
             new Filter.Phrase(LogFields.BODY, words)));

@@ -1,6 +1,11 @@
 package io.heliograph.analysis.kubernetes;
 
+import com.google.common.collect.Lists;
+import io.heliograph.storage.filter.Field;
+import io.heliograph.storage.filter.Filter;
 import java.util.Collection;
+import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -26,6 +31,9 @@ public final class PodNames {
 
   /** The API server truncates a longer prefix, and then appends five characters. */
   static final int PREFIX_LENGTH_MAX = 58;
+
+  /** This many of the longest names fit in the 1,000 characters of a regular expression. */
+  private static final int NAMES_PER_REGEX = 15;
 
   private PodNames() {}
 
@@ -72,8 +80,22 @@ public final class PodNames {
     return workload.substring(0, Math.min(workload.length(), PREFIX_LENGTH_MAX));
   }
 
-  /** A regular expression for the names of some workloads, and of the objects that they own. */
-  static String regex(Collection<String> workloads) {
+  /** Matches the names of some workloads, and of the objects that they own. */
+  static Filter filter(Field field, Collection<String> workloads) {
+    Set<String> all = Set.copyOf(workloads);
+    // The pattern for cart also matches cart-worker.
+    List<String> needed =
+        all.stream()
+            .filter(name -> parent(name).isEmpty() || !all.contains(parent(name)))
+            .sorted()
+            .toList();
+    return new Filter.Or(
+        Lists.partition(needed, NAMES_PER_REGEX).stream()
+            .<Filter>map(names -> new Filter.Regex(field, regex(names)))
+            .toList());
+  }
+
+  private static String regex(List<String> workloads) {
     return workloads.stream()
         .map(name ->
             prefix(name).replaceAll("[^a-zA-Z0-9-]", ".")

@@ -93,6 +93,19 @@ class ConditionsTest {
   }
 
   @Test
+  void manyWorkloadsWithLongNames_allHaveTheirFault() {
+    for (int i = 0; i < 45; i++) {
+      cluster
+          .deploy("a".repeat(40) + i, "a")
+          .getFirst()
+          .unready(400, "Running", "CrashLoopBackOff");
+    }
+
+    send(0);
+    assertThat(alerts()).hasSize(45);
+  }
+
+  @Test
   void lastingFaults_makeWorkloadsWithoutSpansAlerting() {
     cluster.deploy("crash", "a", "b").getFirst().restart(900, 0, 120, "Error", false);
     cluster.deploy("leak", "a").getFirst().restart(1_500, 200, 400, "OOMKilled", true);
