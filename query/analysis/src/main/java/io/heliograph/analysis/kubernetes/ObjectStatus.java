@@ -1,15 +1,16 @@
 package io.heliograph.analysis.kubernetes;
 
-import com.google.common.collect.Table;
-import com.google.common.collect.TreeBasedTable;
 import io.heliograph.api.v1.KubernetesCondition;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /**
  * The status of one object over time. Immutable.
@@ -30,7 +31,7 @@ final class ObjectStatus {
   /** The time of its first sample in the range that was read. */
   final long first;
 
-  private final Table<StatusField, String, History> fields = TreeBasedTable.create();
+  private final Map<StatusField, Map<String, History>> fields = new EnumMap<>(StatusField.class);
   private final long gone;
   private final long reportedUntil;
 
@@ -48,7 +49,9 @@ final class ObjectStatus {
     long latest = 0;
     for (StatusSeries one : series) {
       if (uid.isEmpty() || one.uid().isEmpty() || one.uid().equals(uid)) {
-        fields.row(one.field()).merge(one.container(), new History(one.runs()), History::plus);
+        fields
+            .computeIfAbsent(one.field(), _ -> new HashMap<>(2))
+            .merge(one.container(), new History(one.runs()), History::plus);
         if (!one.field().isUsage()) {
           earliest = Math.min(earliest, one.first());
           latest =
@@ -90,16 +93,16 @@ final class ObjectStatus {
   }
 
   History of(StatusField field, String container) {
-    return Objects.requireNonNullElse(fields.get(field, container), History.NONE);
+    return fields.getOrDefault(field, Map.of()).getOrDefault(container, History.NONE);
   }
 
   /** The containers that have any of these fields, sorted. */
   List<String> containers(StatusField... any) {
-    return Stream.of(any)
-        .flatMap(field -> fields.row(field).keySet().stream())
-        .filter(name -> !name.isEmpty())
-        .distinct()
-        .sorted()
-        .toList();
+    SortedSet<String> names = new TreeSet<>();
+    for (StatusField field : any) {
+      names.addAll(fields.getOrDefault(field, Map.of()).keySet());
+    }
+    names.remove("");
+    return List.copyOf(names);
   }
 }

@@ -39,6 +39,8 @@ final class DistinguishingLabelChooser {
           "otel_scope_name",
           "process_pid");
 
+  private static final int FIRST_MEMBERS = 32;
+
   private final SeriesScan.Reader reader;
   private final SampleRange range;
   private final boolean areOneProcess;
@@ -96,16 +98,25 @@ final class DistinguishingLabelChooser {
     return senders;
   }
 
+  /**
+   * The kubelet's metrics have no job or instance, so the series of 5,000 pods collide. If a few
+   * exporters alternate even more than those of one process may, no further sample can change that.
+   */
   private boolean areConcurrent(List<Member> members) {
+    return (members.size() > FIRST_MEMBERS
+            && succession(members.subList(0, FIRST_MEMBERS)).isSideBySide(true))
+        || succession(members).isSideBySide(areOneProcess || areOneContainer(members));
+  }
+
+  private Succession succession(List<Member> members) {
     return Succession.of(
-            members.stream()
-                .map(member -> {
-                  List<long[]> times = new ArrayList<>();
-                  reader.times(member.series(), times::add);
-                  return Succession.millis(times, range);
-                })
-                .toList())
-        .isSideBySide(areOneProcess || areOneContainer(members));
+        members.stream()
+            .map(member -> {
+              List<long[]> times = new ArrayList<>();
+              reader.times(member.series(), times::add);
+              return Succession.millis(times, range);
+            })
+            .toList());
   }
 
   /**
@@ -126,7 +137,8 @@ final class DistinguishingLabelChooser {
   /** The first preferred label that differs, else the one with the most values, else empty. */
   private static String next(List<Member> members) {
     for (String name : PREFERRED_LABELS) {
-      if (values(members, name) > 1) {
+      String first = members.getFirst().naming().originValue(name);
+      if (members.stream().anyMatch(one -> !one.naming().originValue(name).equals(first))) {
         return name;
       }
     }
