@@ -38,12 +38,19 @@ import java.util.stream.Stream;
  */
 public final class RedCatalogue {
 
-  private static final Comparator<OperationSeries> LONGEST_FIRST =
-      Comparator.comparingDouble(OperationSeries::durationSeconds)
+  /** A series with its total duration, so that a sort does not sum the steps in each comparison. */
+  private record Ranked(OperationSeries series, double seconds) {
+    Ranked(OperationSeries series) {
+      this(series, series.durationSeconds());
+    }
+  }
+
+  private static final Comparator<Ranked> LONGEST_FIRST =
+      Comparator.comparingDouble(Ranked::seconds)
           .reversed()
-          .thenComparing(OperationSeries::service)
-          .thenComparing(OperationSeries::name)
-          .thenComparingInt(OperationSeries::kind);
+          .thenComparing(one -> one.series.service())
+          .thenComparing(one -> one.series.name())
+          .thenComparingInt(one -> one.series.kind());
 
   private static final String NO_ENVIRONMENT = "\0";
 
@@ -230,7 +237,9 @@ public final class RedCatalogue {
             : Optional.empty();
     return listing(
         series(request.spans(), request.steps(), false, only)
+            .map(Ranked::new)
             .sorted(LONGEST_FIRST)
+            .map(Ranked::series)
             .limit(request.limit())
             .toList());
   }
@@ -245,7 +254,8 @@ public final class RedCatalogue {
   private static Set<Operation> longest(
       Map<RedKey, SortedMap<Integer, Red>> all, Steps steps, int limit) {
     return all.entrySet().stream()
-        .map(sums -> Map.entry(Operation.of((RedKey.Spans) sums.getKey()), series(sums, steps)))
+        .map(sums ->
+            Map.entry(Operation.of((RedKey.Spans) sums.getKey()), new Ranked(series(sums, steps))))
         .sorted(Map.Entry.comparingByValue(LONGEST_FIRST))
         .map(Map.Entry::getKey)
         .distinct()
