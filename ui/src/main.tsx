@@ -44,5 +44,5 @@ if (container) {
       </QueryClientProvider>
     </StrictMode>,
   );
-  loadPagesWhenIdle();
+  loadPagesWhenIdle(() => queries.isFetching() > 0);
 }

@@ -335,17 +335,27 @@ declare module "@tanstack/react-router" {
   }
 }
 
-/** Preloads the code of all pages in sequence, so that navigation is instant. */
-export function loadPagesWhenIdle(): void {
+const PRELOAD_DELAY_MILLIS = 2_000;
+
+/**
+ * Preloads the code of all pages in sequence, so that navigation is instant. A browser is also idle while it waits for
+ * a response, but 200 files would then compete with the open page for the connections and the CPU.
+ */
+export function loadPagesWhenIdle(isQuerying: () => boolean): void {
   const routes = Object.values(router.routesById);
+  // Browsers without it load a page when the pointer comes to its link.
+  const whenIdle = () => window.requestIdleCallback?.(() => void loadNext());
   const loadNext = async () => {
+    if (isQuerying()) {
+      setTimeout(whenIdle, PRELOAD_DELAY_MILLIS);
+      return;
+    }
     const route = routes.shift();
     if (route) {
       // If a page's code fails to load, the error is shown when the user opens that page.
       await router.loadRouteChunk(route)?.catch(() => undefined);
-      // Browsers without it load a page when the pointer comes to its link.
-      window.requestIdleCallback?.(() => void loadNext());
+      whenIdle();
     }
   };
-  window.requestIdleCallback?.(() => void loadNext());
+  setTimeout(whenIdle, PRELOAD_DELAY_MILLIS);
 }
