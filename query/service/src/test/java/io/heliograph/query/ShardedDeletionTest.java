@@ -141,10 +141,26 @@ class ShardedDeletionTest {
   }
 
   @Test
-  void shardWithAnOlderReplica_rejectsTheDeletion() {
+  void shardWithAnOlderReplica_rejectsBeforeAnyShardDeletes() {
+    send();
     shards.replica(1, 0).logFilterCheck = ShardedDeletionTest::rejectForUpgrade;
 
     assertThatThrownBy(() -> deleteRecords(OF_ORDERS)).hasMessageContaining("upgrade b");
+
+    shards.replica(1, 0).logFilterCheck = () -> {};
+    assertThat(deleteRecords(OF_ORDERS).getDeletedCount()).isEqualTo(2);
+  }
+
+  @Test
+  void shardOfAnOlderRelease_preventsOnlyDeletionsByText() {
+    send();
+    shards.stop(1);
+    shards.startWithout(1, "logs.check-deletion");
+    var byLevel = DeleteLogRecordsRequest.newBuilder().setQuery("level:unspecified").build();
+
+    assertThatThrownBy(() -> Ticks.until(admin.deleteLogRecords(byLevel), shards::tick))
+        .hasMessageContaining("upgrade the servers of all shards");
+    assertThat(deleteRecords(OF_ORDERS).getDeletedCount()).isEqualTo(2);
   }
 
   private static void rejectForUpgrade() {

@@ -37,7 +37,8 @@ public final class DeletionRequests {
   }
 
   List<ShardMethod> shardMethods() {
-    return List.of(records.delete, spans.delete, points.delete, derived.exclusiveLabels);
+    return List.of(
+        records.check, records.delete, spans.delete, points.delete, derived.exclusiveLabels);
   }
 
   /** Deletes spans, and the span metrics with label values that only those spans had. */

@@ -32,6 +32,17 @@ final class RecordDeletions {
   final ShardCall<Selection, DeletedRows> delete =
       ShardCall.of("logs.delete", Selection.class, DeletedRows.class, this::deleteIn).mutating();
 
+  /**
+   * Fails if a replica of the shard would delete different records. Releases up to 064b7a6 lack it.
+   */
+  final ShardCall<Selection, Boolean> check =
+      ShardCall.of(
+              "logs.check-deletion",
+              Selection.class,
+              Boolean.class,
+              (_, _, records) -> checkReplicas(records))
+          .light();
+
   private final Shards shards;
   private final Logs logs;
   private final ErrorPatternSeries patterns;
@@ -45,6 +56,11 @@ final class RecordDeletions {
     this.patterns = patterns;
     this.rows = rows;
     this.budgets = budgets;
+  }
+
+  private boolean checkReplicas(Selection records) {
+    rows.checkLogFilter(records.filter);
+    return true;
   }
 
   private DeletedRows deleteIn(LocalShard shard, Call call, Selection records)
@@ -69,14 +85,18 @@ final class RecordDeletions {
     }
   }
 
-  /** Fails before anything is deleted if a shard is known to be unavailable. */
+  /**
+   * Fails before anything is deleted if a shard is known to be unavailable, or is too old for the
+   * filter.
+   */
   DeleteLogRecordsResponse delete(Call call, DeleteLogRecordsRequest request) {
     Call allShardsCall =
         call.shards().policy().needsAll() ? call : new Call(call.scope(), call.budget());
     Selection records = selection(allShardsCall, request);
     shards.requireReady();
-    // Each shard checks its own replicas later, when other shards may already have deleted records.
-    rows.checkLogFilter(records.filter);
+    if (shards.allIfKnown(allShardsCall, check, records).isEmpty()) {
+      TextDeletions.check(records.filter, List.of("the servers of all shards"));
+    }
     DeleteLogRecordsResponse.Builder response = DeleteLogRecordsResponse.newBuilder();
     for (DeletedRows deleted : shards.all(allShardsCall, delete, records).values()) {
       response

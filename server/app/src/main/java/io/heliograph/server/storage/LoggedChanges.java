@@ -12,6 +12,7 @@ import io.heliograph.ingestlog.Outcomes;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.metricstore.write.DeletedSeries;
 import io.heliograph.query.admin.RowDeletions;
+import io.heliograph.query.admin.TextDeletions;
 import io.heliograph.storage.engine.deletion.DeletedRows;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;
@@ -69,7 +70,7 @@ public final class LoggedChanges implements RowDeletions {
 
   @Override
   public void checkLogFilter(Filter filter) {
-    WordDeletions.check(filter, serversWithout.apply(Capability.ESCAPED_WORDS));
+    TextDeletions.check(filter, serversWithout.apply(Capability.ESCAPED_WORDS));
   }
 
   private static RowDeletion deletion(Signal signal, Filter filter, TimeRange range) {

@@ -1,4 +1,4 @@
-package io.heliograph.server.storage;
+package io.heliograph.query.admin;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,19 +10,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class WordDeletionsTest {
+class TextDeletionsTest {
   @ParameterizedTest
-  @ValueSource(strings = {"timeout", "service:a -time*", "body.35:D"})
-  void deletionByWords_waitsForOlderServers(String query) throws SearchBoxException {
+  @ValueSource(strings = {"timeout", "service:a -time*", "body.35:D", "level:debug"})
+  void deletionByText_waitsForOlderServers(String query) throws SearchBoxException {
     Filter filter = SearchBox.filter(query);
 
-    WordDeletions.check(filter, List.of());
-    assertThatThrownBy(() -> WordDeletions.check(filter, List.of("b")))
+    TextDeletions.check(filter, List.of());
+    assertThatThrownBy(() -> TextDeletions.check(filter, List.of("b")))
         .hasMessageContaining("upgrade b");
   }
 
   @Test
   void otherDeletion_doesNotWait() throws SearchBoxException {
-    WordDeletions.check(SearchBox.filter("service:a user:7 /timeout/"), List.of("b"));
+    TextDeletions.check(SearchBox.filter("service:a user:7 /timeout/"), List.of("b"));
   }
 }
