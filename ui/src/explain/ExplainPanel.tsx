@@ -71,6 +71,7 @@ export default function ExplainPanel({
               {selections.length > 1 &&
                 `, plus the spans of ${selections.length - 1} downstream services`}
               , {formatRough(first?.statistics.elapsedNanos ?? 0)}
+              {items === "spans" && ". Shares count stored spans, without sampling weights"}
             </p>
           </>
         )}

@@ -100,7 +100,8 @@ function SuspectList({ cause, shared }: SuspectsProps) {
       )}
       <p className="text3">
         Analysed {formatWall(cause.range.start)} to {formatWall(cause.range.end)}
-        {cause.sampled && "; counts are from a sample"}
+        {cause.sampled && "; counts are from a sample"}. The evidence counts stored spans, without
+        sampling weights.
       </p>
     </>
   );

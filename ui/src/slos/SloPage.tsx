@@ -126,7 +126,9 @@ export function SloPage() {
           </Suspense>
         )}
       </div>
-      <StatusBar keys={KEYS} />
+      <StatusBar keys={KEYS}>
+        {report?.status.slo.requests && <span>Any sampled requests are weighted</span>}
+      </StatusBar>
     </>
   );
 }

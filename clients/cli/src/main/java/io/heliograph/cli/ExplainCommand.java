@@ -76,7 +76,8 @@ final class ExplainCommand extends ServerCommand {
     }
     try (HeliographClient client = server.connect()) {
       ExplainResponse response = client.explain(request.build());
-      output.print(List.of(response), page -> ExplanationView.print(response, page));
+      output.print(
+          List.of(response), page -> ExplanationView.print(response, request.hasSpans(), page));
       return ExitStatus.found(response.getAttributesCount() > 0);
     }
   }

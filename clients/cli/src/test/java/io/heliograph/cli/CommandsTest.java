@@ -362,7 +362,8 @@ class CommandsTest {
             "100 selected, 1000 others; the sample is 50 % of all",
             "DIFFERS  ATTRIBUTE                 VALUE  SELECTED  OTHERS",
             "   90 %  resource.service.version  4.2.1     100 %    10 %",
-            "                                   4.2.0       0 %    90 %");
+            "                                   4.2.0       0 %    90 %",
+            "shares count stored spans, without sampling weights");
   }
 
   @Test

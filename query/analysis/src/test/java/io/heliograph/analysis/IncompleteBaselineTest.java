@@ -169,4 +169,19 @@ class IncompleteBaselineTest {
           assertThat(change.getBaselineCount()).isEqualTo(800);
         });
   }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void root_cause_says_that_it_counts_stored_spans_if_they_are_sampled(boolean isSampled) {
+    ChangeStory story = new ChangeStory(fixture, "cause-" + isSampled);
+    story.traceState = isSampled ? "ot=th:f" : "";
+    story.calls(ChangeStory.When.BEFORE, LEDGER, "book", 100, 0, 10);
+    story.calls(ChangeStory.When.AFTER, LEDGER, "book", 100, 50, 10);
+
+    String summary =
+        story.changes(request().setWithoutRootCause(false)).getRootCause().getSummary();
+
+    assertThat(summary).startsWith("The likely root cause is ledger");
+    assertThat(summary.contains("only stored spans were counted")).isEqualTo(isSampled);
+  }
 }

@@ -113,7 +113,8 @@ public final class SlosCommand extends ServerCommand {
       return ExitStatus.NOT_FOUND;
     }
     ExplainResponse response = client.explain(request.get());
-    output.print(List.of(response), page -> ExplanationView.print(response, page));
+    output.print(
+        List.of(response), page -> ExplanationView.print(response, /* isOfSpans= */ true, page));
     output.notices().print(SloView.explained(report, request.get()));
     return ExitStatus.found(response.getAttributesCount() > 0);
   }

@@ -125,7 +125,7 @@ record ChangeTools(HeliographClient client, Links links) {
         Selections.explain(
             arguments.requiredText("query"), arguments.text("against"), arguments.range());
     ExplainResponse response = client.explain(arguments.fill(request).build());
-    ExplanationView.print(response, page);
+    ExplanationView.print(response, request.hasSpans(), page);
   }
 
   private Tool correlate() {

@@ -71,7 +71,7 @@ record SloTools(HeliographClient client, Links links) {
           ExplainResponse explanation =
               client.explain(request.toBuilder().setLimit(ATTRIBUTES).build());
           page.title(SloView.explained(found.getReport(), request));
-          ExplanationView.print(explanation, page);
+          ExplanationView.print(explanation, /* isOfSpans= */ true, page);
         });
     page.note("in the browser: " + links.slo(get.getName()));
   }

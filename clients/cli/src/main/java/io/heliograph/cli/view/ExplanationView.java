@@ -14,7 +14,7 @@ public final class ExplanationView {
 
   private ExplanationView() {}
 
-  public static void print(ExplainResponse response, Page page) {
+  public static void print(ExplainResponse response, boolean isOfSpans, Page page) {
     page.line(
         Completeness.atLeast()
             + response.getSelectionCount()
@@ -51,6 +51,9 @@ public final class ExplanationView {
       }
     }
     page.table(table);
+    if (isOfSpans) {
+      page.line("shares count stored spans, without sampling weights");
+    }
   }
 
   private static String name(AttributeDifference attribute) {

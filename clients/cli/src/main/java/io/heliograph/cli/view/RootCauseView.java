@@ -39,6 +39,7 @@ public final class RootCauseView {
           "analysed "
               + CauseSentence.inUtc(cause.getRange())
               + (cause.getSampled() ? "; counts are from a sample" : ""));
+      page.line("the evidence counts stored spans, without sampling weights");
     }
   }
 

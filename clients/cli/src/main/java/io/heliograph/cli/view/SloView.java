@@ -83,6 +83,9 @@ public final class SloView {
   public static void print(SloReport report, Page page) {
     SloStatus status = report.getStatus();
     list(List.of(status), page);
+    if (status.getSlo().hasRequests()) {
+      page.line("any sampled requests are weighted");
+    }
     if (status.hasSliPercent()) {
       page.line(
           String.format(

@@ -9,6 +9,7 @@ import io.heliograph.analysis.cause.evidence.Ranking;
 import io.heliograph.analysis.cause.evidence.Ranking.Ranked;
 import io.heliograph.analysis.change.ComparedRanges;
 import io.heliograph.api.text.CauseSentence;
+import io.heliograph.api.v1.GetChangesResponse;
 import io.heliograph.api.v1.GraphNode;
 import io.heliograph.api.v1.RootCause;
 import io.heliograph.api.v1.Suspect;
@@ -17,9 +18,13 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Converts the result of an analysis to API messages. */
 final class CauseMessages {
+
+  private static final String UNWEIGHTED =
+      "; traces are sampled, and only stored spans were counted";
 
   private CauseMessages() {}
 
@@ -42,7 +47,30 @@ final class CauseMessages {
         .shared()
         .ifPresent(shared ->
             cause.setShared(shared).setWeak(cause.getWeak() && shared.getAttribute().isEmpty()));
+    if (hasSamplingWeights(query.changes())) {
+      markUnweighted(cause);
+    }
     return cause.setSummary(CauseSentence.of(cause.build()).inUtc()).build();
+  }
+
+  /** In an estimate, the stored spans are only those of the server's own sample. */
+  private static boolean hasSamplingWeights(GetChangesResponse changes) {
+    return !changes.getStatistics().hasEstimate()
+        && Stream.of(changes.getMetrics(), changes.getBaselineMetrics())
+            .anyMatch(spans -> spans.getSpanCount() > spans.getStoredSpanCount());
+  }
+
+  /**
+   * A tail sampler can turn 1 % of failed requests into 9 % of the stored ones. Notifications quote
+   * a change without the rest of the analysis, so each change says what it counts.
+   */
+  private static void markUnweighted(RootCause.Builder cause) {
+    cause.getSuspectsBuilderList().stream()
+        .filter(suspect -> !suspect.getChange().isEmpty())
+        .forEach(suspect -> suspect.setChange(suspect.getChange() + UNWEIGHTED));
+    if (cause.hasShared()) {
+      cause.getSharedBuilder().setChange(cause.getShared().getChange() + UNWEIGHTED);
+    }
   }
 
   /**
