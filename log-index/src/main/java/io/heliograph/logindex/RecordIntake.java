@@ -13,7 +13,7 @@ import io.heliograph.storage.engine.LanePart;
 import io.heliograph.storage.engine.lane.Lane;
 import io.heliograph.storage.engine.stripe.Stripe;
 import io.heliograph.storage.filter.Filter;
-import io.heliograph.storage.filter.Separators;
+import io.heliograph.storage.filter.TextRules;
 import io.heliograph.storage.partition.maintenance.PageEdit;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.wire.ResourceView;
@@ -62,8 +62,8 @@ final class RecordIntake implements PageStoreConsumer.Intake<OpenPages> {
   }
 
   @Override
-  public PageEdit deletion(Filter filter, TimeRange range, Separators separators) {
-    return RecordDeletion.of(filter, range, separators);
+  public PageEdit deletion(Filter filter, TimeRange range, TextRules rules) {
+    return RecordDeletion.of(filter, range, rules);
   }
 
   /** Adds the records of one frame to a stripe. */

@@ -61,6 +61,14 @@ final class RecordDeletionTest {
     "body.side:buy,     side=buy|qty=5,                       0, 1",
     "body.35:D,         8=FIX.4.4|9=5|35=D|10=000|,           0, 1",
     "body.m.35:D,       {\"m\":\"8=FIX.4.4|9=5|35=D|10=000|\"}, 0, 1",
+    "level:error,       ERROR no stock,                       1, 1",
+    "level:error,       ERRO[0007] no stock,                  0, 1",
+    "level:unspecified, ERRO[0007] no stock,                  1, 0",
+    "level:warn,        ts=1|level=warn|msg=x,                0, 1",
+    "level:error,       {\"level\":50},                       1, 0",
+    "stock level:info,  LOG_ERROR INFO no stock,              1, 0",
+    "*123,              blk_123,                              1, 1",
+    "/\\b10\\.1\\.2\\.3\\b/, IP 10.1.2.3.443 > host,          1, 1",
   })
   void frame_deletesByTheRulesOfItsVersion(String query, String body, long released, long current)
       throws SearchBoxException {

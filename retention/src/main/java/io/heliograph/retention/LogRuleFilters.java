@@ -58,7 +58,7 @@ public final class LogRuleFilters {
   public static RecordQuery compile(Filter filter) {
     if (!(filter instanceof Filter.Compare(Field field, _, Value.Text(var text))
         && field.equals(LOGQL))) {
-      return RecordQuery.of(filter);
+      return RecordQuery.byRulesOfPage(_ -> filter);
     }
     LogQuery query = LogqlQueries.selection(FIELD, text.utf8());
     // A selector belongs to one budget. A preview has one for all pages, and thinning one per page.
@@ -66,7 +66,8 @@ public final class LogRuleFilters {
         CacheBuilder.newBuilder()
             .maximumSize(1)
             .build(CacheLoader.from(budget -> selector(query, budget)));
-    return RecordQuery.of(new Filter.And(LineFilters.searches(query.matchers())))
+    return RecordQuery.byRulesOfPage(
+            rules -> new Filter.And(LineFilters.searches(query.matchers(), rules)))
         .among(RecordQuery.of(new LineFilters(Optional::empty).of(query)).candidates())
         .where((page, rows, budget) -> selectors.getUnchecked(budget).retain(page, rows, budget));
   }

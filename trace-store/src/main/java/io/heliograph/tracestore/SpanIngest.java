@@ -8,7 +8,7 @@ import io.heliograph.storage.engine.LanePart;
 import io.heliograph.storage.engine.PageStore;
 import io.heliograph.storage.engine.stripe.Stripe;
 import io.heliograph.storage.filter.Filter;
-import io.heliograph.storage.filter.Separators;
+import io.heliograph.storage.filter.TextRules;
 import io.heliograph.storage.partition.maintenance.PageEdit;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.live.ChunkPool;
@@ -106,7 +106,7 @@ final class SpanIngest implements PageStoreConsumer.Intake<LiveSpans> {
   }
 
   @Override
-  public PageEdit deletion(Filter filter, TimeRange range, Separators separators) {
+  public PageEdit deletion(Filter filter, TimeRange range, TextRules rules) {
     // Only filters on log records have words and body fields.
     return new SpanDeletion(filter, range);
   }

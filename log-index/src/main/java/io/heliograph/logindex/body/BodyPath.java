@@ -1,6 +1,6 @@
 package io.heliograph.logindex.body;
 
-import io.heliograph.storage.filter.Separators;
+import io.heliograph.storage.filter.TextRules;
 import io.heliograph.storage.page.Bytes;
 import java.util.Arrays;
 import java.util.regex.Pattern;
@@ -23,10 +23,10 @@ final class BodyPath {
 
   private final int tagPosition;
 
-  BodyPath(String path, Separators separators) {
+  BodyPath(String path, TextRules rules) {
     this.keys = Bytes.utf8(path).toArray();
     String last = path.substring(path.lastIndexOf('.') + 1);
-    boolean isTag = separators == Separators.EXTENDED && TAG.matcher(last).matches();
+    boolean isTag = rules == TextRules.V2 && TAG.matcher(last).matches();
     this.tag = isTag ? Integer.parseInt(last) : ELSEWHERE;
     this.tagPosition = keys.length - last.length();
   }

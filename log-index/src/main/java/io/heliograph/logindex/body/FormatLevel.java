@@ -2,12 +2,16 @@ package io.heliograph.logindex.body;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.heliograph.storage.filter.TextRules;
+import java.util.List;
+
 /**
  * Detects the level of one structured record from its keys and their values.
  *
  * <p>Some fields mean a level only beside the other keys of their format: {@code "level":3} in
  * GELF, which has {@code short_message}, and {@code "s":"F"} in MongoDB, but not in a stock quote.
- * The keys come in any order, so such values wait until {@link #severity}.
+ * Likewise, {@code "level":50} is an error beside pino's {@code msg} or {@code pid}, but not in an
+ * order book. The keys come in any order, so such values wait until {@link #severity}.
  */
 final class FormatLevel {
 
@@ -21,6 +25,12 @@ final class FormatLevel {
   private static final int SERILOG_TIME = 128;
   private static final int SERILOG_MESSAGE = 256;
 
+  /** Keys that loggers with numeric levels write, and that plain data rarely has. */
+  private static final List<String> LOGGER_KEYS =
+      List.of("msg", "message", "err", "pid", "hostname");
+
+  private final TextRules rules;
+  private boolean isOfLogger;
   private int seen;
   private int key;
 
@@ -29,6 +39,24 @@ final class FormatLevel {
 
   private int numbered;
   private int letter;
+
+  /** The severity that a number under a level key would mean to pino or bunyan. */
+  private int pino;
+
+  private FormatLevel(TextRules rules, boolean isOfLogger) {
+    this.rules = rules;
+    this.isOfLogger = isOfLogger;
+  }
+
+  /** For a whole body, which can be any data. */
+  static FormatLevel ofBody(TextRules rules) {
+    return new FormatLevel(rules, rules == TextRules.V1);
+  }
+
+  /** For keys that describe a message, such as a record's attributes. */
+  static FormatLevel ofMetadata(TextRules rules) {
+    return new FormatLevel(rules, true);
+  }
 
   /** Notes the next key, and returns whether its value is needed. */
   boolean key(byte[] text, int from, int to) {
@@ -49,13 +77,23 @@ final class FormatLevel {
           };
     }
     seen |= key;
+    isOfLogger = isOfLogger || isLoggerKey(text, from, to);
     return (key & (LEVEL | PRIORITY | MONGO_LEVEL)) != 0;
+  }
+
+  private static boolean isLoggerKey(byte[] text, int from, int to) {
+    for (String name : LOGGER_KEYS) {
+      if (name.length() == to - from && LevelKeys.is(name, text, from, to)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Notes the string value of the last key. Returns its severity if that needs no other key. */
   int text(byte[] text, int from, int to) {
     letter = key == MONGO_LEVEL ? LevelNames.ofLetter(text, from, to) : letter;
-    int named = key == LEVEL ? LevelNames.severity(text, from, to) : 0;
+    int named = key == LEVEL ? LevelNames.severity(text, from, to, rules) : 0;
     return to - from == 1 && Character.isDigit(text[from]) ? number(text[from] - '0') : named;
   }
 
@@ -64,7 +102,15 @@ final class FormatLevel {
     int syslog = number >= 0 && number <= 7 ? LevelNames.ofSyslog((int) number) : 0;
     priority = key == PRIORITY ? syslog : priority;
     numbered = key == LEVEL ? syslog : numbered;
-    return key == LEVEL && number % 1 == 0 ? LevelNames.severity((long) number) : 0;
+    if (pino == 0 && key == LEVEL && number % 1 == 0) {
+      pino = LevelNames.severity((long) number);
+    }
+    return confirmedNumber();
+  }
+
+  /** The severity of a numeric level, once a key has shown that a logger wrote it; or 0. */
+  int confirmedNumber() {
+    return isOfLogger ? pino : 0;
   }
 
   /** Whether the keys so far suggest a format whose level can follow long fields. */
@@ -74,6 +120,10 @@ final class FormatLevel {
 
   /** The severity, or 0. Serilog omits Information, which only a whole record can show. */
   int severity(boolean isWhole) {
+    if (pino > 0 && !isWhole) {
+      // The message may be in the part that was not read.
+      return pino;
+    }
     if (priority > 0 || has(GELF)) {
       return priority > 0 ? priority : numbered;
     }

@@ -1,6 +1,7 @@
 package io.heliograph.logindex.body;
 
 import io.heliograph.storage.filter.EscapedText;
+import io.heliograph.storage.filter.TextRules;
 import io.heliograph.storage.filter.VisibleText;
 import io.heliograph.storage.page.Bytes;
 
@@ -19,8 +20,8 @@ final class JsonLevel {
    * @param isOutermost whether the object is the whole record
    * @return the severity number; 0 if there is none
    */
-  static int of(byte[] text, int from, int headEnd, int to, boolean isOutermost) {
-    FormatLevel format = new FormatLevel();
+  static int of(byte[] text, int from, int headEnd, int to, boolean isOutermost, TextRules rules) {
+    FormatLevel format = isOutermost ? FormatLevel.ofBody(rules) : FormatLevel.ofMetadata(rules);
     int end = headEnd;
     int at = from + 1;
     while (at < end) {
@@ -34,11 +35,11 @@ final class JsonLevel {
       }
       boolean hasLevel = format.key(text, key + 1, keyEnd);
       end = format.mayComeLate() ? to : end;
-      int level = 0;
+      int level = format.confirmedNumber();
       if (hasLevel) {
         level = ofValue(text, value, end, format);
       } else if (isOutermost && text[value] == '{' && LevelKeys.is(LOG, text, key + 1, keyEnd)) {
-        level = of(text, value, end, end, false);
+        level = of(text, value, end, end, false, rules);
       }
       int next = level > 0 ? -1 : JsonFields.skip(text, value, end);
       at = next < 0 ? end : JsonFields.space(text, next, end);

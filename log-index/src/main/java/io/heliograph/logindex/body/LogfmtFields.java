@@ -2,7 +2,7 @@ package io.heliograph.logindex.body;
 
 import io.heliograph.base.text.Escapes;
 import io.heliograph.storage.filter.EscapedText;
-import io.heliograph.storage.filter.Separators;
+import io.heliograph.storage.filter.TextRules;
 
 /**
  * Finds the values at a path in a string that contains {@code key=value} pairs. A value is quoted,
@@ -12,7 +12,7 @@ import io.heliograph.storage.filter.Separators;
 final class LogfmtFields {
 
   private final BodyPath path;
-  private final Separators separators;
+  private final TextRules rules;
   private final JsonFields json;
   private final ValueSink sink;
 
@@ -25,9 +25,9 @@ final class LogfmtFields {
   /** Whether the current key is the first after a space. */
   private boolean startsWord;
 
-  LogfmtFields(BodyPath path, Separators separators, JsonFields json, ValueSink sink) {
+  LogfmtFields(BodyPath path, TextRules rules, JsonFields json, ValueSink sink) {
     this.path = path;
-    this.separators = separators;
+    this.rules = rules;
     this.json = json;
     this.sink = sink;
   }
@@ -59,7 +59,7 @@ final class LogfmtFields {
   }
 
   private int delimiterEnd(byte[] text, int at, int end) {
-    return separators == Separators.EXTENDED ? Escapes.delimiterEnd(text, at, end) : at;
+    return rules == TextRules.V2 ? Escapes.delimiterEnd(text, at, end) : at;
   }
 
   private int afterDelimiters(byte[] text, int from, int to) {

@@ -1,5 +1,6 @@
 package io.heliograph.logindex.body;
 
+import io.heliograph.storage.filter.TextRules;
 import io.heliograph.wire.AnyValueView;
 import io.heliograph.wire.AttributesView;
 import io.heliograph.wire.KeyValueView;
@@ -17,35 +18,45 @@ public final class RecordLevel {
 
   /** Detects the severity number of a record sent without one. Returns 0 if there is no level. */
   public static int found(LogRecordView logRecord) {
-    Slice text = logRecord.severityText();
-    if (!text.isEmpty()) {
-      return LevelNames.severity(text.array(), text.offset(), text.end());
-    }
-    int level = of(logRecord.attributes());
-    return level > 0 || !logRecord.bodyMessage().isPresent() ? level : ofBody(logRecord.body());
+    return found(logRecord, TextRules.V2);
   }
 
-  private static int ofBody(AnyValueView body) {
+  /** The same, by the given rules. */
+  public static int found(LogRecordView logRecord, TextRules rules) {
+    Slice text = logRecord.severityText();
+    if (!text.isEmpty()) {
+      return LevelNames.severity(text.array(), text.offset(), text.end(), rules);
+    }
+    int level = of(logRecord.attributes(), FormatLevel.ofMetadata(rules));
+    return level > 0 || !logRecord.bodyMessage().isPresent()
+        ? level
+        : ofBody(logRecord.body(), rules);
+  }
+
+  private static int ofBody(AnyValueView body, TextRules rules) {
     Slice content = body.content();
     return switch (body.type()) {
-      case STRING -> LineLevel.of(content.array(), content.offset(), content.end());
-      case KVLIST -> ofMap(body.kvlist());
+      case STRING -> new LineLevel(rules).of(content.array(), content.offset(), content.end());
+      case KVLIST -> ofMap(body.kvlist(), rules);
       case EMPTY, BOOL, INT, DOUBLE, ARRAY, BYTES, STRING_INDEX -> 0;
     };
   }
 
-  private static int ofMap(AttributesView body) {
-    int level = of(body);
-    return level > 0 ? level : ClusterEvent.ofMap(body).map(ClusterEvent::severity).orElse(0);
+  private static int ofMap(AttributesView body, TextRules rules) {
+    int level = of(body, FormatLevel.ofBody(rules));
+    return level > 0 || rules == TextRules.V1
+        ? level
+        : ClusterEvent.ofMap(body).map(ClusterEvent::severity).orElse(0);
   }
 
-  private static int of(AttributesView entries) {
-    FormatLevel format = new FormatLevel();
+  private static int of(AttributesView entries, FormatLevel format) {
     for (int i = 0; i < entries.size(); i++) {
       KeyValueView entry = entries.at(i);
       Slice key = entry.key();
       int level =
-          format.key(key.array(), key.offset(), key.end()) ? ofValue(entry.value(), format) : 0;
+          format.key(key.array(), key.offset(), key.end())
+              ? ofValue(entry.value(), format)
+              : format.confirmedNumber();
       if (level > 0) {
         return level;
       }

@@ -4,7 +4,7 @@ import io.heliograph.logindex.body.BodyFieldReader;
 import io.heliograph.storage.attribute.ValueRows;
 import io.heliograph.storage.attribute.ValueType;
 import io.heliograph.storage.attribute.Values;
-import io.heliograph.storage.filter.Separators;
+import io.heliograph.storage.filter.TextRules;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.page.BytesColumn;
 import io.heliograph.storage.page.ColumnKey;
@@ -28,14 +28,14 @@ final class BodyColumns {
   private static final ColumnKey LEAVES = ColumnKey.intrinsic("leaves");
 
   private final PageReader page;
-  private final Separators separators;
+  private final TextRules rules;
   private final BodyTypes types;
   private final Map<String, List<BodyFields>> fields = new HashMap<>();
   private @Nullable List<Values> values;
 
-  BodyColumns(PageReader page, Separators separators) {
+  BodyColumns(PageReader page, TextRules rules) {
     this.page = page;
-    this.separators = separators;
+    this.rules = rules;
     this.types = new BodyTypes(page.longs(RecordColumns.BODY_TYPE));
   }
 
@@ -131,17 +131,15 @@ final class BodyColumns {
   private List<BodyFields> find(String path) {
     List<BodyFields> found = new ArrayList<>();
     if (types.count(ValueType.STRING) > 0) {
-      found.add(
-          BodyFields.find(path, separators, texts(), types.rowCount(), BodyFieldReader::text));
+      found.add(BodyFields.find(path, rules, texts(), types.rowCount(), BodyFieldReader::text));
     }
     if (types.count(ValueType.KVLIST) > 0) {
       TypedBodies maps = bodies(ValueType.KVLIST, RecordColumns.BODY_KVLIST);
-      found.add(BodyFields.find(path, separators, maps, types.rowCount(), BodyFieldReader::kvlist));
+      found.add(BodyFields.find(path, rules, maps, types.rowCount(), BodyFieldReader::kvlist));
     }
     if (types.count(ValueType.ARRAY) > 0) {
       TypedBodies arrays = bodies(ValueType.ARRAY, RecordColumns.BODY_ARRAY);
-      found.add(
-          BodyFields.find(path, separators, arrays, types.rowCount(), BodyFieldReader::array));
+      found.add(BodyFields.find(path, rules, arrays, types.rowCount(), BodyFieldReader::array));
     }
     return found;
   }

@@ -4,7 +4,7 @@ import io.heliograph.logindex.body.BodyFieldReader;
 import io.heliograph.logindex.body.ValueSink;
 import io.heliograph.storage.attribute.ValueRows;
 import io.heliograph.storage.attribute.Values;
-import io.heliograph.storage.filter.Separators;
+import io.heliograph.storage.filter.TextRules;
 import io.heliograph.storage.page.BytesColumn;
 import io.heliograph.storage.page.ColumnKey;
 import io.heliograph.storage.page.PageBuilder;
@@ -45,9 +45,9 @@ final class BodyFields {
   }
 
   static BodyFields find(
-      String path, Separators separators, TypedBodies bodies, int rowCount, Search search) {
+      String path, TextRules rules, TypedBodies bodies, int rowCount, Search search) {
     try (Collector collector = new Collector()) {
-      BodyFieldReader reader = new BodyFieldReader(path, separators, collector);
+      BodyFieldReader reader = new BodyFieldReader(path, rules, collector);
       BytesColumn column = bodies.column();
       for (int entry = 0; entry < column.entryCount(); entry++) {
         collector.entry = entry;

@@ -4,7 +4,7 @@ import io.heliograph.logindex.body.BodyFieldReader;
 import io.heliograph.storage.attribute.AttributeColumns;
 import io.heliograph.storage.attribute.ValueType;
 import io.heliograph.storage.attribute.Values;
-import io.heliograph.storage.filter.Separators;
+import io.heliograph.storage.filter.TextRules;
 import io.heliograph.storage.page.Bytes;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +43,7 @@ final class MapValues {
             found.addAll(
                 BodyFields.find(
                         path,
-                        Separators.EXTENDED,
+                        TextRules.V2,
                         bodies,
                         attributes.rowCount(),
                         BodyFieldReader::attribute)

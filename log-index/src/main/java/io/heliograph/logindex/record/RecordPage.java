@@ -9,7 +9,7 @@ import io.heliograph.storage.attribute.Values;
 import io.heliograph.storage.filter.ColumnResolver;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
-import io.heliograph.storage.filter.Separators;
+import io.heliograph.storage.filter.TextRules;
 import io.heliograph.storage.origin.OriginColumns;
 import io.heliograph.storage.origin.OriginEncoder;
 import io.heliograph.storage.page.Bytes;
@@ -39,7 +39,7 @@ public final class RecordPage implements ColumnResolver {
 
   private final PageReader page;
   private final Predicate<Filter> index;
-  private final Separators separators;
+  private final TextRules rules;
   private final Map<Level, AttributeColumns> attributes = new EnumMap<>(Level.class);
   private @Nullable FrameParts parts;
   private @Nullable BodyColumns bodies;
@@ -53,18 +53,22 @@ public final class RecordPage implements ColumnResolver {
    * @param index implements {@link #canMatch}
    */
   public RecordPage(PageReader page, Predicate<Filter> index) {
-    this(page, index, Separators.EXTENDED);
+    this(page, index, TextRules.V2);
   }
 
-  /** Reads body fields by the given rules. */
-  public RecordPage(PageReader page, Separators separators) {
-    this(page, _ -> true, separators);
+  /** Reads body fields and detected levels by the given rules. */
+  public RecordPage(PageReader page, TextRules rules) {
+    this(page, _ -> true, rules);
   }
 
-  private RecordPage(PageReader page, Predicate<Filter> index, Separators separators) {
+  private RecordPage(PageReader page, Predicate<Filter> index, TextRules rules) {
     this.page = page;
     this.index = index;
-    this.separators = separators;
+    this.rules = rules;
+  }
+
+  public TextRules rules() {
+    return rules;
   }
 
   @Override
@@ -97,9 +101,13 @@ public final class RecordPage implements ColumnResolver {
       return sent;
     }
     long[] all = sent.toArray();
+    EarlierLevels earlier = rules == TextRules.V2 ? null : new EarlierLevels(this);
     int next = 0;
     for (int row = 0; row < all.length; row++) {
-      all[row] = all[row] == 0 ? found.at(next++) : all[row];
+      if (all[row] == 0) {
+        long stored = found.at(next++);
+        all[row] = earlier == null ? stored : earlier.of(row, stored);
+      }
     }
     return LongColumn.of(all);
   }
@@ -213,7 +221,7 @@ public final class RecordPage implements ColumnResolver {
 
   BodyColumns bodies() {
     if (bodies == null) {
-      bodies = new BodyColumns(page, separators);
+      bodies = new BodyColumns(page, rules);
     }
     return bodies;
   }

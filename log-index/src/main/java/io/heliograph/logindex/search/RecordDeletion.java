@@ -1,11 +1,13 @@
 package io.heliograph.logindex.search;
 
+import io.heliograph.logindex.record.RecordFields;
 import io.heliograph.logindex.record.RecordPage;
 import io.heliograph.logindex.record.RecordPageCopy;
 import io.heliograph.storage.budget.SearchBudget;
+import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.PageFilter;
-import io.heliograph.storage.filter.Separators;
+import io.heliograph.storage.filter.TextRules;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.page.RowSet;
@@ -15,22 +17,33 @@ import io.heliograph.storage.search.TimeRange;
 
 /** Deletes the records that match a filter. Only one page is decoded at a time. */
 public record RecordDeletion(
-    Filter filter,
-    Separators separators,
-    PageFilter compiled,
-    Candidates candidates,
-    TimeRange range)
+    Filter filter, TextRules rules, PageFilter compiled, Candidates candidates, TimeRange range)
     implements PageEdit {
 
   /**
-   * Compiles a deletion. The index has the words of both rules, so the candidates are the same.
+   * Compiles a deletion. The index has the words of all rules, but only the stored levels, so it
+   * cannot select pages by the levels of earlier rules.
    *
    * @throws IllegalArgumentException if the filter is malformed
    */
-  public static RecordDeletion of(Filter filter, TimeRange range, Separators separators) {
-    Candidates candidates = RecordQuery.of(filter).candidates();
-    return new RecordDeletion(
-        filter, separators, PageFilter.compile(filter, separators), candidates, range);
+  public static RecordDeletion of(Filter filter, TimeRange range, TextRules rules) {
+    Candidates candidates =
+        RecordQuery.of(rules == TextRules.V2 ? filter : withAnyLevel(filter)).candidates();
+    return new RecordDeletion(filter, rules, PageFilter.compile(filter, rules), candidates, range);
+  }
+
+  /** A filter that matches at least the same records, whatever their levels. */
+  private static Filter withAnyLevel(Filter filter) {
+    return switch (filter) {
+      case Filter.And and ->
+          new Filter.And(and.parts().stream().map(RecordDeletion::withAnyLevel).toList());
+      case Filter.Or or ->
+          new Filter.Or(or.parts().stream().map(RecordDeletion::withAnyLevel).toList());
+      case Filter.Not _ -> Filter.ALL;
+      case Filter.Leaf leaf when leaf.field().equals(Field.intrinsic(RecordFields.SEVERITY)) ->
+          Filter.ALL;
+      default -> filter;
+    };
   }
 
   @Override
@@ -45,7 +58,7 @@ public record RecordDeletion(
 
   @Override
   public RowSet deleted(PageReader columns, SearchBudget budget) {
-    RecordPage page = new RecordPage(columns, separators);
+    RecordPage page = new RecordPage(columns, rules);
     RowSet rows = compiled.evaluate(page, budget);
     range.retain(rows, page.orderTimes());
     return rows;

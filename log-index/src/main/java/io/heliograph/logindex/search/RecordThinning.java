@@ -36,7 +36,7 @@ public record RecordThinning(RemovedRecords removed, int pageRows, long pageByte
 
   @Override
   public RowSet deleted(PageReader columns, SearchBudget budget) {
-    return removed.in(new RecordPage(columns), budget);
+    return removed.in(new RecordPage(columns, removed.rules()), budget);
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.heliograph.logindex.search;
 import io.heliograph.logindex.record.RecordPage;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.filter.TextRules;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.search.TimeRange;
@@ -39,13 +40,17 @@ public final class RemovedRecords {
         .toList();
   }
 
+  TextRules rules() {
+    return decision.rules();
+  }
+
   TimeRange range() {
     return decision.range();
   }
 
-  /** The pages that may have such records. */
+  /** The pages that may have such records. The index may lack the levels of earlier rules. */
   Candidates candidates() {
-    return decision.expired().hasTraces()
+    return decision.expired().hasTraces() || rules() != TextRules.V2
         ? Candidates.ALL
         : Candidates.anyOf(expired.stream().map(sample -> sample.query().candidates()).toList());
   }

@@ -4,6 +4,7 @@ import io.heliograph.base.text.Escapes;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.PageFilter;
+import io.heliograph.storage.filter.TextRules;
 import java.text.Normalizer;
 import java.util.List;
 import java.util.stream.Stream;
@@ -27,12 +28,13 @@ final class RegexFilters {
   }
 
   /** Matches if a string of the field contains the word. Each star matches letters and digits. */
-  static Filter word(Field field, String glob, TextRange span) throws SearchBoxException {
+  static Filter word(Field field, String glob, TextRules rules, TextRange span)
+      throws SearchBoxException {
     StringBuilder word = new StringBuilder();
     for (String piece : glob.split("(?<=\\*)|(?=\\*)")) {
       word.append(piece.equals("*") ? "[" + WORD + "]*" : anySpelling(piece));
     }
-    return betweenSeparators(field, word.toString(), WORD, span);
+    return betweenSeparators(field, word.toString(), WORD, rules, span);
   }
 
   /** Matches two words with an equals sign or a colon between them. */
@@ -40,12 +42,18 @@ final class RegexFilters {
       throws SearchBoxException {
     String gap = "(?:\\W|" + COLOUR + ")*";
     return betweenSeparators(
-        field, quote(key) + gap + "(?:[=:]|u003d|%3d)" + gap + quote(value), "\\w", span);
+        field,
+        quote(key) + gap + "(?:[=:]|u003d|%3d)" + gap + quote(value),
+        "\\w",
+        TextRules.V2,
+        span);
   }
 
   private static Filter betweenSeparators(
-      Field field, String pattern, String wordClass, TextRange span) throws SearchBoxException {
-    String before = "(?:(?s:.*)(?:[^" + wordClass + "]|" + COLOUR + "|" + Escapes.REGEX + "))?";
+      Field field, String pattern, String wordClass, TextRules rules, TextRange span)
+      throws SearchBoxException {
+    String escapes = rules == TextRules.V1 ? "" : "|" + Escapes.REGEX;
+    String before = "(?:(?s:.*)(?:[^" + wordClass + "]|" + COLOUR + escapes + "))?";
     return whole(field, before + "(?i:" + pattern + ")(?:[^" + wordClass + "](?s:.*))?", span);
   }
 

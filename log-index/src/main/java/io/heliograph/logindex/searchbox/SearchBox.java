@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.filter.TextRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +25,12 @@ public final class SearchBox {
    * @throws SearchBoxException if the query is invalid
    */
   public static Filter filter(String text) throws SearchBoxException {
-    return filter(text, name -> true);
+    return filter(text, TextRules.V2);
+  }
+
+  /** The same, as a server with the given rules translates it. */
+  public static Filter filter(String text, TextRules rules) throws SearchBoxException {
+    return translate(parse(text), new RegexTotal(), rules);
   }
 
   /**
@@ -35,7 +41,7 @@ public final class SearchBox {
    * @throws SearchBoxException if the query is invalid
    */
   public static Filter filter(String text, Predicate<String> isKey) throws SearchBoxException {
-    return translate(parse(text, isKey), new RegexTotal());
+    return translate(parse(text, isKey), new RegexTotal(), TextRules.V2);
   }
 
   /**
@@ -75,30 +81,30 @@ public final class SearchBox {
   }
 
   /** Translates an expression to a filter. */
-  private static Filter translate(Expression expression, RegexTotal regexes)
+  private static Filter translate(Expression expression, RegexTotal regexes, TextRules rules)
       throws SearchBoxException {
     return switch (expression) {
       case Expression.Everything ignored -> Filter.ALL;
       case Expression.AllOf(List<Expression> parts, TextRange ignored) ->
-          new Filter.And(all(parts, regexes));
+          new Filter.And(all(parts, regexes, rules));
       case Expression.AnyOf(List<Expression> parts, TextRange ignored) ->
-          new Filter.Or(all(parts, regexes));
+          new Filter.Or(all(parts, regexes, rules));
       case Expression.Negation(Expression part, TextRange ignored) ->
-          Filter.not(translate(part, regexes));
+          Filter.not(translate(part, regexes, rules));
       case Expression.Text(Criterion criterion, TextRange span) ->
-          regexes.counted(WordFilters.unnamed(criterion), span);
+          regexes.counted(WordFilters.unnamed(criterion, rules), span);
       case Expression.TextWithColon(Expression.Name name, Criterion criterion, TextRange span) ->
-          regexes.counted(WordFilters.unnamed(criterion), span);
+          regexes.counted(WordFilters.unnamed(criterion, rules), span);
       case Expression.Condition(Expression.Name name, Criterion criterion, TextRange span) ->
-          regexes.counted(FieldNames.resolve(name).filter(criterion), span);
+          regexes.counted(FieldNames.resolve(name, rules).filter(criterion), span);
     };
   }
 
-  private static List<Filter> all(List<Expression> parts, RegexTotal regexes)
+  private static List<Filter> all(List<Expression> parts, RegexTotal regexes, TextRules rules)
       throws SearchBoxException {
     List<Filter> filters = new ArrayList<>(parts.size());
     for (Expression part : parts) {
-      filters.add(translate(part, regexes));
+      filters.add(translate(part, regexes, rules));
     }
     return filters;
   }

@@ -67,6 +67,9 @@ class RecordLevelTest {
         "{\"level\":\"\\u001b[32minfo\\u001b[39m\",\"message\":\"x\"} → 9",
         "{\"message\":\"cut off\",\"level\":\"debug\",\"thread\":\"ma → 5",
         "2026-10-02T09:30:00.1Z stderr F {\"severity\":\"ERROR\",\"message\":\"x\"} → 17",
+        "{\"pid\":7,\"level\":40} → 13",
+        "{\"log\":{\"level\":40}} → 13",
+        "{\"level\":50,\"stack\":\"cut off → 17",
         "ts=2 level=error msg=\"no stock\" → 17",
         "time=\"2026-10-02 09:30\" lvl=\"warn\" msg=x → 13",
         "2026-10-02 09:30:00.123 DEBUG --- [   scheduling-1] shop.Picker : picked → 5",
@@ -120,6 +123,7 @@ class RecordLevelTest {
         "{\"message\":\"level=error\",\"level\":7}",
         "10.0.0.1 - - \"GET /ERROR?level=error HTTP/1.1\" 200",
         "GET https://shop.example/logs?level=error",
+        "{\"time\":1790000000000,\"side\":\"bid\",\"level\":50,\"price\":1.08}",
         "<192>too great",
         "<1,2> is a pair",
         "{\"priority\":3}",
@@ -160,7 +164,11 @@ class RecordLevelTest {
     KeyValueList map = KeyValueList.newBuilder().addValues(attribute("level", ten)).build();
     LogRecord.Builder logRecord =
         LogRecord.newBuilder().setBody(AnyValue.newBuilder().setKvlistValue(map));
+    assertThat(severity(logRecord)).isZero();
+
+    logRecord.getBodyBuilder().getKvlistValueBuilder().addValues(attribute("msg", text("x")));
     assertThat(severity(logRecord)).isEqualTo(TRACE);
+    assertThat(severity(line("x").addAttributes(attribute("level", ten)))).isEqualTo(TRACE);
   }
 
   @Test

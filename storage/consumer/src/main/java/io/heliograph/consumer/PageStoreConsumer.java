@@ -26,7 +26,7 @@ import io.heliograph.storage.engine.stripe.PageStoreConfig;
 import io.heliograph.storage.engine.stripe.PageStoreEnvironment;
 import io.heliograph.storage.engine.stripe.StripeRows;
 import io.heliograph.storage.filter.Filter;
-import io.heliograph.storage.filter.Separators;
+import io.heliograph.storage.filter.TextRules;
 import io.heliograph.storage.partition.maintenance.PageEdit;
 import io.heliograph.storage.search.TimeRange;
 import java.io.IOException;
@@ -83,7 +83,7 @@ public final class PageStoreConsumer<R extends StripeRows> implements LogConsume
      *
      * @throws IllegalArgumentException if the filter is malformed
      */
-    PageEdit deletion(Filter filter, TimeRange range, Separators separators);
+    PageEdit deletion(Filter filter, TimeRange range, TextRules rules);
 
     /** Called on each tick, for flushing pages by time. */
     default void tick(PageStore<R> store) {}
@@ -128,7 +128,7 @@ public final class PageStoreConsumer<R extends StripeRows> implements LogConsume
                 intake.deletion(
                     rows.filter(),
                     new TimeRange(rows.startUnixNanos(), rows.endUnixNanos()),
-                    rows.separators()));
+                    rows.rules()));
     deletions.resume();
     logState.reportGapsWithin(store.retention());
     this.nanoTime = nanoTime;

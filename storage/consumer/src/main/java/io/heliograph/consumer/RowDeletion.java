@@ -8,7 +8,7 @@ import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.FilterCodec;
-import io.heliograph.storage.filter.Separators;
+import io.heliograph.storage.filter.TextRules;
 
 /**
  * The payload of a {@link FrameKind#DELETION} frame: which rows of the frame's tenant to delete.
@@ -18,20 +18,20 @@ import io.heliograph.storage.filter.Separators;
  * @param filter selects the rows or series
  * @param startUnixNanos start of the time range, inclusive
  * @param endUnixNanos end of the time range, exclusive; {@link Long#MAX_VALUE} for no end
- * @param separators follows from the frame's version, and is not in the payload
+ * @param rules follows from the frame's version, and is not in the payload
  */
 public record RowDeletion(
-    Signal signal, Filter filter, long startUnixNanos, long endUnixNanos, Separators separators) {
+    Signal signal, Filter filter, long startUnixNanos, long endUnixNanos, TextRules rules) {
 
   /**
    * The format version of the selection: 8 bytes for each time, then the filter. Version 1 has the
-   * same layout, but means {@link Separators#PLAIN}.
+   * same layout, but means {@link TextRules#V1}.
    */
   public static final int FORMAT = 2;
 
   /** A new deletion, for a frame of version {@link #FORMAT}. */
   public RowDeletion(Signal signal, Filter filter, long startUnixNanos, long endUnixNanos) {
-    this(signal, filter, startUnixNanos, endUnixNanos, Separators.EXTENDED);
+    this(signal, filter, startUnixNanos, endUnixNanos, TextRules.V2);
   }
 
   /** The frame's payload. */
@@ -53,7 +53,7 @@ public record RowDeletion(
     ByteInput in = payload.selection();
     long start = in.u64();
     long end = in.u64();
-    Separators separators = frame.formatVersion() == 1 ? Separators.PLAIN : Separators.EXTENDED;
-    return new RowDeletion(payload.signal(), FilterCodec.decode(in), start, end, separators);
+    TextRules rules = frame.formatVersion() == 1 ? TextRules.V1 : TextRules.V2;
+    return new RowDeletion(payload.signal(), FilterCodec.decode(in), start, end, rules);
   }
 }

@@ -20,7 +20,7 @@ import io.heliograph.storage.engine.stripe.PageStoreConfig;
 import io.heliograph.storage.engine.stripe.PageStoreEnvironment;
 import io.heliograph.storage.engine.stripe.StripeRows;
 import io.heliograph.storage.filter.Filter;
-import io.heliograph.storage.filter.Separators;
+import io.heliograph.storage.filter.TextRules;
 import io.heliograph.storage.partition.PageSink;
 import io.heliograph.storage.partition.maintenance.PageEdit;
 import io.heliograph.storage.remote.RemoteObjects;
@@ -155,7 +155,7 @@ class LaneFailureTest {
     }
 
     @Override
-    public PageEdit deletion(Filter filter, TimeRange range, Separators separators) {
+    public PageEdit deletion(Filter filter, TimeRange range, TextRules rules) {
       throw new IllegalArgumentException("deletion (expected: none)");
     }
   }

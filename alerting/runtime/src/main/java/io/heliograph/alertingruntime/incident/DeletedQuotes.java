@@ -114,7 +114,7 @@ public final class DeletedQuotes implements DocumentFilter {
 
   public DeletedQuotes(RowDeletion deletion) {
     this.deletion = deletion;
-    this.filter = new EntryFilter(deletion.filter(), deletion.separators());
+    this.filter = new EntryFilter(deletion.filter(), deletion.rules());
   }
 
   @Override

@@ -62,15 +62,15 @@ public final class PageFilter {
    *     words
    */
   public static PageFilter compile(Filter filter) {
-    return compile(filter, Separators.EXTENDED);
+    return compile(filter, TextRules.V2);
   }
 
   /** The same, with the given rules for words. */
-  public static PageFilter compile(Filter filter, Separators separators) {
-    return new PageFilter(node(filter, separators));
+  public static PageFilter compile(Filter filter, TextRules rules) {
+    return new PageFilter(node(filter, rules));
   }
 
-  private static Node node(Filter filter, Separators separators) {
+  private static Node node(Filter filter, TextRules rules) {
     return switch (filter) {
       case Filter.All all -> new Constant(true);
       case Filter.None none -> new Constant(false);
@@ -78,22 +78,22 @@ public final class PageFilter {
           new And(
               and.parts().stream()
                   .sorted(Comparator.comparingInt(PageFilter::effort))
-                  .map(part -> node(part, separators))
+                  .map(part -> node(part, rules))
                   .toList());
       case Filter.Or or ->
-          new Or(or.parts().stream().map(part -> alternative(part, separators)).toList());
-      case Filter.Not not -> new Not(node(not.part(), separators));
+          new Or(or.parts().stream().map(part -> alternative(part, rules)).toList());
+      case Filter.Not not -> new Not(node(not.part(), rules));
       case Filter.Compare compare ->
           new Leaf(compare.field(), ComparisonPredicates.of(compare.comparison(), compare.value()));
       case Filter.In in -> new Leaf(in.field(), ComparisonPredicates.AnyOf.of(in.values()));
       case Filter.Exists exists -> new Leaf(exists.field(), new ComparisonPredicates.Anything());
       case Filter.Regex regex -> new Leaf(regex.field(), RegexPredicate.of(regex.pattern()));
       case Filter.Word word ->
-          new Leaf(word.field(), TextPredicates.phrase(word.word(), false, separators));
+          new Leaf(word.field(), TextPredicates.phrase(word.word(), false, rules));
       case Filter.Phrase phrase ->
-          new Leaf(phrase.field(), TextPredicates.phrase(phrase.text(), false, separators));
+          new Leaf(phrase.field(), TextPredicates.phrase(phrase.text(), false, rules));
       case Filter.WordPrefix prefix ->
-          new Leaf(prefix.field(), TextPredicates.phrase(prefix.prefix(), true, separators));
+          new Leaf(prefix.field(), TextPredicates.phrase(prefix.prefix(), true, rules));
       case Filter.Substring substring ->
           new Leaf(
               substring.field(),
@@ -101,20 +101,20 @@ public final class PageFilter {
     };
   }
 
-  private static Node alternative(Filter part, Separators separators) {
+  private static Node alternative(Filter part, TextRules rules) {
     return effort(part) >= TEXT_SEARCH_EFFORT
-        ? new Guarded(part, node(part, separators))
-        : node(part, separators);
+        ? new Guarded(part, node(part, rules))
+        : node(part, rules);
   }
 
   /** The predicate that a filter of one field applies to its values. */
   public static ValuePredicate valuePredicate(Filter filter) {
-    return valuePredicate(filter, Separators.EXTENDED);
+    return valuePredicate(filter, TextRules.V2);
   }
 
   /** The same, with the given rules for words. */
-  public static ValuePredicate valuePredicate(Filter filter, Separators separators) {
-    return ((Leaf) node(filter, separators)).test();
+  public static ValuePredicate valuePredicate(Filter filter, TextRules rules) {
+    return ((Leaf) node(filter, rules)).test();
   }
 
   /**

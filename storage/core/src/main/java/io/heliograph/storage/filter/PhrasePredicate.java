@@ -15,18 +15,17 @@ final class PhrasePredicate implements ValuePredicate, Tokenizer.TokenSink {
   private final Tokenizer tokenizer;
   private final List<Bytes> words;
   private final boolean lastIsPrefix;
-  private final Separators separators;
+  private final TextRules rules;
   private final WordSearch search;
   private final long lastWordBit;
   private long state;
   private boolean matched;
 
-  PhrasePredicate(
-      Tokenizer tokenizer, List<Bytes> words, boolean lastIsPrefix, Separators separators) {
+  PhrasePredicate(Tokenizer tokenizer, List<Bytes> words, boolean lastIsPrefix, TextRules rules) {
     this.tokenizer = tokenizer;
     this.words = words;
     this.lastIsPrefix = lastIsPrefix;
-    this.separators = separators;
+    this.rules = rules;
     this.search = WordSearch.of(words);
     this.lastWordBit = 1L << (words.size() - 1);
   }
@@ -41,7 +40,7 @@ final class PhrasePredicate implements ValuePredicate, Tokenizer.TokenSink {
     state = 0;
     matched = false;
     tokenizer.tokenize(data, offset, length, this);
-    if (!matched && separators == Separators.EXTENDED) {
+    if (!matched && rules == TextRules.V2) {
       state = 0;
       tokenizer.tokenizeUnescaped(data, offset, length, this);
     }

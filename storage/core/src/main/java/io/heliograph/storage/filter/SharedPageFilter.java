@@ -12,11 +12,13 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 public final class SharedPageFilter {
 
   private final Filter filter;
+  private final TextRules rules;
   private final ConcurrentLinkedDeque<PageFilter> idle = new ConcurrentLinkedDeque<>();
 
-  private SharedPageFilter(Filter filter) {
+  private SharedPageFilter(Filter filter, TextRules rules) {
+    this.rules = rules;
     this.filter = filter;
-    idle.push(PageFilter.compile(filter));
+    idle.push(PageFilter.compile(filter, rules));
   }
 
   /**
@@ -26,7 +28,12 @@ public final class SharedPageFilter {
    *     words
    */
   public static SharedPageFilter compile(Filter filter) {
-    return new SharedPageFilter(filter);
+    return compile(filter, TextRules.V2);
+  }
+
+  /** The same, with the given rules for words. */
+  public static SharedPageFilter compile(Filter filter, TextRules rules) {
+    return new SharedPageFilter(filter, rules);
   }
 
   /**
@@ -42,7 +49,7 @@ public final class SharedPageFilter {
   /** See {@link PageFilter#evaluate(ColumnResolver, RowSet, SearchBudget)}. */
   public RowSet evaluate(ColumnResolver page, RowSet among, SearchBudget budget) {
     PageFilter borrowed =
-        Optional.ofNullable(idle.poll()).orElseGet(() -> PageFilter.compile(filter));
+        Optional.ofNullable(idle.poll()).orElseGet(() -> PageFilter.compile(filter, rules));
     try {
       return borrowed.evaluate(page, among, budget);
     } finally {

@@ -15,7 +15,7 @@ final class TextPredicates {
   private TextPredicates() {}
 
   /** Matches the words of {@code text} consecutively; the last one may be a prefix. */
-  static ValuePredicate phrase(String text, boolean lastIsPrefix, Separators separators) {
+  static ValuePredicate phrase(String text, boolean lastIsPrefix, TextRules rules) {
     Tokenizer tokenizer = new Tokenizer();
     List<Bytes> words = tokenizer.words(Bytes.utf8(text));
     checkArgument(
@@ -25,7 +25,7 @@ final class TextPredicates {
         "too many words: %s (expected: <= %s)",
         words.size(),
         Filter.Phrase.MAX_WORDS);
-    return new PhrasePredicate(tokenizer, words, lastIsPrefix, separators);
+    return new PhrasePredicate(tokenizer, words, lastIsPrefix, rules);
   }
 
   static ValuePredicate substring(String text, boolean ignoreCase) {

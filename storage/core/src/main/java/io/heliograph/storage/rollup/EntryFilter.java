@@ -5,7 +5,7 @@ import com.google.common.collect.Comparators;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.PageFilter;
-import io.heliograph.storage.filter.Separators;
+import io.heliograph.storage.filter.TextRules;
 import io.heliograph.storage.filter.Value;
 import io.heliograph.storage.filter.ValuePredicate;
 import io.heliograph.storage.page.Bytes;
@@ -59,17 +59,17 @@ public final class EntryFilter {
   }
 
   private final Filter filter;
-  private final Separators separators;
+  private final TextRules rules;
   private final Map<Filter, ValuePredicate> predicates = new HashMap<>();
   private final Map<String, MaskedPhrase> phrases = new HashMap<>();
 
   public EntryFilter(Filter filter) {
-    this(filter, Separators.EXTENDED);
+    this(filter, TextRules.V2);
   }
 
-  public EntryFilter(Filter filter, Separators separators) {
+  public EntryFilter(Filter filter, TextRules rules) {
     this.filter = filter;
-    this.separators = separators;
+    this.rules = rules;
   }
 
   /** Whether the filter matches every row of an entry. */
@@ -218,7 +218,7 @@ public final class EntryFilter {
 
   private boolean test(Filter.Leaf leaf, Value value) {
     ValuePredicate predicate =
-        predicates.computeIfAbsent(leaf, _ -> PageFilter.valuePredicate(leaf, separators));
+        predicates.computeIfAbsent(leaf, _ -> PageFilter.valuePredicate(leaf, rules));
     return switch (value) {
       case Value.Text(Bytes utf8) -> predicate.text(utf8.unsafeArray(), 0, utf8.length());
       case Value.Binary(Bytes bytes) -> predicate.binary(bytes.unsafeArray(), 0, bytes.length());

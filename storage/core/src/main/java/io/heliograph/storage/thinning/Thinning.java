@@ -5,6 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.base.encoding.CorruptBytesException;
+import io.heliograph.storage.filter.TextRules;
 import io.heliograph.storage.search.TimeRange;
 import java.time.Duration;
 
@@ -18,6 +19,7 @@ import java.time.Duration;
  * @param age the age that the partitions have reached. A partition ignores the decision if it has
  *     had one with the same or a higher age
  * @param range event times
+ * @param hasRulesV2 false in the decisions of release 064b7a6 and earlier ones, which omit it
  */
 public record Thinning(
     long afterOffset,
@@ -25,13 +27,16 @@ public record Thinning(
     Duration age,
     TimeRange range,
     Selection expired,
-    Selection kept) {
+    Selection kept,
+    boolean hasRulesV2) {
 
   /**
    * Limits the cost of changing rules, because each rewrite may need a download. After this many, a
    * partition obeys only a decision that keeps none of its rows, and a day of metrics obeys none.
    */
   public static final int REWRITES_MAX = 2;
+
+  private static final int RULES_V2 = 2;
 
   public Thinning {
     checkArgument(
@@ -42,6 +47,22 @@ public record Thinning(
     checkArgument(age.isPositive(), "invalid age: %s (expected: positive)", age);
   }
 
+  /** A new decision. */
+  public Thinning(
+      long afterOffset,
+      long lastOffset,
+      Duration age,
+      TimeRange range,
+      Selection expired,
+      Selection kept) {
+    this(afterOffset, lastOffset, age, range, expired, kept, true);
+  }
+
+  /** The rules by which the filters read log records. */
+  public TextRules rules() {
+    return hasRulesV2 ? TextRules.V2 : TextRules.V1;
+  }
+
   public void encode(ByteOutput out) {
     out.varint(afterOffset);
     out.varint(lastOffset);
@@ -50,6 +71,9 @@ public record Thinning(
     out.u64(range.endUnixNanos());
     expired.encode(out);
     kept.encode(out);
+    if (hasRulesV2) {
+      out.u8(RULES_V2);
+    }
   }
 
   /**
@@ -63,7 +87,8 @@ public record Thinning(
           Duration.ofNanos(in.varint()),
           new TimeRange(in.u64(), in.u64()),
           Selection.decode(in),
-          Selection.decode(in));
+          Selection.decode(in),
+          in.remaining() > 0 && in.u8() == RULES_V2);
     } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
       throw new CorruptBytesException("invalid thinning decision: " + e.getMessage());
     }

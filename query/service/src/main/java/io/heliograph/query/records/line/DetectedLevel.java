@@ -7,6 +7,7 @@ import io.heliograph.logindex.result.SeverityRange;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Filter.Comparison;
+import io.heliograph.storage.filter.TextRules;
 import io.heliograph.storage.filter.Value;
 import java.util.Arrays;
 import java.util.List;
@@ -46,9 +47,9 @@ enum DetectedLevel {
   /**
    * @param severityNumber the severity number as sent or detected; 0 if there is none
    */
-  static String of(long severityNumber, String severityText) {
+  static String of(long severityNumber, String severityText, TextRules rules) {
     int index = index(severityNumber);
-    return NAMES.get(index == UNKNOWN_INDEX ? index(severityText) : index);
+    return NAMES.get(index == UNKNOWN_INDEX ? index(severityText, rules) : index);
   }
 
   /** The index in {@link #NAMES} of a severity number's level. */
@@ -58,9 +59,9 @@ enum DetectedLevel {
   }
 
   /** The index of a severity text's level. Older pages store no number for a named level. */
-  static int index(String severityText) {
+  static int index(String severityText, TextRules rules) {
     byte[] name = severityText.getBytes(UTF_8);
-    return index(LevelNames.severity(name, 0, name.length));
+    return index(LevelNames.severity(name, 0, name.length, rules));
   }
 
   /** Records that can have the level of this name, including records without a number. */

@@ -2,7 +2,7 @@ package io.heliograph.storage.partition.maintenance;
 
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
-import io.heliograph.storage.filter.Separators;
+import io.heliograph.storage.filter.TextRules;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.page.RowSet;
@@ -33,8 +33,8 @@ public interface PageEdit {
   }
 
   /** The rules by which {@link #filter} finds words. */
-  default Separators separators() {
-    return Separators.EXTENDED;
+  default TextRules rules() {
+    return TextRules.V2;
   }
 
   /**
