@@ -149,7 +149,11 @@ record Backend(
     }
     LoggedDocuments documents =
         new LoggedDocuments(
-            log, storage.documents(), clock, settings.duration(ConfigKey.STRONG_READ_TIMEOUT));
+            log,
+            storage.documents(),
+            clock,
+            settings.duration(ConfigKey.STRONG_READ_TIMEOUT),
+            () -> mayUseQuotas(running));
     Backend backend =
         new Backend(
             clock,
@@ -174,6 +178,11 @@ record Backend(
     });
     sharding.ifPresent(present -> present.register(backend.meter()));
     return backend;
+  }
+
+  private static boolean mayUseQuotas(Mode.Running running) {
+    return running.sharedLog().stream().allMatch(log -> log.membership().knowsOthers())
+        && running.serversWithout(Capability.DOCUMENT_QUOTAS).isEmpty();
   }
 
   private static LaneAnnouncer.Peers peers(Mode.Running running) {

@@ -35,7 +35,13 @@ public enum Capability {
   ESCAPED_WORDS(11),
 
   /** Applies deletions of spans to the recorded activity of services. */
-  SERVICE_ACTIVITY(12);
+  SERVICE_ACTIVITY(12),
+
+  /** Has separate limits for the documents that servers write. */
+  DOCUMENT_QUOTAS(13),
+
+  /** Evaluates rules with the TraceQL hint {@code extrapolate=true}. */
+  WEIGHTED_RULES(14);
 
   private final int code;
 
@@ -52,6 +58,7 @@ public enum Capability {
     return this == BUSY_TENANT_LANES
         || this == SCOPED_SERIES_RULES
         || this == PAGED_METRIC_BLOCKS
-        || this == ESCAPED_WORDS;
+        || this == ESCAPED_WORDS
+        || this == WEIGHTED_RULES;
   }
 }

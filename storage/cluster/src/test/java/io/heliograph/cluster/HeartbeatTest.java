@@ -97,7 +97,7 @@ class HeartbeatTest {
 
   @Test
   void capabilities_keepTheirCodes() {
-    assertThat(IntStream.rangeClosed(1, 12))
+    assertThat(IntStream.rangeClosed(1, 14))
         .flatMap(code -> decode("0000000000" + "01%02x".formatted(code)).capabilities())
         .containsExactly(
             Capability.SHARDS,
@@ -111,7 +111,9 @@ class HeartbeatTest {
             Capability.TEAM_DETAILS,
             Capability.PAGED_METRIC_BLOCKS,
             Capability.ESCAPED_WORDS,
-            Capability.SERVICE_ACTIVITY);
+            Capability.SERVICE_ACTIVITY,
+            Capability.DOCUMENT_QUOTAS,
+            Capability.WEIGHTED_RULES);
   }
 
   /** The list is 300, 6 and 99, and a further field follows it. */

@@ -17,9 +17,15 @@ import org.jspecify.annotations.Nullable;
  * @param baseVersion the version that the change is based on; 0 for a new document
  * @param principal the author of the change; empty if unknown
  * @param json the new content; null for a deletion
+ * @param usesQuotas whether only the documents of the same {@link DocumentQuota} count towards the
+ *     limit. Releases count all, and cannot read such a change
  */
 public record DocumentChange(
-    DocumentKey key, long baseVersion, String principal, @Nullable String json) {
+    DocumentKey key,
+    long baseVersion,
+    String principal,
+    @Nullable String json,
+    boolean usesQuotas) {
 
   /** The maximum size of a document's JSON. */
   public static final int JSON_BYTES_MAX = 1 << 20;
@@ -29,12 +35,23 @@ public record DocumentChange(
 
   private static final int PUT = 1;
   private static final int DELETE = 2;
+  private static final int PUT_WITH_QUOTAS = 3;
+
+  public DocumentChange(
+      DocumentKey key, long baseVersion, String principal, @Nullable String json) {
+    this(key, baseVersion, principal, json, false);
+  }
+
+  public DocumentChange withQuotas() {
+    return new DocumentChange(key, baseVersion, principal, json, true);
+  }
 
   /** Encodes the change as a frame to append to the log. */
   public IngestFrame toFrame(String tenant, long receivedUnixNanos, UUID requestId) {
     byte[] bytes = json == null ? new byte[0] : json.getBytes(UTF_8);
     ByteOutput out = new ByteOutput(bytes.length + 256);
-    out.u8(json == null ? DELETE : PUT);
+    int put = usesQuotas ? PUT_WITH_QUOTAS : PUT;
+    out.u8(json == null ? DELETE : put);
     out.string(key.kind());
     out.string(key.name());
     out.string(key.owner());
@@ -68,9 +85,9 @@ public record DocumentChange(
     }
     ByteInput in = new ByteInput(frame.payload(), frame.payloadOffset(), frame.payloadLength());
     int operation = in.u8();
-    if (operation != PUT && operation != DELETE) {
+    if (operation < PUT || operation > PUT_WITH_QUOTAS) {
       throw new CorruptBytesException(
-          "unknown document operation code: " + operation + " (expected: 1 or 2)");
+          "unknown document operation code: " + operation + " (expected: 1 to 3)");
     }
     DocumentKey key = new DocumentKey(in.string(), in.string(), in.string());
     long baseVersion = in.varint();
@@ -85,6 +102,10 @@ public record DocumentChange(
           "size of " + key + ": " + bytes.length + " bytes (expected: <= " + JSON_BYTES_MAX + ")");
     }
     return new DocumentChange(
-        key, baseVersion, principal, operation == PUT ? new String(bytes, UTF_8) : null);
+        key,
+        baseVersion,
+        principal,
+        operation == DELETE ? null : new String(bytes, UTF_8),
+        operation == PUT_WITH_QUOTAS);
   }
 }

@@ -1,6 +1,7 @@
 package io.heliograph.documentstore;
 
 import io.heliograph.base.file.DiskSpace;
+import io.heliograph.base.limit.LimitUse;
 import io.heliograph.consumer.RowDeletion;
 import io.heliograph.ingestlog.LogConsumer;
 import io.heliograph.ingestlog.Outcomes;
@@ -110,6 +111,34 @@ public final class DocumentStore implements AutoCloseable {
         .flatMap(TenantDocuments::newest)
         .map(StoredVersion::version)
         .filter(version -> !version.isDeleted());
+  }
+
+  /**
+   * The part of {@link #all} that has one kind. It is the same object until such a document
+   * changes, so a caller can keep the values that it derives from the list.
+   */
+  public List<DocumentVersion> ofKind(String tenant, String kind) {
+    return consumer
+        .documents()
+        .of(tenant)
+        .map(documents -> documents.ofKind(kind))
+        .orElse(List.of());
+  }
+
+  /**
+   * Whether a tenant is near the limit of changes without {@linkplain DocumentChange#usesQuotas
+   * quotas}. The margin covers the changes in flight.
+   */
+  public boolean needsQuotas(String tenant) {
+    return consumer.documents().of(tenant).map(TenantDocuments::liveCount).orElse(0)
+        >= TenantDocuments.DOCUMENTS_MAX * 9 / 10;
+  }
+
+  public List<LimitUse> limitUses() {
+    return tenants().stream()
+        .flatMap(tenant -> consumer.documents().of(tenant).stream())
+        .flatMap(TenantDocuments::limitUses)
+        .toList();
   }
 
   /** The keys of the tenant's shared documents of a kind, including deleted ones, in order. */

@@ -2,6 +2,10 @@ package io.heliograph.documentstore;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.base.Suppliers;
+import com.google.common.collect.ConcurrentHashMultiset;
+import com.google.common.collect.Multiset;
+import io.heliograph.base.limit.LimitUse;
 import io.heliograph.documentstore.Rejections.RejectedChange;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -12,6 +16,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +29,10 @@ final class TenantDocuments {
   /** The maximum number of retained versions per document. */
   static final int VERSIONS_MAX = 50;
 
-  /** The maximum number of documents. The same number of deleted ones is kept for restoring. */
+  /**
+   * The limit of a change without {@linkplain DocumentQuota quotas}. The same number of deleted
+   * ones is kept for restoring.
+   */
   static final int DOCUMENTS_MAX = 10_000;
 
   /** The maximum number of notes, including deleted ones. They do not count as documents. */
@@ -44,7 +52,11 @@ final class TenantDocuments {
   private final Map<DocumentKey, List<StoredVersion>> notes = new ConcurrentHashMap<>();
 
   private final Rejections rejections = new Rejections();
-  private int liveCount;
+
+  /** The existing documents by kind. A change replaces the entry, and the next reader fills it. */
+  private final Map<String, Supplier<List<DocumentVersion>>> lists = new ConcurrentHashMap<>();
+
+  private final Multiset<DocumentQuota> liveCounts = ConcurrentHashMultiset.create();
   private int deletedCount;
 
   TenantDocuments(String tenant) {
@@ -74,6 +86,37 @@ final class TenantDocuments {
   Stream<DocumentKey> keys(String kind) {
     return histories.tailMap(new DocumentKey(kind, "", "")).keySet().stream()
         .takeWhile(key -> key.kind().equals(kind));
+  }
+
+  List<DocumentVersion> ofKind(String kind) {
+    return lists.getOrDefault(kind, List::of).get();
+  }
+
+  private void invalidateList(String kind) {
+    DocumentKey first = histories.ceilingKey(new DocumentKey(kind, "", ""));
+    if (first != null && first.kind().equals(kind)) {
+      lists.put(kind, Suppliers.memoize(() -> list(kind)));
+    } else {
+      lists.remove(kind);
+    }
+  }
+
+  private List<DocumentVersion> list(String kind) {
+    return histories.tailMap(new DocumentKey(kind, "", "")).values().stream()
+        .map(history -> history.getLast().version())
+        .takeWhile(version -> version.key().kind().equals(kind))
+        .filter(version -> !version.isDeleted())
+        .toList();
+  }
+
+  int liveCount() {
+    return liveCounts.size();
+  }
+
+  Stream<LimitUse> limitUses() {
+    return Stream.of(DocumentQuota.values())
+        .map(quota -> quota.use(tenant, liveCounts.count(quota)))
+        .filter(use -> use.used() > 0);
   }
 
   /** The newest version of each note, in no particular order. */
@@ -114,7 +157,7 @@ final class TenantDocuments {
 
   /** Accepts or rejects a change. Records only rejections; the caller adds an accepted version. */
   Decision decide(DocumentChange change, long receivedUnixNanos, @Nullable UUID requestId) {
-    Optional<ChangeResult> earlierResult = earlierResult(change.key(), requestId);
+    Optional<ChangeResult> earlierResult = earlierResult(change, requestId);
     if (earlierResult.isPresent()) {
       return new Decision.Settled(earlierResult.get());
     }
@@ -130,11 +173,11 @@ final class TenantDocuments {
   }
 
   /** The earlier result of the same request. */
-  private Optional<ChangeResult> earlierResult(DocumentKey key, @Nullable UUID requestId) {
+  private Optional<ChangeResult> earlierResult(DocumentChange change, @Nullable UUID requestId) {
     if (requestId == null) {
       return Optional.empty();
     }
-    List<StoredVersion> history = history(key);
+    List<StoredVersion> history = history(change.key());
     for (StoredVersion stored : history) {
       if (requestId.equals(stored.requestId())) {
         return Optional.of(new ChangeResult.Done(stored.version()));
@@ -145,7 +188,7 @@ final class TenantDocuments {
       return Optional.empty();
     }
     if (rejected.isOverLimit()) {
-      return Optional.of(new ChangeResult.Full("documents", DOCUMENTS_MAX));
+      return Optional.of(full(change));
     }
     return Optional.of(
         history.stream()
@@ -162,22 +205,29 @@ final class TenantDocuments {
     boolean isPut = change.json() != null;
     if (newest == null) {
       return isPut && change.baseVersion() == 0
-          ? checkLimit(change.key())
+          ? checkLimit(change)
           : Optional.of(new ChangeResult.Unknown());
     }
     boolean isFromNewest = change.baseVersion() == newest.version();
     if (newest.isDeleted()) {
       return isPut && (isFromNewest || change.baseVersion() == 0)
-          ? checkLimit(change.key())
+          ? checkLimit(change)
           : Optional.of(new ChangeResult.Conflict(newest));
     }
     return isFromNewest ? Optional.empty() : Optional.of(new ChangeResult.Conflict(newest));
   }
 
-  private Optional<ChangeResult> checkLimit(DocumentKey key) {
-    return key.isNote() || liveCount < DOCUMENTS_MAX
-        ? Optional.empty()
-        : Optional.of(new ChangeResult.Full("documents", DOCUMENTS_MAX));
+  private Optional<ChangeResult> checkLimit(DocumentChange change) {
+    DocumentQuota quota = DocumentQuota.of(change.key());
+    boolean hasRoom =
+        change.usesQuotas() ? liveCounts.count(quota) < quota.max() : liveCount() < DOCUMENTS_MAX;
+    return change.key().isNote() || hasRoom ? Optional.empty() : Optional.of(full(change));
+  }
+
+  private static ChangeResult full(DocumentChange change) {
+    return change.usesQuotas()
+        ? DocumentQuota.of(change.key()).rejection()
+        : new ChangeResult.Full("documents", DOCUMENTS_MAX);
   }
 
   private void recordRejection(
@@ -226,6 +276,7 @@ final class TenantDocuments {
       history.removeFirst().drop();
     }
     historiesFor(key).put(key, List.copyOf(history));
+    invalidateList(key.kind());
     if (notes.size() > NOTES_MAX) {
       return newestNotes().min(BY_CHANGE).map(DocumentVersion::key);
     }
@@ -239,7 +290,8 @@ final class TenantDocuments {
     if (history.getLast().version().isDeleted()) {
       deletedCount += delta;
     } else {
-      liveCount += delta;
+      DocumentQuota quota = DocumentQuota.of(history.getLast().version().key());
+      liveCounts.setCount(quota, liveCounts.count(quota) + delta);
     }
   }
 
@@ -256,6 +308,7 @@ final class TenantDocuments {
   void replace(DocumentKey key, List<StoredVersion> versions) {
     history(key).forEach(StoredVersion::drop);
     historiesFor(key).put(key, versions);
+    invalidateList(key.kind());
   }
 
   /** Purges a document with all its versions. */
@@ -264,6 +317,7 @@ final class TenantDocuments {
     if (history != null) {
       history.forEach(StoredVersion::drop);
       count(history, -1);
+      invalidateList(key.kind());
     }
   }
 }

@@ -9,9 +9,11 @@ import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.testkit.fs.FaultFileSystem;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class DocumentStoreTest {
@@ -125,6 +127,8 @@ class DocumentStoreTest {
       fed.put(dashboard("d" + i), 0, "{}");
     }
     assertThat(fed.put(KEY, 0, "{}")).isEqualTo(new ChangeResult.Full("documents", most));
+    assertThat(fed.change(new DocumentChange(KEY, 0, "", "{}").withQuotas(), UUID.randomUUID()))
+        .isEqualTo(new ChangeResult.Full("documents", most));
     assertThat(fed.put(DocumentKey.ofNote("n"), 0, "{}")).isInstanceOf(ChangeResult.Done.class);
     for (int i = 0; i <= most; i++) {
       fed.delete(dashboard("d" + i), 1);
@@ -213,5 +217,33 @@ class DocumentStoreTest {
     fed.put(KEY, 0, "{}");
 
     assertThat(fed.change(delete, request)).isEqualTo(new ChangeResult.Unknown());
+  }
+
+  @Test
+  @Tag("slow")
+  void receipts_leave_room_for_users_only_in_changes_with_quotas() {
+    for (int i = 0; i < TenantDocuments.DOCUMENTS_MAX; i++) {
+      fed.put(new DocumentKey("alert-receipt", "r" + i, ""), 0, "{}");
+    }
+    DocumentChange change = new DocumentChange(KEY, 0, "ann", "{}");
+
+    assertThat(fed.store.needsQuotas(TENANT)).isTrue();
+    assertThat(fed.change(change, UUID.randomUUID())).isInstanceOf(ChangeResult.Full.class);
+    assertThat(fed.change(change.withQuotas(), UUID.randomUUID()))
+        .isInstanceOf(ChangeResult.Done.class);
+    reopen();
+    assertThat(fed.store.limitUses())
+        .map(use -> use.limit().name() + " " + use.used())
+        .containsExactly("documents 1", "notification_receipts 10000");
+  }
+
+  @Test
+  void list_of_a_kind_is_rebuilt_only_when_that_kind_changes() {
+    fed.put(KEY, 0, "{}");
+    List<DocumentVersion> list = fed.store.ofKind(TENANT, KEY.kind());
+    fed.put(new DocumentKey("incident", "i", ""), 0, "{}");
+    assertThat(fed.store.ofKind(TENANT, KEY.kind())).hasSize(1).isSameAs(list);
+    fed.delete(KEY, 1);
+    assertThat(fed.store.ofKind(TENANT, KEY.kind())).isEmpty();
   }
 }

@@ -81,7 +81,7 @@ final class AlertingServer implements AutoCloseable {
                 System::nanoTime));
     telemetry = open.add(SelfTelemetry.start(log, clock, "test", false));
     lease = new SwitchedLease(log);
-    documents = new LoggedDocuments(log, storage.documents(), clock, TIMEOUT);
+    documents = new LoggedDocuments(log, storage.documents(), clock, TIMEOUT, () -> true);
     incidents =
         new Incidents(
             storage.documents(), documents, RetentionGuard.none(), _ -> ServiceNames.NONE);

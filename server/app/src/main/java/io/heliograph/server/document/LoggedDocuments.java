@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 
 /** Writes document changes through the ingest log. Thread-safe. */
 public final class LoggedDocuments implements DocumentChanges {
@@ -25,21 +26,28 @@ public final class LoggedDocuments implements DocumentChanges {
   private final DocumentStore documents;
   private final InstantSource clock;
   private final Duration timeout;
+  private final BooleanSupplier mayUseQuotas;
 
   /**
    * @param timeout how long to wait for the store to apply a change that is in the log
+   * @param mayUseQuotas whether all servers can read {@link DocumentChange#usesQuotas}
    */
   public LoggedDocuments(
-      IngestLog log, DocumentStore documents, InstantSource clock, Duration timeout) {
+      IngestLog log,
+      DocumentStore documents,
+      InstantSource clock,
+      Duration timeout,
+      BooleanSupplier mayUseQuotas) {
     this.log = log;
     this.documents = documents;
     this.clock = clock;
     this.timeout = timeout;
+    this.mayUseQuotas = mayUseQuotas;
   }
 
   /** Returns a copy that writes through another view of the same log, such as the lease's. */
   public LoggedDocuments through(IngestLog other) {
-    return new LoggedDocuments(other, documents, clock, timeout);
+    return new LoggedDocuments(other, documents, clock, timeout, mayUseQuotas);
   }
 
   @Override
@@ -48,7 +56,13 @@ public final class LoggedDocuments implements DocumentChanges {
     CompletableFuture<ChangeResult> result = documents.outcomes().await(requestId);
     try {
       long received = UnixNanos.of(clock.instant());
-      if (log.append(change.toFrame(tenant, received, requestId)).get()
+      // An older server that is only stopped must still be able to read the changes of small
+      // tenants.
+      DocumentChange logged =
+          documents.needsQuotas(tenant) && mayUseQuotas.getAsBoolean()
+              ? change.withQuotas()
+              : change;
+      if (log.append(logged.toFrame(tenant, received, requestId)).get()
           instanceof AppendResult.Rejected rejected) {
         throw unavailable("the ingest log rejected the write: " + rejected.reason());
       }
