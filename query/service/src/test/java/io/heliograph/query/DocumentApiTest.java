@@ -16,6 +16,7 @@ import io.heliograph.api.v1.PutDocumentRequest;
 import io.heliograph.api.v1.WatchDocumentsRequest;
 import java.nio.file.Path;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -175,5 +176,21 @@ class DocumentApiTest {
     assertThat(documents.listDocuments(ListDocumentsRequest.getDefaultInstance()).getWarningsList())
         .containsExactly("documents may be missing");
     assertThatThrownBy(() -> json(KEY, 0)).hasMessageStartingWith("UNAVAILABLE: ");
+  }
+
+  @Test
+  void list_omits_incidents_first_and_has_the_contents_that_fit() {
+    put(key("incident", "i", ""), 0, "{}");
+    String large = "{\"title\": \"t\", \"a\": \"" + "a".repeat(800_000) + "\"}";
+    List.of("a", "b", "c").forEach(name -> put(key("dashboard", name, ""), 0, large));
+
+    var list =
+        documents.listDocuments(
+            ListDocumentsRequest.newBuilder().setLimit(3).setIncludeJson(true).build());
+
+    assertThat(list.getTotal()).isEqualTo(4);
+    assertThat(list.getDocumentsList())
+        .map(one -> one.getKey().getName() + " " + one.getJson().equals(large))
+        .containsExactly("a true", "b true", "c false");
   }
 }

@@ -17,6 +17,7 @@ import io.heliograph.api.v1.ListDocumentsResponse;
 import io.heliograph.api.v1.PutDocumentRequest;
 import io.heliograph.api.v1.PutDocumentResponse;
 import io.heliograph.api.v1.WatchDocumentsRequest;
+import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.documentstore.Document;
 import io.heliograph.documentstore.DocumentChange;
@@ -41,12 +42,16 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Implements {@code DocumentService}. Thread-safe. */
 public final class DocumentApi implements BindableService {
 
   private static final int DEFAULT_DOCUMENTS = 100;
   private static final int MAX_DOCUMENTS = 10_000;
+
+  /** Half of the message size that gRPC clients accept by default. */
+  private static final int LISTED_JSON_BYTES_MAX = 2 << 20;
 
   /** Bounds how long a subscription takes to notice that its client has disconnected. */
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
@@ -143,18 +148,31 @@ public final class DocumentApi implements BindableService {
     int limit = ApiErrors.limit("limit", request.getLimit(), DEFAULT_DOCUMENTS, MAX_DOCUMENTS);
     DocumentSearch search =
         DocumentSearch.of(request.getKind(), request.getOwner(), request.getSearch());
-    List<DocumentVersion> found =
-        store
-            .all(tenant)
-            .filter(search::finds)
-            .filter(visibility())
-            .sorted(DocumentSearch.ORDER)
-            .toList();
-    return ListDocumentsResponse.newBuilder()
-        .addAllDocuments(found.stream().limit(limit).map(version -> info(tenant, version)).toList())
-        .setTotal(found.size())
-        .addAllWarnings(store.warnings())
-        .build();
+    Stream<DocumentVersion> candidates =
+        request.getKind().isEmpty()
+            ? store.all(tenant)
+            : store.ofKind(tenant, request.getKind()).stream();
+    List<DocumentVersion> found = candidates.filter(search::finds).filter(visibility()).toList();
+    ListDocumentsResponse.Builder response = ListDocumentsResponse.newBuilder();
+    long jsonBytes = 0;
+    for (DocumentVersion version : DocumentSearch.first(found, limit)) {
+      DocumentInfo.Builder info = info(tenant, version).toBuilder();
+      jsonBytes += version.sizeBytes();
+      if (request.getIncludeJson() && jsonBytes <= LISTED_JSON_BYTES_MAX) {
+        readable(tenant, version).ifPresent(info::setJson);
+      }
+      response.addDocuments(info);
+    }
+    return response.setTotal(found.size()).addAllWarnings(store.warnings()).build();
+  }
+
+  /** A corrupt document must not hide the others. GetDocument reports its error. */
+  private Optional<String> readable(String tenant, DocumentVersion version) {
+    try {
+      return store.read(tenant, version.key(), version.version()).map(Document::json);
+    } catch (CorruptFileException e) {
+      return Optional.empty();
+    }
   }
 
   private ListDocumentVersionsResponse versions(String tenant, DocumentKey key) {

@@ -1,6 +1,7 @@
 package io.heliograph.query.document;
 
 import io.heliograph.documentstore.DocumentKey;
+import io.heliograph.documentstore.DocumentQuota;
 import io.heliograph.documentstore.DocumentVersion;
 import java.util.Comparator;
 import java.util.List;
@@ -26,6 +27,21 @@ record DocumentSearch(String kind, String owner, List<String> words) {
         kind,
         owner,
         text.isBlank() ? List.of() : List.of(text.strip().toLowerCase(Locale.ROOT).split("\\s+")));
+  }
+
+  /**
+   * The documents that fit into a list, in order. {@code apply} lists 10,000 documents of all
+   * kinds, and must get all that users wrote, however many incidents there are.
+   */
+  static List<DocumentVersion> first(List<DocumentVersion> found, int limit) {
+    return found.stream()
+        .sorted(
+            Comparator.comparing(
+                    (DocumentVersion one) -> DocumentQuota.of(one.key()) != DocumentQuota.USERS)
+                .thenComparing(ORDER))
+        .limit(limit)
+        .sorted(ORDER)
+        .toList();
   }
 
   boolean finds(DocumentVersion document) {

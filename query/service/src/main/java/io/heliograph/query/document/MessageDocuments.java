@@ -11,6 +11,8 @@ import io.heliograph.documentstore.DocumentChange;
 import io.heliograph.documentstore.DocumentKey;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.documentstore.DocumentVersion;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,6 +44,9 @@ public final class MessageDocuments<T extends Message> {
   private final DocumentStore documents;
   private final DocumentChanges changes;
   private final Map<String, Map<DocumentKey, ParsedVersion<T>>> read = new ConcurrentHashMap<>();
+  private final Map<String, ParsedList<T>> lists = new ConcurrentHashMap<>();
+
+  private record ParsedList<T>(List<DocumentVersion> versions, Map<String, T> byName) {}
 
   /**
    * A parsed version.
@@ -67,19 +72,43 @@ public final class MessageDocuments<T extends Message> {
     return documents.tenants();
   }
 
-  /** Returns all of a tenant's documents of this kind, by name. */
+  /**
+   * A tenant's documents of this kind, by name. The map is immutable, and is reused until one of
+   * them changes.
+   */
+  @SuppressWarnings("ReferenceEquality") // see DocumentStore.ofKind
   public Map<String, T> all(String tenant) {
-    List<DocumentVersion> newest =
-        documents.all(tenant).filter(document -> isOfKind(document.key())).toList();
+    List<DocumentVersion> newest = documents.ofKind(tenant, kind);
+    ParsedList<T> cached = lists.get(tenant);
+    if (cached != null && cached.versions == newest) {
+      return cached.byName;
+    }
+    Map<String, T> byName = HashMap.newHashMap(newest.size());
+    boolean isFinal = true;
+    for (DocumentVersion version : newest) {
+      if (version.key().owner().isEmpty()) {
+        ParsedVersion<T> parsed = parsed(tenant, version);
+        isFinal &= parsed.isFinal;
+        if (parsed.message != null) {
+          byName.put(version.key().name(), parsed.message);
+        }
+      }
+    }
+    forgetDeleted(tenant, newest);
+    ParsedList<T> list = new ParsedList<>(newest, Collections.unmodifiableMap(byName));
+    if (isFinal) {
+      lists.put(tenant, list);
+    }
+    return list.byName;
+  }
+
+  private void forgetDeleted(String tenant, List<DocumentVersion> newest) {
     Map<DocumentKey, ParsedVersion<T>> known = known(tenant);
     if (known.size() > newest.size()) {
       known
           .keySet()
           .retainAll(newest.stream().map(DocumentVersion::key).collect(Collectors.toSet()));
     }
-    return newest.stream()
-        .flatMap(version -> read(tenant, version).map(it -> Map.entry(version, it)).stream())
-        .collect(Collectors.toMap(each -> each.getKey().key().name(), Map.Entry::getValue));
   }
 
   /** The documents that exist, but are missing from a result of {@link #all}. */
@@ -95,10 +124,6 @@ public final class MessageDocuments<T extends Message> {
     return read.computeIfAbsent(tenant, name -> new ConcurrentHashMap<>());
   }
 
-  private boolean isOfKind(DocumentKey key) {
-    return key.kind().equals(kind) && key.owner().isEmpty();
-  }
-
   /** Empty if there is none of that name. */
   public Optional<T> find(String tenant, String name) {
     return newest(tenant, name)
@@ -110,19 +135,21 @@ public final class MessageDocuments<T extends Message> {
     return documents.newest(tenant, new DocumentKey(kind, name, ""));
   }
 
-  @SuppressWarnings("ReferenceEquality") // a deletion changes a version's JSON, but not its number
   private Optional<T> read(String tenant, DocumentVersion version) {
-    ParsedVersion<T> result =
-        known(tenant)
-            .compute(
-                version.key(),
-                (key, known) -> {
-                  if (known == null || known.version != version) {
-                    return parse(tenant, version, Level.WARN);
-                  }
-                  return known.isFinal ? known : parse(tenant, version, Level.DEBUG);
-                });
-    return Optional.ofNullable(result.message);
+    return Optional.ofNullable(parsed(tenant, version).message);
+  }
+
+  @SuppressWarnings("ReferenceEquality") // a deletion changes a version's JSON, but not its number
+  private ParsedVersion<T> parsed(String tenant, DocumentVersion version) {
+    return known(tenant)
+        .compute(
+            version.key(),
+            (key, known) -> {
+              if (known == null || known.version != version) {
+                return parse(tenant, version, Level.WARN);
+              }
+              return known.isFinal ? known : parse(tenant, version, Level.DEBUG);
+            });
   }
 
   private ParsedVersion<T> parse(String tenant, DocumentVersion version, Level failureLevel) {

@@ -10,12 +10,14 @@ import io.heliograph.api.v1.DeleteDataPointsRequest;
 import io.heliograph.api.v1.DeleteDocumentRequest;
 import io.heliograph.api.v1.DeleteLogRecordsRequest;
 import io.heliograph.api.v1.DeleteSpansRequest;
+import io.heliograph.api.v1.DocumentInfo;
 import io.heliograph.api.v1.DocumentKey;
 import io.heliograph.api.v1.GetDocumentRequest;
 import io.heliograph.api.v1.GetDocumentResponse;
 import io.heliograph.api.v1.GetStatusResponse;
 import io.heliograph.api.v1.ListDocumentVersionsRequest;
 import io.heliograph.api.v1.ListDocumentsRequest;
+import io.heliograph.api.v1.ListDocumentsResponse;
 import io.heliograph.api.v1.PutDocumentRequest;
 import io.heliograph.api.v1.PutSecretRequest;
 import io.heliograph.api.v1.RevokeTokenRequest;
@@ -111,9 +113,11 @@ final class MessageRules {
   @SuppressWarnings("unchecked") // the result has the same type as the argument
   static <T> T shownTo(Identity identity, String tenant, T result) {
     if (result instanceof GetDocumentResponse document
-        && document.getInfo().getKey().getKind().equals(RECEIVER_KIND)
-        && !identity.ownerPermissions(tenant).mayAdminister().test(document.getInfo().getTeam())) {
+        && isMasked(identity, tenant, document.getInfo())) {
       return (T) document.toBuilder().setJson(ReceiverMask.masked(document.getJson())).build();
+    }
+    if (result instanceof ListDocumentsResponse list) {
+      return (T) masked(identity, tenant, list);
     }
     if (!(result instanceof GetStatusResponse status)
         || identity.mayInAllTenants(Permission.READ)) {
@@ -130,6 +134,23 @@ final class MessageRules {
       hideFailures(shard.getClusterBuilder());
     }
     return (T) shown.build();
+  }
+
+  private static boolean isMasked(Identity identity, String tenant, DocumentInfo document) {
+    return document.getKey().getKind().equals(RECEIVER_KIND)
+        && !identity.ownerPermissions(tenant).mayAdminister().test(document.getTeam());
+  }
+
+  private static ListDocumentsResponse masked(
+      Identity identity, String tenant, ListDocumentsResponse list) {
+    ListDocumentsResponse.Builder shown = list.toBuilder().clearDocuments();
+    for (DocumentInfo one : list.getDocumentsList()) {
+      shown.addDocuments(
+          one.hasJson() && isMasked(identity, tenant, one)
+              ? one.toBuilder().setJson(ReceiverMask.masked(one.getJson())).build()
+              : one);
+    }
+    return shown.build();
   }
 
   private static void hideFailures(List<StoreStatus.Builder> stores) {

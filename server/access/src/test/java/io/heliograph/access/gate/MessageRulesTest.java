@@ -20,6 +20,7 @@ import io.heliograph.api.v1.GetDocumentResponse;
 import io.heliograph.api.v1.GetStatusResponse;
 import io.heliograph.api.v1.ListDocumentVersionsRequest;
 import io.heliograph.api.v1.ListDocumentsRequest;
+import io.heliograph.api.v1.ListDocumentsResponse;
 import io.heliograph.api.v1.PutDocumentRequest;
 import io.heliograph.api.v1.PutSecretRequest;
 import io.heliograph.api.v1.RevokeTokenRequest;
@@ -190,6 +191,12 @@ class MessageRulesTest {
 
     assertThat(call("DocumentService/GetDocument", fixture.member(group)).respond(document))
         .isEqualTo(document.toBuilder().setJson("{\"password\":\"" + shown + "\"}").build());
+    var list =
+        ListDocumentsResponse.newBuilder()
+            .addDocuments(document.getInfo().toBuilder().setJson(document.getJson()));
+    assertThat(call("DocumentService/ListDocuments", fixture.member(group)).respond(list.build()))
+        .asString()
+        .contains(shown);
   }
 
   @Test
