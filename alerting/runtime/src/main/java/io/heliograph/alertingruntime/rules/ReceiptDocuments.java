@@ -47,7 +47,7 @@ public final class ReceiptDocuments implements AutoCloseable {
   /** Longer than the longest rule interval, which is one day. */
   private static final Duration RETENTION = Duration.ofDays(7);
 
-  /** A fifth of a tenant's document limit. Receipts of firing alerts can exceed it. */
+  /** Older receipts are kept only while an alert fires, up to the store's quota. */
   private static final int RECEIPTS_MAX = 2_000;
 
   private final DocumentStore documents;
@@ -170,9 +170,7 @@ public final class ReceiptDocuments implements AutoCloseable {
 
   private void prune(String tenant, Instant before) throws InterruptedException {
     List<DocumentVersion> newestFirst =
-        documents
-            .all(tenant)
-            .filter(document -> document.key().kind().equals(KIND))
+        documents.ofKind(tenant, KIND).stream()
             .sorted(Comparator.comparingLong(DocumentVersion::changedUnixNanos).reversed())
             .toList();
     for (int i = 0; i < newestFirst.size(); i++) {

@@ -122,8 +122,7 @@ final class SecretBindings implements DocumentChanges {
     List<SecretUse> uses =
         new ArrayList<>(tenant.equals(Tenants.DEFAULT) ? settingsUses : List.of());
     documents
-        .all(tenant)
-        .filter(document -> document.key().kind().equals(AlertDocuments.RECEIVER))
+        .ofKind(tenant, AlertDocuments.RECEIVER)
         .forEach(receiver -> savedUse(tenant, receiver.key()).ifPresent(uses::add));
     return uses;
   }
