@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.LongSupplier;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -28,7 +27,7 @@ public final class Outbox implements AutoCloseable {
 
   private final Destination destination;
   private final Channel channel;
-  private final LongSupplier elapsedNanos;
+  private final SendRates rates;
   private final DeferredMail deferred = new DeferredMail(this);
   private final LongAdder sent = new LongAdder();
   private final LongAdder failed = new LongAdder();
@@ -45,9 +44,9 @@ public final class Outbox implements AutoCloseable {
   /** Confined to the thread. */
   private boolean isFailing;
 
-  private Outbox(Destination destination, DeliveryPolicy delivery, Optional<SSLContext> tls) {
-    long startNanos = delivery.nanoTime().getAsLong();
-    this.elapsedNanos = () -> delivery.nanoTime().getAsLong() - startNanos;
+  private Outbox(
+      Destination destination, DeliveryPolicy delivery, SendRates rates, Optional<SSLContext> tls) {
+    this.rates = rates;
     this.destination = destination;
     this.channel = Channel.open(destination, delivery.timeout(), tls);
     this.queue = new OutboxQueue(destination, delivery);
@@ -60,8 +59,8 @@ public final class Outbox implements AutoCloseable {
    * @param tls the TLS context; empty for the JVM's default trust store
    */
   public static Outbox start(
-      Destination destination, DeliveryPolicy delivery, Optional<SSLContext> tls) {
-    Outbox outbox = new Outbox(destination, delivery, tls);
+      Destination destination, DeliveryPolicy delivery, SendRates rates, Optional<SSLContext> tls) {
+    Outbox outbox = new Outbox(destination, delivery, rates, tls);
     outbox.thread.start();
     return outbox;
   }
@@ -104,13 +103,13 @@ public final class Outbox implements AutoCloseable {
 
   private void run() {
     try {
-      for (OutboxQueue.Batch batch = next(); batch != null; batch = next()) {
+      while (awaitDue()) {
+        SendRate rate = use(rates.shared(destination));
+        rate.lock.lockInterruptibly();
         try {
-          send(batch);
-        } catch (RuntimeException e) {
-          // Outermost loop of the thread: the other groups must still be sent.
-          log.error("building a notification for {} failed; will retry", destination.address(), e);
-          onResult(batch, DeliveryResult.rejected(e.toString()));
+          sendNext();
+        } finally {
+          rate.lock.unlock();
         }
       }
     } catch (InterruptedException e) {
@@ -118,18 +117,43 @@ public final class Outbox implements AutoCloseable {
     }
   }
 
-  /** Waits until a message may be sent. Returns null when the thread should end. */
-  private synchronized OutboxQueue.@Nullable Batch next() throws InterruptedException {
+  private synchronized SendRate use(Optional<SendRate> shared) {
+    shared.ifPresent(queue::use);
+    return queue.rate();
+  }
+
+  private void sendNext() throws InterruptedException {
+    OutboxQueue.Batch batch = next();
+    if (batch == null) {
+      return;
+    }
+    try {
+      send(batch);
+    } catch (RuntimeException e) {
+      // Outermost loop of the thread: the other groups must still be sent.
+      log.error("building a notification for {} failed; will retry", destination.address(), e);
+      onResult(batch, DeliveryResult.rejected(e.toString()));
+    }
+  }
+
+  /** Returns null if another receiver has taken the token, or no group is due any more. */
+  private synchronized OutboxQueue.@Nullable Batch next() {
+    long now = rates.elapsedNanos();
+    return queue.readyAt() <= now ? queue.next(now) : null;
+  }
+
+  /** Waits until a message may be sent. Returns false when the thread should end. */
+  private synchronized boolean awaitDue() throws InterruptedException {
     isSending = false;
     while (true) {
-      long now = elapsedNanos.getAsLong();
+      long now = rates.elapsedNanos();
       long delayNanos = queue.readyAt() - now;
       if (isClosing && (isFailing || delayNanos > CLOSE_TIMEOUT.toNanos())) {
-        return null;
+        return false;
       }
       if (delayNanos <= 0) {
         isSending = true;
-        return queue.next(now);
+        return true;
       }
       notifyAll();
       TimeUnit.NANOSECONDS.timedWait(this, delayNanos);
@@ -150,7 +174,7 @@ public final class Outbox implements AutoCloseable {
       throw e;
     }
     onResult(batch, result);
-    deferred.onResult(message, result, elapsedNanos.getAsLong());
+    deferred.onResult(message, result, rates.elapsedNanos());
     (result.isComplete() ? sent : failed).add(count(message.alerts().size()));
     if (result.isAccepted()) {
       notification.onAccepted();
@@ -167,14 +191,14 @@ public final class Outbox implements AutoCloseable {
     }
     isFailing = !result.isComplete();
     synchronized (this) {
-      queue.onResult(batch, result, elapsedNanos.getAsLong());
+      queue.onResult(batch, result, rates.elapsedNanos());
     }
   }
 
   /** Waits for the requests that the rate limit and the backoff allow now. Must not be closed. */
   public synchronized void flush() throws InterruptedException {
     notifyAll();
-    while (isSending || queue.readyAt() <= elapsedNanos.getAsLong()) {
+    while (isSending || queue.readyAt() <= rates.elapsedNanos()) {
       wait();
     }
   }

@@ -44,12 +44,13 @@ final class OutboxQueue {
   }
 
   private final DeliveryPolicy delivery;
-  private final SendRate rate;
+
   private final boolean takesSummaries;
 
   /** The due groups, by the time since they were added or last tried. */
   private final SequencedMap<Key, Due> groups = new LinkedHashMap<>();
 
+  private SendRate rate;
   private int count;
   private long batches;
   private int failures;
@@ -88,6 +89,14 @@ final class OutboxQueue {
   void remove(MessageSource source, String groupId) {
     Due due = groups.remove(new Key(source, groupId));
     count -= due == null ? 0 : due.count;
+  }
+
+  SendRate rate() {
+    return rate;
+  }
+
+  void use(SendRate shared) {
+    rate = shared;
   }
 
   int count() {

@@ -105,9 +105,14 @@ public record ReceiverAddress(
    * @throws IllegalArgumentException if the resulting address is invalid
    */
   URI resolve() {
-    URI target = parse(secrets.apply(text).strip());
+    URI target = parse(expanded());
     policy.check(target.getHost());
     return target;
+  }
+
+  /** The text with the current secret values. */
+  String expanded() {
+    return secrets.apply(text).strip();
   }
 
   /**

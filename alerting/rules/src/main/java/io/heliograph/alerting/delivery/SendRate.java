@@ -1,6 +1,8 @@
 package io.heliograph.alerting.delivery;
 
 import java.time.Duration;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * A token bucket that keeps the requests to a receiver within its vendor's documented limit.
@@ -8,7 +10,8 @@ import java.time.Duration;
  * <p>A period can contain a full burst and all of its refills, so their sum must fit the limit. For
  * example, Teams allows 25 messages in 300 s. A burst of 4 and a refill every 15 s make 24.
  *
- * <p>Times are non-negative nanoseconds. Confined to one thread at a time.
+ * <p>Times are non-negative nanoseconds. Any thread may read it; {@link #take} needs the {@link
+ * #lock}.
  */
 final class SendRate {
 
@@ -16,7 +19,10 @@ final class SendRate {
   private final long refillNanos;
 
   /** The time at which the bucket has all its tokens again. */
-  private long fullAt;
+  private volatile long fullAt;
+
+  /** Held from the check for a token to the end of its request. */
+  final Lock lock = new ReentrantLock(true);
 
   private SendRate(int burst, long refillMillis) {
     this.burst = burst;

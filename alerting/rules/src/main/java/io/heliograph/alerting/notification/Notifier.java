@@ -3,6 +3,7 @@ package io.heliograph.alerting.notification;
 import io.heliograph.alerting.delivery.DeliveryStatistics;
 import io.heliograph.alerting.delivery.Destination;
 import io.heliograph.alerting.delivery.Outbox;
+import io.heliograph.alerting.delivery.SendRates;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -14,25 +15,36 @@ import java.util.stream.Stream;
 public final class Notifier implements AutoCloseable {
 
   private final NotifierConfig config;
+  private final SendRates rates;
   private final List<Outbox> outboxes;
 
-  private Notifier(NotifierConfig config, List<Outbox> outboxes) {
+  private Notifier(NotifierConfig config, SendRates rates, List<Outbox> outboxes) {
+    this.rates = rates;
     this.config = config;
     this.outboxes = outboxes;
   }
 
   /** Starts a thread for each receiver. */
   public static Notifier open(NotifierConfig config) {
-    return new Notifier(config, config.destinations().stream().map(config::outbox).toList());
+    SendRates rates = new SendRates(config.delivery());
+    return new Notifier(
+        config,
+        rates,
+        config.destinations().stream().map(one -> config.outbox(one, rates)).toList());
   }
 
   /** The same settings without their receivers. */
   Notifier withoutReceivers() {
-    return new Notifier(config, List.of());
+    return new Notifier(config, rates, List.of());
   }
 
   NotifierConfig config() {
     return config;
+  }
+
+  /** Starts the outbox of a user-created receiver. The caller closes it. */
+  Outbox outbox(Destination destination) {
+    return config.outbox(destination, rates);
   }
 
   List<Outbox> outboxes() {

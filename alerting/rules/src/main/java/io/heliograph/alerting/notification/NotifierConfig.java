@@ -3,6 +3,7 @@ package io.heliograph.alerting.notification;
 import io.heliograph.alerting.delivery.DeliveryPolicy;
 import io.heliograph.alerting.delivery.Destination;
 import io.heliograph.alerting.delivery.Outbox;
+import io.heliograph.alerting.delivery.SendRates;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +32,7 @@ public record NotifierConfig(
   }
 
   /** Starts the outbox, and its thread, for a receiver. */
-  Outbox outbox(Destination destination) {
-    return Outbox.start(destination, delivery, tls);
+  Outbox outbox(Destination destination, SendRates rates) {
+    return Outbox.start(destination, delivery, rates, tls);
   }
 }

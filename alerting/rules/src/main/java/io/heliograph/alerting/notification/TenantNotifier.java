@@ -153,9 +153,7 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
       Outbox known = earlier.get(name);
       boolean isSame = known != null && known.destination().equals(draft.destination());
       Outbox outbox =
-          isSame
-              ? requireNonNull(earlier.remove(name))
-              : common.config().outbox(draft.destination());
+          isSame ? requireNonNull(earlier.remove(name)) : common.outbox(draft.destination());
       next.put(name, outbox);
       receivers.add(
           new NotificationDispatcher.Receiver(

@@ -155,6 +155,7 @@ class SmtpSenderTest {
             Outbox.start(
                 mail(server, "S3CRET", "a@x", "full@x"),
                 policy,
+                new SendRates(policy),
                 Optional.of(AUTHORITY.context()))) {
       outbox.put(new OneMessage(outbox), "id", false, 1);
       outbox.flush();

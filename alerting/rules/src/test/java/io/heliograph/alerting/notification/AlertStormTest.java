@@ -3,7 +3,10 @@ package io.heliograph.alerting.notification;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.alerting.delivery.DeliveryPolicy;
+import io.heliograph.alerting.delivery.Destination;
 import io.heliograph.alerting.delivery.Outbox;
+import io.heliograph.alerting.delivery.ReceiverAddress;
+import io.heliograph.alerting.delivery.SendRates;
 import io.heliograph.alerting.delivery.TrackingReceiver;
 import io.heliograph.alerting.delivery.TrackingReceiver.Request;
 import io.heliograph.alerting.evaluation.GroupEvaluation;
@@ -129,7 +132,10 @@ class AlertStormTest {
     try (TrackingReceiver mock = new TrackingReceiver(server::now);
         Outbox outbox =
             Outbox.start(
-                ReceiverType.WEBHOOK.at(mock.url()), DeliveryPolicy.DEFAULT, Optional.empty())) {
+                ReceiverType.WEBHOOK.at(mock.url()),
+                DeliveryPolicy.DEFAULT,
+                new SendRates(DeliveryPolicy.DEFAULT),
+                Optional.empty())) {
       dispatcher.use(
           List.of(
               new NotificationDispatcher.Receiver(
@@ -170,5 +176,24 @@ class AlertStormTest {
       assertThat(matches).hasValue(0);
       assertThat(server.receipts.reads).hasValue(0);
     }
+  }
+
+  @Test
+  void receiversWithOneUrl_shareItsRate_evenInSecretsOfDifferentNames() throws Exception {
+    TrackingReceiver channel = server.receiver("plain", ReceiverType.SLACK);
+    TrackingReceiver other = server.receiver("other", ReceiverType.SLACK);
+    for (String name : List.of("a", "b")) {
+      ReceiverAddress address = ReceiverAddress.of("${secret:" + name + "}", _ -> channel.url());
+      server.use(name, name, new ReceiverDraft(new Destination.Slack(address), List.of(), false));
+      server.notifier.team(name).follow(server.incident(1, "critical"), server.now());
+    }
+    long start = server.now();
+    server.open(1, "critical");
+    server.pass(4);
+
+    assertThat(channel.requests())
+        .map(one -> one.unixMillis() - start)
+        .containsExactly(0L, 1_000L, 2_000L);
+    assertThat(other.requests()).map(Request::unixMillis).containsExactly(start);
   }
 }
