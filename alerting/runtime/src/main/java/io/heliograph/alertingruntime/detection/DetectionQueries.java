@@ -33,7 +33,6 @@ import io.heliograph.detection.detector.Detector;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.detection.Detection;
 import io.heliograph.query.detection.ExpectationQuery;
-import io.heliograph.query.detection.IncidentStates;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneId;
@@ -78,16 +77,16 @@ public final class DetectionQueries implements Detection {
   /** Each page polls the open incidents, so the others are dropped before the scope is applied. */
   @Override
   public List<GetIncidentResponse> incidentsSince(TenantScope scope, long unixNanos) {
-    return incidents.all(scope.tenant()).stream()
-        .filter(stored -> IncidentStates.wasOpenAfter(stored.getIncident(), unixNanos))
+    return incidents
+        .since(scope.tenant(), unixNanos)
         .flatMap(stored -> visible(scope, stored).stream())
         .toList();
   }
 
   @Override
   public List<Incident> labelledBeforeMerge(TenantScope scope) {
-    return incidents.allWithMerged(scope.tenant()).stream()
-        .filter(one -> one.getIncident().hasLabel() && !one.getIncident().getMergedInto().isEmpty())
+    return incidents.labelled(scope.tenant()).stream()
+        .filter(one -> !one.getIncident().getMergedInto().isEmpty())
         .flatMap(one -> ScopedIncidents.restrict(one, scope.services()).stream())
         .map(GetIncidentResponse::getIncident)
         .toList();

@@ -242,7 +242,10 @@ public final class IncidentCauses implements AutoCloseable {
     }
   }
 
-  /** First analyses have priority, the newest first. */
+  /**
+   * One fault can fire 1,000 alerts, whose analyses take an hour. So anomalies have priority, then
+   * first analyses, then the newest.
+   */
   private List<Due> due(Instant now) {
     return tenants()
         .flatMap(tenant ->
@@ -267,7 +270,8 @@ public final class IncidentCauses implements AutoCloseable {
             !CauseUpdates.awaitsIndexing(due.incident.getRootCause())
                 || analysis.isIndexed(due.job.request))
         .sorted(
-            Comparator.comparing((Due due) -> due.incident.hasRootCause())
+            Comparator.comparing((Due due) -> due.incident.hasRule())
+                .thenComparing(due -> due.incident.hasRootCause())
                 .thenComparingLong(due -> -due.incident.getOpenedUnixNano()))
         .toList();
   }
@@ -333,8 +337,9 @@ public final class IncidentCauses implements AutoCloseable {
   private void publish() {
     Map<Object, Incident> open = new HashMap<>();
     for (String tenant : incidents.tenants()) {
-      incidents.stream(tenant)
-          .filter(incident -> incident.getClosedUnixNano() == 0 && incident.hasRootCause())
+      incidents
+          .open(tenant)
+          .filter(Incident::hasRootCause)
           .forEach(incident -> open.put(key(tenant, incident), IncidentOrigins.decided(incident)));
     }
     analysed = open;

@@ -30,6 +30,11 @@ final class IncidentMaintenance {
   private Instant lastLabelledAt;
   private Instant lastPrunedAt;
 
+  /**
+   * Deletion continues in each call, because an outage can add thousands of incidents in an hour.
+   */
+  private boolean isPruning;
+
   IncidentMaintenance(Incidents incidents, Instant now) {
     this.incidents = incidents;
     this.labels = new RuleLabels(incidents);
@@ -47,6 +52,8 @@ final class IncidentMaintenance {
       lastPrunedAt = now;
       prune(now);
       identify();
+    } else if (isPruning) {
+      prune(now);
     }
   }
 
@@ -86,8 +93,9 @@ final class IncidentMaintenance {
   }
 
   private void prune(Instant now) throws InterruptedException {
+    isPruning = false;
     try {
-      incidents.prune(now);
+      isPruning = incidents.prune(now);
     } catch (StatusRuntimeException e) {
       log.warn("deleting old incidents failed; will retry: {}", e.getMessage());
     }

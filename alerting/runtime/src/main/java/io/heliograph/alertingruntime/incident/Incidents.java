@@ -1,6 +1,5 @@
 package io.heliograph.alertingruntime.incident;
 
-import com.google.common.base.Suppliers;
 import com.google.common.collect.MapMaker;
 import io.heliograph.api.v1.GetIncidentResponse;
 import io.heliograph.api.v1.Incident;
@@ -20,8 +19,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -40,8 +39,8 @@ public final class Incidents {
 
   private static final Duration RETENTION = Duration.ofDays(90);
 
-  /** Half of a tenant's document limit. */
-  private static final int INCIDENTS_MAX = 5_000;
+  /** Half of the store's quota, which leaves room for the new ones until the next pass. */
+  private static final int INCIDENTS_MAX = 10_000;
 
   private static final int EVENTS_MAX = 200;
 
@@ -58,6 +57,12 @@ public final class Incidents {
 
   /** A copy of a version, with the names that its services have among these. */
   private record Named(ServiceNames names, GetIncidentResponse copy) {}
+
+  private final Map<String, Listed> lists = new ConcurrentHashMap<>();
+
+  /** A tenant's list, with the inputs that it was built from. */
+  private record Listed(
+      Map<String, GetIncidentResponse> stored, ServiceNames names, IncidentList list) {}
 
   /**
    * @param guard keeps a clock that is ahead from deleting incidents
@@ -94,14 +99,41 @@ public final class Incidents {
 
   /** A tenant's incidents in no particular order, without those that have merged into others. */
   public Collection<GetIncidentResponse> all(String tenant) {
-    return allWithMerged(tenant).stream()
-        .filter(one -> one.getIncident().getMergedInto().isEmpty())
-        .toList();
+    return list(tenant).unmerged();
   }
 
   public Collection<GetIncidentResponse> allWithMerged(String tenant) {
-    Supplier<ServiceNames> known = Suppliers.memoize(() -> names(tenant));
-    return documents.all(tenant).values().stream().map(one -> current(one, known.get())).toList();
+    return list(tenant).withMerged();
+  }
+
+  /** The part of {@link #all} that was not resolved before a time. It does not visit the others. */
+  public Stream<GetIncidentResponse> since(String tenant, long unixNanos) {
+    return list(tenant).since(unixNanos);
+  }
+
+  public Stream<Incident> open(String tenant) {
+    return since(tenant, Long.MAX_VALUE).map(GetIncidentResponse::getIncident);
+  }
+
+  /** The incidents with a feedback label, merged or not. */
+  public List<GetIncidentResponse> labelled(String tenant) {
+    return list(tenant).labelled();
+  }
+
+  @SuppressWarnings("ReferenceEquality") // see MessageDocuments.all
+  private IncidentList list(String tenant) {
+    Map<String, GetIncidentResponse> stored = documents.all(tenant);
+    ServiceNames known = stored.isEmpty() ? ServiceNames.NONE : names(tenant);
+    Listed cached = lists.get(tenant);
+    if (cached == null || cached.stored != stored || !cached.names.equals(known)) {
+      cached =
+          new Listed(
+              stored,
+              known,
+              new IncidentList(stored.values().stream().map(one -> current(one, known))));
+      lists.put(tenant, cached);
+    }
+    return cached.list;
   }
 
   /** The names with which a tenant's incidents are read. */
@@ -190,14 +222,16 @@ public final class Incidents {
         .build();
   }
 
-  /** Deletes old incidents of all tenants. */
-  void prune(Instant now) throws InterruptedException {
+  /** Deletes some old incidents of all tenants. Returns whether more may be due. */
+  boolean prune(Instant now) throws InterruptedException {
+    boolean hasMore = false;
     for (String tenant : documents.tenants()) {
-      prune(tenant, guard.limit(UnixNanos.of(now)) - RETENTION.toNanos());
+      hasMore |= prune(tenant, guard.limit(UnixNanos.of(now)) - RETENTION.toNanos());
     }
+    return hasMore;
   }
 
-  private void prune(String tenant, long closedBefore) throws InterruptedException {
+  private boolean prune(String tenant, long closedBefore) throws InterruptedException {
     Collection<GetIncidentResponse> all = allWithMerged(tenant);
     int excess = all.size() - maxIncidents;
     List<Incident> closed =
@@ -213,5 +247,6 @@ public final class Incidents {
         LOG.info("retention dropped an incident: tenant={} id={}", tenant, closed.get(i).getId());
       }
     }
+    return closed.size() == DELETIONS_PER_PASS_MAX && allWithMerged(tenant).size() < all.size();
   }
 }

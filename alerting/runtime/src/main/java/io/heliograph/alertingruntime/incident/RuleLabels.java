@@ -28,8 +28,7 @@ final class RuleLabels {
 
   /** Labels the open incidents of a tenant. */
   void give(String tenant, Instant now) throws InterruptedException {
-    List<Incident> open =
-        incidents.stream(tenant).filter(incident -> incident.getClosedUnixNano() == 0).toList();
+    List<Incident> open = incidents.open(tenant).toList();
     Set<String> services =
         open.stream()
             // A team's rule can name any service.

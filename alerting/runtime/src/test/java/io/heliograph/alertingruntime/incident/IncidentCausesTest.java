@@ -477,4 +477,15 @@ class IncidentCausesTest {
     restart();
     assertThat(lookAfter(Duration.ofHours(1))).isFalse();
   }
+
+  @Test
+  void anomaly_isAnalysedAgain_beforeTheAlertsThatFollowFromIt() throws Exception {
+    detect("a");
+    causes.analyseNext();
+    open("b", Incident.newBuilder().setRule(FiredRule.newBuilder().putLabels("service", "cart")));
+
+    assertThat(lookAfter(Duration.ofMinutes(3))).isTrue();
+
+    assertThat(requests).map(FindRootCauseRequest::getService).containsExactly("shop", "shop");
+  }
 }

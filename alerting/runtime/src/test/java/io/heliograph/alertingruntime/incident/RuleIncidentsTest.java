@@ -221,4 +221,24 @@ class RuleIncidentsTest {
         .extracting(Incident::getId)
         .containsExactly(open);
   }
+
+  @Test
+  void manyResolvedIncidents_areListedOnce_andDeletedWithinSeconds() throws Exception {
+    for (int i = 1; i <= 120; i++) {
+      rules.fired(TENANT, rule("s" + i), START);
+      rules.resolved(TENANT, rule("s" + i), START.plusSeconds(i));
+    }
+    String open = rules.fired(TENANT, rule("open"), START);
+    rules.reconcile();
+
+    var first = incidents.all(TENANT);
+    assertThat(incidents.all(TENANT)).isSameAs(first);
+    assertThat(incidents.open(TENANT)).map(Incident::getId).containsExactly(open);
+    assertThat(incidents.since(TENANT, UnixNanos.of(START.plusSeconds(119)))).hasSize(3);
+
+    clock.advance(Duration.ofHours(1));
+    rules.reconcile();
+    rules.reconcile();
+    assertThat(incidents.all(TENANT)).hasSize(3);
+  }
 }
