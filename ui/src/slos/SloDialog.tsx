@@ -1,6 +1,7 @@
 import { useRef, useState } from "react";
 import { saveAlertDocument } from "../api/alerting";
 import type { DocumentVersion } from "../api/documents";
+import { listServiceGroups } from "../api/serviceGroups";
 import { previewSlo, type SloJson } from "../api/slos";
 import { badLabel, namedServices } from "../alerts/ruleDraft";
 import { useOwner } from "../app/useOwner";
@@ -23,6 +24,7 @@ import {
   INDICATORS,
   missingOf,
   sloOf,
+  withNamespace,
   windowOf,
   type SloDraft,
 } from "./sloDraft";
@@ -77,7 +79,11 @@ export default function SloDialog({ initial, version, saved, close }: SloDialogP
   const receiver = useRef<UnsavedReceiver>(null);
   const save = useChange(async () => {
     await receiver.current?.save();
-    saved((await saveAlertDocument(http, "slo", slo, base.version)).key.name);
+    const isChosen = slo.requests && (!base.version || draft.service !== base.draft.service);
+    const json = isChosen
+      ? withNamespace(slo, base.slo, (await listServiceGroups(http)).namespaces)
+      : slo;
+    saved((await saveAlertDocument(http, "slo", json, base.version)).key.name);
   });
   const heading = version ? "Edit SLO" : "Create an SLO";
   const input = (field: "target" | "timeZone" | "environment" | "title" | "labels", hint = "") => (

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { SloJson } from "../api/slos";
-import { draftOf, missingOf, sloOf } from "./sloDraft";
+import { draftOf, missingOf, sloOf, withNamespace } from "./sloDraft";
 import { percentText } from "./sloText";
 
 test("a service and a threshold make a latency SLO with defaults", () => {
@@ -62,4 +62,14 @@ test("an interval needs no service, and replaces the saved indicator", () => {
   const slo = sloOf(draft, { requests: {} }, "");
   expect(slo.interval).toEqual({ ...interval, incompleteIsBad: true });
   expect(slo.requests).toBeUndefined();
+});
+
+test("a chosen service is saved with its namespace, which another service does not inherit", () => {
+  const namespaces = [{ name: "shop", services: ["api"] }];
+  const saved = withNamespace({ service: "api" }, {}, namespaces);
+  expect(saved).toEqual({ service: "shop/api", labels: { service_namespace: "shop" } });
+  expect(withNamespace({ ...saved, service: "job" }, saved, namespaces)).toEqual({
+    service: "job",
+    labels: {},
+  });
 });

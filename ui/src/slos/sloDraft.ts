@@ -1,5 +1,6 @@
 import { labelsOf } from "../alerts/ruleDraft";
 import type { SloJson } from "../api/slos";
+import type { ServiceGroups } from "../api/serviceGroups";
 import { MICROSECOND, MILLISECOND } from "../time/units";
 import { durationOf } from "./sloText";
 
@@ -128,6 +129,28 @@ export function sloOf(draft: SloDraft, before: SloJson, spanKind: string): SloJs
     // Imported label values can contain commas, which the text field cannot express.
     labels: draft.labels === saved.labels ? (before.labels ?? {}) : labelsOf(draft.labels),
     ...indicatorOf(draft, spanKind),
+  };
+}
+
+/**
+ * Ties an SLO to the service that its author has chosen. The plain name `api` would also select another team's later
+ * `api`, so the SLO is saved with `shop/api`. The label lets routes for `service=api` match its alerts.
+ */
+export function withNamespace(
+  slo: SloJson,
+  before: SloJson,
+  namespaces: ServiceGroups["namespaces"],
+): SloJson {
+  const { service = "" } = slo;
+  const { service_namespace: old, ...others } = slo.labels ?? {};
+  const namespace = namespaces.find(({ services }) => services.includes(service))?.name;
+  if (namespace === undefined) {
+    return before.service?.startsWith(`${old}/`) ? { ...slo, labels: others } : slo;
+  }
+  return {
+    ...slo,
+    service: service.startsWith(`${namespace}/`) ? service : `${namespace}/${service}`,
+    labels: { ...others, service_namespace: namespace },
   };
 }
 

@@ -10,11 +10,14 @@ import io.heliograph.api.v1.GetSloResponse;
 import io.heliograph.api.v1.ImportSlosRequest;
 import io.heliograph.api.v1.ImportSlosResponse;
 import io.heliograph.api.v1.ImportedSlo;
+import io.heliograph.api.v1.ListServiceGroupsResponse;
 import io.heliograph.api.v1.ListSlosResponse;
 import io.heliograph.api.v1.PreviewSloRequest;
 import io.heliograph.api.v1.PreviewSloResponse;
 import io.heliograph.api.v1.PutDocumentRequest;
 import io.heliograph.api.v1.PutDocumentResponse;
+import io.heliograph.api.v1.ServiceGroup;
+import io.heliograph.api.v1.ServiceGroupServiceGrpc;
 import io.heliograph.api.v1.Slo;
 import io.heliograph.api.v1.SloAlertStatus;
 import io.heliograph.api.v1.SloInterval;
@@ -28,6 +31,7 @@ import io.heliograph.api.v1.TimeRange;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -162,5 +166,27 @@ class SlosCommandTest {
     assertThat(request.getValidateOnly()).isTrue();
     assertThat(request.getFiles(0).getContent().toStringUtf8()).isEqualTo("kind: SLO");
     assertThat(console.err()).contains("not imported: slos.yaml:9:1: no objectives");
+  }
+
+  @Test
+  void create_ties_the_slo_to_the_namespace_of_its_service() throws InterruptedException {
+    console.api.answer(
+        ServiceGroupServiceGrpc.getListServiceGroupsMethod(),
+        ListServiceGroupsResponse.newBuilder()
+            .addNamespaces(ServiceGroup.newBuilder().setName("shop").addServices("api"))
+            .build());
+    console.api.answer(
+        SloServiceGrpc.getPreviewSloMethod(),
+        PreviewSloResponse.newBuilder()
+            .setReport(SloReport.newBuilder().setStatus(STATUS))
+            .build());
+
+    assertThat(console.run("slos create t --target 99 --preview --service api".split(" ")))
+        .isZero();
+
+    var _ = console.api.takeRequest();
+    assertThat(((PreviewSloRequest) console.api.takeRequest()).getSlo())
+        .returns("shop/api", Slo::getService)
+        .returns(Map.of("service_namespace", "shop"), Slo::getLabelsMap);
   }
 }

@@ -121,8 +121,9 @@ final class CreateSloCommand extends ServerCommand {
 
   @Override
   public Integer call() {
-    Slo slo = slo();
+    Slo given = slo();
     try (HeliographClient client = server.connect(author.name())) {
+      Slo slo = SloNamespace.add(given, client);
       PreviewSloResponse preview =
           client.previewSlo(PreviewSloRequest.newBuilder().setSlo(slo).build());
       if (!isPreview) {

@@ -2,11 +2,16 @@ package io.heliograph.analysis.slo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.analysis.slo.objective.BurnRules;
+import io.heliograph.analysis.slo.objective.Objective;
 import io.heliograph.api.v1.FiredRule;
 import io.heliograph.api.v1.Slo;
 import io.heliograph.api.v1.SloRatio;
 import io.heliograph.api.v1.SloRequests;
+import io.heliograph.base.tenant.ServiceId;
+import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.base.tenant.ServiceScope;
+import io.heliograph.query.alert.AlertDocuments;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -38,5 +43,26 @@ class ScopedSlosTest {
                 .filter(
                     team -> ScopedSlos.haveSameTeam(CART.toBuilder().setTeam(team).build(), alert)))
         .containsExactly("risk");
+  }
+
+  @Test
+  void slo_with_a_namespace_keeps_its_viewers_and_routes_when_a_namesake_appears() {
+    Slo slo =
+        AlertDocuments.slo(
+            "{title: 'a', service: 'shop/api', labels: {service_namespace: 'shop'}, requests: {}, targetPercent: 99}");
+    ServiceNames names =
+        ServiceNames.of(List.of(new ServiceId("shop", "api"), new ServiceId("billing", "api")));
+
+    assertThat(Stream.of(List.of("shop/*"), List.of("billing/*")))
+        .map(own ->
+            ServiceScope.of(List.of("t"), ServiceScope.patterns(own, own)).knowing(() -> names))
+        .map(scope -> ScopedSlos.isVisible(slo, scope))
+        .containsExactly(true, false);
+    assertThat(BurnRules.of(Objective.of(slo), "a", "t").values())
+        .hasSize(2)
+        .allSatisfy(rule -> {
+          assertThat(rule.getLabelsMap()).containsEntry("service", "api");
+          assertThat(rule.getExpression()).contains("service=\"shop/api\"");
+        });
   }
 }

@@ -87,12 +87,23 @@ public final class BurnRules {
     labels.put(NAME_LABEL, name);
     labels.put("severity", severity);
     if (!slo.getService().isEmpty()) {
-      labels.put("service", slo.getService());
+      labels.put("service", serviceLabel(slo));
     }
     if (!slo.getEnvironment().isEmpty()) {
       labels.put(RequestSelection.ENVIRONMENT_LABEL, slo.getEnvironment());
     }
     return labels;
+  }
+
+  /**
+   * A route for {@code service="api"} must match the SLO of {@code shop/api}. A name can contain a
+   * slash too, so it is split only if the SLO has the label {@code service_namespace="shop"}.
+   */
+  private static String serviceLabel(Slo slo) {
+    String namespace = slo.getLabelsOrDefault("service_namespace", "");
+    return !namespace.isEmpty() && slo.getService().startsWith(namespace + "/")
+        ? slo.getService().substring(namespace.length() + 1)
+        : slo.getService();
   }
 
   private static String summary(Slo slo) {
