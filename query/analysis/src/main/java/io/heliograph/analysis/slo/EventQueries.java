@@ -72,6 +72,11 @@ final class EventQueries {
     return warnings;
   }
 
+  /** Whether the call has read all its data so far. */
+  boolean isComplete() {
+    return warnings.isEmpty() && call.shards().isCacheable() && call.budget().thinned().isEmpty();
+  }
+
   /** The engine's hints, such as that a metric does not look like a counter. */
   Set<String> infos() {
     return infos;

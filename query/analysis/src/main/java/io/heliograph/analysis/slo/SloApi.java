@@ -15,6 +15,7 @@ import io.heliograph.api.v1.PreviewSloRequest;
 import io.heliograph.api.v1.PreviewSloResponse;
 import io.heliograph.api.v1.Slo;
 import io.heliograph.api.v1.SloServiceGrpc;
+import io.heliograph.api.v1.SloStatus;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.base.tenant.TenantScope;
@@ -27,6 +28,7 @@ import io.heliograph.query.cache.CachedTraceql;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.CallRunner;
+import io.heliograph.query.call.CallScope;
 import io.heliograph.query.call.Principal;
 import io.heliograph.query.call.Rpcs;
 import io.heliograph.query.detection.Detection;
@@ -39,6 +41,7 @@ import io.heliograph.query.team.DocumentOwners;
 import io.heliograph.query.team.Teams;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -54,6 +57,7 @@ public final class SloApi implements BindableService {
   private final ShardStatuses status;
   private final Detection detection;
   private final InstantSource clock;
+  private final RecentResults<SloStatus> recent = new RecentResults<>();
 
   private SloApi(QueryContext context) {
     this.documents =
@@ -96,14 +100,19 @@ public final class SloApi implements BindableService {
   }
 
   private ListSlosResponse list(Call call, ListSlosRequest request) {
-    SloReports reports = reports(call);
     TimeRange range = TimeRange.newBuilder().setEndUnixNano(request.getEndUnixNano()).build();
+    SloReports reports = reports(call, range);
+    Map<String, Slo> all = documents.all(call.tenant());
+    RecentResults<SloStatus> results =
+        RecentResults.applies(CallScope.maxAge(), all.size(), reports.end(range), clock.millis())
+            ? recent
+            : new RecentResults<>();
     ListSlosResponse.Builder response = ListSlosResponse.newBuilder();
     ServiceScope scope = call.scope().services();
-    new TreeMap<>(documents.all(call.tenant()))
+    new TreeMap<>(all)
         .forEach((name, slo) -> {
           if (isSelected(slo, request, scope) && ScopedSlos.isVisible(slo, scope)) {
-            response.addSlos(reports.status(name, slo, range));
+            response.addSlos(reports.status(name, slo, range, results));
           }
         });
     return response.setStatistics(reports.statistics()).build();
@@ -127,7 +136,7 @@ public final class SloApi implements BindableService {
             .find(call.tenant(), name)
             .filter(found -> ScopedSlos.isVisible(found, call.scope().services()))
             .orElseThrow(() -> ApiErrors.notFound("no SLO " + name));
-    SloReports reports = reports(call);
+    SloReports reports = reports(call, request.getRange());
     return GetSloResponse.newBuilder()
         .setReport(reports.report(name, slo, request.getRange()))
         .setStatistics(reports.statistics())
@@ -135,14 +144,16 @@ public final class SloApi implements BindableService {
   }
 
   private PreviewSloResponse preview(Call call, PreviewSloRequest request) {
-    SloReports reports = reports(call);
+    SloReports reports = reports(call, request.getRange());
     return PreviewSloResponse.newBuilder()
         .setReport(reports.report("", request.getSlo(), request.getRange()))
         .setStatistics(reports.statistics())
         .build();
   }
 
-  private SloReports reports(Call call) {
+  private SloReports reports(Call call, TimeRange range) {
+    long now = clock.millis();
+    long end = SloReports.end(range, now) * EventQueries.NANOS_PER_MILLI;
     String tenant = call.tenant();
     return new SloReports(
         promql,
@@ -151,10 +162,10 @@ public final class SloApi implements BindableService {
         teams,
         TenantSettings.of(detection.timeZone(tenant), status.of(call)),
         // They only tell whether a visible SLO is firing.
-        detection.incidents(TenantScope.all(tenant)).stream()
+        detection.incidentsSince(TenantScope.all(tenant), end).stream()
             .map(GetIncidentResponse::getIncident)
             .toList(),
-        clock.millis());
+        now);
   }
 
   private ImportSlosResponse importFiles(String tenant, ImportSlosRequest request)

@@ -9,11 +9,14 @@ import io.heliograph.base.file.CapacityExceededException;
 import io.heliograph.promql.evaluation.EvaluationException;
 import io.heliograph.query.alert.AlertDocuments;
 import io.heliograph.query.call.Call;
+import io.heliograph.query.call.CallScope;
 import io.heliograph.query.detection.RecoveryCheck;
 import io.heliograph.query.document.MessageDocuments;
 import io.heliograph.query.feature.QueryContext;
 import io.heliograph.query.team.Teams;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
+import java.util.List;
+import java.util.function.Supplier;
 
 /** Finds the alerts of SLOs that have stopped burning their budgets. Thread-safe. */
 public final class SloRecovery implements RecoveryCheck {
@@ -21,6 +24,7 @@ public final class SloRecovery implements RecoveryCheck {
   private final QueryContext context;
   private final Teams teams;
   private final MessageDocuments<Slo> documents;
+  private final RecentResults<Boolean> recent = new RecentResults<>();
 
   public SloRecovery(QueryContext context) {
     this.context = context;
@@ -58,6 +62,13 @@ public final class SloRecovery implements RecoveryCheck {
   private boolean isCalm(Call call, Objective objective, long unixMillis) {
     EventQueries queries = EventQueries.of(objective, context.promql(), context.traceql(), call);
     long end = Math.min(unixMillis, context.clock().millis() - objective.delay().toMillis());
-    return CalmPeriod.before(end, queries, objective.budget()).isPresent();
+    Supplier<Boolean> check = () -> CalmPeriod.before(end, queries, objective.budget()).isPresent();
+    return RecentResults.applies(
+            CallScope.maxAge(),
+            documents.all(call.tenant()).size(),
+            unixMillis,
+            context.clock().millis())
+        ? recent.get(List.of(call.scope(), objective.slo()), unixMillis, check, queries::isComplete)
+        : check.get();
   }
 }

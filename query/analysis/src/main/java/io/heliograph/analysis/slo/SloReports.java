@@ -3,6 +3,8 @@ package io.heliograph.analysis.slo;
 import static com.google.common.base.Preconditions.checkArgument;
 import static io.heliograph.analysis.slo.EventQueries.NANOS_PER_MILLI;
 
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Multimaps;
 import io.grpc.StatusRuntimeException;
 import io.heliograph.analysis.slo.objective.BurnRules;
 import io.heliograph.analysis.slo.objective.Objective;
@@ -39,7 +41,7 @@ final class SloReports {
   private final Call call;
   private final Teams teams;
   private final TenantSettings settings;
-  private final List<Incident> incidents;
+  private final ListMultimap<Optional<String>, Incident> incidentsBySlo;
   private final long nowUnixMillis;
   private final Set<String> warnings = new LinkedHashSet<>();
 
@@ -59,20 +61,34 @@ final class SloReports {
     this.call = call;
     this.teams = teams;
     this.settings = settings;
-    this.incidents = incidents;
+    this.incidentsBySlo = Multimaps.index(incidents, one -> BurnRules.sloOf(one.getRule()));
     this.nowUnixMillis = nowUnixMillis;
   }
 
   /** The status for a list, in which one SLO's failure must not hide the others. */
-  SloStatus status(String name, Slo slo, TimeRange range) {
+  SloStatus status(String name, Slo slo, TimeRange range, RecentResults<SloStatus> recent) {
     long end = end(range);
     SloStatus.Builder failed = SloStatus.newBuilder().setName(name).setSlo(slo);
     if (exceededLimit.isEmpty()) {
       try {
         Objective objective = Objective.of(slo);
-        EventQueries queries = EventQueries.of(objective, promql, traceql, restricted(slo));
+        Call restricted = restricted(slo);
+        EventQueries queries = EventQueries.of(objective, promql, traceql, restricted);
+        boolean isFiring = isFiring(name, slo, end);
+        // The notices depend on the omissions that the caller may see.
+        List<?> key =
+            List.of(
+                restricted.scope(),
+                settings.omissions().isEmpty() ? "" : call.scope(),
+                name,
+                slo,
+                isFiring);
         SloStatus status =
-            evaluation(objective, queries, end).status(name, isFiring(name, slo, end));
+            recent.get(
+                key,
+                end,
+                () -> evaluation(objective, queries, end).status(name, isFiring),
+                queries::isComplete);
         warnings.addAll(queries.warnings());
         return status;
       } catch (SearchBudgetExceededException e) {
@@ -122,13 +138,16 @@ final class SloReports {
 
   private boolean isFiring(String name, Slo slo, long unixMillis) {
     long time = unixMillis * NANOS_PER_MILLI;
-    return incidents.stream()
+    return incidentsBySlo.get(Optional.of(name)).stream()
         .filter(one -> one.getStartUnixNano() <= time && time < IncidentStates.end(one))
-        .filter(one -> ScopedSlos.haveSameTeam(slo, one.getRule()))
-        .anyMatch(one -> BurnRules.sloOf(one.getRule()).equals(Optional.of(name)));
+        .anyMatch(one -> ScopedSlos.haveSameTeam(slo, one.getRule()));
   }
 
-  private long end(TimeRange range) {
+  long end(TimeRange range) {
+    return end(range, nowUnixMillis);
+  }
+
+  static long end(TimeRange range, long nowUnixMillis) {
     long end = ApiConversions.range(range, "range").endUnixNanos() / NANOS_PER_MILLI;
     return Math.clamp(end, 1, nowUnixMillis);
   }

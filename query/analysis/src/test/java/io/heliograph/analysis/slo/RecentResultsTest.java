@@ -1,0 +1,50 @@
+package io.heliograph.analysis.slo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+class RecentResultsTest {
+  private final RecentResults<Long> recent = new RecentResults<>();
+  private int evaluations;
+
+  private long get(int slo, long time, boolean isComplete) {
+    return recent.get(
+        slo,
+        time,
+        () -> {
+          evaluations++;
+          return time;
+        },
+        () -> isComplete);
+  }
+
+  @Test
+  void each_slo_is_evaluated_once_in_30_seconds_and_no_request_evaluates_many() {
+    for (long time = 0; time <= 30_000; time += 1_000) {
+      int before = evaluations;
+      for (int slo = 0; slo < 300; slo++) {
+        assertThat(time - get(slo, time, true)).isLessThan(30_000);
+      }
+      assertThat(evaluations - before).isLessThanOrEqualTo(time == 0 ? 300 : 25);
+    }
+    assertThat(evaluations).isEqualTo(600);
+  }
+
+  @Test
+  void incomplete_result_is_not_shared() {
+    var _ = get(1, 0, false);
+    var _ = get(1, 0, true);
+    assertThat(evaluations).isEqualTo(2);
+  }
+
+  @Test
+  void only_requests_for_the_present_that_allow_the_age_share_results() {
+    Duration age = Duration.ofSeconds(30);
+    assertThat(RecentResults.applies(age, 300, 60_000, 61_000)).isTrue();
+    assertThat(RecentResults.applies(age, 300, 1_000, 61_000)).isFalse();
+    assertThat(RecentResults.applies(age, 20, 60_000, 61_000)).isFalse();
+    assertThat(RecentResults.applies(Duration.ZERO, 300, 60_000, 61_000)).isFalse();
+  }
+}
