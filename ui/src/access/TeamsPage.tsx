@@ -17,6 +17,7 @@ import { OwnerSelect } from "../controls/Owner";
 import { plainText } from "../controls/plainText";
 import settings from "../controls/sections.module.css";
 import { ErrorMessage, Failure, LoadingBar, Strip } from "../controls/states";
+import { useLongList } from "../controls/useLongList";
 import { Confirmation } from "./Confirmation";
 import { TeamDialog } from "./TeamDialog";
 import css from "./access.module.css";
@@ -48,6 +49,12 @@ function Teams() {
   const [warnings, setWarnings] = useState<readonly string[]>([]);
   const finish = (change: Promise<readonly string[]>) =>
     change.then(setWarnings).then(() => refetch());
+  const { rows, field, footer } = useLongList(
+    data?.teams ?? [],
+    "teams",
+    ({ name, services, groups }) => [name, ...services, ...Object.keys(groups)],
+    20,
+  );
   if (!data) {
     return error ? (
       <Failure what="The teams could not be listed" query={{ error, refetch }} />
@@ -63,11 +70,12 @@ function Teams() {
       <p>
         <Button variant="primary" onClick={() => setEdited(NEW_TEAM)}>
           New team
-        </Button>
+        </Button>{" "}
+        {field}
       </p>
       {data.teams.length > 0 && (
         <Table label="Teams" columns={["Team", "Services", "Groups", "Actions"]}>
-          {data.teams.map((team) => (
+          {rows.map((team) => (
             <tr key={team.name}>
               <th scope="row">{team.name}</th>
               <td>{plainText(team.services.join(", "))}</td>
@@ -90,6 +98,7 @@ function Teams() {
           ))}
         </Table>
       )}
+      {footer}
       <Owners teams={data.teams} documents={data.documents} changed={refetch} />
       {edited && (
         <TeamDialog
@@ -125,6 +134,13 @@ function Owners({ teams, documents, changed }: OwnersProps) {
     mutationFn: ([document, team]: [DocumentVersion, string]) => assign(http, document, team),
     onSuccess: () => changed(),
   });
+  // A document whose team is missing has no effect, so it comes first.
+  const { rows, field, footer } = useLongList(
+    documents.toSorted((a, b) => Number(b.problem !== "") - Number(a.problem !== "")),
+    "documents",
+    ({ key, title, team }) => [title, key.name, OWNED_KINDS.get(key.kind), team || "no team"],
+    20,
+  );
   const owners = ["", ...teams.map(({ name }) => name)];
   return (
     documents.some(({ team }) => team !== "" || teams.length > 0) && (
@@ -132,8 +148,9 @@ function Owners({ teams, documents, changed }: OwnersProps) {
         <h2>Owners of documents</h2>
         <p>The rules and SLOs of a team read only its services.</p>
         <ErrorMessage error={assignment.error} />
+        {field && <p>{field}</p>}
         <Table label="Owners of documents" columns={["Document", "Kind", "Owner"]}>
-          {documents.map((document) => {
+          {rows.map((document) => {
             const title = plainText(document.title || document.key.name);
             return (
               <tr key={`${document.key.kind}/${document.key.name}`}>
@@ -151,6 +168,7 @@ function Owners({ teams, documents, changed }: OwnersProps) {
             );
           })}
         </Table>
+        {footer}
       </>
     )
   );

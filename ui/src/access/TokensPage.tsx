@@ -10,6 +10,7 @@ import { plainText } from "../controls/plainText";
 import { Failure, LoadingBar, Message, Strip } from "../controls/states";
 import { Chip } from "../controls/text";
 import settings from "../controls/sections.module.css";
+import { useLongList } from "../controls/useLongList";
 import { unixNanosOfMillis } from "../time/units";
 import { rightsText, tenantsText, timeText } from "./accessText";
 import { makesTokens } from "./administration";
@@ -114,10 +115,20 @@ interface TokenTableProps {
 
 function TokenTable({ tokens, nowMillis, revoke }: TokenTableProps) {
   const now = unixNanosOfMillis(nowMillis);
+  const isExpired = ({ end }: Token) => end !== 0n && end <= now;
+  const { rows, field, footer } = useLongList(
+    tokens.toSorted(
+      (a, b) => Number(isExpired(a)) - Number(isExpired(b)) || Number(b.created - a.created),
+    ),
+    "tokens",
+    ({ name, id, creator, grant }) => [name, id, creator, rightsText(grant), tenantsText(grant)],
+    20,
+  );
   return tokens.length === 0 ? (
     <p>There are no tokens yet.</p>
   ) : (
     <div className={css.tokens} tabIndex={0} role="region" aria-label="Tokens">
+      {field}
       <table className={settings.table}>
         <thead>
           <tr>
@@ -134,7 +145,7 @@ function TokenTable({ tokens, nowMillis, revoke }: TokenTableProps) {
           </tr>
         </thead>
         <tbody>
-          {tokens.map((token) => (
+          {rows.map((token) => (
             <tr key={token.id}>
               <th scope="row">{plainText(token.name)}</th>
               <td className="mono text2">{token.id}</td>
@@ -144,7 +155,7 @@ function TokenTable({ tokens, nowMillis, revoke }: TokenTableProps) {
               <td>{timeText(token.created)}</td>
               <td>{timeText(token.end)}</td>
               <td>
-                {token.end !== 0n && token.end <= now ? (
+                {isExpired(token) ? (
                   <Chip>expired</Chip>
                 ) : (
                   <Button
@@ -159,6 +170,7 @@ function TokenTable({ tokens, nowMillis, revoke }: TokenTableProps) {
           ))}
         </tbody>
       </table>
+      {footer}
     </div>
   );
 }

@@ -8,6 +8,7 @@ import css from "./alerts.module.css";
 
 interface AlertListProps {
   readonly rules: readonly PlacedRule[];
+  readonly footer: React.ReactNode;
   /** The rule that is open beside the list. */
   readonly chosen: string | undefined;
   readonly choose: (rule: PlacedRule) => void;
@@ -15,7 +16,7 @@ interface AlertListProps {
 }
 
 /** Rules with their state. The chosen one opens beside the list. */
-export function AlertList({ rules, chosen, choose, nowMillis }: AlertListProps) {
+export function AlertList({ rules, footer, chosen, choose, nowMillis }: AlertListProps) {
   return (
     <section className={css.list} aria-label="Alerts">
       <div className={css.head}>
@@ -36,6 +37,7 @@ export function AlertList({ rules, chosen, choose, nowMillis }: AlertListProps) 
             nowMillis={nowMillis}
           />
         ))}
+        {footer}
       </div>
     </section>
   );

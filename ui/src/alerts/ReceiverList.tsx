@@ -12,6 +12,7 @@ import { GuardedButton } from "../controls/GuardedButton";
 import { OwnerNote } from "../controls/Owner";
 import { plainText } from "../controls/plainText";
 import { ErrorMessage, Failure, LoadingBar } from "../controls/states";
+import { useLongList } from "../controls/useLongList";
 import { FailingReceivers } from "./FailingReceivers";
 import { kindOf, KINDS, routesText } from "./receiverDraft";
 import { ReceiverForm } from "./ReceiverForm";
@@ -23,6 +24,11 @@ import css from "./receivers.module.css";
 export function ReceiverList() {
   const receivers = useAlertDocuments("alert-receiver");
   const [isAdding, setAdding] = useState(false);
+  const { rows, field, footer } = useLongList(
+    receivers.data ?? [],
+    "receivers",
+    ({ info, json }) => [info.title, info.team, KINDS[kindOf(json)].name, routesText(json)],
+  );
   if (!receivers.data) {
     return receivers.error ? (
       <Failure what="Could not load the receivers" query={receivers} />
@@ -49,9 +55,11 @@ export function ReceiverList() {
           </GuardedButton>
         )}
       </div>
-      {receivers.data.map((one) => (
+      {field && <p>{field}</p>}
+      {rows.map((one) => (
         <ReceiverLine key={one.info.key.name} stored={one} />
       ))}
+      {footer}
     </div>
   );
 }

@@ -1,6 +1,7 @@
 import { useState, type Ref } from "react";
 import { GuardedButton } from "../controls/GuardedButton";
 import { plainText } from "../controls/plainText";
+import { useFirst } from "../controls/ShowMore";
 import { routesText } from "./receiverDraft";
 import { ReceiverForm, type UnsavedReceiver } from "./ReceiverForm";
 import { useAlertDocuments } from "./useAlertDocuments";
@@ -19,6 +20,10 @@ export function ReceiverSummary({ team, unsaved }: ReceiverSummaryProps) {
   const active = (receivers.data ?? []).filter(
     ({ info, json }) => !json.paused && ["", team].includes(info.team),
   );
+  const [named, more] = useFirst(
+    active.toSorted((a, b) => Number(b.info.team === team) - Number(a.info.team === team)),
+    8,
+  );
   return (
     <section className={css.notifications} aria-label="Notifications">
       <p>
@@ -27,7 +32,7 @@ export function ReceiverSummary({ team, unsaved }: ReceiverSummaryProps) {
         ) : active.length > 0 ? (
           <>
             Notifies{" "}
-            {active
+            {named
               .map((one) =>
                 plainText(
                   routesText(one.json)
@@ -36,6 +41,7 @@ export function ReceiverSummary({ team, unsaved }: ReceiverSummaryProps) {
                 ),
               )
               .join(", ")}
+            {more}
           </>
         ) : (
           receivers.data && (

@@ -13,6 +13,7 @@ import { Button } from "../controls/Button";
 import { LinkedText } from "../controls/LinkedText";
 import { plainText } from "../controls/plainText";
 import { Strip } from "../controls/states";
+import { useFirst } from "../controls/ShowMore";
 import { useGrid } from "../metrics/useMetrics";
 import { querySeries } from "../series/querySeries";
 import { formatQuantity } from "../series/quantity";
@@ -320,12 +321,16 @@ function Active({
   readonly unit: string;
   readonly nowMillis: number;
 }) {
+  const [alerts, more] = useFirst(
+    rule.alerts.toSorted((a, b) => Number(b.state === "firing") - Number(a.state === "firing")),
+    100,
+  );
   if (rule.alerts.length === 0) {
     return null;
   }
   return (
     <div className={css.active} tabIndex={0} role="region" aria-label="Active alerts">
-      {rule.alerts.map((alert) => (
+      {alerts.map((alert) => (
         <div key={JSON.stringify(alert.labels)}>
           <span className={alert.state === "firing" ? "errorText" : "warnText"}>{alert.state}</span>
           <span className="mono cut" title={ownLabels(alert, rule)}>
@@ -337,6 +342,7 @@ function Active({
           </span>
         </div>
       ))}
+      {more}
     </div>
   );
 }

@@ -14,6 +14,7 @@ import { GuardedButton } from "../controls/GuardedButton";
 import { OwnerField, OwnerNote } from "../controls/Owner";
 import { plainText } from "../controls/plainText";
 import { ErrorMessage, Failure, LoadingBar } from "../controls/states";
+import { useLongList } from "../controls/useLongList";
 import { formatMinute } from "../time/format";
 import { DAY, HOUR, unixNanos, unixNanosOfMillis } from "../time/units";
 import { matchersText } from "./matchers";
@@ -21,10 +22,20 @@ import { badLabel, labelsOf } from "./ruleDraft";
 import { useChange, useAlertDocuments } from "./useAlertDocuments";
 import css from "./receivers.module.css";
 
-/** The active silences. Every silence expires. */
+/** The active silences, the newest first. Every silence expires. */
 export function SilenceList() {
   const silences = useAlertDocuments("alert-silence");
   const permissionError = usePermissionError("write");
+  const now = unixNanosOfMillis(silences.dataUpdatedAt);
+  const active = (silences.data ?? [])
+    .filter((one) => BigInt(one.json.endUnixNano ?? "0") > now)
+    .sort((a, b) => Number(b.info.changed - a.info.changed));
+  const { rows, field, footer } = useLongList(active, "silences", ({ info, json }) => [
+    info.title,
+    info.team,
+    info.principal,
+    matchersText(json.matchers ?? []),
+  ]);
   if (!silences.data) {
     return silences.error ? (
       <Failure what="Could not load the silences" query={silences} />
@@ -32,8 +43,7 @@ export function SilenceList() {
       <LoadingBar on />
     );
   }
-  const now = unixNanosOfMillis(silences.dataUpdatedAt);
-  const active = silences.data.filter((one) => BigInt(one.json.endUnixNano ?? "0") > now);
+
   return (
     <div className={css.page} tabIndex={0} role="region" aria-label="Silences">
       <p>
@@ -48,9 +58,11 @@ export function SilenceList() {
           <SilenceForm />
         </div>
       )}
-      {active.map((one) => (
+      {field && <p>{field}</p>}
+      {rows.map((one) => (
         <SilenceLine key={one.info.key.name} stored={one} />
       ))}
+      {footer}
       {active.length === 0 && <p>No active silences.</p>}
     </div>
   );

@@ -51,6 +51,12 @@ export function boardOf(groups: readonly RuleGroup[]): PlacedRule[] {
   );
 }
 
+/** The texts by which a search finds a rule. The labels include its team and its severity. */
+export function searchedTexts({ rule, group }: PlacedRule): string[] {
+  const labels = [rule, ...rule.alerts].flatMap((one) => Object.values(one.labels));
+  return [rule.name, rule.state, groupTitle(group), summaryOf(rule), ...labels];
+}
+
 /** When the oldest of a rule's alerts became active. */
 export function since(rule: Rule): number {
   return rule.alerts.reduce(

@@ -1,3 +1,4 @@
+import { listContents } from "./documentContents";
 import type { ResolvedRange } from "../time/range";
 import { unixNanos, type UnixNanos } from "../time/units";
 import {
@@ -51,10 +52,7 @@ export async function listAlertDocuments<K extends AlertKind>(
   kind: K,
   signal?: AbortSignal,
 ): Promise<AlertDocument<K>[]> {
-  const { documents } = await listDocuments(http, kind, "", signal);
-  const all = await Promise.all(
-    documents.map((one) => getAlertDocument(http, kind, one.key.name, signal)),
-  );
+  const all = (await listContents(http, kind, signal)) as AlertDocument<K>[];
   return all.sort((a, b) => a.info.title.localeCompare(b.info.title));
 }
 

@@ -31,7 +31,7 @@ export async function getDocument(
   return { info: readDocumentInfo(info), json: JSON.parse(json || "null") };
 }
 
-const LISTED_MAX = 10_000;
+export const LISTED_MAX = 10_000;
 
 /** The documents of a kind: those of the whole tenant, and those of an owner if there is one. */
 export async function listDocuments(

@@ -16,10 +16,15 @@ interface Timed {
  * requests, so ranges are widened: viewers at 12:00:03 and 12:00:08 both request the time 12:00:10.
  */
 export function sharing(http: HttpClient): HttpClient {
-  const client: HttpClient = Object.create(http, { maxAgeSeconds: { value: MAX_AGE_SECONDS } });
+  const client = allowingAge(http);
   const call: HttpClient["call"] = (method, request, signal) =>
     client.call(method, rounded(request as Timed) as typeof request, signal);
   return Object.create(client, { call: { value: call } });
+}
+
+/** A client that accepts recent results of single services and SLOs.  */
+export function allowingAge(http: HttpClient): HttpClient {
+  return Object.create(http, { maxAgeSeconds: { value: MAX_AGE_SECONDS } });
 }
 
 function rounded(request: Timed): Timed {

@@ -1,3 +1,4 @@
+import { listContents } from "./documentContents";
 import { change, getDocument, listDocuments, putDocument, type DocumentVersion } from "./documents";
 import type { HttpClient } from "./http";
 
@@ -29,15 +30,16 @@ export const OWNED_KINDS: ReadonlyMap<string, string> = new Map([
 
 /** A tenant's teams, and the documents that they can own. */
 export async function listTeams(http: HttpClient, signal?: AbortSignal) {
-  const { documents, warnings } = await listDocuments(http, "", "", signal);
-  const teams = await Promise.all(
-    documents
-      .filter(({ key }) => key.kind === "access-team")
-      .map(async ({ key, version }): Promise<Team> => {
-        const { json } = await getDocument(http, key, version, signal);
-        return { ...NEW_TEAM, ...(json as Partial<Team>), name: key.name, version };
-      }),
-  );
+  const [{ documents, warnings }, stored] = await Promise.all([
+    listDocuments(http, "", "", signal),
+    listContents(http, "access-team", signal),
+  ]);
+  const teams = stored.map(({ info, json }): Team => ({
+    ...NEW_TEAM,
+    ...(json as Partial<Team>),
+    name: info.key.name,
+    version: info.version,
+  }));
   return { teams, documents: documents.filter(({ key }) => OWNED_KINDS.has(key.kind)), warnings };
 }
 

@@ -11,7 +11,7 @@ import css from "./overview.module.css";
 
 const SHOWN = 5;
 
-/** All SLOs, those with the least budget first. Periodic refreshes reload them once per minute, or when an incident changes. */
+/** All SLOs. Periodic refreshes reload them once per minute, or when an incident changes. */
 export function useSlos() {
   const { http, range, listKey } = useSession();
   const alerts = useOpenIncidents().data?.incidents.filter((one) => one.rule?.labels.slo);
@@ -30,7 +30,10 @@ export function SlosAtRisk({ shared }: { readonly shared: SharedSearch }) {
   const { data: slos, error } = useSlos();
   const atRisk = (slos ?? [])
     .filter(isAtRisk)
-    .sort((a, b) => Number(isBurning(b)) - Number(isBurning(a)));
+    .sort(
+      (a, b) =>
+        Number(isBurning(b)) - Number(isBurning(a)) || a.budgetRemaining - b.budgetRemaining,
+    );
   return (
     <section aria-label="SLOs at risk">
       <header>

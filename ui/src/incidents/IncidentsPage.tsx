@@ -1,4 +1,4 @@
-import { useQuery } from "@tanstack/react-query";
+import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { Link, useNavigate, useSearch } from "@tanstack/react-router";
 import { useRef } from "react";
 import { ServiceFilter } from "../alerts/ServiceFilter";
@@ -6,6 +6,7 @@ import { useServiceAccess } from "../app/useOwner";
 import { HiddenServiceMessage } from "../services/HiddenService";
 import { useOpenIncidents } from "../services/useOpenIncidents";
 import { listIncidents, type Incident } from "../api/incidents";
+import { listServiceGroups } from "../api/serviceGroups";
 import { useKeys } from "../app/keys";
 import { keepShared, type SharedSearch } from "../app/search";
 import { useSession } from "../app/session";
@@ -34,8 +35,19 @@ export function IncidentsPage() {
   const search = useSearch({ from: "/incidents" });
   const navigate = useNavigate({ from: "/incidents" });
   const shared = keepShared(search);
-  const open = useOpenIncidents();
-  const recent = useRecentIncidents();
+  const [allOpen, allRecent] = [useOpenIncidents(), useRecentIncidents()];
+  // A shortened list may lack the incidents of the chosen service, and that service itself.
+  const isShortened = [allOpen, allRecent].some(
+    ({ data }) => data && data.total > data.incidents.length,
+  );
+  const open = useOpenIncidents(isShortened ? search.service : undefined);
+  const recent = useRecentIncidents(isShortened ? search.service : undefined);
+  const { http } = useSession();
+  const known = useQuery({
+    queryKey: ["incident services", http.tenant],
+    queryFn: ({ signal }) => listServiceGroups(http, signal),
+    enabled: isShortened,
+  });
   const { isHidden } = useServiceAccess();
   const list = useRef<HTMLDivElement>(null);
   const move = (by: number) => {
@@ -61,7 +73,7 @@ export function IncidentsPage() {
         <h1>Incidents</h1>
         <span className="grow" />
         <ServiceFilter
-          services={all.flatMap((one) => one.services)}
+          services={[...all.flatMap((one) => one.services), ...(known.data?.services ?? [])]}
           chosen={search.service}
           choose={(service) => void navigate({ search: { ...shared, service }, replace: true })}
         />
@@ -69,10 +81,15 @@ export function IncidentsPage() {
           Anomaly detection
         </Link>
       </div>
+      {open.data.total > open.data.incidents.length && (
+        <Strip>{`Not all ${formatCount(open.data.total)} open incidents are listed. The most urgent come first; choose a service, namespace or team to see others.`}</Strip>
+      )}
       {recent.data.warnings.map((one) => (
         <Strip key={one}>{one}</Strip>
       ))}
-      {groups.length === 0 && search.service && isHidden(search.service) ? (
+      {groups.length === 0 && recent.isPlaceholderData ? (
+        <LoadingBar on />
+      ) : groups.length === 0 && search.service && isHidden(search.service) ? (
         <HiddenServiceMessage service={search.service} />
       ) : groups.length === 0 ? (
         <Message title={search.service ? "No incidents of this service" : "No incidents"}>
@@ -107,15 +124,16 @@ export function IncidentsPage() {
   );
 }
 
-function useRecentIncidents() {
+function useRecentIncidents(service?: string) {
   const { http } = useSession();
   return useQuery({
-    queryKey: ["incidents", http.tenant, "recent"],
+    queryKey: ["incidents", http.tenant, "recent", service],
+    placeholderData: keepPreviousData,
     refetchInterval: REFRESH_MILLIS,
     queryFn: ({ signal }) => {
       const end = unixNanosOfMillis(Date.now());
       const start = unixNanos(end - BigInt(RECENT_DAYS * DAY));
-      return listIncidents(http, { start, end }, RECENT_MAX, signal);
+      return listIncidents(http, { start, end }, RECENT_MAX, signal, service);
     },
   });
 }

@@ -13,7 +13,7 @@ const SHOWN = 3;
 
 /** One line per open incident, with its title and cause. */
 export function OpenIncidents({ shared }: { readonly shared: SharedSearch }) {
-  const incidents = useOpenIncidents().data?.incidents ?? [];
+  const { incidents = [], total = 0 } = useOpenIncidents().data ?? {};
   if (incidents.length === 0) {
     return null;
   }
@@ -24,7 +24,7 @@ export function OpenIncidents({ shared }: { readonly shared: SharedSearch }) {
       ))}
       {incidents.length > SHOWN && (
         <Link to="/incidents" search={shared}>
-          <span className="accentText">{incidents.length - SHOWN} more</span>
+          <span className="accentText">{total - SHOWN} more</span>
         </Link>
       )}
     </section>

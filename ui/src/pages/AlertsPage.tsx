@@ -1,7 +1,7 @@
 import { useQuery } from "@tanstack/react-query";
 import { Link, useNavigate, useSearch } from "@tanstack/react-router";
 import { AlertList } from "../alerts/AlertList";
-import { boardOf, type PlacedRule } from "../alerts/board";
+import { boardOf, searchedTexts, type PlacedRule } from "../alerts/board";
 import { CreateAlert } from "../alerts/CreateAlert";
 import { ReceiverList } from "../alerts/ReceiverList";
 import { servicesOfRule } from "../alerts/rows";
@@ -13,6 +13,7 @@ import { listRules } from "../api/prometheus";
 import { useKeys } from "../app/keys";
 import { keepShared } from "../app/search";
 import { useSession } from "../app/session";
+import { useLongList } from "../controls/useLongList";
 import { ChartMenu } from "../dashboards/ChartMenu";
 import controls from "../controls/controls.module.css";
 import { Failure, LoadingBar, Message } from "../controls/states";
@@ -89,9 +90,10 @@ function Alerts({ isRecording }: { readonly isRecording: boolean }) {
   });
   const board = boardOf(rules.data ?? []);
   const all = board.filter((one) => (one.rule.kind === "recording") === isRecording);
-  const shown = all.filter(
+  const ofService = all.filter(
     ({ rule }) => search.service === undefined || servicesOfRule(rule).includes(search.service),
   );
+  const { rows: shown, field, footer } = useLongList(ofService, "rules", searchedTexts);
   const chosen = all.find((one) => one.key === search.rule);
   const choose = (rule: PlacedRule | undefined, replace = false) =>
     void navigate({ replace, search: (before) => ({ ...before, rule: rule?.key }) });
@@ -110,6 +112,7 @@ function Alerts({ isRecording }: { readonly isRecording: boolean }) {
   return (
     <>
       <Toolbar>
+        {field}
         <ServiceFilter
           services={all.flatMap(({ rule }) => servicesOfRule(rule))}
           chosen={search.service}
@@ -133,6 +136,7 @@ function Alerts({ isRecording }: { readonly isRecording: boolean }) {
         <div className={css.page} data-open={chosen !== undefined || undefined}>
           <AlertList
             rules={shown}
+            footer={footer}
             chosen={chosen?.key}
             choose={choose}
             nowMillis={rules.dataUpdatedAt}

@@ -21,7 +21,7 @@ interface ServiceAlertsProps {
 /** A service's open incidents, including those of alerts, then its resolved ones in the time range. */
 export default function ServiceAlerts({ service, shared }: ServiceAlertsProps) {
   const { http, range, key } = useSession();
-  const open = useOpenIncidents();
+  const open = useOpenIncidents(service);
   const inRange = useQuery({
     queryKey: ["incidents", http.tenant, "in range", service, ...key],
     queryFn: ({ signal }) => listIncidents(http, range, INCIDENTS_MAX, signal, service),
@@ -65,7 +65,10 @@ export default function ServiceAlerts({ service, shared }: ServiceAlertsProps) {
       })}
       {lines.length > SHOWN && (
         <Link to="/incidents" search={{ ...shared, service }} className="accentText">
-          {lines.length - SHOWN} more
+          {lines.length - SHOWN}
+          {[open, inRange].some(({ data }) => data && data.total > data.incidents.length) &&
+            "+"}{" "}
+          more
         </Link>
       )}
     </section>

@@ -1,6 +1,7 @@
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { Link, useNavigate, useSearch } from "@tanstack/react-router";
 import { lazy, Suspense } from "react";
+import { allowingAge } from "../api/sharing";
 import { listSlos, type SloStatus } from "../api/slos";
 import { keepShared, type SharedSearch, type SlosSearch } from "../app/search";
 import { useSession } from "../app/session";
@@ -10,8 +11,10 @@ import { OwnerNote } from "../controls/Owner";
 import { plainText } from "../controls/plainText";
 import { Failure, LoadingBar, Message } from "../controls/states";
 import { StatusBar } from "../controls/StatusBar";
+import { useLongList } from "../controls/useLongList";
 import services from "../services/services.module.css";
 import { formatWall } from "../time/format";
+import { unixNanosOfMillis } from "../time/units";
 import { BudgetBar, SloState } from "./SloState";
 import { burnText, indicatorText, percentText, windowText } from "./sloText";
 import css from "./slos.module.css";
@@ -22,19 +25,28 @@ const ImportDialog = lazy(() => import("./ImportDialog"));
 /** The server evaluates more SLOs with each request if the first one hits a query limit. */
 const PENDING_REFRESH_MILLIS = 5_000;
 
-/** All SLOs at the end of the time range, those with the least budget first. */
+/** All SLOs at the end of the time range, the most urgent first. */
 export function SlosPage() {
   const search = useSearch({ from: "/slos" });
   const navigate = useNavigate({ from: "/slos" });
-  const { http, range, key } = useSession();
+  const { http, range, rangeText, key } = useSession();
   const shared = keepShared(search);
   const { data, error, isFetching, refetch } = useQuery({
     queryKey: ["slo", http.tenant, "list", ...key],
-    queryFn: ({ signal }) => listSlos(http, range.end, signal),
+    // The request has the time of the load, or a shared response could lack an SLO that was just saved.
+    queryFn: ({ signal }) =>
+      rangeText.to === "now"
+        ? listSlos(allowingAge(http), unixNanosOfMillis(Date.now()), signal)
+        : listSlos(http, range.end, signal),
     placeholderData: keepPreviousData,
     refetchInterval: ({ state }) =>
       state.data?.slos.some((one) => one.state === "pending") ? PENDING_REFRESH_MILLIS : false,
   });
+  const { rows, field, footer } = useLongList(
+    (data?.slos ?? []).toSorted(byUrgency),
+    "SLOs",
+    ({ name, slo, state, burn }) => [name, slo.title, slo.service, slo.team, state, burn],
+  );
   const open = (dialog: SlosSearch["dialog"]) => void navigate({ search: { ...shared, dialog } });
   const close = () => void navigate({ search: shared, replace: true });
   return (
@@ -43,6 +55,7 @@ export function SlosPage() {
         <h1>SLOs</h1>
         <span className="text3 cut">as of {formatWall(range.end)}</span>
         <span className="grow" />
+        {field}
         <GuardedButton needs="write" onClick={() => open("import")}>
           Import OpenSLO
         </GuardedButton>
@@ -60,10 +73,17 @@ export function SlosPage() {
             % in 30 days. A new SLO covers past data at once.
           </Message>
         ) : (
-          data && <SloTable slos={data.slos} shared={shared} />
+          data && (
+            <>
+              <SloTable slos={rows} shared={shared} />
+              {footer}
+            </>
+          )
         )}
       </div>
-      <StatusBar keys={ROW_KEYS} />
+      <StatusBar keys={ROW_KEYS}>
+        <span>Any sampled requests are weighted</span>
+      </StatusBar>
       <Suspense>
         {search.dialog === "import" && <ImportDialog close={close} />}
         {search.dialog === "create" && (
@@ -82,6 +102,10 @@ export function SlosPage() {
       </Suspense>
     </>
   );
+}
+
+function byUrgency(a: SloStatus, b: SloStatus): number {
+  return Number(b.burn === "burning") - Number(a.burn === "burning") || rank(a) - rank(b);
 }
 
 /** Failures come first and SLOs without events last. */
@@ -115,34 +139,32 @@ function SloTable({
         </tr>
       </thead>
       <tbody>
-        {[...slos]
-          .sort((a, b) => rank(a) - rank(b))
-          .map((status) => (
-            <tr key={status.name}>
-              <th scope="row">
-                <Link to="/slos/$name" params={{ name: status.name }} search={shared} data-row>
-                  {plainText(status.slo.title || status.name)}
-                  <OwnerNote team={status.slo.team} />
-                  <small className="cut">{plainText(indicatorText(status.slo))}</small>
-                </Link>
-                {[status.problem, ...status.notices].filter(Boolean).map((one) => (
-                  <small key={one} className="warnText">
-                    {plainText(one)}
-                  </small>
-                ))}
-              </th>
-              <td>
-                <SloState status={status} />
-              </td>
-              <td>{percentText(Number(status.slo.targetPercent))}</td>
-              <td>{percentText(status.sliPercent)}</td>
-              <td>
-                <BudgetBar remaining={status.budgetRemaining} />
-              </td>
-              <td>{burnText(status.burnRate)}</td>
-              <td>{plainText(windowText(status.slo.window))}</td>
-            </tr>
-          ))}
+        {slos.map((status) => (
+          <tr key={status.name}>
+            <th scope="row">
+              <Link to="/slos/$name" params={{ name: status.name }} search={shared} data-row>
+                {plainText(status.slo.title || status.name)}
+                <OwnerNote team={status.slo.team} />
+                <small className="cut">{plainText(indicatorText(status.slo))}</small>
+              </Link>
+              {[status.problem, ...status.notices].filter(Boolean).map((one) => (
+                <small key={one} className="warnText">
+                  {plainText(one)}
+                </small>
+              ))}
+            </th>
+            <td>
+              <SloState status={status} />
+            </td>
+            <td>{percentText(Number(status.slo.targetPercent))}</td>
+            <td>{percentText(status.sliPercent)}</td>
+            <td>
+              <BudgetBar remaining={status.budgetRemaining} />
+            </td>
+            <td>{burnText(status.burnRate)}</td>
+            <td>{plainText(windowText(status.slo.window))}</td>
+          </tr>
+        ))}
       </tbody>
     </table>
   );

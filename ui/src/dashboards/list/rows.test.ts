@@ -12,6 +12,7 @@ const one = (name: string, title: string, folder: string, changed: bigint): Docu
   deleted: false,
   team: "",
   problem: "",
+  json: undefined,
   title,
   folder,
 });
