@@ -7,6 +7,7 @@ import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Multimaps;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.syntax.Literals;
+import java.util.stream.Collectors;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -167,6 +168,9 @@ enum HostSource {
                     .allMatch(one -> one.identity().get(label).equals(first.get(label))))
             .toList();
     common.forEach(label -> shared.add(label + "=" + Literals.quoted(first.get(label))));
+    if (identity.contains(nameLabel()) && !common.contains(nameLabel())) {
+      shared.addAll(HostPromql.oneOf(nameLabel(), targets.stream().map(one -> one.identity().get(nameLabel())).collect(Collectors.toSet())));
+    }
     present.stream()
         .filter(label -> !common.contains(label))
         .forEach(label -> shared.add(label + "!=\"\""));
