@@ -158,7 +158,7 @@ final class PagesOfTraces {
           other -> snapshot.scan(rest.among(other), times, ScanOrder.OLDEST_FIRST, reads.budget()),
           traceIds,
           uncovered,
-          rows(uncovered),
+          uncovered.stream().mapToLong(rest::rowCount).sum(),
           visitor);
     } finally {
       memory.release();

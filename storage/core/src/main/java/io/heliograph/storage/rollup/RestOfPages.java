@@ -100,6 +100,16 @@ public final class RestOfPages implements PageSelector {
     return rest(partition.pageFile()).isEmpty();
   }
 
+  /**
+   * The rows of a partition's selected pages, at most. Of a partition that is being written, a
+   * rollup lacks only the last few pages.
+   */
+  public long rowCount(PartitionReader partition) {
+    return partition.isEvicted() || rest(partition.pageFile()).equals(Rest.ALL)
+        ? partition.state().rows()
+        : pages(partition).stream().mapToLong(page -> page.summary().rowCount()).sum();
+  }
+
   private Rest rest(ReadableFile pageFile) {
     return rests.getOrDefault(pageFile, Rest.ALL);
   }
