@@ -29,7 +29,7 @@ final class PageOrigins {
     var _ = names.add(Bytes.EMPTY);
     for (String key : EnvironmentKeys.ALL) {
       resources.forEach(
-          Bytes.utf8(key)::equals,
+          Bytes.utf8(key),
           (_, type, rows, values) -> {
             if (type == ValueType.STRING) {
               fill(rows, ((Values.Text) values.get()).column());

@@ -68,7 +68,7 @@ public final class PageStrings {
     var attributes = page.attributes(Level.ITEM);
     for (String key : keys) {
       attributes.forEach(
-          Bytes.utf8(key)::equals,
+          Bytes.utf8(key),
           (_, type, rows, values) -> {
             if (type == ValueType.STRING || type == ValueType.ARRAY) {
               columns.add(new Column(page.rowCount(), rows, values));

@@ -71,7 +71,7 @@ public final class SqlDriverSteps {
     BitSet rows = new BitSet();
     page.attributes(Level.EVENT)
         .forEach(
-            Bytes.utf8(ExceptionAttributes.MESSAGE)::equals,
+            Bytes.utf8(ExceptionAttributes.MESSAGE),
             (_, type, events, values) -> {
               if (type == ValueType.STRING && values.get() instanceof Values.Text messages) {
                 int[] spans = ValueRows.parentsOf(page.eventCounts());

@@ -346,6 +346,21 @@ public final class AttributeColumns {
     for (int number = 0; number < keys.count(); number++) {
       wantedKeys.set(number, wanted.test(keys.at(number)));
     }
+    forEach(keys, wantedKeys, sink);
+  }
+
+  /** The same for one key. A page of a large fleet has a thousand, and this copies none of them. */
+  public void forEach(Bytes key, Occurrences sink) {
+    BytesColumn keys = page.bytes(AttributeLayout.keys(level));
+    BitSet wantedKeys = new BitSet();
+    int number = keys.find(key);
+    if (number >= 0) {
+      wantedKeys.set(number);
+    }
+    forEach(keys, wantedKeys, sink);
+  }
+
+  private void forEach(BytesColumn keys, BitSet wantedKeys, Occurrences sink) {
     if (wantedKeys.isEmpty()) {
       return;
     }

@@ -29,7 +29,7 @@ final class AttributeStrings {
   static Column column(AttributeColumns table, String key) {
     AtomicReference<Column> found = new AtomicReference<>(_ -> "");
     table.forEach(
-        Bytes.utf8(key)::equals,
+        Bytes.utf8(key),
         (_, type, rows, values) -> {
           if (type == ValueType.STRING) {
             found.set(row -> first(rows, values, row));
@@ -62,7 +62,7 @@ final class AttributeStrings {
     String[] texts = new String[table.rowCount()];
     Arrays.fill(texts, "");
     table.forEach(
-        Bytes.utf8(key)::equals,
+        Bytes.utf8(key),
         (_, type, rows, values) -> {
           if (type == ValueType.STRING) {
             BytesColumn column = ((Values.Text) values.get()).column();

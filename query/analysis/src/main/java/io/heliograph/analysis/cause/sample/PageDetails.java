@@ -134,7 +134,7 @@ final class PageDetails {
       boolean isGrpc = Convention.RPC_STATUS.keys().contains(key);
       page.attributes(Level.ITEM)
           .forEach(
-              Bytes.utf8(key)::equals,
+              Bytes.utf8(key),
               (_, type, rows, values) -> {
                 if (type == ValueType.INT && values.get() instanceof Values.Longs numbers) {
                   for (int i = 0; i < rows.length; i++) {
@@ -158,7 +158,7 @@ final class PageDetails {
     int[] spans = ValueRows.parentsOf(page.eventCounts());
     page.attributes(Level.EVENT)
         .forEach(
-            Bytes.utf8(ExceptionAttributes.MESSAGE)::equals,
+            Bytes.utf8(ExceptionAttributes.MESSAGE),
             (_, _, rows, _) ->
                 Arrays.stream(rows).forEach(event -> events.merge(spans[event], event, Math::min)));
     return events;
