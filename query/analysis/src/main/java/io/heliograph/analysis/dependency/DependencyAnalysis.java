@@ -1,5 +1,6 @@
 package io.heliograph.analysis.dependency;
 
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.ShardMethod;
@@ -145,9 +146,16 @@ final class DependencyAnalysis {
         scan, results, steps, spans -> findSpans(spans, Optional.of(scan.sample())));
   }
 
+  /**
+   * A team's spans are spread over all pages, so the cost follows the spans of the whole tenant.
+   */
   private CallSample bounded(List<ServiceCall> edges) {
+    Call unscoped =
+        new Call(TenantScope.all(call.tenant()), call.budget(), call.mayUseCache(), call.shards());
     long spans =
-        entries(traces.services(call, range)).stream().mapToLong(ServiceCount::spanCount).sum();
+        traces.services(unscoped, range).entries().stream()
+            .mapToLong(ServiceCount::spanCount)
+            .sum();
     return CallSample.bounded(edges, range, spans);
   }
 

@@ -7,11 +7,11 @@ import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Multimaps;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.syntax.Literals;
-import java.util.stream.Collectors;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A family of metrics, and the labels that identify a host and its reporter in that family. */
@@ -169,7 +169,12 @@ enum HostSource {
             .toList();
     common.forEach(label -> shared.add(label + "=" + Literals.quoted(first.get(label))));
     if (identity.contains(nameLabel()) && !common.contains(nameLabel())) {
-      shared.addAll(HostPromql.oneOf(nameLabel(), targets.stream().map(one -> one.identity().get(nameLabel())).collect(Collectors.toSet())));
+      shared.addAll(
+          HostPromql.oneOf(
+              nameLabel(),
+              targets.stream()
+                  .map(one -> one.identity().get(nameLabel()))
+                  .collect(Collectors.toSet())));
     }
     present.stream()
         .filter(label -> !common.contains(label))
