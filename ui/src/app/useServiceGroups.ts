@@ -1,10 +1,17 @@
 import { keepPreviousData, queryOptions, useQuery } from "@tanstack/react-query";
 import { tracked } from "../api/completeness";
+import { knownIdentity } from "../api/identity";
+import { isScoped } from "../api/scope";
 import { listServiceGroups, type ServiceGroups } from "../api/serviceGroups";
 import { useSession, type Session } from "./session";
 
 /** With more services, versions are read from span metrics, because the spans of one service are spread over all pages. */
 export const SCANNED_SERVICES_MAX = 150;
+
+/** A member of a team cannot see how many services the tenant has. */
+export function mayBeWide({ services }: ServiceGroups, tenant: string): boolean {
+  return services.length > SCANNED_SERVICES_MAX || isScoped(knownIdentity(), "read", tenant);
+}
 
 export function serviceGroupsQuery({ http, listKey }: Session) {
   return queryOptions({

@@ -34,7 +34,7 @@ interface SinceProps {
 function Since({ health, others, shared }: SinceProps) {
   const { since, state, node, operation } = health;
   const { range } = useSession();
-  const deploys = useDeploysAround(since).data ?? [];
+  const deploys = useDeploysAround(since, node.name).data ?? [];
   const deploy = deploys.find((one) => one.service === node.name) ?? deploys.at(-1);
   const isFailing = state === "failing";
   const search = tracesOf(node.name, operation, isFailing);

@@ -7,7 +7,7 @@ import { deploysOf, VERSIONS_QUERY } from "../traces/deploys";
 import { heatStep } from "../traces/heat";
 import { serviceFiguresQuery } from "./serviceFiguresQuery";
 import { plainNamesOf } from "./serviceSpans";
-import { SCANNED_SERVICES_MAX, serviceGroupsQuery } from "../app/useServiceGroups";
+import { mayBeWide, serviceGroupsQuery } from "../app/useServiceGroups";
 
 /**
  * The number of spans up to which versions are read from the spans. Span metrics cost the same at any volume, but lag
@@ -23,13 +23,13 @@ export function useVersions(only?: string) {
   return useQuery({
     queryKey: ["versions", only, ...listKey],
     queryFn: async ({ signal }) => {
-      const { services } = await included(signal, queries.fetchQuery(serviceGroupsQuery(session)));
+      const groups = await included(signal, queries.fetchQuery(serviceGroupsQuery(session)));
       const isLarge =
-        services.length > SCANNED_SERVICES_MAX ||
+        mayBeWide(groups, http.tenant) ||
         (await included(signal, queries.fetchQuery(serviceFiguresQuery(session, only)))).spanCount >
           SCANNED_SPANS_MAX;
       const stepNanos = heatStep(range);
-      const qualified = new Set(services.filter((name) => name.includes("/")));
+      const qualified = new Set(groups.services.filter((name) => name.includes("/")));
       const names = only === undefined ? [] : plainNamesOf(only);
       const query = versionsQuery(names, qualified.size > 0);
       const counted = isLarge ? await countedVersions(http, range, signal, names) : [];

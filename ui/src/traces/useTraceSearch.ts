@@ -5,7 +5,7 @@ import { querySpanSeries } from "../api/spanSeries";
 import { searchTraces, type TraceOrder } from "../api/traces";
 import { ESTIMATED } from "../app/queries";
 import { useSession } from "../app/session";
-import { SCANNED_SERVICES_MAX, useServiceGroups } from "../app/useServiceGroups";
+import { mayBeWide, SCANNED_SERVICES_MAX, useServiceGroups } from "../app/useServiceGroups";
 import { topLevelParts, withoutPart } from "../query/edit";
 import { parseQuery } from "../query/filter";
 import { spanset } from "../query/traceql";
@@ -89,7 +89,7 @@ export function useSpanSeries(query: string, enabled: boolean) {
 export function useDeploys(plot: ReturnType<typeof useHeat>) {
   const { http, range, key } = useSession();
   const groups = useServiceGroups();
-  const isWide = (groups.data?.services.length ?? 0) > SCANNED_SERVICES_MAX;
+  const isWide = groups.data !== undefined && mayBeWide(groups.data, http.tenant);
   return useQuery({
     queryKey: ["deploys", ...key],
     queryFn: async ({ signal }) => {
@@ -119,9 +119,11 @@ export function useDeploys(plot: ReturnType<typeof useHeat>) {
 const AROUND_BEFORE = 600_000_000_000n;
 const AROUND_AFTER = 180_000_000_000n;
 
-/** Service version changes around a time. */
-export function useDeploysAround(time: UnixNanos) {
+/** Service version changes around a time. A large fleet always has some, so only those of one service count there. */
+export function useDeploysAround(time: UnixNanos, service: string) {
   const { http } = useSession();
+  const groups = useServiceGroups();
+  const only = (groups.data?.services.length ?? 0) > SCANNED_SERVICES_MAX ? service : undefined;
   // Round the time, which can shift slightly with each refresh.
   const middle = (time / AROUND_AFTER) * AROUND_AFTER;
   const range = {
@@ -129,9 +131,14 @@ export function useDeploysAround(time: UnixNanos) {
     end: unixNanos(middle + 2n * AROUND_AFTER),
   };
   return useQuery({
-    queryKey: ["deploys around", http.tenant, rangeKey(range)],
+    queryKey: ["deploys around", http.tenant, rangeKey(range), only],
+    enabled: !groups.isPending,
     queryFn: async ({ signal }) => {
       const stepNanos = heatStep(range);
+      if (only !== undefined) {
+        const { countedVersions } = await import("./countedVersions");
+        return deploysOf(await countedVersions(http, range, signal, [only]), stepNanos);
+      }
       const { series } = await querySpanSeries(
         http,
         { range, query: VERSIONS_QUERY, stepNanos },
