@@ -17,8 +17,11 @@ import java.util.TreeMap;
  */
 public final class ServiceVersions {
 
-  /** The maximum versions per service. Bounds memory if each instance has its own version. */
+  /** The versions that are remembered per service: a month of three deploys per day. */
   private static final int VERSIONS_MAX = 100;
+
+  /** With more versions in one step, each instance has its own, and a new one is no deploy. */
+  private static final int RUNNING_MAX = 10;
 
   private static final int CHANGES_MAX = 10;
 
@@ -52,10 +55,15 @@ public final class ServiceVersions {
     Map<String, List<String>> byService = new TreeMap<>();
     for (Step.Deploy each : running) {
       byService.computeIfAbsent(each.service(), _ -> new ArrayList<>()).add(each.version());
+    }
+    for (Step.Deploy each : running) {
       History history = history(each.service());
-      if (history.known.size() < VERSIONS_MAX && !history.known.contains(each.version())) {
+      if (!history.known.contains(each.version())
+          && makeRoom(history, byService.getOrDefault(each.service(), List.of()))) {
         history.known.add(each.version());
-        if (history.known.size() > 1) {
+        // A version that found no room earlier may already be the current one.
+        boolean isCurrent = !history.current.isEmpty() && history.current.equals(each.version());
+        if (history.known.size() > 1 && !isCurrent) {
           deploys.add(each);
           change(new VersionChange(unixSeconds, each.service(), each.version(), false));
         }
@@ -63,6 +71,17 @@ public final class ServiceVersions {
     }
     byService.forEach((service, versions) -> checkCurrent(unixSeconds, service, versions));
     return deploys;
+  }
+
+  /** Forgets the oldest stopped version if necessary, and returns whether another one fits. */
+  private static boolean makeRoom(History history, List<String> running) {
+    if (history.known.size() >= VERSIONS_MAX && running.size() <= RUNNING_MAX) {
+      history.known.stream()
+          .filter(version -> !running.contains(version))
+          .findFirst()
+          .ifPresent(history.known::remove);
+    }
+    return history.known.size() < VERSIONS_MAX;
   }
 
   void rename(Map<String, String> renames) {
