@@ -2,6 +2,7 @@ import { ChevronDown, ChevronRight, Search } from "lucide-react";
 import { useState } from "react";
 import { Figure } from "../../controls/Figure";
 import { plainText } from "../../controls/plainText";
+import { useFirst } from "../../controls/ShowMore";
 import { ServiceSquare } from "../../controls/text";
 import { formatShort } from "../../time/format";
 import type { Facet, FacetValue } from "./facet";
@@ -12,6 +13,9 @@ import css from "./facets.module.css";
 /** Facets that are open until someone closes them. */
 const OPEN_AT_FIRST = 6;
 const VALUES_AT_FIRST = 5;
+const FACETS_AT_FIRST = 100;
+
+const hasChoice = (facet: Facet) => facet.values.some((one) => one.isChosen);
 
 interface FacetPanelProps extends Facets {
   readonly toggle: (field: string, value: string) => void;
@@ -22,12 +26,19 @@ export function FacetPanel({ facets, isStale, isSampled, isLoading, toggle }: Fa
   const [wanted, setWanted] = useState("");
   const [turned, setTurned] = useState<ReadonlySet<string>>(new Set());
   const text = wanted.trim().toLowerCase();
-  const shown = facets.filter(
+  const matching = facets.filter(
     (facet) =>
       text === "" ||
       facet.field.toLowerCase().includes(text) ||
       facet.values.some((one) => one.text.toLowerCase().includes(text)),
   );
+  // A field with a chosen value is always listed.
+  const [first, more] = useFirst(
+    matching.filter((facet) => !hasChoice(facet)),
+    FACETS_AT_FIRST,
+  );
+  const listed = new Set(first);
+  const shown = matching.filter((facet) => listed.has(facet) || hasChoice(facet));
   const turn = (field: string) =>
     setTurned(
       (before) =>
@@ -55,9 +66,7 @@ export function FacetPanel({ facets, isStale, isSampled, isLoading, toggle }: Fa
       )}
       {shown.map((facet, index) => {
         const isOpen =
-          text !== "" ||
-          (index < OPEN_AT_FIRST || facet.values.some((one) => one.isChosen)) !==
-            turned.has(facet.field);
+          text !== "" || (index < OPEN_AT_FIRST || hasChoice(facet)) !== turned.has(facet.field);
         return (
           <FacetSection
             key={facet.field}
@@ -68,6 +77,7 @@ export function FacetPanel({ facets, isStale, isSampled, isLoading, toggle }: Fa
           />
         );
       })}
+      {more}
     </aside>
   );
 }

@@ -90,4 +90,30 @@ class LogFacetsTest {
       assertThat(facets.total()).isBetween(1L, RECORDS - 1L);
     }
   }
+
+  @Test
+  void twoThousandAttributeNames_areAllCounted() {
+    try (LogIndexFixture fixture = new LogIndexFixture(LogIndexConfig.DEFAULT, directory)) {
+      LogRecord.Builder record = Requests.at(0);
+      for (int i = 0; i < 2_000; i++) {
+        record.addAttributes(Requests.attribute("key" + i, "v"));
+      }
+      fixture.send(Requests.of("gateway", record.build()));
+
+      LogFacets facets =
+          fixture
+              .index()
+              .facets(
+                  TenantScope.all(LogIndexFixture.TENANT),
+                  TimeRange.ALL,
+                  Filter.ALL,
+                  List.of(),
+                  Sampling.NONE,
+                  fixture.budget())
+              .top(1);
+
+      assertThat(facets.statistics().complete()).isTrue();
+      assertThat(facets.facets().size()).isGreaterThan(2_000);
+    }
+  }
 }

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class LogPatternsTest {
 
-  private static final int UNRELATED = 12_000;
+  private static final int UNRELATED = 70_000;
 
   @TempDir private Path directory;
   private LogIndexFixture fixture;
@@ -251,17 +252,33 @@ class LogPatternsTest {
    * omissions.
    */
   @Test
-  void tooManyKinds_areMarked() {
+  @Tag("slow")
+  void twentyThousandKinds_areAllCounted() {
+    sendUnrelated(20_000);
+
+    LogPatterns patterns = patterns(1);
+
+    assertThat(patterns.statistics().complete()).isTrue();
+    assertThat(patterns.kinds()).isEqualTo(20_001);
+  }
+
+  private void sendUnrelated(int count) {
     List<LogRecord> records = new ArrayList<>();
-    for (int i = 0; i < UNRELATED; i++) {
+    for (int i = 0; i < count; i++) {
       StringBuilder body = new StringBuilder("x");
       for (int rest = i; rest > 0; rest /= 6) {
-        body.append(".!?;#%".charAt(rest % 6)).append('x');
+        body.append(".!?&#%".charAt(rest % 6)).append('x');
       }
       records.add(at(i, body.toString()));
       records.add(at(i, "heartbeat " + i));
     }
     fixture.send(Requests.of("gateway", records));
+  }
+
+  @Test
+  @Tag("slow")
+  void tooManyKinds_areMarked() {
+    sendUnrelated(UNRELATED);
 
     LogPatterns patterns = patterns(1);
 

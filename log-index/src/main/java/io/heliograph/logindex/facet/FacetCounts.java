@@ -37,7 +37,7 @@ public final class FacetCounts implements Accumulator<MatchedPage, FacetCounts> 
   private static final Field SERVICE = Field.intrinsic(RecordFields.SERVICE);
 
   /** Maximum number of fields to count, which bounds memory use. */
-  private static final int FIELDS_MAX = 1_000;
+  private static final int FIELDS_MAX = 4_000;
 
   private static final int FIELD_OVERHEAD_BYTES = 4_096;
 

@@ -1,5 +1,6 @@
 package io.heliograph.logindex.pattern;
 
+import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.logindex.result.SeverityRange;
 import io.heliograph.logindex.search.MatchedPage;
 import io.heliograph.logindex.search.TimeBuckets;
@@ -24,8 +25,10 @@ final class PatternCounts implements Accumulator<MatchedPage, PatternCounts> {
     BASELINE
   }
 
-  /** Above this many templates, they are merged and at most half this many are kept. */
-  private static final int TEMPLATES_MAX = 8_192;
+  /** A reduction may keep between these numbers of templates, depending on the query's memory. */
+  private static final int KEPT_MIN = 4_096;
+
+  private static final int KEPT_MAX = 32_768;
 
   private final TimeBuckets buckets;
   private final MessageExtent extent;
@@ -33,6 +36,10 @@ final class PatternCounts implements Accumulator<MatchedPage, PatternCounts> {
   private final SearchBudget budget;
   private final Reservation memory;
   private TemplateTable all = new TemplateTable();
+
+  /** The table is reduced when it has doubled, so the work per new template is constant. */
+  private int reducedSize = KEPT_MIN;
+
   private long baselineErrors;
   private long errorWeightMax = 1;
 
@@ -117,9 +124,20 @@ final class PatternCounts implements Accumulator<MatchedPage, PatternCounts> {
    */
   private void enforceLimits(Runnable timeoutCheck) {
     memory.growTo(all.sizeBytes());
-    if (all.texts.size() > TEMPLATES_MAX) {
-      all = all.reduced(TEMPLATES_MAX / 2, timeoutCheck);
+    if (all.texts.size() > 2 * reducedSize) {
+      all = all.reduced(keptMax(), timeoutCheck);
+      reducedSize = Math.max(KEPT_MIN, all.texts.size());
     }
+  }
+
+  /**
+   * Each thread has a table, which can double, and together they may take half of the query's
+   * memory. For example, 1 GiB and 16 threads leave 16 MiB for the kept templates, or 27,000 of 620
+   * bytes.
+   */
+  private int keptMax() {
+    long bytes = budget.limits().memoryBytes() / 4 / ProcessBudget.OF_THIS_PROCESS.threads();
+    return Math.clamp(bytes / (all.sizeBytes() / all.texts.size()), KEPT_MIN, KEPT_MAX);
   }
 
   /** The records that an error would stand for, which the sample of a baseline has missed. */

@@ -25,7 +25,7 @@ final class PatternSummary {
   record Group(Bytes resource, int severity) {}
 
   /** A summary whose templates take more memory is reduced while it grows. */
-  private static final int TEXT_BYTES_MAX = 2 * SummaryReduction.SUMMARY_BYTES_MAX;
+  private long textBytesMax = 4 << 20;
 
   private BytesDictionary templates = new BytesDictionary();
   private Map<Group, SummaryCounts> groups = new HashMap<>();
@@ -73,13 +73,14 @@ final class PatternSummary {
 
   /** Reduces the summary if it is large. */
   void limitMemory() {
-    if (templates.sizeBytes() > TEXT_BYTES_MAX) {
+    if (templates.sizeBytes() > textBytesMax) {
       reduce();
       BytesDictionary texts = templates;
       Map<Group, SummaryCounts> reduced = groups;
       templates = new BytesDictionary();
       groups = new HashMap<>();
       addAll(texts, reduced);
+      textBytesMax = Math.max(textBytesMax, 2L * templates.sizeBytes());
     }
   }
 

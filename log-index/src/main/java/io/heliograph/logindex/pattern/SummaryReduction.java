@@ -13,7 +13,9 @@ import java.util.Map;
  */
 final class SummaryReduction {
 
-  static final int SUMMARY_BYTES_MAX = 2 << 20;
+  /** 20,000 templates of 100 bytes count as 4.4 MiB if they occur in two environments. */
+  private static final int SUMMARY_BYTES_MAX = 8 << 20;
+
   private static final int GROUP_BYTES_MAX = 128 << 10;
 
   /** The approximate encoded size of a cell, without its template. */

@@ -111,20 +111,20 @@ class LogsDrilldownTest {
   @Tag("slow")
   void breakdown_withManyValues_hasTheLargestSeriesAndAWarning() throws Exception {
     List<LogRecord> records = new ArrayList<>();
-    for (int i = 0; i < 10_100; i++) {
-      String user = i < 10_050 ? "u" + i : "z.\"(|\\";
+    for (int i = 0; i < 25_100; i++) {
+      String user = i < 25_050 ? "u" + i : "z.\"(|\\";
       records.add(record().addAttributes(Telemetry.text("user", user)).build());
     }
     send("many", records);
     String breakdown =
         "sum by (user) (count_over_time({service_name=\"many\"} | user!~`%s` [10s]))";
-    for (String omitted : List.of("", "u\\d{4}")) {
+    for (String omitted : List.of("", "u\\d{4,5}")) {
       JsonNode response = json("query_range", breakdown.formatted(omitted), APP);
       assertThat(response.at("/data/result")).hasSize(500);
       assertThat(response.at("/data/result/0/values/0/1").asText()).isEqualTo("50");
       assertThat(response.at("/warnings/0").asText()).startsWith("maximum number of series (500)");
     }
-    assertThat(get("query_range", breakdown.formatted(""))).contains("more than 10000 series");
+    assertThat(get("query_range", breakdown.formatted(""))).contains("more than 25000 series");
     assertThat(get("query_range", breakdown.formatted("u.*"), APP)).doesNotContain("warnings");
   }
 }

@@ -59,7 +59,7 @@ public final class LogqlQueries {
   private static final long NANOS_PER_MILLI = 1_000_000;
   private static final int DEFAULT_LINES = 100;
   private static final int STEPS_MAX = 11_000;
-  private static final int SERIES_MAX = 10_000;
+  private static final int SERIES_MAX = 25_000;
   private static final long GATHER_NANOS_MAX = 10_000_000_000L;
 
   /** The maximum number of lines per message. */
