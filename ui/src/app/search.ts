@@ -86,7 +86,7 @@ export interface ErrorsSearch extends SharedSearch {
   readonly q?: string;
   readonly service?: string;
   /** Absent: open and regressed groups. */
-  readonly status?: "resolved" | "ignored";
+  readonly status?: "regressed" | "resolved" | "ignored";
   /** Only groups that are new since a deploy, or in the time range. */
   readonly new?: "deploy" | "range";
   /** The deploy's version; absent: the latest deploy of each service. */
@@ -330,7 +330,7 @@ export function readErrorsSearch(raw: Raw): ErrorsSearch {
     ...readShared(raw),
     q: text(raw.q),
     service: text(raw.service),
-    status: oneOf(raw.status, ["resolved", "ignored"]),
+    status: oneOf(raw.status, ["regressed", "resolved", "ignored"]),
     new: oneOf(raw.new, ["deploy", "range"]),
     version: text(raw.version),
   };

@@ -104,7 +104,8 @@ function Services({
           <ServiceSquare service={service} /> {plainText(service)}
         </Link>
       ))}
-      {names.length > SERVICES_SHOWN && `+${names.length - SERVICES_SHOWN}`}
+      {names.length > SERVICES_SHOWN &&
+        `+${names.length - SERVICES_SHOWN}${group.omittedVersionCount > 0 ? " or more" : ""}`}
     </span>
   );
 }

@@ -10,6 +10,7 @@ import { Input, Segments } from "../controls/fields";
 import { GuardedButton } from "../controls/GuardedButton";
 import { AtLeast, NoResults } from "../controls/partial";
 import { plainText } from "../controls/plainText";
+import { ShowMore } from "../controls/ShowMore";
 import { Failure, LoadingBar, Message } from "../controls/states";
 import { StatusBar } from "../controls/StatusBar";
 import services from "../services/services.module.css";
@@ -32,8 +33,12 @@ const KEYS = [
   { keys: ["/"], does: "filter" },
 ];
 
+const FIRST_GROUPS = 100;
+const GROUPS_MAX = 10_000;
+
 const STATUSES = [
   [undefined, "Unresolved"],
+  ["regressed", "Regressed"],
   ["resolved", "Resolved"],
   ["ignored", "Ignored"],
 ] as const;
@@ -42,7 +47,8 @@ const STATUSES = [
 export function ErrorsPage() {
   const search = useSearch({ from: "/errors" });
   const navigate = useNavigate({ from: "/errors" });
-  const result = useErrorGroups(search);
+  const [limit, setLimit] = useState(FIRST_GROUPS);
+  const result = useErrorGroups(search, limit);
   const data = result.data;
   const [isGroupingOpen, showGrouping] = useState(false);
   // The selection outlasts a change of the filters, so that groups of different lists can be merged.
@@ -111,6 +117,12 @@ export function ErrorsPage() {
               shared={keepShared(search)}
             />
           </BasedOn>
+          {limit < GROUPS_MAX && (
+            <ShowMore
+              left={data.total - data.groups.length}
+              show={() => setLimit(Math.min(GROUPS_MAX, 3 * limit))}
+            />
+          )}
           <p className={`${css.note} text3`}>{COUNTING_NOTE}.</p>
         </div>
       )}
@@ -118,7 +130,8 @@ export function ErrorsPage() {
       <StatusBar keys={KEYS}>
         {data && (
           <span>
-            {data.total > data.groups.length && `The ${data.groups.length} most frequent of `}
+            {data.total > data.groups.length &&
+              `The ${formatCount(data.groups.length)} most frequent of `}
             <AtLeast inWords />
             <b>{formatCount(data.total)}</b> {data.total === 1 ? "group" : "groups"}
           </span>

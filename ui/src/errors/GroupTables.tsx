@@ -5,7 +5,7 @@ import { AtLeast } from "../controls/partial";
 import { plainText } from "../controls/plainText";
 import { ServiceSquare } from "../controls/text";
 import { deployLink } from "../services/deployLink";
-import { formatWall } from "../time/format";
+import { formatCount, formatWall } from "../time/format";
 import { rangeAround } from "../time/range";
 import { Age, countText } from "./groupParts";
 import css from "./errors.module.css";
@@ -60,6 +60,15 @@ export function VersionTable({ group, shared }: VersionTableProps) {
           </tr>
         ))}
       </tbody>
+      {group.omittedVersionCount > 0 && (
+        <tfoot>
+          <tr>
+            <td colSpan={5} className="text3">
+              Not shown: {formatCount(group.omittedVersionCount)} more, which were last seen earlier
+            </td>
+          </tr>
+        </tfoot>
+      )}
     </table>
   );
 }

@@ -7,7 +7,7 @@ import { useSession } from "../app/session";
 const KEY = "error groups";
 const CHART_STEPS = 90;
 
-export function useErrorGroups(search: ErrorsSearch) {
+export function useErrorGroups(search: ErrorsSearch, limit: number) {
   const { http, range, key } = useSession();
   const sinceDeploy = search.new === "deploy";
   const selection: ErrorSelection = {
@@ -19,8 +19,8 @@ export function useErrorGroups(search: ErrorsSearch) {
     onlyNew: search.new === "range",
   };
   return useQuery({
-    queryKey: [KEY, selection, ...key],
-    queryFn: ({ signal }) => listErrorGroups(http, range, selection, signal),
+    queryKey: [KEY, selection, limit, ...key],
+    queryFn: ({ signal }) => listErrorGroups(http, range, { ...selection, limit }, signal),
     placeholderData: keepPreviousData,
   });
 }

@@ -238,6 +238,7 @@ final class ErrorsCommand extends ServerCommand {
             .setOnlyNew(isOnlyNew)
             .setSteps(ErrorGroupView.TREND_STEPS)
             .setLimit(limit.forRanking(ErrorGroupView.LIMIT_MAX))
+            .setChangesFirst(!output.isJson())
             .build();
     ListErrorGroupsResponse found = client.errorGroups(request);
     output.printList(

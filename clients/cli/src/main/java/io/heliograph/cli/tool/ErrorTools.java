@@ -45,6 +45,7 @@ record ErrorTools(HeliographClient client, Links links) {
         arguments
             .fill(ListErrorGroupsRequest.newBuilder())
             .setLimit(ErrorGroupView.LIMIT_MAX)
+            .setChangesFirst(true)
             .setSinceDeploy(!deploy.isEmpty())
             .setVersion(deploy.equals("latest") ? "" : deploy)
             .setSteps(ErrorGroupView.TREND_STEPS);

@@ -190,7 +190,7 @@ public final class ErrorApi implements BindableService {
     }
     if (request.getInNextVersion()) {
       state.addAllUnfixedVersions(
-          namedVersions(history == null ? List.of() : history.versions(List.of())));
+          namedVersions(history == null ? List.of() : history.recentVersions()));
     }
     return state.build();
   }

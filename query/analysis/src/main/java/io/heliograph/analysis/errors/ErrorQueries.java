@@ -1,5 +1,7 @@
 package io.heliograph.analysis.errors;
 
+import com.google.common.collect.Maps;
+import com.google.common.collect.Multimaps;
 import io.heliograph.analysis.errors.scan.ExceptionReads;
 import io.heliograph.analysis.errors.scan.SourceFilter;
 import io.heliograph.api.v1.Deploy;
@@ -35,7 +37,7 @@ import java.util.stream.Stream;
 final class ErrorQueries {
 
   private static final int DEFAULT_GROUPS = 100;
-  private static final int GROUPS_MAX = 1_000;
+  private static final int GROUPS_MAX = 10_000;
   private static final int DEFAULT_STEPS = 30;
   private static final int STEPS_MAX = 500;
   private static final int DEPLOYS_MAX = 100;
@@ -84,6 +86,7 @@ final class ErrorQueries {
     SourceFilter sources = new SourceFilter(request.getService(), request.getEnvironment());
     GroupCounts counts = GroupCounts.read(reads, call, trend.range(), sources);
     Function<String, ErrorGroupState> states = states(call.scope(), counts);
+    Map<String, Deploy> byService = Maps.uniqueIndex(compared, Deploy::getService);
     Rises rises = new Rises(traces.red(call), trend.range(), request.getEnvironment());
     List<FoundGroup> found =
         documents
@@ -91,13 +94,13 @@ final class ErrorQueries {
             .withSuccessors(counts.histories())
             .groupsOf(counts.occurrences().keySet())
             .stream()
-            .flatMap(members -> group(states, members, counts, sources, compared).stream())
+            .flatMap(members -> group(states, members, counts, sources, byService).stream())
             .filter(group -> statuses.contains(group.state().getStatus()))
             .filter(group ->
                 !request.getSinceDeploy()
                     || group.newSince().isPresent()
                     || (request.getWithRising()
-                        && isDeployed(group, compared)
+                        && group.history().deploysAmong(byService::get).findAny().isPresent()
                         && rises.since(group) != 0))
             .filter(group ->
                 !request.getOnlyNew() || trend.range().contains(group.history().firstUnixNanos()))
@@ -106,7 +109,7 @@ final class ErrorQueries {
             .toList();
     return ListErrorGroupsResponse.newBuilder()
         .addAllGroups(
-            found.stream()
+            (request.getChangesFirst() ? changesFirst(found, rises) : found.stream())
                 .limit(limit)
                 .map(group ->
                     group.toMessage(trend).toBuilder()
@@ -127,9 +130,9 @@ final class ErrorQueries {
         .build();
   }
 
-  private static boolean isDeployed(FoundGroup group, List<Deploy> deploys) {
-    return deploys.stream()
-        .anyMatch(one -> group.history().in(new SourceFilter(one.getService(), "")).isPresent());
+  private static Stream<FoundGroup> changesFirst(List<FoundGroup> groups, Rises rises) {
+    var byChange = Multimaps.index(groups, group -> group.hasChanged(rises));
+    return Stream.concat(byChange.get(true).stream(), byChange.get(false).stream());
   }
 
   GetErrorGroupResponse get(Call call, GetErrorGroupRequest request) {
@@ -137,7 +140,9 @@ final class ErrorQueries {
     FoundGroup.Trend trend = trend(request.getRange(), request.getSteps(), List.of());
     SourceFilter sources = new SourceFilter(request.getService(), request.getEnvironment());
     GroupCounts counts = GroupCounts.read(reads, call, trend.range(), sources);
-    List<Deploy> latest = latestPerService(deploys(call.scope(), request.getService()));
+    Map<String, Deploy> latest =
+        Maps.uniqueIndex(
+            latestPerService(deploys(call.scope(), request.getService())), Deploy::getService);
     GroupMerges merges = documents.merges(call.tenant()).withSuccessors(counts.histories());
     List<String> ids = currentIds(requestedId, counts, sources);
     String id = ids.getFirst();
@@ -206,7 +211,7 @@ final class ErrorQueries {
       MergedGroup members,
       GroupCounts counts,
       SourceFilter sources,
-      List<Deploy> compared) {
+      Map<String, Deploy> compared) {
     List<Occurrence> occurrences = members.occurrences(counts.occurrences());
     return members
         .history(counts.histories())
@@ -219,7 +224,7 @@ final class ErrorQueries {
                 occurrences.stream().mapToLong(Occurrence::weight).sum(),
                 Math.round(occurrences.stream().mapToDouble(Occurrence::extrapolated).sum()),
                 members.state(states),
-                compared.stream().filter(history::isNewSince).findFirst()));
+                history.newSince(compared::get)));
   }
 
   /** The states as users see them, also before {@link ErrorWatch} has stored them. */

@@ -9,6 +9,7 @@ import io.heliograph.api.v1.Deploy;
 import io.heliograph.api.v1.ErrorGroup;
 import io.heliograph.api.v1.ErrorGroupState;
 import io.heliograph.api.v1.ErrorOccurrence;
+import io.heliograph.api.v1.ErrorStatus;
 import io.heliograph.storage.search.TimeRange;
 import java.math.RoundingMode;
 import java.util.Arrays;
@@ -114,6 +115,13 @@ record FoundGroup(
     return members.memberIds().stream().map(byId::get).filter(Objects::nonNull);
   }
 
+  /** Whether it has regressed, or is open and either new or rising. */
+  boolean hasChanged(Rises rises) {
+    return state.getStatus() == ErrorStatus.ERROR_STATUS_REGRESSED
+        || (state.getStatus() == ErrorStatus.ERROR_STATUS_OPEN
+            && (newSince.isPresent() || rises.since(this) != 0));
+  }
+
   ErrorGroup toMessage(Trend trend) {
     GroupHistory title = historyOf(id());
     Sighting last = title.last();
@@ -133,6 +141,7 @@ record FoundGroup(
             .setFirstSeenUnixNano(history.firstUnixNanos())
             .setLastSeenUnixNano(history.last().lastUnixNanos())
             .addAllVersions(history.versions(occurrences))
+            .setOmittedVersionCount(history.omittedVersions())
             .setState(state);
     newSince.ifPresent(group::setNewSince);
     return group.build();

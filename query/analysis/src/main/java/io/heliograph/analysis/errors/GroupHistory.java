@@ -7,14 +7,17 @@ import io.heliograph.api.v1.Deploy;
 import io.heliograph.api.v1.ErrorGroupState;
 import io.heliograph.api.v1.ErrorStatus;
 import io.heliograph.api.v1.ErrorVersion;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The sources and times in which one group was seen. Immutable.
@@ -24,6 +27,13 @@ import java.util.stream.Stream;
 record GroupHistory(List<Sighting> sightings) {
 
   private static final int VERSIONS_MAX = 100;
+
+  /** Two versions run during a rollout, and a third in staging. */
+  private static final int RUNNING_VERSIONS = 3;
+
+  private static final Comparator<ErrorVersion> BY_SERVICE =
+      Comparator.comparing(ErrorVersion::getService)
+          .thenComparingLong(ErrorVersion::getFirstSeenUnixNano);
 
   /** Returns the histories by group ID. */
   static Map<String, GroupHistory> byGroup(Stream<Sighting> sightings) {
@@ -53,6 +63,30 @@ record GroupHistory(List<Sighting> sightings) {
   }
 
   /**
+   * The newest deploy since which the group is new.
+   *
+   * @param deploys returns the deploy for a plain or qualified name of a service, if it has one
+   */
+  Optional<Deploy> newSince(Function<String, @Nullable Deploy> deploys) {
+    return deploysAmong(deploys)
+        .filter(this::isNewSince)
+        .min(
+            Comparator.comparingLong(Deploy::getTimeUnixNano)
+                .reversed()
+                .thenComparing(Deploy::getService));
+  }
+
+  /** The deploys of the group's own services; see {@link #newSince}. */
+  Stream<Deploy> deploysAmong(Function<String, @Nullable Deploy> deploys) {
+    return sightings.stream()
+        .map(one -> one.source().serviceId())
+        .distinct()
+        .flatMap(id -> Stream.of(id.name(), id.qualified()))
+        .distinct()
+        .flatMap(name -> Stream.ofNullable(deploys.apply(name)));
+  }
+
+  /**
    * Whether the deploy's service has the group, and did not have it before. Deploys are detected
    * from spans, so a new version may log an exception before its deploy time.
    */
@@ -79,8 +113,8 @@ record GroupHistory(List<Sighting> sightings) {
         .filter(one ->
             state.getUnfixedVersionsList().stream()
                 .noneMatch(unfixed ->
-                    one.source().serviceId().isSelectedBy(unfixed.getService())
-                        && unfixed.getVersion().equals(one.source().version())))
+                    unfixed.getVersion().equals(one.source().version())
+                        && one.source().serviceId().isSelectedBy(unfixed.getService())))
         .max(Sighting.BY_LAST);
   }
 
@@ -98,18 +132,47 @@ record GroupHistory(List<Sighting> sightings) {
       counts.merge(
           List.of(one.source().service(), one.source().version()), one.weight(), Long::sum);
     }
+    return latestVersions().stream()
+        .limit(VERSIONS_MAX)
+        .map(one ->
+            version(
+                one,
+                counts.getOrDefault(List.of(one.source().service(), one.source().version()), 0L)))
+        .sorted(BY_SERVICE)
+        .toList();
+  }
+
+  /** The number of versions that {@link #versions} omits. */
+  int omittedVersions() {
+    return sightings.size() <= VERSIONS_MAX
+        ? 0
+        : Math.max(0, latestVersions().size() - VERSIONS_MAX);
+  }
+
+  /**
+   * The versions that may still run. A library's exception can occur in 500 services, so those of
+   * {@link #versions} are not enough: each service adds the versions that it had last.
+   */
+  List<ErrorVersion> recentVersions() {
+    List<ErrorVersion> recent = new ArrayList<>();
+    Map<String, Integer> counts = new HashMap<>();
+    for (Sighting one : latestVersions()) {
+      if (counts.merge(one.source().service(), 1, Integer::sum) <= RUNNING_VERSIONS
+          || recent.size() < VERSIONS_MAX) {
+        recent.add(version(one, 0));
+      }
+    }
+    recent.sort(BY_SERVICE);
+    return recent;
+  }
+
+  /** One sighting for each version of each service, the latest first. */
+  private List<Sighting> latestVersions() {
     Map<List<String>, Sighting> versions = new HashMap<>();
     for (Sighting one : sightings) {
       versions.merge(List.of(one.source().service(), one.source().version()), one, Sighting::plus);
     }
-    return versions.entrySet().stream()
-        .sorted(Map.Entry.comparingByValue(Sighting.BY_LAST.reversed()))
-        .limit(VERSIONS_MAX)
-        .map(each -> version(each.getValue(), counts.getOrDefault(each.getKey(), 0L)))
-        .sorted(
-            Comparator.comparing(ErrorVersion::getService)
-                .thenComparingLong(ErrorVersion::getFirstSeenUnixNano))
-        .toList();
+    return versions.values().stream().sorted(Sighting.BY_LAST.reversed()).toList();
   }
 
   private static ErrorVersion version(Sighting sighting, long count) {

@@ -25,6 +25,7 @@ import io.opentelemetry.proto.logs.v1.LogRecord;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
@@ -341,5 +342,49 @@ class ErrorApiTest {
       assertThat(sharded.listErrorGroups(request().build()).getStatistics().getComplete())
           .isFalse();
     }
+  }
+
+  @Test
+  @Tag("slow")
+  void threeThousandGroups_canAllBeListed_andARareNewOneFirst() {
+    server.server.detection.deploys = List.of(deploy("2", 100));
+    List<LogRecord> records = new ArrayList<>();
+    for (int i = 0; i < 6_000; i++) {
+      LogRecord.Builder record = DECLINED.logRecord(10, i + 1).toBuilder();
+      record
+          .addAttributesBuilder()
+          .setKey("error.fingerprint")
+          .getValueBuilder()
+          .setStringValue("group " + i / 2);
+      records.add(record.build());
+    }
+    DECLINED.log(server, records);
+    TIMEOUT.in("orders 2 prod").log(server, 150, 0);
+
+    assertThat(types(request().setLimit(10_000))).hasSize(3_001).endsWith("shop.Timeout");
+    assertThat(types(request().setLimit(2).setChangesFirst(true)))
+        .containsExactly("shop.Timeout", "shop.Declined");
+  }
+
+  @Test
+  @Tag("slow")
+  void groupOfManyServices_saysWhatItOmits_andStaysResolvedUntilTheNextVersion() {
+    double now = (double) (Instant.now().getEpochSecond() - nanos(0) / 1_000_000_000);
+    server.clock.advance(Duration.ofSeconds((long) now));
+    for (int i = 0; i < 105; i++) {
+      DECLINED.in("s" + i + " 1 prod").log(server, now - 200 + i, i + 1);
+    }
+    ErrorGroup group = list(request().setRange(range(now - 300, now))).getFirst();
+    assertThat(group.getOmittedVersionCount()).isEqualTo(5);
+
+    var resolved =
+        errors.updateErrorGroup(
+            UpdateErrorGroupRequest.newBuilder()
+                .setId(DECLINED.groupId())
+                .setStatus(ErrorStatus.ERROR_STATUS_RESOLVED)
+                .setInNextVersion(true)
+                .build());
+
+    assertThat(resolved.getState().getUnfixedVersionsCount()).isEqualTo(105);
   }
 }
