@@ -26,7 +26,7 @@ public record DetectorSettings(
 
   /** Measured in {@code evaluation/results/detection.md}. */
   public static final DetectorSettings STANDARD =
-      new DetectorSettings(5.8, 4.4, 2, 2.5, 2, 24 * 3_600, 10_000);
+      new DetectorSettings(5.8, 4.4, 2, 2.5, 2, 24 * 3_600, 20_000);
 
   private static final String STANDARD_TEXT = "standard";
 
