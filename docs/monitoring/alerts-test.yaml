@@ -56,6 +56,19 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'heliograph_limit_used_ratio{limit="span_instances",tenant="a"}', values: '0.7x20 0.9x20'}
+      - {series: 'heliograph_limit_used_ratio{limit="store_bytes"}', values: '0.85x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 20m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 35m
+        exp_samples:
+          - {labels: '{alertname="HeliographNearLimit"}', value: 1}
+
+  - interval: 1m
+    input_series:
       - {series: 'heliograph_metric_points_dropped_total{tenant="a",reason="series_limit"}', values: '_x5 7x25 9x10'}
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})

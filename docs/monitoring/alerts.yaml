@@ -32,6 +32,16 @@ groups:
           summary: The {{ $labels.store }} store of {{ $labels.instance }} is above 90% of its max-size.
           description: At the limit the oldest data is dropped before its retention period ends.
 
+      # The three excluded limits have alerts of their own.
+      - alert: HeliographNearLimit
+        expr: heliograph_limit_used_ratio{limit!~"total_series|store_bytes|ha_series"} > 0.8
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.instance }} uses more than 80% of the limit {{ $labels.limit }}.'
+          description: The command "heliograph limits" shows what happens at the limit, and what to do.
+
       - alert: HeliographSeriesNearLimit
         expr: heliograph_metric_series / heliograph_metric_series_limit > 0.8
         for: 10m

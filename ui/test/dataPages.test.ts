@@ -68,6 +68,7 @@ describe.skipIf(!hasChromium)("pages of data", () => {
     { name: "settings-ingest", path: "/settings/ingest", ready: "text=Backlog" },
     { name: "settings-storage", path: "/settings/storage", ready: "text=Dead-lettered requests" },
     { name: "settings-queries", path: "/settings/queries", ready: "text=incomplete" },
+    { name: "settings-limits", path: "/settings/limits", ready: "text=New series are dropped" },
     { name: "settings-about", path: "/settings/about", ready: "text=Compatible APIs" },
     { name: "errors", path: "/errors", ready: "[data-group]" },
     { name: "error-group", path: "/errors/00000000000000a1", ready: ".uplot canvas" },

@@ -31,6 +31,7 @@ const PAGE_RPCS: Readonly<Record<string, Rpc>> = {
   "/retention": "RetentionService/ListRetentionRules",
   "/settings/ingest": "AdminService/WatchIngest",
   "/settings/storage": "AdminService/GetUsage",
+  "/settings/limits": "AdminService/ListLimits",
   "/settings/servers": "ClusterService/ListShards",
   "/settings/queries": "AdminService/ListSlowQueries",
 };

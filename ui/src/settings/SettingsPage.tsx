@@ -9,6 +9,7 @@ import { SendDataPage } from "../home/SendDataPage";
 import { ServersSection } from "../servers/ServersSection";
 import { AboutSection } from "./AboutSection";
 import { IngestSection } from "./IngestSection";
+import { LimitsSection } from "./LimitsSection";
 import { QueriesSection } from "./QueriesSection";
 import { StorageSection } from "./StorageSection";
 import { YouSection } from "./YouSection";
@@ -18,6 +19,7 @@ const SECTIONS = [
   { id: "send", name: "Send data", show: SendDataPage },
   { id: "ingest", name: "Ingest", show: IngestSection },
   { id: "storage", name: "Storage and retention", show: StorageSection },
+  { id: "limits", name: "Limits", show: LimitsSection },
   { id: "servers", name: "Servers", show: ServersSection },
   { id: "queries", name: "Slow queries", show: QueriesSection },
   { id: "you", name: "Profile", show: YouSection },

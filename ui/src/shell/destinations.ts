@@ -83,6 +83,7 @@ export function destinations({ ...search }: SharedSearch): Destination[] {
     },
     { name: "Ingest", ...settings("ingest") },
     { name: "Storage and retention", keywords: "disk", ...settings("storage") },
+    { name: "Limits", keywords: "cardinality", ...settings("limits") },
     { name: "Slow queries", ...settings("queries") },
     { name: "Profile", ...settings("you") },
     { name: "About", keywords: "version", ...settings("about") },

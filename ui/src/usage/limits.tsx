@@ -1,3 +1,4 @@
+import { Link } from "@tanstack/react-router";
 import type { LimitKind, Usage } from "../api/usage";
 import { plainText } from "../controls/plainText";
 import { Fact } from "../controls/Fact";
@@ -55,6 +56,11 @@ export function Limits({ usage }: { readonly usage: Usage }) {
           );
         }}
       </Table>
+      <p>
+        <Link to="/settings/$section" params={{ section: "limits" }} className="accentText">
+          Other limits
+        </Link>
+      </p>
     </section>
   );
 }

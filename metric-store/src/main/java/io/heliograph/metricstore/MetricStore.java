@@ -3,6 +3,8 @@ package io.heliograph.metricstore;
 import com.google.common.collect.SetMultimap;
 import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.base.file.StorageUnavailableException;
+import io.heliograph.base.limit.LimitSource;
+import io.heliograph.base.limit.LimitUse;
 import io.heliograph.ingestlog.LogConsumer;
 import io.heliograph.ingestlog.LogEntry;
 import io.heliograph.ingestlog.Outcomes;
@@ -45,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  * <p>If two points have the same series and timestamp, the last one applied wins; an identical
  * point has no effect. Thread-safe.
  */
-public final class MetricStore extends StoredMetrics implements AutoCloseable {
+public final class MetricStore extends StoredMetrics implements LimitSource, AutoCloseable {
 
   /** The number of threads that checkpoints and compaction can use. */
   public static final int BACKGROUND_THREADS = 2;
@@ -295,6 +297,12 @@ public final class MetricStore extends StoredMetrics implements AutoCloseable {
   /** The timestamps that a tenant's points may have in a request. Other points are dropped. */
   public TimeRange acceptedTimes(String tenant, long receivedUnixNanos) {
     return ingest.intake().acceptedTimes(tenant, receivedUnixNanos);
+  }
+
+  /** The limits on series and on span metrics. Waits for the frame that is being applied. */
+  @Override
+  public List<LimitUse> limitUses() {
+    return ingest.limitUses();
   }
 
   /** The server-wide series limit that applies now. */

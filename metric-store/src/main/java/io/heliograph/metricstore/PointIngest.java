@@ -8,6 +8,7 @@ import io.heliograph.base.file.FileLinks;
 import io.heliograph.base.file.StorageException;
 import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.base.file.StoreSnapshot;
+import io.heliograph.base.limit.LimitUse;
 import io.heliograph.base.log.LogPosition;
 import io.heliograph.base.process.CpuPriority;
 import io.heliograph.ingestlog.ConsumerAgent;
@@ -28,11 +29,13 @@ import io.heliograph.storage.RetentionGuard;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -208,6 +211,13 @@ final class PointIngest implements LogConsumer {
   SetMultimap<String, String> openErrorPatterns(String tenant) {
     synchronized (applyLock) {
       return log.spans().errorPatterns(tenant);
+    }
+  }
+
+  /** Thread-safe. */
+  List<LimitUse> limitUses() {
+    synchronized (applyLock) {
+      return Stream.concat(quotas.limitUses().stream(), log.spans().limitUses().stream()).toList();
     }
   }
 

@@ -1,12 +1,17 @@
 package io.heliograph.metricstore;
 
+import io.heliograph.base.limit.Limit;
+import io.heliograph.base.limit.LimitUse;
 import io.heliograph.base.log.LogPosition;
 import io.heliograph.metricstore.head.SeriesLimits;
 import io.heliograph.metricstore.manifest.SeriesBudget;
 import io.heliograph.metricstore.state.BlockCatalog;
+import io.heliograph.metricstore.state.GenerationView;
 import io.heliograph.metricstore.state.Tenant;
 import io.heliograph.metricstore.write.AppliedLog;
 import io.heliograph.metricstore.write.SeriesShares;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,6 +29,12 @@ final class SeriesQuotas {
 
   /** That release writes the parts of a generation to one section, which has at most 1 GiB. */
   private static final long RELEASED_PART_BYTES_MAX = 900L << 20;
+
+  private static final Limit TOTAL =
+      new Limit(
+          "total_series",
+          "Series of all tenants",
+          "The largest tenants get no new series. Raise the heap or metrics.max-total-series, or add a shard.");
 
   private final MetricStoreConfig config;
   private final BlockCatalog catalog;
@@ -89,5 +100,20 @@ final class SeriesQuotas {
         () ->
             SeriesShares.allowance(
                 tenant, catalog.tenants(), seriesLimit(), log.series().reservedAt(unixNanos)));
+  }
+
+  List<LimitUse> limitUses() {
+    List<LimitUse> uses = new ArrayList<>();
+    uses.add(
+        TOTAL.ofServer(
+            catalog.tenants().stream().mapToLong(SeriesShares::used).sum(), seriesLimit()));
+    for (Tenant tenant : catalog.tenants()) {
+      SeriesLimits limits = limits(tenant, log.unixNanos(0));
+      tenant.view().generations().stream()
+          .filter(view -> !view.isEnded() && !view.generation().isEmpty())
+          .map(GenerationView::generation)
+          .forEach(head -> uses.addAll(head.whileLocked(() -> limits.uses(tenant.name(), head))));
+    }
+    return uses;
   }
 }

@@ -1,7 +1,9 @@
 package io.heliograph.metricstore;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
+import io.heliograph.base.limit.LimitUse;
 import io.heliograph.metricstore.manifest.SeriesCapacity;
 import io.heliograph.testkit.fs.FaultFileSystem;
 import io.opentelemetry.proto.metrics.v1.NumberDataPoint;
@@ -46,6 +48,10 @@ class AutomaticLimitsTest {
     assertThat(send(harness, "flood", 1_000)).isZero();
     assertThat(send(harness, "histogram", 5_000)).isEqualTo(5_000);
     assertThat(send(harness, "flood", 1_000)).isZero();
+    assertThat(harness.store().limitUses())
+        .filteredOn(use -> use.ratio() >= 1)
+        .extracting(LimitUse::subject, LimitUse::used)
+        .containsExactly(tuple("flood", 115_000L));
   }
 
   @Test
@@ -54,6 +60,12 @@ class AutomaticLimitsTest {
 
     assertThat(send(harness, "flood", 142_000)).isEqualTo(140_000);
     assertThat(send(harness, "other", 2_000)).isEqualTo(1_000);
+    assertThat(harness.store().limitUses())
+        .extracting(use -> use.limit().name(), LimitUse::used, LimitUse::max)
+        .containsExactly(
+            tuple("total_series", 141_000L, 270_000L),
+            tuple("series", 141_000L, 141_000L),
+            tuple("series_per_metric", 140_000L, 140_000L));
   }
 
   private StoreHarness open(int ofTenant, int ofMetric) {

@@ -1,5 +1,6 @@
 package io.heliograph.tracestore;
 
+import io.heliograph.base.limit.LimitSource;
 import io.heliograph.base.log.LogEnds;
 import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.base.tenant.ServiceNames;
@@ -517,6 +518,10 @@ public final class TraceStore implements AutoCloseable {
   /** Makes a service known whose data is in another store. */
   public void addService(String tenant, ServiceId service) {
     serviceRollups.known().add(tenant, service);
+  }
+
+  public LimitSource limits() {
+    return serviceRollups.known();
   }
 
   /**

@@ -78,6 +78,7 @@ public final class HeliographCli {
           .put("plan", PlanCommand::new)
           .put("slow-queries", SlowQueriesCommand::new)
           .put("usage", UsageCommand::new)
+          .put("limits", LimitsCommand::new)
           .put("servers", ServersCommand::new)
           .put("shards", ShardsCommand::of)
           .put("export", ExportCommand::new)

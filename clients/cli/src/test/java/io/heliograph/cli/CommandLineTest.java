@@ -92,6 +92,7 @@ class CommandLineTest {
         "shards",
         "slos",
         "usage",
+        "limits",
         "slow-queries"
       })
   void help_of_a_command_names_its_options_and_fits_a_screen(String command) {

@@ -78,6 +78,7 @@ class HostileAnswersTest {
           "servers -o json",
           "slos",
           "usage",
+          "limits",
           "slos x",
           "slow-queries",
           "slow-queries -o json",

@@ -117,9 +117,11 @@ final class MetricVariants {
 
   /** The series that count towards a metric's limit. */
   int seriesOf(int metric, MetadataPolicy policy) {
+    return policy == MetadataPolicy.SEPARATE ? seriesOf(metric) : seriesOfGroup(metric);
+  }
+
+  int seriesOfGroup(int metric) {
     // A corrupt increment can take away a metric that a backfill has counted.
-    return policy == MetadataPolicy.SEPARATE
-        ? seriesOf(metric)
-        : seriesOfGroup.atOrZero(groups.atOrZero(metric));
+    return seriesOfGroup.atOrZero(groups.atOrZero(metric));
   }
 }

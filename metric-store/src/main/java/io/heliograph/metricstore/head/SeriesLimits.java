@@ -1,6 +1,14 @@
 package io.heliograph.metricstore.head;
 
+import io.heliograph.base.limit.Limit;
+import io.heliograph.base.limit.LimitUse;
+import io.heliograph.metricstore.index.PartKind;
+import io.heliograph.metricstore.series.SeriesParts;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.function.IntSupplier;
+import java.util.stream.IntStream;
 
 /**
  * The series limits of a generation. Overflow series may exceed each limit by 10%, so that they can
@@ -14,6 +22,17 @@ public final class SeriesLimits {
     TENANT,
     SERVER
   }
+
+  private static final Limit OF_TENANT =
+      new Limit(
+          "series",
+          "Series",
+          "New series are dropped or go to an overflow series. Remove labels with unbounded values, or raise the heap, metrics.max-series or limits.series.");
+  private static final Limit OF_METRIC =
+      new Limit(
+          "series_per_metric",
+          "Series, per metric",
+          "The metric's new series are dropped or go to an overflow series. Remove labels with unbounded values, or raise metrics.max-series-per-metric.");
 
   private static final int UNKNOWN = -1;
 
@@ -47,6 +66,44 @@ public final class SeriesLimits {
   /** Limits that admit no series. */
   static SeriesLimits none() {
     return new SeriesLimits(0, AUTO, 0, () -> 0);
+  }
+
+  /** A generation's use of these limits. Must not be called while a frame is applied. */
+  public List<LimitUse> uses(String tenant, Generation generation) {
+    List<LimitUse> uses = new ArrayList<>();
+    LimitUse ofHeap = OF_TENANT.ofTenant(tenant, generation.weight(), serverLimit());
+    LimitUse configured = OF_TENANT.ofTenant(tenant, generation.seriesCount(), tenantLimit);
+    uses.add(configured.ratio() > ofHeap.ratio() ? configured : ofHeap);
+    IntStream.range(0, generation.partCount(PartKind.METRIC))
+        .filter(metric -> generation.hasPart(PartKind.METRIC, metric))
+        .boxed()
+        .max(Comparator.comparingDouble(metric -> use(tenant, generation, metric).ratio()))
+        .ifPresent(
+            metric -> uses.add(use(tenant, generation, metric).by(name(generation, metric))));
+    return uses;
+  }
+
+  private LimitUse use(String tenant, Generation generation, int metric) {
+    return OF_METRIC.ofTenant(
+        tenant, generation.metrics().seriesOfGroup(metric), metricLimit(generation, metric));
+  }
+
+  /**
+   * Empty if all of the metric's points were deleted. Its series count until the generation ends.
+   */
+  private static String name(Generation generation, int metric) {
+    int group = generation.metrics().group(metric);
+    boolean hasPoints =
+        IntStream.range(group, generation.partCount(PartKind.METRIC))
+            .filter(variant ->
+                generation.hasPart(PartKind.METRIC, variant)
+                    && generation.metrics().group(variant) == group)
+            .anyMatch(variant ->
+                generation.anySeries(
+                    PartKind.METRIC,
+                    variant,
+                    series -> generation.leastTime(series) <= generation.greatestTime(series)));
+    return hasPoints ? SeriesParts.metric(generation.part(PartKind.METRIC, metric)).name() : "";
   }
 
   /** The limit that most recently rejected a series. */

@@ -32,6 +32,11 @@ final class KeyHashes {
     return counts.getOrDefault(service, 0);
   }
 
+  /** The size of the service with the most keys. */
+  int largestSize() {
+    return counts.values().stream().mapToInt(count -> count).max().orElse(0);
+  }
+
   void encode(ByteOutput out) {
     out.varint(hashes.size());
     hashes.stream().mapToLong(Long::longValue).sorted().forEachOrdered(out::u64);

@@ -3,6 +3,10 @@ package io.heliograph.metricstore.span;
 import io.heliograph.base.encoding.ByteHash;
 import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.limit.Limit;
+import io.heliograph.base.limit.LimitUse;
+import io.heliograph.wire.Slice;
+import java.util.List;
 
 /**
  * A cardinality limit of a tenant's span metrics. Names that never repeat must create only a
@@ -44,6 +48,11 @@ final class KnownKeys {
   /** The keys of this period. */
   private KeyHashes used = new KeyHashes();
 
+  /** The hash and the name of the service with the most keys. Only for reports, and not stored. */
+  private long largestService;
+
+  private String largestName = "";
+
   private KnownKeys(int shared, int smallestLimit) {
     this.shared = shared;
     this.smallestLimit = smallestLimit;
@@ -76,7 +85,29 @@ final class KnownKeys {
     }
     admitted.add(hash, service);
     used.add(hash, service);
+    if (admitted.sizeOf(service) > admitted.sizeOf(largestService)) {
+      largestService = service;
+      largestName = StepKey.plain(StepKey.service(key.bytes(), 0, new Slice())).utf8();
+    }
     return true;
+  }
+
+  /** The use of the whole limit, and that of the largest service's part. */
+  List<LimitUse> uses(Limit description, String tenant) {
+    int largest = admitted.largestSize();
+    int serviceMax = Math.max(limit / SERVICE_DIVISOR, largest + shared - admitted.size());
+    return List.of(
+        description.ofTenant(tenant, admitted.size(), limit),
+        description
+            .perService()
+            .ofTenant(tenant, largest, serviceMax)
+            .by(admitted.sizeOf(largestService) == largest ? largestName : ""));
+  }
+
+  /** Reports must not name a service that may have been deleted. */
+  void forgetName() {
+    largestService = 0;
+    largestName = "";
   }
 
   private int limitOf(StepKey key, long service) {

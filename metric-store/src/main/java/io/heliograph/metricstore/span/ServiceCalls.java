@@ -2,6 +2,7 @@ package io.heliograph.metricstore.span;
 
 import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.limit.LimitUse;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.wire.Slice;
 import java.util.List;
@@ -197,6 +198,11 @@ final class ServiceCalls {
     long count = unpaired;
     unpaired = 0;
     return count;
+  }
+
+  LimitUse limitUse(String tenant) {
+    return SpanLimits.UNPAIRED_CALLS.ofTenant(
+        tenant, waiting.unpairedCount(), WaitingCalls.UNPAIRED_MAX);
   }
 
   void encode(ByteOutput out) {

@@ -4,6 +4,7 @@ import com.google.common.collect.HashMultimap;
 import com.google.common.collect.SetMultimap;
 import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.limit.LimitUse;
 import io.heliograph.base.log.LogPosition;
 import io.heliograph.consumer.FrameReader;
 import io.heliograph.ingestlog.FrameKind;
@@ -12,6 +13,7 @@ import io.heliograph.storage.page.Bytes;
 import io.heliograph.wire.WireWriter;
 import io.heliograph.wire.validation.ItemValidator;
 import java.time.Duration;
+import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
@@ -212,6 +214,12 @@ public final class SpanSteps {
     Optional.ofNullable(tenants.get(tenant))
         .ifPresent(steps -> steps.forEachErrorPattern(patterns::put));
     return patterns;
+  }
+
+  public List<LimitUse> limitUses() {
+    return tenants.entrySet().stream()
+        .flatMap(one -> one.getValue().limitUses(one.getKey()))
+        .toList();
   }
 
   /** The tenants that have closed steps. Thread-safe. */

@@ -2,6 +2,7 @@ package io.heliograph.metricstore.span;
 
 import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.limit.LimitUse;
 import io.heliograph.wire.Slice;
 import java.time.Duration;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The open steps of one tenant, and its clock. Confined to one thread. */
@@ -82,6 +84,16 @@ final class TenantSteps {
     podKeys.forEach(keys -> keys.fitTo(seriesLimit));
   }
 
+  Stream<LimitUse> limitUses(String tenant) {
+    return Stream.of(
+            known.uses(SpanLimits.OPERATIONS, tenant),
+            knownInstances.uses(SpanLimits.INSTANCES, tenant),
+            knownVersions.uses(SpanLimits.VERSIONS, tenant),
+            knownPatterns.uses(SpanLimits.ERROR_PATTERNS, tenant),
+            List.of(calls.limitUse(tenant)))
+        .flatMap(List::stream);
+  }
+
   ServiceCalls calls() {
     return calls;
   }
@@ -117,6 +129,8 @@ final class TenantSteps {
   void delete(SpanSeriesFilter filter) {
     open.values().forEach(filter::removeFrom);
     calls.delete(filter);
+    nameKeys.forEach(KnownKeys::forgetName);
+    podKeys.forEach(KnownKeys::forgetName);
   }
 
   /** Visits the service and the pattern of each count of errors in an open step. */

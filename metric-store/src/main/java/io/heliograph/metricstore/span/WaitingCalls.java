@@ -55,9 +55,13 @@ final class WaitingCalls {
     children.prefetch(end.span());
   }
 
+  int unpairedCount() {
+    return callers.size() + callees.size();
+  }
+
   /** Enforces the limits, and passes the unpaired ends that expire early to the consumer. */
   void trim(Consumer<CallEnd> onUnpaired) {
-    while (callers.size() + callees.size() > UNPAIRED_MAX) {
+    while (unpairedCount() > UNPAIRED_MAX) {
       (callers.size() >= callees.size() ? callers : callees).removeOldest().forEach(onUnpaired);
     }
     for (WaitingEnds kept : List.of(consumed, children)) {

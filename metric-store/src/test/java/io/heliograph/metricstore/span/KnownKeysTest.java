@@ -75,4 +75,17 @@ class KnownKeysTest {
     assertThat(admit(steps.knownInstances(), "cart", "pod", 3_000)).isEqualTo(2_000);
     assertThat(admit(steps.knownInstances(), "shop", "pod", 3_000)).isEqualTo(200);
   }
+
+  @Test
+  void reachedLimit_isReportedWithItsService_untilItsKeysExpire() {
+    assertThat(admit(steps.known(), "shop", "GET", 1_500)).isEqualTo(1_500);
+    assertThat(steps.limitUses("a")).allMatch(use -> use.ratio() < 0.2);
+    assertThat(admit(steps.known(), "cart", "id", 9_000)).isEqualTo(8_500);
+
+    assertThat(steps.limitUses("a").filter(use -> use.ratio() >= 1))
+        .containsExactly(SpanLimits.OPERATIONS.perService().ofTenant("a", 8_500, 8_500).by("cart"));
+
+    steps.pass(DAY);
+    assertThat(steps.limitUses("a")).allMatch(use -> use.used() == 0);
+  }
 }

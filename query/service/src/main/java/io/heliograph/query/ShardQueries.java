@@ -9,6 +9,7 @@ import io.heliograph.query.admin.DeletionRequests;
 import io.heliograph.query.admin.DerivedSeries;
 import io.heliograph.query.admin.RowDeletions;
 import io.heliograph.query.admin.ServerStatus;
+import io.heliograph.query.admin.ShardLimits;
 import io.heliograph.query.admin.ShardProblems;
 import io.heliograph.query.admin.ShardProgress;
 import io.heliograph.query.admin.ShardStatuses;
@@ -91,6 +92,7 @@ public final class ShardQueries implements AutoCloseable {
     this.admin =
         new AdminApi.Operations(
             new ShardStatuses(shards, server.status, backgroundBudgets),
+            new ShardLimits(shards, server.status),
             new ShardProgress(shards, server.watermark),
             new DeletionRequests(shards, logs, derived, server.deletions, backgroundBudgets));
     this.features =

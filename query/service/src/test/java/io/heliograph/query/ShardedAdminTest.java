@@ -17,6 +17,9 @@ import io.heliograph.api.v1.GetTraceRequest;
 import io.heliograph.api.v1.GetUsageRequest;
 import io.heliograph.api.v1.GetUsageResponse;
 import io.heliograph.api.v1.GetWatermarkRequest;
+import io.heliograph.api.v1.LimitStatus;
+import io.heliograph.api.v1.ListLimitsRequest;
+import io.heliograph.api.v1.ListLimitsResponse;
 import io.heliograph.api.v1.ListTenantUsageRequest;
 import io.heliograph.api.v1.LogPosition;
 import io.heliograph.api.v1.LogServiceGrpc.LogServiceBlockingStub;
@@ -232,5 +235,27 @@ class ShardedAdminTest {
         .singleElement()
         .asString()
         .startsWith("shard 2 has dropped its logs up to 2026-10-01T11:50:00Z");
+  }
+
+  @Test
+  void limits_are_those_of_the_fullest_shard_and_a_missing_shard_is_named() {
+    cluster.forEachServer(server -> {
+      int shard = server.shards().local().number();
+      ListLimitsResponse.Builder limits = ListLimitsResponse.newBuilder();
+      limits.addLimitsBuilder().setName("series").setUsed(40).setMax(100 - 25L * shard);
+      limits.addLimitsBuilder().setName("rules").setUsed(shard == 0 ? 6 : 0).setMax(10);
+      server.server.limits = limits.build();
+    });
+
+    assertThat(admin.listLimits(ListLimitsRequest.getDefaultInstance()).getLimitsList())
+        .extracting(LimitStatus::getName, LimitStatus::getMax, LimitStatus::getShard)
+        .containsExactly(tuple("series", 50L, 2), tuple("rules", 10L, 0));
+
+    cluster.stop(2);
+
+    assertThat(admin.listLimits(ListLimitsRequest.getDefaultInstance()).getWarningsList())
+        .singleElement()
+        .asString()
+        .contains("shard 2");
   }
 }

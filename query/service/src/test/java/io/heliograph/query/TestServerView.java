@@ -4,6 +4,7 @@ import io.heliograph.api.v1.AlertReceiver;
 import io.heliograph.api.v1.AlertRule;
 import io.heliograph.api.v1.GetStatusResponse;
 import io.heliograph.api.v1.IngestEvent;
+import io.heliograph.api.v1.ListLimitsResponse;
 import io.heliograph.api.v1.PreviewRuleResponse;
 import io.heliograph.api.v1.TestReceiverResponse;
 import io.heliograph.base.log.LogEnds;
@@ -43,6 +44,7 @@ public final class TestServerView implements ReadWatermark, IngestFeed {
   public volatile Map<String, String> behind = Map.of();
   public final BlockingQueue<IngestEvent> events = new LinkedBlockingQueue<>();
   public volatile int recentWanted;
+  public volatile ListLimitsResponse limits = ListLimitsResponse.getDefaultInstance();
   public volatile ServerStatus status =
       tenant -> GetStatusResponse.newBuilder().setVersion("test of " + tenant).build();
   public final CountDownLatch subscriptionClosed = new CountDownLatch(1);
@@ -67,6 +69,11 @@ public final class TestServerView implements ReadWatermark, IngestFeed {
     @Override
     public GetStatusResponse of(String tenant) {
       return status.of(tenant);
+    }
+
+    @Override
+    public ListLimitsResponse limits(String tenant) {
+      return limits;
     }
 
     @Override

@@ -32,6 +32,7 @@ import io.heliograph.analysis.errors.ErrorDocuments;
 import io.heliograph.analysis.state.ActivityRecorder;
 import io.heliograph.analysis.state.WorkHistories;
 import io.heliograph.analysis.state.WorkStates;
+import io.heliograph.base.limit.LimitSource;
 import io.heliograph.base.log.LogEnds;
 import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.cluster.Lease;
@@ -57,6 +58,8 @@ import io.heliograph.storage.budget.MemoryBudget;
 import io.opentelemetry.api.metrics.Meter;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -77,7 +80,8 @@ record Alerting(
     DetectionQueries detectionQueries,
     DocumentChanges documents,
     CheckHealth health,
-    WorkHistories histories) {
+    WorkHistories histories,
+    List<LimitSource> limits) {
 
   private static final Duration INDEXING_WAIT = Duration.ofSeconds(5);
 
@@ -216,8 +220,10 @@ record Alerting(
                   ruleDependencies.watermark(),
                   leader));
     }
+    List<LimitSource> limits = new ArrayList<>(List.of(errors));
+    detection.ifPresent(limits::add);
     return new Alerting(
-        rules, rules.tester(), queries, receivers.checkedChanges(), health, histories);
+        rules, rules.tester(), queries, receivers.checkedChanges(), health, histories, limits);
   }
 
   /** Spans that wait for indexing must not look like silence, so a lag skips the check. */

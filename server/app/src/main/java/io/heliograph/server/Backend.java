@@ -83,7 +83,8 @@ record Backend(
     LoggedDocuments documents,
     Optional<ArchiveReport> archive,
     Optional<Sharding> sharding,
-    ServerProblems problems) {
+    ServerProblems problems,
+    ServerLimits limits) {
 
   /**
    * @param consumers replaces the consumers that the agents feed
@@ -168,7 +169,15 @@ record Backend(
             documents,
             archive,
             sharding,
-            new ServerProblems(Role.shardOf(settings), running));
+            new ServerProblems(Role.shardOf(settings), running),
+            open.add(new ServerLimits()));
+    backend.limits.register(backend.meter());
+    if (role != Role.RECEIVER) {
+      backend.limits.add(storage.documents()::limitUses);
+      backend.limits.add(storage.metrics());
+      backend.limits.add(storage.traces().limits());
+      backend.limits.add(StorageMetrics.limits(settings, storage));
+    }
     StorageMetrics.register(backend.meter(), settings, storage, host);
     running.register(backend.meter());
     archive.ifPresent(report -> {

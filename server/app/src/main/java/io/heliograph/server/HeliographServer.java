@@ -251,7 +251,8 @@ public final class HeliographServer implements WarmUp.ScratchServer {
         backend::areDocumentsReady,
         () -> backend.backUp().map(DeletionBackups::warning),
         backend.isShared(),
-        backend.clock());
+        backend.clock(),
+        backend.limits()::add);
   }
 
   private static Ingest openIngest(
@@ -260,7 +261,12 @@ public final class HeliographServer implements WarmUp.ScratchServer {
     Storage storage = backend.storage();
     IngestPolicy policy =
         IngestPolicySettings.read(
-            settings, storage, backend.meter(), backend::shareRate, backend::tenants);
+            settings,
+            storage,
+            backend.meter(),
+            backend::shareRate,
+            backend::tenants,
+            backend.limits()::add);
     TenantIngestUsage ledger =
         new TenantIngestUsage(settings, UnixNanos.of(startTime), policy, System::nanoTime);
     IngestFeedRing feed = new IngestFeedRing();
@@ -275,6 +281,7 @@ public final class HeliographServer implements WarmUp.ScratchServer {
             .map(started -> open.add(started).register(backend.meter()));
     tracking.ifPresent(
         started -> backend.problems().add(OutageNotice.Kind.HA_TABLE_FULL, started::problem));
+    tracking.ifPresent(started -> backend.limits().add(started::limitUses));
     Optional<HaTracker> haTracker = tracking.map(HaTracking::tracker);
     if (haTracker.isPresent() && cluster.isPresent()) {
       open.add(SampleAnnouncer.start(haTracker.get(), backend.ingestLog(), backend.clock()));
@@ -316,6 +323,7 @@ public final class HeliographServer implements WarmUp.ScratchServer {
     Alerting alerting =
         Alerting.open(settings, dependencies(backend, shards, secrets), backend.meter(), open);
     backend.problems().add(OutageNotice.Kind.CHECK_FAILING, alerting.health()::problem);
+    alerting.limits().forEach(backend.limits()::add);
     QueryService.ServerView view =
         new QueryService.ServerView(
             backend.agents(),

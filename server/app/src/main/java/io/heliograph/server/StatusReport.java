@@ -5,6 +5,7 @@ import io.heliograph.api.v1.DocumentStatus;
 import io.heliograph.api.v1.GetStatusResponse;
 import io.heliograph.api.v1.IngestLogStatus;
 import io.heliograph.api.v1.LimitedMetric;
+import io.heliograph.api.v1.ListLimitsResponse;
 import io.heliograph.api.v1.ServerProblem;
 import io.heliograph.api.v1.StoreStatus;
 import io.heliograph.base.blocker.Blocker;
@@ -63,6 +64,7 @@ final class StatusReport implements ServerStatus, Readiness {
   private final DiskSpace disk;
   private final boolean isShared;
   private final ServerProblems problems;
+  private final ServerLimits limits;
   private final DocumentOwners owners;
 
   /** Set once the query port is open; opening that port requires this report. */
@@ -87,6 +89,7 @@ final class StatusReport implements ServerStatus, Readiness {
     this.disk = backend.publishedDisk();
     this.isShared = backend.isShared();
     this.problems = backend.problems();
+    this.limits = backend.limits();
     this.owners = new DocumentOwners(stores.documents());
   }
 
@@ -257,6 +260,11 @@ final class StatusReport implements ServerStatus, Readiness {
   @Override
   public List<ServerProblem> problems() {
     return problems.ofShard();
+  }
+
+  @Override
+  public ListLimitsResponse limits(String tenant) {
+    return limits.of(tenant);
   }
 
   @Override

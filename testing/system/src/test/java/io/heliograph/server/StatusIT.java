@@ -1,12 +1,15 @@
 package io.heliograph.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.util.JsonFormat;
 import io.heliograph.api.v1.FlushRequest;
 import io.heliograph.api.v1.GetStatusResponse;
 import io.heliograph.api.v1.GetWatermarkRequest;
 import io.heliograph.api.v1.GetWatermarkResponse;
+import io.heliograph.api.v1.LimitStatus;
+import io.heliograph.api.v1.ListLimitsResponse;
 import io.heliograph.api.v1.StoreStatus;
 import io.heliograph.base.blocker.Remedy;
 import io.heliograph.testkit.Seeds;
@@ -101,6 +104,31 @@ class StatusIT {
     }
     try (HeliographServer server = RunningServer.start(directory)) {
       assertThat(get(server, "/readyz").statusCode()).isEqualTo(200);
+    }
+  }
+
+  @Test
+  void reached_limit_is_listed_first_and_has_a_metric() {
+    OtlpTruth truth = new OtlpTruth(Seeds.random("StatusIT"), ServerIT.nowUnixNanos());
+    try (HeliographServer server =
+            RunningServer.start(directory, Map.of("limits.series", "default=1"));
+        ServerClient client = ServerClient.of(server)) {
+      client.send(truth.metrics(1));
+
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .pollInterval(Duration.ofSeconds(1))
+          .untilAsserted(() -> {
+            ListLimitsResponse.Builder limits = ListLimitsResponse.newBuilder();
+            JsonFormat.parser().merge(client.get("/api/heliograph/v1/limits").body(), limits);
+            assertThat(limits.getLimitsList())
+                .extracting(LimitStatus::getName)
+                .startsWith("series")
+                .contains("total_series", "tenants", "store_bytes");
+            assertThat(client.get("/metrics").body())
+                .containsPattern(
+                    "heliograph_limit_used_ratio.limit=.series.,.*tenant=.default.*} [1-9]");
+          });
     }
   }
 }

@@ -1,6 +1,9 @@
 package io.heliograph.tracestore.rollup;
 
 import com.google.common.collect.Sets;
+import io.heliograph.base.limit.Limit;
+import io.heliograph.base.limit.LimitSource;
+import io.heliograph.base.limit.LimitUse;
 import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.storage.index.Candidates;
@@ -11,6 +14,7 @@ import io.heliograph.tracestore.red.RedKey;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -26,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * once per period, and is notified of the services that appear in between. A service whose spans
  * have all expired or been deleted is forgotten after two periods.
  */
-public final class KnownServices {
+public final class KnownServices implements LimitSource {
 
   private static final Duration PERIOD = Duration.ofMinutes(30);
 
@@ -35,6 +39,12 @@ public final class KnownServices {
 
   /** The objects of an entry take about as much memory as this many characters. */
   private static final int ENTRY_CHARACTERS = 100;
+
+  private static final Limit SERVICES =
+      new Limit(
+          "services",
+          "Services",
+          "Further services are not distinguished from those with the same name in another namespace. Remove IDs from service.name.");
 
   private static final class Tenant {
     Set<ServiceId> current = new HashSet<>();
@@ -59,6 +69,13 @@ public final class KnownServices {
         names = null;
       }
       return this;
+    }
+
+    /** The maximum assumes that further names are as long as the known ones. */
+    synchronized LimitUse use(String tenant) {
+      int count = current.size();
+      int meanSize = count == 0 ? ENTRY_CHARACTERS : characters / count;
+      return SERVICES.ofTenant(tenant, count, isFull ? count : CHARACTERS_MAX / meanSize);
     }
 
     synchronized void beginPeriod() {
@@ -124,5 +141,10 @@ public final class KnownServices {
     // A query can name any tenant, so only those with services keep their entry.
     tenants.computeIfPresent(name, (_, known) -> known.names().isEmpty() ? null : known);
     return tenant.names();
+  }
+
+  @Override
+  public List<LimitUse> limitUses() {
+    return tenants.entrySet().stream().map(one -> one.getValue().use(one.getKey())).toList();
   }
 }

@@ -22,7 +22,7 @@ public final class CallGraph {
   private static final long WEEK_SECONDS = 7 * 86_400;
 
   /** The maximum number of edges; further edges are dropped. */
-  private static final int EDGES_MAX = 50_000;
+  public static final int EDGES_MAX = 50_000;
 
   private final Map<String, Node> nodes = new LinkedHashMap<>();
   private int edges;
@@ -147,5 +147,9 @@ public final class CallGraph {
       edge.seenUnixSeconds = read.unixSeconds;
       edge.peer = read.peer;
     }
+  }
+
+  public int edgeCount() {
+    return edges;
   }
 }

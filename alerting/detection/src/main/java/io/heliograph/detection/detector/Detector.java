@@ -1,5 +1,6 @@
 package io.heliograph.detection.detector;
 
+import io.heliograph.base.limit.LimitUse;
 import io.heliograph.detection.Cause;
 import io.heliograph.detection.Decision;
 import io.heliograph.detection.DetectorSettings;
@@ -29,6 +30,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Scores a tenant's traffic in steps of 10 s, and turns anomalies into incidents.
@@ -397,6 +399,15 @@ public final class Detector {
   /** The number of operations in the last step that were dropped because of the operation limit. */
   public int operationsOmitted() {
     return services.operationsOmitted();
+  }
+
+  /** The use of the limits other than memory, as of the last step. */
+  public List<LimitUse> limitUses(String tenant) {
+    return Stream.concat(
+            services.limitUses(tenant, settings.active().maxOperations(), unixSeconds).stream(),
+            Stream.of(
+                DetectorLimits.EDGES.ofTenant(tenant, calls.edgeCount(), CallGraph.EDGES_MAX)))
+        .toList();
   }
 
   /** The open incidents, as they are now. */

@@ -5,6 +5,7 @@ import io.heliograph.detection.model.Monitor;
 import io.heliograph.detection.model.State;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class Monitors {
 
   /** The maximum number of monitors per role. */
-  private static final int MONITORS_MAX = 200;
+  static final int MONITORS_MAX = 200;
 
   /** A monitor can be replaced after this long without data. */
   private static final long IDLE_SECONDS = 600;
@@ -70,6 +71,18 @@ final class Monitors {
     monitors.put(operation, created);
     measure();
     return created;
+  }
+
+  /** The most monitors of one role that cannot give way to a new one. */
+  int busyCount(long unixSeconds) {
+    Map<String, Integer> byRole = new HashMap<>();
+    int most = 0;
+    for (Monitor one : all()) {
+      if (one.lastUnixSeconds() > unixSeconds - IDLE_SECONDS) {
+        most = Math.max(most, byRole.merge(one.operation().kind(), 1, Integer::sum));
+      }
+    }
+    return most;
   }
 
   private void measure() {

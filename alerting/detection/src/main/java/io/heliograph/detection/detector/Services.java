@@ -1,13 +1,17 @@
 package io.heliograph.detection.detector;
 
 import com.google.common.math.Quantiles;
+import io.heliograph.base.limit.Limit;
+import io.heliograph.base.limit.LimitUse;
 import io.heliograph.detection.Operation;
 import io.heliograph.detection.Step;
 import io.heliograph.detection.model.Monitor;
 import io.heliograph.detection.model.OperationModel;
 import io.heliograph.detection.model.ResourceModel;
 import io.heliograph.detection.model.State;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,6 +69,25 @@ final class Services {
   /** The number of operations in the last step that were dropped because of the limit. */
   int operationsOmitted() {
     return operationsOmitted;
+  }
+
+  List<LimitUse> limitUses(String tenant, int maxOperations, long unixSeconds) {
+    long others = all().stream().mapToLong(one -> one.models().monitors().all().size()).sum();
+    List<LimitUse> uses = new ArrayList<>();
+    uses.add(DetectorLimits.OPERATIONS.ofTenant(tenant, operations.size(), maxOperations));
+    uses.add(
+        DetectorLimits.MONITORS.ofTenant(tenant, others, MONITORS_PER_OPERATION * maxOperations));
+    Limit perService = DetectorLimits.MONITORS.perService();
+    all().stream()
+        .map(one ->
+            perService
+                .ofTenant(
+                    tenant, one.models().monitors().busyCount(unixSeconds), Monitors.MONITORS_MAX)
+                .by(one.name()))
+        .filter(use -> use.used() > 0)
+        .max(Comparator.comparingLong(LimitUse::used))
+        .ifPresent(uses::add);
+    return uses;
   }
 
   /** The memory of all monitors once they are trained. */

@@ -19,6 +19,8 @@ import io.heliograph.alertingruntime.health.CheckHealth;
 import io.heliograph.alertingruntime.incident.Incidents;
 import io.heliograph.analysis.state.Corrections;
 import io.heliograph.base.file.DurableFiles;
+import io.heliograph.base.limit.LimitSource;
+import io.heliograph.base.limit.LimitUse;
 import io.heliograph.base.process.CpuPriority;
 import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.detection.ServiceHealth;
@@ -33,6 +35,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -48,7 +51,7 @@ import java.util.stream.Collectors;
  * Runs anomaly detection for all tenants. One thread scores steps as soon as they are complete.
  * While catching up, it processes one slice per tenant, round-robin. Thread-safe.
  */
-public final class ServerDetection implements AutoCloseable {
+public final class ServerDetection implements LimitSource, AutoCloseable {
 
   private static final Duration INTERVAL = Duration.ofSeconds(1);
 
@@ -198,6 +201,11 @@ public final class ServerDetection implements AutoCloseable {
   /** The tenants that have sent spans. */
   public Iterable<String> tenantNames() {
     return tenants.keySet();
+  }
+
+  @Override
+  public List<LimitUse> limitUses() {
+    return tenants.values().stream().flatMap(one -> one.limitUses().stream()).toList();
   }
 
   /** The services that have a daily pattern. */

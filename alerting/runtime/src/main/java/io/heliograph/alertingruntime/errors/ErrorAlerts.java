@@ -2,6 +2,7 @@ package io.heliograph.alertingruntime.errors;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
+import com.google.common.collect.Streams;
 import io.heliograph.alerting.notification.ErrorNotice;
 import io.heliograph.alertingruntime.health.BackgroundCheck;
 import io.heliograph.alertingruntime.health.IncompleteCheckException;
@@ -9,12 +10,15 @@ import io.heliograph.alertingruntime.leader.LeaderChecks;
 import io.heliograph.analysis.errors.ErrorDocuments;
 import io.heliograph.analysis.errors.ErrorWatch;
 import io.heliograph.api.v1.ErrorAlert;
+import io.heliograph.base.limit.LimitSource;
+import io.heliograph.base.limit.LimitUse;
 import io.heliograph.base.time.UnixNanos;
 import io.heliograph.query.detection.ServiceIdentities;
 import io.heliograph.query.shard.Shards;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 
@@ -22,7 +26,7 @@ import java.util.function.BiConsumer;
  * Runs {@link ErrorWatch} on the leader, which writes alerts to documents. Every server passes
  * these alerts to its notifier, so a new leader sends only the undelivered ones. Thread-safe.
  */
-public final class ErrorAlerts implements AutoCloseable {
+public final class ErrorAlerts implements LimitSource, AutoCloseable {
 
   private static final Duration INTERVAL = Duration.ofSeconds(15);
 
@@ -77,6 +81,13 @@ public final class ErrorAlerts implements AutoCloseable {
             }
           });
     }
+  }
+
+  @Override
+  public List<LimitUse> limitUses() {
+    return Streams.stream(documents.tenants())
+        .flatMap(tenant -> ErrorWatch.limitUses(tenant, documents.states(tenant)))
+        .toList();
   }
 
   private static ErrorNotice notice(String groupId, ErrorAlert alert) {

@@ -10,6 +10,8 @@ import io.heliograph.api.v1.ErrorAlert;
 import io.heliograph.api.v1.ErrorGroupState;
 import io.heliograph.api.v1.ErrorNotifications;
 import io.heliograph.api.v1.ErrorStatus;
+import io.heliograph.base.limit.Limit;
+import io.heliograph.base.limit.LimitUse;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.detection.ServiceIdentities;
 import io.heliograph.query.shard.Shards;
@@ -24,6 +26,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Stores regressions, and opens and closes the alerts of new and regressed groups. Runs on the
@@ -47,6 +51,12 @@ public final class ErrorWatch {
 
   /** The limit of all services together. One service must not use up the alerts of the others. */
   private static final int NEW_GROUPS_MAX = 1_000;
+
+  private static final Limit NEW_GROUPS =
+      new Limit(
+          "new_error_alerts",
+          "New error groups with a recent alert",
+          "Further new groups get no NewError alert. Resolve or ignore new groups to make room.");
 
   private final ExceptionReads reads;
   private final ErrorDocuments documents;
@@ -195,10 +205,7 @@ public final class ErrorWatch {
       throws InterruptedException {
     Set<MergedGroup> old = oldGroups.computeIfAbsent(call.tenant(), _ -> new HashSet<>());
     old.retainAll(Set.copyOf(recent));
-    Multiset<String> alerted = HashMultiset.create();
-    states.values().stream()
-        .filter(state -> state.getChangedUnixNano() == 0)
-        .forEach(state -> alerted.add(state.getAlert().getService()));
+    Multiset<String> alerted = alertedServices(states);
     List<MergedGroup> unknown =
         recent.stream()
             .filter(group -> !old.contains(group))
@@ -249,6 +256,26 @@ public final class ErrorWatch {
   private static boolean hasRoom(Multiset<String> alerted, GroupHistory group) {
     return alerted.size() < NEW_GROUPS_MAX
         && alerted.count(group.last().source().service()) < NEW_GROUPS_PER_SERVICE_MAX;
+  }
+
+  private static Multiset<String> alertedServices(Map<String, ErrorGroupState> states) {
+    return states.values().stream()
+        .filter(state -> state.getChangedUnixNano() == 0)
+        .map(state -> state.getAlert().getService())
+        .collect(Collectors.toCollection(HashMultiset::create));
+  }
+
+  /** The use of the limits on alerts for new groups, given a tenant's stored states. */
+  public static Stream<LimitUse> limitUses(String tenant, Map<String, ErrorGroupState> states) {
+    Multiset<String> alerted = alertedServices(states);
+    Limit perService = NEW_GROUPS.perService();
+    return Stream.concat(
+        Stream.of(NEW_GROUPS.ofTenant(tenant, alerted.size(), NEW_GROUPS_MAX)),
+        alerted.entrySet().stream()
+            .map(one ->
+                perService
+                    .ofTenant(tenant, one.getCount(), NEW_GROUPS_PER_SERVICE_MAX)
+                    .by(one.getElement())));
   }
 
   private static boolean isUntouched(ErrorGroupState state) {

@@ -58,12 +58,15 @@ public final class AdminApi implements BindableService {
 
   /** The operations that need the state of each shard's server. Every server has them. */
   public record Operations(
-      ShardStatuses statuses, ShardProgress progress, DeletionRequests deletions) {
+      ShardStatuses statuses,
+      ShardLimits limits,
+      ShardProgress progress,
+      DeletionRequests deletions) {
 
     /** The methods that shards run for this service. */
     public Iterable<ShardMethod> shardMethods() {
       return Iterables.concat(
-          List.of(statuses.statusCall),
+          List.of(statuses.statusCall, limits.method),
           progress.shardMethods(),
           deletions.shardMethods(),
           QueryPlans.METHODS,
@@ -101,6 +104,7 @@ public final class AdminApi implements BindableService {
         .light(
             AdminServiceGrpc.getListSlowQueriesMethod(),
             (tenant, request) -> slowQueries(tenant, request.getLimit()))
+        .light(AdminServiceGrpc.getListLimitsMethod(), (_, _) -> onShards(operations.limits::of))
         .unary(AdminServiceGrpc.getGetUsageMethod(), reports.usage()::usage)
         .unary(
             AdminServiceGrpc.getListTenantUsageMethod(),

@@ -1,6 +1,7 @@
 package io.heliograph.query.admin;
 
 import io.heliograph.api.v1.GetStatusResponse;
+import io.heliograph.api.v1.ListLimitsResponse;
 import io.heliograph.api.v1.ServerProblem;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +16,11 @@ public interface ServerStatus {
   /** Why this server cannot write to a shard's topic; empty if it can. */
   default Optional<String> writeFailure(int shard) {
     return Optional.empty();
+  }
+
+  /** This server's use of a tenant's limits, and of those that all tenants share. */
+  default ListLimitsResponse limits(String tenant) {
+    return ListLimitsResponse.getDefaultInstance();
   }
 
   /** The problems of the running servers of this server's shard. */

@@ -4,6 +4,9 @@ import io.grpc.Status;
 import io.heliograph.access.Grant;
 import io.heliograph.access.Identity;
 import io.heliograph.access.Membership;
+import io.heliograph.base.limit.Limit;
+import io.heliograph.base.limit.LimitSource;
+import io.heliograph.base.limit.LimitUse;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -18,13 +21,21 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Creates, verifies and revokes tokens and sessions. Thread-safe. */
-public final class CredentialRegistry {
+public final class CredentialRegistry implements LimitSource {
 
   /** Together with the session limit, this stays below a tenant's document limit. */
   static final int TOKENS_MAX = 4_000;
 
   private static final int SESSIONS_MAX = 5_000;
   static final int SESSIONS_PER_PRINCIPAL_MAX = 20;
+
+  private static final Limit TOKENS =
+      new Limit("tokens", "Tokens", "No token can be created. Revoke expired or unused tokens.");
+  private static final Limit SESSIONS =
+      new Limit(
+          "sessions",
+          "Sessions",
+          "Each login ends the oldest session. Shorten auth.session-duration.");
 
   /** Expired sessions removed per login: enough to keep up, and few enough to keep logins fast. */
   private static final int EXPIRED_REMOVED_PER_LOGIN = 3;
@@ -177,5 +188,13 @@ public final class CredentialRegistry {
 
   List<String> warnings() {
     return store.warnings();
+  }
+
+  @Override
+  public List<LimitUse> limitUses() {
+    long tokens = tokens().count();
+    return List.of(
+        TOKENS.ofServer(tokens, TOKENS_MAX),
+        SESSIONS.ofServer(Math.max(0, store.all().count() - tokens), SESSIONS_MAX));
   }
 }

@@ -18,6 +18,7 @@ import io.heliograph.api.v1.GetStatusResponse;
 import io.heliograph.api.v1.ListDocumentVersionsRequest;
 import io.heliograph.api.v1.ListDocumentsRequest;
 import io.heliograph.api.v1.ListDocumentsResponse;
+import io.heliograph.api.v1.ListLimitsResponse;
 import io.heliograph.api.v1.PutDocumentRequest;
 import io.heliograph.api.v1.PutSecretRequest;
 import io.heliograph.api.v1.RevokeTokenRequest;
@@ -118,6 +119,10 @@ final class MessageRules {
     }
     if (result instanceof ListDocumentsResponse list) {
       return (T) masked(identity, tenant, list);
+    }
+    if (result instanceof ListLimitsResponse limits && !identity.mayInAllTenants(Permission.READ)) {
+      var own = limits.getLimitsList().stream().filter(one -> !one.getIsShared()).toList();
+      return (T) limits.toBuilder().clearLimits().addAllLimits(own).build();
     }
     if (!(result instanceof GetStatusResponse status)
         || identity.mayInAllTenants(Permission.READ)) {

@@ -21,6 +21,7 @@ import io.heliograph.api.v1.GetStatusResponse;
 import io.heliograph.api.v1.ListDocumentVersionsRequest;
 import io.heliograph.api.v1.ListDocumentsRequest;
 import io.heliograph.api.v1.ListDocumentsResponse;
+import io.heliograph.api.v1.ListLimitsResponse;
 import io.heliograph.api.v1.PutDocumentRequest;
 import io.heliograph.api.v1.PutSecretRequest;
 import io.heliograph.api.v1.RevokeTokenRequest;
@@ -215,6 +216,18 @@ class MessageRulesTest {
 
     assertThat(call("AdminService/GetStatus", fixture.token(READ, "firm")).respond(healthy))
         .isEqualTo(healthy);
+  }
+
+  @Test
+  void shared_limits_are_shown_only_to_readers_of_all_tenants() throws Exception {
+    String method = "AdminService/ListLimits";
+    ListLimitsResponse all =
+        TextFormat.parse(
+            "limits { name: 'series' } limits { is_shared: true }", ListLimitsResponse.class);
+
+    assertThat(call(method, fixture.token(READ)).respond(all)).isEqualTo(all);
+    assertThat(call(method, fixture.token(ADMINISTER, "firm")).respond(all))
+        .isEqualTo(all.toBuilder().removeLimits(1).build());
   }
 
   private static Message status(String directory, String error, String frames) throws IOException {

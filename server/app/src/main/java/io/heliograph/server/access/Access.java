@@ -17,6 +17,7 @@ import io.heliograph.access.gate.SiteGate;
 import io.heliograph.access.login.LoginConfig;
 import io.heliograph.access.login.LoginPaths;
 import io.heliograph.api.v1.GetIdentityResponse;
+import io.heliograph.base.limit.LimitSource;
 import io.heliograph.base.time.UnixNanos;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.ingestlog.IngestLog;
@@ -70,6 +71,7 @@ public final class Access implements AutoCloseable {
    * @param areDocumentsReady whether the document store has caught up with the log since startup
    * @param backup uploads the log now, and returns a warning if that failed
    * @param isShared whether other servers share the log
+   * @param limits receives the limits on credentials
    */
   public record Dependencies(
       Path root,
@@ -79,7 +81,8 @@ public final class Access implements AutoCloseable {
       BooleanSupplier areDocumentsReady,
       Supplier<Optional<String>> backup,
       boolean isShared,
-      InstantSource clock) {}
+      InstantSource clock,
+      Consumer<LimitSource> limits) {}
 
   private Access(
       Settings settings,
@@ -116,6 +119,7 @@ public final class Access implements AutoCloseable {
     }
     CredentialRegistry credentials =
         credentials(dependencies, Optional.of(adminToken(settings, !dependencies.isShared())));
+    dependencies.limits().accept(credentials);
     Audit audit = audit(settings, dependencies);
     CookieSessions sessions =
         new CookieSessions(

@@ -3,6 +3,8 @@ package io.heliograph.server.ingest;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.heliograph.base.blocker.Blocker;
 import io.heliograph.base.blocker.Remedy;
+import io.heliograph.base.limit.Limit;
+import io.heliograph.base.limit.LimitUse;
 import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.base.time.ServerClock;
 import io.heliograph.cluster.Capability;
@@ -33,6 +35,12 @@ public final class HaTracking implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(HaTracking.class);
   private static final AttributeKey<String> TENANT = AttributeKey.stringKey("tenant");
   private static final Duration TIMEOUT_MIN = Duration.ofSeconds(1);
+
+  private static final Limit SERIES =
+      new Limit(
+          "ha_series",
+          "Series of Prometheus HA pairs",
+          "Further series get the samples of both replicas. Raise the heap.");
 
   private final HaTracker tracker;
   private final Optional<Membership> cluster;
@@ -165,5 +173,11 @@ public final class HaTracking implements AutoCloseable {
   public void close() {
     closing.countDown();
     Uninterruptibles.joinUninterruptibly(thread);
+  }
+
+  public List<LimitUse> limitUses() {
+    OwnerTable table = tracker.table();
+    long series = table.series().values().stream().mapToLong(Number::longValue).sum();
+    return List.of(SERIES.ofServer(series, table.seriesMax()));
   }
 }

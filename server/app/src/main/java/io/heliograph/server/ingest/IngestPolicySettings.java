@@ -1,5 +1,6 @@
 package io.heliograph.server.ingest;
 
+import io.heliograph.base.limit.LimitSource;
 import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.receiver.ingest.IngestPolicy;
@@ -27,6 +28,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Reads the settings of limits and redaction. */
@@ -38,13 +40,21 @@ public final class IngestPolicySettings {
    * @param meter the meter for the redaction counter
    * @param shared receives the token buckets of each rate limit, to share them with other servers
    * @param tenants the tenants that are known to have data of a signal
+   * @param limits receives the limit on tenants
    */
   public static IngestPolicy read(
       Settings settings,
       Storage storage,
       Meter meter,
       BiConsumer<ConfigKey, TenantBuckets> shared,
-      Function<Signal, Collection<String>> tenants) {
+      Function<Signal, Collection<String>> tenants,
+      Consumer<LimitSource> limits) {
+    StoredTenants admitted =
+        new StoredTenants(
+            tenants,
+            settings.count(ConfigKey.MAX_TENANTS),
+            ProcessBudget.OF_THIS_PROCESS.tenants());
+    limits.accept(admitted);
     return new IngestPolicy(
         rates(settings, shared),
         redaction(settings, storage.root(), meter),
@@ -52,10 +62,7 @@ public final class IngestPolicySettings {
           TimeRange accepted = storage.metrics().acceptedTimes(tenant, receivedUnixNanos);
           return new PointTimes(accepted.startUnixNanos(), accepted.endUnixNanos());
         },
-        new StoredTenants(
-            tenants,
-            settings.count(ConfigKey.MAX_TENANTS),
-            ProcessBudget.OF_THIS_PROCESS.tenants()));
+        admitted);
   }
 
   private static Redaction redaction(Settings settings, Path root, Meter meter) {

@@ -2,16 +2,21 @@ package io.heliograph.server.ingest;
 
 import static java.util.Objects.requireNonNull;
 
+import io.heliograph.base.limit.Limit;
+import io.heliograph.base.limit.LimitSource;
+import io.heliograph.base.limit.LimitUse;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.receiver.ingest.TenantLimit;
 import io.heliograph.server.config.ConfigKey;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Enforces the limit on tenants before the acknowledgement. Thread-safe.
@@ -20,7 +25,13 @@ import java.util.function.Function;
  * limit of 100, 98 stored tenants and 5 new ones at once, the first 2 are admitted. Servers that
  * admit tenants at the same time can exceed the limit together, so the stores have room for more.
  */
-final class StoredTenants implements TenantLimit {
+final class StoredTenants implements TenantLimit, LimitSource {
+
+  private static final Limit TENANTS =
+      new Limit(
+          "tenants",
+          "Tenants",
+          "Exports of new tenants are rejected. Raise max-tenants, or the heap if that setting is higher.");
 
   private final Function<Signal, Collection<String>> stored;
   private final int limit;
@@ -53,6 +64,13 @@ final class StoredTenants implements TenantLimit {
     return Optional.of(
         "no room for the new tenant '%s': the limit of %d tenants with %s is reached; %s, or use an existing tenant"
             .formatted(tenant, limit, signal.label(), remedy));
+  }
+
+  @Override
+  public List<LimitUse> limitUses() {
+    return Stream.of(Signal.values())
+        .map(signal -> TENANTS.ofServer(stored.apply(signal).size(), limit).by(signal.label()))
+        .toList();
   }
 
   /** The tenants of one signal. */

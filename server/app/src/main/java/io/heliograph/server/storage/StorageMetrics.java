@@ -1,6 +1,8 @@
 package io.heliograph.server.storage;
 
 import io.heliograph.base.file.DiskSpace;
+import io.heliograph.base.limit.Limit;
+import io.heliograph.base.limit.LimitSource;
 import io.heliograph.base.time.GuardedClock;
 import io.heliograph.server.config.ConfigKey;
 import io.heliograph.server.config.Settings;
@@ -18,7 +20,32 @@ public final class StorageMetrics {
   private static final AttributeKey<String> STORE = AttributeKey.stringKey("store");
   private static final AttributeKey<String> RESULT = AttributeKey.stringKey("result");
 
+  private static final Limit SIZE =
+      new Limit(
+          "store_bytes",
+          "Size of a store",
+          "The oldest data is deleted before its retention period ends. Raise the signal's max-size.");
+
   private StorageMetrics() {}
+
+  /** The size limits of the stores. */
+  public static LimitSource limits(Settings settings, Storage storage) {
+    Map<String, Long> limits = maxSizesBytes(settings, storage);
+    return () -> {
+      Map<String, Long> sizes = storage.sizesBytes();
+      return limits.entrySet().stream()
+          .map(max ->
+              SIZE.ofServer(sizes.getOrDefault(max.getKey(), 0L), max.getValue()).by(max.getKey()))
+          .toList();
+    };
+  }
+
+  private static Map<String, Long> maxSizesBytes(Settings settings, Storage storage) {
+    return Map.of(
+        storage.traces().consumer().name(), settings.sizeBytes(ConfigKey.TRACES_MAX_SIZE),
+        storage.logs().consumer().name(), settings.sizeBytes(ConfigKey.LOGS_MAX_SIZE),
+        storage.metrics().consumer().name(), settings.sizeBytes(ConfigKey.METRICS_MAX_SIZE));
+  }
 
   public static void register(Meter meter, Settings settings, Storage storage, HostWatch host) {
     DiskSpace disk = host.publishedDisk();
@@ -29,11 +56,7 @@ public final class StorageMetrics {
     byStore(
         bytes(meter, "heliograph.store.size", "Size of the store, for all tenants"),
         storage::sizesBytes);
-    Map<String, Long> limits =
-        Map.of(
-            storage.traces().consumer().name(), settings.sizeBytes(ConfigKey.TRACES_MAX_SIZE),
-            storage.logs().consumer().name(), settings.sizeBytes(ConfigKey.LOGS_MAX_SIZE),
-            storage.metrics().consumer().name(), settings.sizeBytes(ConfigKey.METRICS_MAX_SIZE));
+    Map<String, Long> limits = maxSizesBytes(settings, storage);
     byStore(
         bytes(
             meter, "heliograph.store.max_size", "Size above which the store drops its oldest data"),

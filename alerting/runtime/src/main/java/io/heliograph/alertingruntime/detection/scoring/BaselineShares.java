@@ -1,5 +1,7 @@
 package io.heliograph.alertingruntime.detection.scoring;
 
+import io.heliograph.base.limit.Limit;
+import io.heliograph.base.limit.LimitUse;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -26,6 +28,12 @@ public final class BaselineShares {
 
   /** A tenant with less free memory than this may have been denied a baseline. */
   private static final long FULL_BYTES = 10 << 10;
+
+  private static final Limit MEMORY =
+      new Limit(
+          "detection_baseline_bytes",
+          "Memory of baselines",
+          "New operations, instances and error patterns are not monitored. Raise the heap.");
 
   private final long reserveBytes;
   private final long sharedBytes;
@@ -54,13 +62,22 @@ public final class BaselineShares {
     usedBytes.put(tenant, bytes);
   }
 
+  LimitUse limitUse(String tenant) {
+    long used = usedBytes.getOrDefault(tenant, 0L);
+    return MEMORY.ofTenant(tenant, used, isFull(tenant) ? used : allowance(tenant));
+  }
+
   /** Logs, once per tenant, that it can add no baseline. */
   void warnIfFull(String tenant) {
-    if (allowance(tenant) - usedBytes.getOrDefault(tenant, 0L) < FULL_BYTES && warned.add(tenant)) {
+    if (isFull(tenant) && warned.add(tenant)) {
       LOG.warn(
           "anomaly detection has no memory for more baselines of tenant {}; its new operations and error patterns are not monitored; give the server more memory",
           tenant);
     }
+  }
+
+  private boolean isFull(String tenant) {
+    return allowance(tenant) - usedBytes.getOrDefault(tenant, 0L) < FULL_BYTES;
   }
 
   int tenants() {

@@ -17,6 +17,7 @@ import io.heliograph.alertingruntime.detection.step.VersionChange;
 import io.heliograph.analysis.state.Corrections;
 import io.heliograph.base.encoding.CorruptBytesException;
 import io.heliograph.base.file.CapacityExceededException;
+import io.heliograph.base.limit.LimitUse;
 import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.detection.Decision;
 import io.heliograph.detection.Step;
@@ -37,6 +38,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -90,6 +92,8 @@ public final class TenantDetection {
 
   /** As of that step. Also read without the lock. */
   private volatile int operationsOmitted;
+
+  private volatile List<LimitUse> limitUses = List.of();
 
   private long savedUnixSeconds;
   private long savedAtMillis;
@@ -310,6 +314,10 @@ public final class TenantDetection {
     long sizeBytes = detectors.sizeBytes();
     shares.use(tenant, sizeBytes);
     shares.warnIfFull(tenant);
+    limitUses =
+        Stream.concat(
+                detectors.active().limitUses(tenant).stream(), Stream.of(shares.limitUse(tenant)))
+            .toList();
     steps.trim(shares.tenants(), sizeBytes);
   }
 
@@ -416,5 +424,10 @@ public final class TenantDetection {
   /** The operations for which the active detector has no room. Does not wait for scoring. */
   public int operationsOmitted() {
     return operationsOmitted;
+  }
+
+  /** As of the last scored step. Does not wait for scoring. */
+  public List<LimitUse> limitUses() {
+    return limitUses;
   }
 }

@@ -17,6 +17,7 @@ class BaselineSharesTest {
       shares.use("t" + tenant, taken.getLast());
     }
 
+    assertThat(shares.limitUse("t0").ratio()).isEqualTo(1);
     assertThat(taken.getFirst()).isEqualTo(400_000);
     assertThat(taken.subList(1, 100)).containsOnly(1_000L);
     assertThat(taken.stream().mapToLong(bytes -> bytes).sum()).isEqualTo(500_000);
