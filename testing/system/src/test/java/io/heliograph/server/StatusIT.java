@@ -113,6 +113,7 @@ class StatusIT {
     try (HeliographServer server =
             RunningServer.start(directory, Map.of("limits.series", "default=1"));
         ServerClient client = ServerClient.of(server)) {
+      var _ = client.send(truth.trace());
       client.send(truth.metrics(1));
 
       await()
