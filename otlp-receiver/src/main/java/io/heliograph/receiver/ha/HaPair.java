@@ -284,7 +284,7 @@ final class HaPair {
     });
     released.forEach(request::release);
     released.removeIf(ReplicaSample::isExemplar);
-    owners.stored(rank, released);
+    owners.stored(rank, released, nowMillis);
     shared.freeBytes.addAndGet(bytesBefore - request.sizeBytes());
   }
 

@@ -21,13 +21,14 @@ import org.jspecify.annotations.Nullable;
 public final class OwnerTable {
 
   /** Longer than scrape intervals, so that the report lasts between scrapes. */
-  private static final long FULL_MILLIS = Duration.ofMinutes(5).toMillis();
+  private static final long REPORT_MILLIS = Duration.ofMinutes(5).toMillis();
 
   private final long seriesMax;
   private final Map<String, SeriesOwners> byTenant = new ConcurrentHashMap<>();
   private final Map<String, LongAdder> untracked = new ConcurrentHashMap<>();
   private final AtomicLong series = new AtomicLong();
-  private volatile long untrackedMillis = -FULL_MILLIS;
+  private volatile long untrackedMillis = -REPORT_MILLIS;
+  private volatile long gapsMillis = -REPORT_MILLIS;
 
   OwnerTable(long bytesMax) {
     this.seriesMax = bytesMax / SeriesOwners.SERIES_BYTES;
@@ -89,6 +90,15 @@ public final class OwnerTable {
 
   /** Whether such a sample was stored in the last minutes. */
   public boolean isFull(long nowMillis) {
-    return Math.abs(nowMillis - untrackedMillis) < FULL_MILLIS;
+    return Math.abs(nowMillis - untrackedMillis) < REPORT_MILLIS;
+  }
+
+  void sawGaps(long nowMillis) {
+    gapsMillis = nowMillis;
+  }
+
+  /** Whether the failed scrapes of one replica left repeated gaps in the last minutes. */
+  public boolean hasGaps(long nowMillis) {
+    return Math.abs(nowMillis - gapsMillis) < REPORT_MILLIS;
   }
 }

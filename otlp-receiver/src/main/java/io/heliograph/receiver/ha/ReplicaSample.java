@@ -8,7 +8,12 @@ package io.heliograph.receiver.ha;
  * @param bucket that of its target in {@link ScrapeTimes}
  */
 record ReplicaSample(
-    SeriesOwner series, long unixMillis, long scrapeMillis, byte bucket, boolean isExemplar) {
+    SeriesOwner series,
+    long unixMillis,
+    long scrapeMillis,
+    byte bucket,
+    boolean isExemplar,
+    boolean isStaleMarker) {
 
   /** Estimated memory per instance, with its reference. */
   static final int BYTES = 36;

@@ -82,13 +82,23 @@ public final class ReplicaWrite {
     if (isOnlyServer && series.skipsMarker(rank, scrapeMillis, kind, nowMillis)) {
       return false;
     }
+    if (!isOnlyServer && series.revealsGaps(rank, scrapeMillis, kind)) {
+      owners.sawGaps(nowMillis);
+    }
     SeriesOwner.Decision decision =
         series.offer(rank, scrapeMillis, isExemplar, mayBeFirst, nowMillis);
     hasDuplicates |= decision == SeriesOwner.Decision.DUPLICATE;
     if (decision == SeriesOwner.Decision.HOLD
         || (decision == SeriesOwner.Decision.STORE && !isExemplar)) {
       (decision == SeriesOwner.Decision.HOLD ? undecided : kept)
-          .add(new ReplicaSample(series, unixMillis, scrapeMillis, (byte) bucket, isExemplar));
+          .add(
+              new ReplicaSample(
+                  series,
+                  unixMillis,
+                  scrapeMillis,
+                  (byte) bucket,
+                  isExemplar,
+                  kind == SampleKind.STALE_MARKER));
     }
     return decision == SeriesOwner.Decision.STORE;
   }
@@ -125,7 +135,7 @@ public final class ReplicaWrite {
       // The replica sends these samples again.
       pair.drop(request -> request.equals(held));
     } else if (outcome instanceof IngestOutcome.Accepted) {
-      owners.stored(rank, kept);
+      owners.stored(rank, kept, nowMillis);
       if (untracked > 0) {
         owners.storedUntracked(untracked, nowMillis);
       }

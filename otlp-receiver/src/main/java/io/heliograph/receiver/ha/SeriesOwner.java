@@ -25,6 +25,9 @@ final class SeriesOwner {
   /** Prometheus's default, and the longest that is common. */
   static final long SCRAPE_INTERVAL_MILLIS = 60_000;
 
+  /** A second gap within so many samples is reported. */
+  private static final byte GAP_SAMPLES = 10;
+
   /** The hash of the series' labels, without the replica label. */
   final long key;
 
@@ -56,6 +59,12 @@ final class SeriesOwner {
 
   /** Whether the owner's latest sample was a stale marker that was not stored. */
   private boolean isMarkerSkipped;
+
+  /** Whether the newest stored sample is a stale marker that has not been counted as a gap. */
+  private boolean endsWithMarker;
+
+  /** Counts down from {@link #GAP_SAMPLES} with each stored sample after a gap. */
+  private byte recentGap;
 
   SeriesOwner(long key, long nowMillis) {
     this.key = key;
@@ -111,6 +120,39 @@ final class SeriesOwner {
       own(sender, nowMillis);
     }
     return false;
+  }
+
+  /**
+   * Takes the place of {@link #skipsMarker} in a cluster, which stores the owner's markers. Returns
+   * whether this sample shows a repeated <em>gap</em>: a stale marker, after which another replica
+   * still has a value. For example, the owner's markers are at 15 and 45 s, and the other replica
+   * has values at 22 and 52 s. One gap is not reported, because a target's restart can cause it.
+   */
+  synchronized boolean revealsGaps(long sender, long unixMillis, SampleKind kind) {
+    if (kind == SampleKind.EXEMPLAR || isSameReplica(sender, rank)) {
+      return false;
+    }
+    standbyMillis = kind == SampleKind.VALUE ? unixMillis : 0;
+    recentGap = kind == SampleKind.VALUE ? recentGap : 0;
+    return countGap();
+  }
+
+  /** Records that a stored sample is a stale marker. The result is as for {@link #revealsGaps}. */
+  synchronized boolean storedMarker(long unixMillis) {
+    endsWithMarker |= unixMillis == newestMillis;
+    return countGap();
+  }
+
+  private boolean countGap() {
+    long distance = standbyMillis - newestMillis;
+    if (!endsWithMarker || distance <= 0 || distance > intervalMillis) {
+      return false;
+    }
+    // A retried marker has no sample between it and the last gap.
+    boolean isRepeated = recentGap > 0 && recentGap < GAP_SAMPLES;
+    endsWithMarker = false;
+    recentGap = GAP_SAMPLES;
+    return isRepeated;
   }
 
   /**
@@ -191,6 +233,8 @@ final class SeriesOwner {
       isIntervalKnown |= newestRank != NOBODY && isSameReplica(sender, newestRank);
       newestMillis = unixMillis;
       newestRank = sender;
+      endsWithMarker = false;
+      recentGap = (byte) Math.max(0, recentGap - 1);
     }
   }
 

@@ -22,7 +22,7 @@ final class SeriesOwners {
   static final int SERIES_BYTES = 152;
 
   /** So many fit into the smallest frame that a log must accept. */
-  private static final int ANNOUNCED_SAMPLES_MAX = 3_000;
+  private static final int ANNOUNCED_SAMPLES_MAX = 2_000;
 
   private final String tenant;
   private final OwnerTable table;
@@ -76,9 +76,32 @@ final class SeriesOwners {
     table.countUntracked(tenant, samples, nowMillis);
   }
 
+  /** See {@link SeriesOwner#revealsGaps}. */
+  void sawGaps(long nowMillis) {
+    table.sawGaps(nowMillis);
+  }
+
   /** Records and announces a replica's stored samples. */
-  void stored(long rank, List<ReplicaSample> samples) {
-    samples.forEach(sample -> sample.series().stored(rank, sample.scrapeMillis()));
+  void stored(long rank, List<ReplicaSample> samples, long nowMillis) {
+    for (ReplicaSample sample : samples) {
+      sample.series().stored(rank, sample.scrapeMillis());
+      if (announcements != null && sample.isStaleMarker()) {
+        storedMarker(sample.series(), sample.scrapeMillis(), nowMillis);
+      }
+    }
+    announce(rank, samples);
+  }
+
+  private void storedMarker(SeriesOwner series, long unixMillis, long nowMillis) {
+    if (series.storedMarker(unixMillis)) {
+      sawGaps(nowMillis);
+    }
+  }
+
+  /**
+   * A stale marker is written twice. Older servers have no flag for it, and ignore the repetition.
+   */
+  private void announce(long rank, List<ReplicaSample> samples) {
     if (announcements == null) {
       return;
     }
@@ -91,6 +114,10 @@ final class SeriesOwners {
         out.u64(sample.series().key);
         out.zigzag(sample.scrapeMillis() - before);
         before = sample.scrapeMillis();
+        if (sample.isStaleMarker()) {
+          out.u64(sample.series().key);
+          out.zigzag(0);
+        }
       }
       announcements.add(out);
     }
@@ -100,12 +127,17 @@ final class SeriesOwners {
   void announced(ByteInput in, long timeoutMillis, long nowMillis) {
     long rank = in.u64();
     long unixMillis = 0;
+    SeriesOwner previous = null;
     while (in.remaining() > 0) {
       SeriesOwner series = of(in.u64(), nowMillis);
-      unixMillis += in.zigzag();
-      if (series != null) {
+      long distance = in.zigzag();
+      unixMillis += distance;
+      if (series != null && series.equals(previous) && distance == 0) {
+        storedMarker(series, unixMillis, nowMillis);
+      } else if (series != null) {
         series.announced(rank, unixMillis, timeoutMillis, nowMillis);
       }
+      previous = series;
     }
   }
 

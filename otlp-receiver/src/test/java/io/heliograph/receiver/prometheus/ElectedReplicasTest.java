@@ -21,6 +21,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Two servers that share their elections. A stored sample is its sender and its second, as {@code
@@ -405,11 +407,38 @@ class ElectedReplicasTest {
     assertThat(servers.stored.getLast().unixMillis()).isEqualTo(START + 15_000);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "true,  10 20, '',    true",
+    "false, 10 20, '',    true",
+    "false, 10,    '',    false",
+    "false, 10 70, '',    false",
+    "false, 10 20, 10 20, false",
+    "false, '',    10 20, false"
+  })
+  void cluster_reportsRepeatedGaps_onlyIfTheOtherReplicaHasValues(
+      boolean isSameServer, String failuresOfA, String failuresOfB, boolean hasGaps)
+      throws IOException {
+    HaTracker ofB = isSameServer ? first : second;
+    for (int seconds = 0; seconds <= 75; seconds += 5) {
+      sendValue(first, "a", seconds, List.of(failuresOfA.split(" ")).contains("" + seconds));
+      sendValue(ofB, "b", seconds + 2, List.of(failuresOfB.split(" ")).contains("" + seconds));
+    }
+
+    assertThat(ofB.table().hasGaps(START + 80_000)).isEqualTo(hasGaps);
+    assertThat(ofB.table().hasGaps(START + 400_000)).isFalse();
+  }
+
   private void sendValue(String replica, long seconds, boolean isStale) throws IOException {
+    sendValue(first, replica, seconds, isStale);
+  }
+
+  private void sendValue(HaTracker server, String replica, long seconds, boolean isStale)
+      throws IOException {
     long now = START + 1_000 * seconds;
     var sample = new PrometheusSeries.Sample(now, 0, isStale ? SeriesWriter.STALE_MARKER_BITS : 0);
     var series = PrometheusSeries.of(Map.of("__name__", "x", "replica", replica), sample);
-    notice = servers.send(first, scope, now, List.of(series), outcome);
-    servers.publish(first, now);
+    notice = servers.send(server, scope, now, List.of(series), outcome);
+    servers.publish(server, now);
   }
 }

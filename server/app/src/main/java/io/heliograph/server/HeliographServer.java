@@ -279,8 +279,10 @@ public final class HeliographServer implements WarmUp.ScratchServer {
     Optional<HaTracking> tracking =
         HaTracking.start(settings, elections, cluster, ServerClock.of(backend.clock()))
             .map(started -> open.add(started).register(backend.meter()));
-    tracking.ifPresent(
-        started -> backend.problems().add(OutageNotice.Kind.HA_TABLE_FULL, started::problem));
+    tracking.ifPresent(started -> {
+      backend.problems().add(OutageNotice.Kind.HA_TABLE_FULL, started::problem);
+      backend.problems().add(OutageNotice.Kind.HA_SCRAPE_GAPS, started::gaps);
+    });
     tracking.ifPresent(started -> backend.limits().add(started::limitUses));
     Optional<HaTracker> haTracker = tracking.map(HaTracking::tracker);
     if (haTracker.isPresent() && cluster.isPresent()) {

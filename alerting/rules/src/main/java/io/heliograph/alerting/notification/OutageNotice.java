@@ -68,7 +68,12 @@ public record OutageNotice(Kind kind, String subject, long startsAt, long resolv
         "HeliographHaTableFull",
         "server",
         "has no memory to deduplicate more series of Prometheus HA pairs",
-        "Further series get the samples of both replicas, which can look like counter resets. Give the server more memory, or send fewer series.");
+        "Further series get the samples of both replicas, which can look like counter resets. Give the server more memory, or send fewer series."),
+    HA_SCRAPE_GAPS(
+        "HeliographHaScrapeGaps",
+        "server",
+        "receives a Prometheus HA pair in which one replica's scrapes fail repeatedly",
+        "A cluster stores that replica's stale markers, so its series have gaps. Find the targets with min_over_time(up[10m]) == 0, and repair or stop the replica.");
 
     final String alertName;
     private final String label;
@@ -88,7 +93,9 @@ public record OutageNotice(Kind kind, String subject, long startsAt, long resolv
 
     /** All tenants get the alert, so one that may concern only another tenant is not critical. */
     private String severity() {
-      return this == CHECK_FAILING || this == HA_TABLE_FULL ? "warning" : "critical";
+      return this == CHECK_FAILING || this == HA_TABLE_FULL || this == HA_SCRAPE_GAPS
+          ? "warning"
+          : "critical";
     }
 
     /** Empty for an alert that only a later version has. */

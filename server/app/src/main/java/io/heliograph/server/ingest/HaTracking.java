@@ -143,6 +143,15 @@ public final class HaTracking implements AutoCloseable {
     return Optional.of(new Blocker(problem, Remedy.RAISE_HEAP));
   }
 
+  /** Present while a cluster stores the stale markers of a replica whose scrapes keep failing. */
+  public Optional<Blocker> gaps() {
+    String problem =
+        "scrapes of one replica of an HA pair fail repeatedly, so its series have gaps although the other replica has values";
+    return tracker.table().hasGaps(clock.millis())
+        ? Optional.of(new Blocker(problem, Remedy.REPAIR_SCRAPES))
+        : Optional.empty();
+  }
+
   public HaTracker tracker() {
     return tracker;
   }
