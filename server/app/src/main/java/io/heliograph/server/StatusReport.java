@@ -272,10 +272,9 @@ final class StatusReport implements ServerStatus, Readiness {
     return !mode.serversWithout(Capability.TEAM_DETAILS).isEmpty();
   }
 
-  /** The hint came in the same release as this capability. */
   @Override
   public boolean supportsWeights() {
-    return mode.serversWithout(Capability.PAGED_METRIC_BLOCKS).isEmpty();
+    return mode.serversWithout(Capability.WEIGHTED_RULES).isEmpty();
   }
 
   @Override
