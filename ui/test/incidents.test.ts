@@ -234,11 +234,11 @@ describe.skipIf(!hasChromium)("incidents", () => {
     await button("Silence").click();
     await button("4 hours").click();
     await page.getByText("Mute notifications about").waitFor({ state: "detached" });
-    let others = "";
+    let shared = false;
     await page.route("**/GetIncident", async (route) => {
       const json = await (await route.fetch()).json();
       json.incident.silence = "ledger";
-      json.incident.summary += others;
+      json.incident.shared = shared;
       await route.fulfill({ json });
     });
     const expectEnabled = async (teams: string[], expected: boolean[]) => {
@@ -256,7 +256,7 @@ describe.skipIf(!hasChromium)("incidents", () => {
 
     await expectEnabled([], [true, true, true, true]);
     await expectEnabled(["books"], [true, false, true, true]);
-    others = "; also affected: a service outside your scope";
+    shared = true;
     await expectEnabled(["books"], [true, false, false, false]);
   });
 

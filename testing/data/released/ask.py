@@ -17,7 +17,7 @@ from typing import Any
 OMITTED = {"statistics", "stats", "nextCursor", "cursor", "elapsedNanos"}
 # Fields that a release lacks.
 OMITTED |= {"percentileError", "percentileAccuracy", "valueCounts", "minValueCount"}
-OMITTED |= {"textQuery"}
+OMITTED |= {"textQuery", "warningKinds"}
 API = "/api/heliograph/v1"
 PROMETHEUS = "/prometheus/api/v1"
 LOKI = "/loki/loki/api/v1"

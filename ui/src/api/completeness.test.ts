@@ -57,12 +57,14 @@ test.each([
 });
 
 test.each([
-  [[], false],
-  [["PromQL warning: quantile value should be between 0 and 1"], false],
-  [["retention rules have removed some series between 10:00 and 11:00"], false],
-  [["shard 2 is unavailable"], true],
-])("a PromQL result with the warnings %j is partial: %s", async (warnings, isPartial) => {
-  const response = { warnings, statistics: { sampleCount: "3" } };
+  [{}, false],
+  [{ a: "WARNING_KIND_ANNOTATION" }, false],
+  [{ a: "WARNING_KIND_THINNED" }, false],
+  [{ a: "WARNING_KIND_THINNED", b: "WARNING_KIND_SHARD_UNAVAILABLE" }, true],
+  [{ a: undefined }, true],
+])("a PromQL result with the warnings %j is partial: %s", async (warningKinds, isPartial) => {
+  const warnings = Object.keys(warningKinds);
+  const response = { warnings, warningKinds, statistics: { sampleCount: "3" } };
   for (const request of [
     (signal: AbortSignal) => http.call("MetricService/Query", {}, signal),
     (signal: AbortSignal) => http.getPrometheus("/metadata", signal),

@@ -105,31 +105,32 @@ interface ResponseJson {
   /** The series of a LogQL query. */
   readonly metrics?: ResponseJson;
   readonly warnings?: string[];
+  readonly warningKinds?: QueryStatisticsJson["warningKinds"];
 }
 
 /** These responses have warnings, but no field `complete`. */
 const PROMQL_PATH = /\/prometheus\/|\/MetricService\/(Query|ListSeries|ListLabel)/;
 /** The warnings of a PromQL result that has read all stored data. */
-const NOT_PARTIAL = /^(PromQL warning: |retention rules have removed )/;
-
-/** Log facets and patterns also report an estimate in a warning, for older clients. */
-const SAMPLED = "counts are estimated from a sample";
+const NOT_PARTIAL: unknown[] = ["WARNING_KIND_ANNOTATION", "WARNING_KIND_THINNED"];
 
 /** Reads the completeness of a response, or of one message of a stream; empty if it states none. */
 export function readCompleteness(path: string, json: ResponseJson): Statistics[] {
   if (PROMQL_PATH.test(path)) {
-    const { warnings = [] } = json;
-    return [readStatistics({ complete: warnings.every((one) => NOT_PARTIAL.test(one)), warnings })];
+    const { warnings = [], warningKinds } = json;
+    const complete = warnings.every((one) => NOT_PARTIAL.includes(warningKinds?.[one]));
+    return [readStatistics({ complete, warnings, warningKinds })];
   }
   const { statistics } = json.summary ?? json;
+  // Log facets and patterns also report an estimate in a warning, for older clients.
   const warnings = [...(statistics?.warnings ?? []), ...(json.metrics?.warnings ?? [])].filter(
-    (one) => !(statistics?.estimate && one.startsWith(SAMPLED)),
+    (one) => !(statistics?.estimate && statistics.warningKinds?.[one] === "WARNING_KIND_SAMPLED"),
   );
   return statistics ? [readStatistics({ ...statistics, warnings })] : [];
 }
 
 /** Whether a warning only says that a sample is smaller. A strip for it would move the page during the refinement. */
-export const isReduction = (warning: string) => warning.startsWith("the sample was reduced");
+export const isReduction = (statistics: Statistics, warning: string) =>
+  statistics.warningKinds[warning] === "sample_reduced";
 
 /** The coverage of a result that needs all of these responses. */
 export function coverageOf(all: readonly Statistics[]): Coverage {
@@ -148,7 +149,7 @@ export function coverageOf(all: readonly Statistics[]): Coverage {
     warnings: [
       ...new Set(
         [...partial, ...all].flatMap((one) =>
-          one.warnings.filter((text) => !(one.estimate && isReduction(text))),
+          one.warnings.filter((text) => !(one.estimate && isReduction(one, text))),
         ),
       ),
     ],

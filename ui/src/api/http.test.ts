@@ -104,21 +104,21 @@ test.each([
 });
 
 test("a request that gets no query slot is sent again five times, and no other rejection is", async () => {
-  const busy = '{"error":{"message":"server busy with queries: no free slot within 10s"}}';
+  const busy = { "x-heliograph-error-kind": "NO_FREE_SLOT" };
   const http = new HttpClient("");
   const recovering = respondWith('{"a":1}').mockResolvedValueOnce(
-    new Response(busy, { status: 429 }),
+    new Response("", { status: 429, headers: busy }),
   );
   expect(await http.call("MetricService/Query", { query: "up" })).toEqual({ a: 1 });
   expect(recovering.mock.calls.map(([, init]) => init.body)).toEqual(
     Array(2).fill('{"query":"up"}'),
   );
 
-  for (const [body, count] of [
+  for (const [headers, count] of [
     [busy, 6],
-    ['{"error":{"message":"queries: 9"}}', 1],
+    [{ "x-heliograph-error-kind": "RATE_LIMITED" }, 1],
   ] as const) {
-    const fetched = respondWith(body, { status: 429 });
+    const fetched = respondWith("busy", { status: 429, headers });
     await expect(http.getJson("/status")).rejects.toThrow("Limit exceeded");
     expect(fetched).toHaveBeenCalledTimes(count);
   }

@@ -205,7 +205,7 @@ export class HttpClient {
     }
     if (!response.ok) {
       const error = await errorOf(response);
-      if (retries > 0 && response.status === 429 && error.message.includes("no free slot")) {
+      if (retries > 0 && response.headers.get("x-heliograph-error-kind") === "NO_FREE_SLOT") {
         return this.send(path, init, retries - 1);
       }
       throw error;

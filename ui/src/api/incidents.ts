@@ -27,11 +27,6 @@ export interface Incident extends IncidentMessage {
   readonly label: (IncidentLabel & { readonly verdict: IncidentVerdict }) | undefined;
 }
 
-/** Whether it also affects services outside the user's teams. Only the summary reports that. */
-export function isShared({ rule, summary }: Incident): boolean {
-  return !rule && summary.includes("a service outside your scope");
-}
-
 /** The newest first. Without a range, those that are open now, ranked by impact. */
 export async function listIncidents(
   http: HttpClient,

@@ -231,7 +231,11 @@ test("a reduced sample is named in the status bar, and opens no strip", async ()
   const { statistics, ...rest } = estimate(0, false);
   await respond("a ESTIMATE", {
     ...rest,
-    statistics: { ...statistics, warnings: ["the sample was reduced, because of load"] },
+    statistics: {
+      ...statistics,
+      warnings: ["the sample was reduced"],
+      warningKinds: { "the sample was reduced": "WARNING_KIND_SAMPLE_REDUCED" },
+    },
   });
   expect(status()).toBe("Estimated from a reduced sampleRun the exact query");
   expect(screen.queryByText(/because of load/)).toBeNull();

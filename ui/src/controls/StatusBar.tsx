@@ -55,7 +55,7 @@ export function StatusBar({ children, keys = NO_KEYS, cost }: StatusBarProps) {
 function Completeness() {
   const { statistics, isLoading, isCancelled, failures } = usePageStatus();
   const { isTruncated, isEstimate } = coverageOf(statistics);
-  const isReduced = statistics.some((one) => one.warnings.some(isReduction));
+  const isReduced = statistics.some((one) => one.warnings.some((text) => isReduction(one, text)));
   const estimated = isReduced ? "Estimated from a reduced sample" : "Estimated";
   const problems = [
     isTruncated && "Partial",

@@ -2,7 +2,7 @@ import { useQuery } from "@tanstack/react-query";
 import { Link, useNavigate, useParams, useSearch } from "@tanstack/react-router";
 import { lazy, Suspense, useMemo } from "react";
 import { ApiError } from "../api/http";
-import { getIncident, isShared, type Incident, type IncidentHistory } from "../api/incidents";
+import { getIncident, type Incident, type IncidentHistory } from "../api/incidents";
 import { useKeys } from "../app/keys";
 import { keepShared, type SharedSearch } from "../app/search";
 import { SessionRange, useSession } from "../app/session";
@@ -232,9 +232,7 @@ function originService(incident: Incident): string | undefined {
   if (origin) {
     return origin.kind === "service" ? origin.name : undefined;
   }
-  return isShared(incident) || rootCause?.suspects[0]?.outsideScope
-    ? undefined
-    : findings[0].service;
+  return incident.shared || rootCause?.suspects[0]?.outsideScope ? undefined : findings[0].service;
 }
 
 /**

@@ -1,6 +1,6 @@
 import { useState } from "react";
 import { useChange } from "../alerts/useAlertDocuments";
-import { type Incident, type IncidentVerdict, isShared, labelIncident } from "../api/incidents";
+import { type Incident, type IncidentVerdict, labelIncident } from "../api/incidents";
 import { Dialog } from "../app/Dialog";
 import { usePermissionError } from "../app/rights";
 import { useSession } from "../app/session";
@@ -88,7 +88,7 @@ export function Verdicts({ incident, service, proposed, onClose, children }: Ver
       ))}
       {permissionError && (
         <p className="text2">
-          {isShared(incident) && "This incident also affects other teams' services. "}
+          {incident.shared && "This incident also affects other teams' services. "}
           {permissionError}
         </p>
       )}

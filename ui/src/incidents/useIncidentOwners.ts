@@ -1,4 +1,4 @@
-import { isShared, type Incident } from "../api/incidents";
+import type { Incident } from "../api/incidents";
 import { useIdentity } from "../api/identity";
 import { isScoped } from "../api/scope";
 import { useSession } from "../app/session";
@@ -15,9 +15,5 @@ export function useIncidentOwners(incident: Incident) {
     : [...incident.services, ...findings.map((one) => one.service)];
   const ofAll = team ?? missingOwner(services);
   const hasOwn = !team && services.some((one) => missingOwner([one]) === undefined);
-  return {
-    team,
-    toAcknowledge: hasOwn ? undefined : ofAll,
-    toLabel: isShared(incident) ? "" : ofAll,
-  };
+  return { team, toAcknowledge: hasOwn ? undefined : ofAll, toLabel: incident.shared ? "" : ofAll };
 }

@@ -1,6 +1,7 @@
 package io.heliograph.logindex;
 
 import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.consumer.PageStoreConsumer;
 import io.heliograph.consumer.PublishedFrames;
 import io.heliograph.ingestlog.Signal;
@@ -318,7 +319,7 @@ public final class LogIndex implements AutoCloseable {
   }
 
   /** Returns warnings for the ingest log gaps that affect a read of the range. */
-  public List<String> gapWarnings(TimeRange range) {
+  public List<Warning> gapWarnings(TimeRange range) {
     return consumer.gapWarnings(range);
   }
 

@@ -3,6 +3,7 @@ package io.heliograph.logindex;
 import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.base.log.LogEnds;
 import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.logindex.result.LogContext;
 import io.heliograph.logindex.result.LogRecordId;
 import io.heliograph.logindex.result.LogSearchResult;
@@ -136,7 +137,8 @@ final class LogReads {
         RecordRanking.byArrival(source, query, from.within(), capacity, RecordKey::compareArrival);
     List<FoundRecord> records = ranking.records();
     if (maySkip && source.exhausted().isPresent()) {
-      String warning = "the tail skipped records at a query limit: " + source.exhausted().get();
+      Warning warning =
+          source.exhausted().get().prefixed("the tail skipped records at a query limit: ");
       return new Backlog(
           new LogTail.Arrived(
               BatchBuilder.batch(records), ranking.matched() - records.size(), List.of(warning)),

@@ -6,6 +6,7 @@ import com.google.common.base.Throwables;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.heliograph.base.log.LogEnds;
 import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.ingestlog.Watermark;
 import io.heliograph.logindex.record.OpenPages;
 import io.heliograph.logindex.result.LogBatch;
@@ -38,7 +39,7 @@ public final class LogTail {
    * @param dropped number of matching records dropped because they exceeded the tail's capacity
    * @param warnings why an unknown number of records was skipped; usually empty
    */
-  public record Arrived(LogBatch batch, long dropped, List<String> warnings) {
+  public record Arrived(LogBatch batch, long dropped, List<Warning> warnings) {
 
     public static final Arrived NOTHING = new Arrived(LogBatch.EMPTY, 0, List.of());
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.base.file.StorageException;
 import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.logindex.facet.LogFacets;
 import io.heliograph.logindex.pattern.LogPatterns;
 import io.heliograph.logindex.result.LogContext;
@@ -194,8 +195,8 @@ class EvictedRecordsRandomizedTest {
   }
 
   private static Answer answer(Object content, ResultStatistics statistics) {
-    assertThat(statistics.complete()).isEqualTo(statistics.warnings().isEmpty());
-    return new Answer(content, statistics.warnings());
+    assertThat(statistics.complete()).isEqualTo(Warning.texts(statistics.warnings()).isEmpty());
+    return new Answer(content, Warning.texts(statistics.warnings()));
   }
 
   @Test

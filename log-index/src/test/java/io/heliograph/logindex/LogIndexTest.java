@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import io.heliograph.base.file.CapacityExceededException;
 import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.logindex.result.LogBatch;
 import io.heliograph.logindex.result.LogContext;
 import io.heliograph.logindex.result.LogHistogram;
@@ -487,7 +488,8 @@ class LogIndexTest {
                   LogSearch.newest(TimeRange.ALL, Filter.ALL, 900),
                   budget);
       assertThat(answer.statistics().complete()).isFalse();
-      assertThat(answer.statistics().warnings().getFirst()).contains("decoded size limit");
+      assertThat(Warning.texts(answer.statistics().warnings()).getFirst())
+          .contains("decoded size limit");
       assertThat(bodies(answer.batch()).getFirst()).isEqualTo("order 999");
       assertThat(answer.batch().entries()).hasSizeBetween(1, 899);
       assertThat(answer.nextCursor()).isEmpty();
@@ -517,7 +519,8 @@ class LogIndexTest {
               .index()
               .search(TenantScope.all(TENANT), LogSearch.newest(TimeRange.ALL, filter, 10), budget);
       assertThat(answer.statistics().complete()).isFalse();
-      assertThat(answer.statistics().warnings().getFirst()).contains("search time limit exceeded");
+      assertThat(Warning.texts(answer.statistics().warnings()).getFirst())
+          .contains("search time limit exceeded");
     }
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.logindex.facet.FieldFacet;
 import io.heliograph.logindex.facet.LogFacets;
 import io.heliograph.logindex.pattern.LogPatterns;
@@ -217,7 +218,8 @@ class LogSamplingTest {
     LogFacets reduced = facets(fixture, Filter.ALL, SAMPLING, budget);
 
     assertThat(reduced.statistics().complete()).isTrue();
-    assertThat(reduced.statistics().warnings()).anyMatch(warning -> warning.contains("reduced"));
+    assertThat(Warning.texts(reduced.statistics().warnings()))
+        .anyMatch(warning -> warning.contains("reduced"));
     assertThat(reduced.sampledRecords())
         .isBetween(1L, facets(Filter.ALL, SAMPLING).sampledRecords() / 2);
     assertThat(reduced.total()).isCloseTo(PAGES * PAGE_ROWS, withinPercentage(15));

@@ -1,6 +1,7 @@
 package io.heliograph.logindex;
 
 import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.LogConsumer;
 import io.heliograph.ingestlog.LogConsumerContractTest;
@@ -87,9 +88,10 @@ class LogsContractTest extends LogConsumerContractTest {
 
     @Override
     public List<String> missing(long startUnixNanos, long endUnixNanos) {
-      return search(TENANTS.getFirst(), new TimeRange(startUnixNanos, endUnixNanos))
-          .statistics()
-          .warnings();
+      return Warning.texts(
+          search(TENANTS.getFirst(), new TimeRange(startUnixNanos, endUnixNanos))
+              .statistics()
+              .warnings());
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.base.limit.LimitSource;
 import io.heliograph.base.limit.LimitUse;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.ingestlog.LogConsumer;
 import io.heliograph.ingestlog.LogEntry;
 import io.heliograph.ingestlog.Outcomes;
@@ -212,7 +213,7 @@ public final class MetricStore extends StoredMetrics implements LimitSource, Aut
   }
 
   /** The warnings about gaps that a read of a time range has. */
-  public List<String> gapWarnings(TimeRange range) {
+  public List<Warning> gapWarnings(TimeRange range) {
     return ingest.log().gapWarnings(range.startUnixNanos(), range.endUnixNanos());
   }
 

@@ -2,6 +2,7 @@ package io.heliograph.metricstore;
 
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
+import io.heliograph.base.warning.Warning;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +27,7 @@ public record SeriesUsage(
     Map<String, Amount> unread,
     boolean knowsReads,
     boolean isCut,
-    List<String> warnings,
+    List<Warning> warnings,
     Map<String, Amount> metrics,
     Set<String> composite) {
 

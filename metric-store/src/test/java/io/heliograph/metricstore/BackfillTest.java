@@ -3,6 +3,7 @@ package io.heliograph.metricstore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.base.time.UnixNanos;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.metricstore.manifest.ManifestFile;
 import io.heliograph.metricstore.manifest.SeriesBudget;
@@ -66,9 +67,10 @@ class BackfillTest {
   private static List<String> warnings(StoreHarness harness, String metric, long start, long end) {
     Filter name = Filter.equal(Field.intrinsic("name"), Value.of(metric));
     SeriesQuery query = new SeriesQuery(name, start, end, Integer.MAX_VALUE, false);
-    return StoreHarness.read(harness.store(), TENANT, query, new PointModel())
-        .statistics()
-        .warnings();
+    return Warning.texts(
+        StoreHarness.read(harness.store(), TENANT, query, new PointModel())
+            .statistics()
+            .warnings());
   }
 
   /** 800 series pass a limit of 100, while 40 live series and another tenant keep their room. */

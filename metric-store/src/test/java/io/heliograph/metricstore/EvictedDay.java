@@ -1,6 +1,7 @@
 package io.heliograph.metricstore;
 
 import com.google.common.collect.Iterables;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.metricstore.manifest.Manifest;
 import io.heliograph.metricstore.manifest.ManifestFile;
 import io.heliograph.metricstore.state.BlockVerifier;
@@ -103,7 +104,7 @@ final class EvictedDay {
   }
 
   /** The warnings of a read of all data. */
-  List<String> warnings() {
+  List<Warning> warnings() {
     return StoreHarness.read(store(), TENANT, StoreHarness.everything(), new PointModel())
         .statistics()
         .warnings();

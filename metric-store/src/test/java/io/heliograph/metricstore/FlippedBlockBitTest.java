@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.heliograph.base.file.StorageException;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.metricstore.state.BlockVerifier;
 import io.heliograph.testkit.fs.FaultFileSystem;
 import java.io.IOException;
@@ -92,7 +93,7 @@ class FlippedBlockBitTest {
     Map<PointModel.Key, NavigableMap<Long, ByteString>> truth = harness.model(TENANT).series();
     assertThat(truth).as(description).containsAllEntriesOf(returned.series());
     if (!returned.series().equals(truth)) {
-      assertThat(answer.statistics().warnings())
+      assertThat(Warning.texts(answer.statistics().warnings()))
           .as(description)
           .anyMatch(warning -> warning.contains(String.valueOf(file.getFileName())));
     }

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.LogConsumer;
 import io.heliograph.ingestlog.LogConsumerContractTest;
@@ -66,14 +67,15 @@ class MetricStoreContractTest extends LogConsumerContractTest {
       @Override
       public List<String> missing(long startUnixNanos, long endUnixNanos) {
         SeriesQuery query = new SeriesQuery(Filter.ALL, startUnixNanos, endUnixNanos, 1, false);
-        return store
-            .readSeries(
-                TenantScope.all(TENANTS.getFirst()),
-                query,
-                StoreHarness.budget(),
-                (series, points) -> true)
-            .statistics()
-            .warnings();
+        return Warning.texts(
+            store
+                .readSeries(
+                    TenantScope.all(TENANTS.getFirst()),
+                    query,
+                    StoreHarness.budget(),
+                    (series, points) -> true)
+                .statistics()
+                .warnings());
       }
 
       @Override

@@ -8,6 +8,7 @@ import io.heliograph.base.file.DiskSpace;
 import io.heliograph.base.file.UnknownVersionException;
 import io.heliograph.base.log.LogPosition;
 import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.metricstore.block.BlockKind;
@@ -672,7 +673,7 @@ class MetricStoreTest {
     files.flipBit(first, 26 * 8);
     SeriesReadResult answer = read(Filter.ALL);
     assertThat(answer.statistics().complete()).isFalse();
-    assertThat(answer.statistics().warnings().getFirst())
+    assertThat(Warning.texts(answer.statistics().warnings()).getFirst())
         .contains(first.toString())
         .contains("offset 16");
     assertThat(harness.store().statistics().corruptBlocks()).isEqualTo(1);

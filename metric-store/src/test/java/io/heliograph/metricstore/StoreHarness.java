@@ -7,11 +7,11 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.heliograph.base.log.LogPosition;
 import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.base.warning.WarningKind;
 import io.heliograph.consumer.RowDeletion;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.Signal;
-import io.heliograph.metricstore.head.LimitEffect;
 import io.heliograph.metricstore.series.OtlpSeriesWriter;
 import io.heliograph.metricstore.series.Series;
 import io.heliograph.metricstore.series.SeriesPoints;
@@ -216,8 +216,7 @@ final class StoreHarness {
       MetricStore store, String tenant, SeriesQuery query) {
     PointModel returned = new PointModel();
     SeriesReadResult answer = read(store, tenant, query, returned);
-    assertThat(answer.statistics().warnings())
-        .allMatch(warning -> warning.startsWith(LimitEffect.WARNING_PREFIX));
+    assertThat(answer.statistics().warnings()).allMatch(WarningKind.INGEST_LIMIT::matches);
     assertThat(answer.seriesRead()).isEqualTo(returned.series().size());
     return returned.series();
   }

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.base.warning.Warning;
+import io.heliograph.base.warning.WarningKind;
 import io.heliograph.metricstore.read.SelectedSeries;
 import io.heliograph.metricstore.read.SeriesScan;
 import io.heliograph.metricstore.read.SummaryRequest;
@@ -46,7 +48,7 @@ class UnreadObjectTest {
   private final SealedUnit unit = day.evict();
 
   /** Every kind of read, each returning its warnings. */
-  private List<Supplier<List<String>>> reads() {
+  private List<Supplier<List<Warning>>> reads() {
     SeriesQuery all = StoreHarness.everything();
     ExemplarQuery ofTrace =
         new ExemplarQuery(Filter.ALL, new OtlpBytes(EvictedDay.TRACE), 0, END, 9);
@@ -92,7 +94,7 @@ class UnreadObjectTest {
         () -> scan((reader, series) -> reader.summaries(series, need)));
   }
 
-  private List<String> readResources() {
+  private List<Warning> readResources() {
     ResourceSeriesVisitor visitor =
         new ResourceSeriesVisitor() {
           @Override
@@ -109,7 +111,7 @@ class UnreadObjectTest {
         .warnings();
   }
 
-  private List<String> scan(BiConsumer<SeriesScan.Reader, SelectedSeries> action) {
+  private List<Warning> scan(BiConsumer<SeriesScan.Reader, SelectedSeries> action) {
     try (SeriesScan scan = day.store().scanSeries(TenantScope.all(TENANT), 0, END, budget())) {
       for (SelectedSeries series : scan.select(Filter.ALL)) {
         try (SeriesScan.Reader reader = scan.reader()) {
@@ -123,7 +125,7 @@ class UnreadObjectTest {
   /** The object store fails at each request of a read in turn. */
   @Test
   void read_thatLosesTheObjectStore_reportsItStopsRequestsAndLeavesNoState() {
-    for (Supplier<List<String>> read : reads()) {
+    for (Supplier<List<Warning>> read : reads()) {
       day.harness.restart();
       objects.requests.set(0);
       assertThat(read.get()).isEmpty();
@@ -135,7 +137,9 @@ class UnreadObjectTest {
         objects.requests.set(0);
         objects.isUnavailable = () -> objects.requests.get() >= first;
         assertThat(read.get())
-            .containsExactly("object " + FileObjects.key(unit) + " can't be read: away");
+            .containsExactly(
+                WarningKind.UNREADABLE.warning(
+                    "object " + FileObjects.key(unit) + " can't be read: away"));
         assertThat(objects.requests).hasValue(first);
         objects.isUnavailable = () -> false;
         assertThat(read.get()).isEmpty();

@@ -2,6 +2,7 @@ package io.heliograph.retention;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.heliograph.base.warning.Warning;
 import java.util.List;
 
 /** Rejects partial results: the data that a read has missed may be data that a rule keeps. */
@@ -13,9 +14,9 @@ final class CompleteReads {
    * @param gaps the warnings that are tolerated, because the frames of a gap will never arrive
    * @throws io.grpc.StatusRuntimeException UNAVAILABLE if there is another warning
    */
-  static void require(List<String> warnings, List<String> gaps) {
+  static void require(List<Warning> warnings, List<Warning> gaps) {
     if (!gaps.containsAll(warnings)) {
-      throw failure(String.join("; ", warnings));
+      throw failure(Warning.join(warnings));
     }
   }
 

@@ -185,7 +185,7 @@ final class ShardRetention {
     List<Blocker> blockers = new ArrayList<>();
     call.shards()
         .warnings()
-        .forEach(missing -> blockers.add(new Blocker(missing, Remedy.START_SHARD)));
+        .forEach(missing -> blockers.add(new Blocker(missing.text(), Remedy.START_SHARD)));
     for (Partial<State> shard : states.get().list()) {
       shard.value().olderServers.forEach(name -> blockers.add(tooOld("server " + name)));
     }

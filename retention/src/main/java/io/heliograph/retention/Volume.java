@@ -1,6 +1,7 @@
 package io.heliograph.retention;
 
 import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.metricstore.MetricStoreStatistics;
 import io.heliograph.metricstore.SeriesUsage;
 import io.heliograph.query.call.Call;
@@ -72,7 +73,8 @@ record Volume(long items, long sizeBytes, TimeRange stored) {
     };
   }
 
-  private static Volume of(TimeRange range, PageUsage usage, StorageTotals all, List<String> gaps) {
+  private static Volume of(
+      TimeRange range, PageUsage usage, StorageTotals all, List<Warning> gaps) {
     CompleteReads.require(usage.warnings(), gaps);
     return new Volume(
         usage.services().stream().mapToLong(PageUsage.OfService::rows).sum(),

@@ -5,6 +5,7 @@ import io.heliograph.base.log.LogEnds;
 import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.consumer.PageStoreConsumer;
 import io.heliograph.consumer.PublishedFrames;
 import io.heliograph.ingestlog.Signal;
@@ -662,7 +663,7 @@ public final class TraceStore implements AutoCloseable {
   }
 
   /** Returns warnings for the ingest log gaps that affect a read of the range. */
-  public List<String> gapWarnings(TimeRange range) {
+  public List<Warning> gapWarnings(TimeRange range) {
     return consumer.gapWarnings(range);
   }
 

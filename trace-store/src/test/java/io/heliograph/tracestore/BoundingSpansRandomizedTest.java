@@ -8,6 +8,7 @@ import com.google.common.primitives.Longs;
 import com.google.protobuf.ByteString;
 import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.storage.aggregate.Aggregation;
 import io.heliograph.storage.budget.Attempt;
 import io.heliograph.storage.budget.MemoryBudget;
@@ -166,7 +167,7 @@ class BoundingSpansRandomizedTest {
         send(store, TracesData.newBuilder().addResourceSpans(spans(0, List.of(span))).build());
         store.pass(Duration.ofDays(1));
       }
-      List<String> warning = List.of(Attempt.WITHOUT_DISTANT_SPANS);
+      List<Warning> warning = List.of(Attempt.WITHOUT_DISTANT_SPANS);
       Duration tiny = Duration.ofNanos(1_000);
 
       assertThat(end(store, tiny, true, warning)).isBetween(BASE + 500 * SECOND, BASE + HOUR);
@@ -178,7 +179,7 @@ class BoundingSpansRandomizedTest {
 
   /** The end of the only trace, as a join of its first minute sees it. */
   private static long end(
-      TestStore store, Duration limit, boolean isAttempt, List<String> warnings) {
+      TestStore store, Duration limit, boolean isAttempt, List<Warning> warnings) {
     JoinScan scan = scan(new TimeRange(BASE, BASE + 60 * SECOND), Filter.ALL, ROOTS);
     Map<TraceId, Fields> found = new ConcurrentHashMap<>();
     var limits = new SearchBudget.Limits(limit, Long.MAX_VALUE, Long.MAX_VALUE, 1 << 26);

@@ -4,6 +4,7 @@ import static io.heliograph.tracestore.TestStore.TENANT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.deletion.DeletedRows;
 import io.heliograph.storage.filter.Field;
@@ -149,10 +150,11 @@ class EvictedSpansRandomizedTest {
         budget ->
             new Answer(
                 "",
-                spans()
-                    .slowest(TenantScope.all(TENANT), range, filter, 5, budget)
-                    .outcome()
-                    .warnings()));
+                Warning.texts(
+                    spans()
+                        .slowest(TenantScope.all(TENANT), range, filter, 5, budget)
+                        .outcome()
+                        .warnings())));
     addQuery(
         "services", budget -> answer(spans().services(TenantScope.all(TENANT), range, budget)));
     addQuery(
@@ -172,20 +174,22 @@ class EvictedSpansRandomizedTest {
         budget ->
             new Answer(
                 "",
-                spans()
-                    .attributeKeys(TenantScope.all(TENANT), range, filter, budget)
-                    .outcome()
-                    .warnings()));
+                Warning.texts(
+                    spans()
+                        .attributeKeys(TenantScope.all(TENANT), range, filter, budget)
+                        .outcome()
+                        .warnings())));
     addQuery(
         "graph",
         budget ->
             new Answer(
                 "",
-                spans()
-                    .red(TenantScope.all(TENANT), budget)
-                    .serviceGraph(Optional.empty(), range)
-                    .outcome()
-                    .warnings()));
+                Warning.texts(
+                    spans()
+                        .red(TenantScope.all(TENANT), budget)
+                        .serviceGraph(Optional.empty(), range)
+                        .outcome()
+                        .warnings())));
     addQuery(
         "usage",
         budget -> {
@@ -193,7 +197,7 @@ class EvictedSpansRandomizedTest {
               spans().usage(TenantScope.all(TENANT), range, PageUsageReader.SAMPLED_PAGES, budget);
           return new Answer(
               usage.services().stream().mapToLong(PageUsage.OfService::rows).sum(),
-              usage.warnings());
+              Warning.texts(usage.warnings()));
         });
     addQuery(
         "join",
@@ -202,7 +206,7 @@ class EvictedSpansRandomizedTest {
           JoinScan scan = new JoinScan(range, Filter.ALL, NeededSpans.ALL, Projection.NONE);
           var tables = JoinedTables.to(table -> rows.addAndGet(table.visible().count()));
           ReadOutcome outcome = spans().join(TenantScope.all(TENANT), scan, budget, tables);
-          return new Answer(rows.get(), outcome.warnings());
+          return new Answer(rows.get(), Warning.texts(outcome.warnings()));
         });
     addQuery(
         "scan",
@@ -216,7 +220,7 @@ class EvictedSpansRandomizedTest {
                       scan,
                       budget,
                       page -> rows.addAndGet(page.inRange().count()));
-          return new Answer(rows.get(), outcome.warnings());
+          return new Answer(rows.get(), Warning.texts(outcome.warnings()));
         });
   }
 
@@ -227,13 +231,14 @@ class EvictedSpansRandomizedTest {
           ByteArrayOutputStream bytes = new ByteArrayOutputStream();
           TraceRead read = spans().trace(TenantScope.all(TENANT), id, budget, bytes::write);
           return new Answer(
-              Set.copyOf(SentSpan.parse(bytes.toByteArray())), read.outcome().warnings());
+              Set.copyOf(SentSpan.parse(bytes.toByteArray())),
+              Warning.texts(read.outcome().warnings()));
         });
     addQuery(
         "skeleton",
         budget -> {
           TraceRead read = spans().skeleton(TenantScope.all(TENANT), id, true, budget, part -> {});
-          return new Answer(read.spanCount(), read.outcome().warnings());
+          return new Answer(read.spanCount(), Warning.texts(read.outcome().warnings()));
         });
     addQuery(
         "tree",
@@ -246,7 +251,7 @@ class EvictedSpansRandomizedTest {
                       List.of(id),
                       budget,
                       tree -> found.add(tree.traceId()));
-          return new Answer(found, outcome.warnings());
+          return new Answer(found, Warning.texts(outcome.warnings()));
         });
   }
 
@@ -255,11 +260,12 @@ class EvictedSpansRandomizedTest {
   }
 
   private static Answer answer(TraceSearchResult result) {
-    return new Answer(List.of(result.traces(), result.nextCursor()), result.outcome().warnings());
+    return new Answer(
+        List.of(result.traces(), result.nextCursor()), Warning.texts(result.outcome().warnings()));
   }
 
   private static Answer answer(Listing<?> listing) {
-    return new Answer(Set.copyOf(listing.entries()), listing.outcome().warnings());
+    return new Answer(Set.copyOf(listing.entries()), Warning.texts(listing.outcome().warnings()));
   }
 
   /** With this many traces the store caches outlines, which a failed read must not corrupt. */

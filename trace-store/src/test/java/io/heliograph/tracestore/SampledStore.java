@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.storage.Retention;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Field;
@@ -58,7 +59,11 @@ final class SampledStore implements AutoCloseable {
    * @param pages the number of pages that a scan has
    */
   record Found(
-      Map<Sent, Long> weights, long weightMax, boolean isExact, int pages, List<String> warnings) {}
+      Map<Sent, Long> weights,
+      long weightMax,
+      boolean isExact,
+      int pages,
+      List<Warning> warnings) {}
 
   final ThinnedStore thinned;
   final TestStore store;

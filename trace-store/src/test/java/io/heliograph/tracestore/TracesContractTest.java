@@ -1,6 +1,7 @@
 package io.heliograph.tracestore;
 
 import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.LogConsumer;
 import io.heliograph.ingestlog.LogConsumerContractTest;
@@ -110,9 +111,10 @@ class TracesContractTest extends LogConsumerContractTest {
 
     @Override
     public List<String> missing(long startUnixNanos, long endUnixNanos) {
-      return search(TENANTS.getFirst(), new TimeRange(startUnixNanos, endUnixNanos))
-          .outcome()
-          .warnings();
+      return Warning.texts(
+          search(TENANTS.getFirst(), new TimeRange(startUnixNanos, endUnixNanos))
+              .outcome()
+              .warnings());
     }
 
     @Override

@@ -4,11 +4,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.base.Ascii;
+import io.heliograph.api.text.ReleasedWarnings;
+import io.heliograph.api.v1.WarningKind;
 import io.heliograph.bench.pages.Problem.Kind;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,11 +37,6 @@ record RecordedRequest(
     long endMillis) {
 
   static final int NO_RESPONSE = 0;
-
-  /**
-   * A repetition of generated data restarts its counters, which PromQL reports. None is missing.
-   */
-  private static final String RESTARTED_COUNTER = "start time that overlaps";
 
   private static final Set<String> PROMQL_TYPES = Set.of("scalar", "string", "vector", "matrix");
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -89,26 +87,31 @@ record RecordedRequest(
     }
     // The statistics of a PromQL result are only its cost; a warning says that it may be wrong.
     if (PROMQL_TYPES.contains(result.path("type").asText())) {
-      return result
-          .path("warnings")
-          .valueStream()
-          .map(JsonNode::asText)
-          .filter(warning -> !warning.contains(RESTARTED_COUNTER))
-          .findFirst();
+      // A repetition of generated data restarts its counters, which an annotation reports.
+      return firstWarningExcept(result, WarningKind.WARNING_KIND_ANNOTATION);
     }
     JsonNode statistics = result.path("statistics");
     // Only a warning says that an estimate lacks data. A smaller sample lacks none.
     if (statistics.has("estimate") && !statistics.path("complete").asBoolean()) {
-      return statistics
-          .path("warnings")
-          .valueStream()
-          .map(JsonNode::asText)
-          .filter(warning -> !warning.contains("sample"))
-          .findFirst();
+      return firstWarningExcept(
+          statistics, WarningKind.WARNING_KIND_SAMPLED, WarningKind.WARNING_KIND_SAMPLE_REDUCED);
     }
     return statistics.path("complete").asBoolean() && !statistics.has("covered")
         ? Optional.empty()
         : Optional.of(covered(statistics) + statistics.path("warnings"));
+  }
+
+  private static Optional<String> firstWarningExcept(JsonNode message, WarningKind... harmless) {
+    Map<String, WarningKind> sent = new HashMap<>();
+    message
+        .path("warningKinds")
+        .forEachEntry((text, kind) -> sent.put(text, WarningKind.valueOf(kind.asText())));
+    return message
+        .path("warnings")
+        .valueStream()
+        .map(JsonNode::asText)
+        .filter(text -> !Set.of(harmless).contains(ReleasedWarnings.kind(text, sent)))
+        .findFirst();
   }
 
   private static String covered(JsonNode statistics) {

@@ -85,7 +85,7 @@ final class PageLoadTest {
   void promql_isJudgedByItsWarnings() {
     String query = "MetricService/Query";
     String restarted =
-        "{'type':'vector','statistics':{},'warnings':['sample has start time that overlaps']}";
+        "{'type':'vector','statistics':{},'warnings':['overlap'],'warningKinds':{'overlap':'WARNING_KIND_ANNOTATION'}}";
 
     assertThat(response(query, 200, restarted).problem()).isEmpty();
     assertThat(

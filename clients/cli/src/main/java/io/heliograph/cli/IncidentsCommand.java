@@ -161,7 +161,11 @@ final class IncidentsCommand extends ServerCommand {
         page -> page.list(IncidentView.list(incidents).withTotal(found.getTotal())));
     found.getWarningsList().forEach(output.notices()::print);
     if (incidents.isEmpty()) {
-      output.notices().print(Completeness.nothing("no incidents", found.getWarningsList()));
+      output
+          .notices()
+          .print(
+              Completeness.nothing(
+                  "no incidents", found.getWarningsList(), found.getWarningKindsMap()));
     }
     training(client).forEach(output.notices()::print);
     return ExitStatus.found(!incidents.isEmpty());

@@ -145,7 +145,9 @@ final class MetricsCommand extends ServerCommand {
           .notices()
           .print(
               Completeness.nothing(
-                  "no metric or series matches: " + expression, response.getWarningsList()));
+                  "no metric or series matches: " + expression,
+                  response.getWarningsList(),
+                  response.getWarningKindsMap()));
     }
     response.getWarningsList().forEach(output.notices()::print);
     response.getInfosList().forEach(output.notices()::print);

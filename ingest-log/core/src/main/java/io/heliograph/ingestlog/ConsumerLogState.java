@@ -3,6 +3,7 @@ package io.heliograph.ingestlog;
 import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.base.log.LogTime;
+import io.heliograph.base.warning.Warning;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -117,7 +118,7 @@ public final class ConsumerLogState {
    *
    * @param endUnixNanos end of the range, exclusive
    */
-  public List<String> missing(long startUnixNanos, long endUnixNanos) {
+  public List<Warning> missing(long startUnixNanos, long endUnixNanos) {
     return missing.between(startUnixNanos, endUnixNanos);
   }
 
@@ -128,7 +129,7 @@ public final class ConsumerLogState {
    *
    * @param retention zero for no limit
    */
-  public List<String> missing(long startUnixNanos, long endUnixNanos, Duration retention) {
+  public List<Warning> missing(long startUnixNanos, long endUnixNanos, Duration retention) {
     if (retention.isZero() || gaps().isEmpty()) {
       return missing(startUnixNanos, endUnixNanos);
     }

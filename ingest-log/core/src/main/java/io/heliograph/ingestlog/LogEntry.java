@@ -4,7 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.heliograph.base.encoding.CorruptBytesException;
 import io.heliograph.base.log.LogPosition;
-import java.util.Arrays;
+import io.heliograph.base.warning.Warning;
+import io.heliograph.base.warning.WarningKind;
 
 /** A reader's next entry in a partition. */
 public sealed interface LogEntry {
@@ -88,9 +89,10 @@ public sealed interface LogEntry {
       this.description = description;
     }
 
-    /** Whether a query's warning reports a gap. */
-    public static boolean isReportedBy(String warning) {
-      return Arrays.stream(values()).anyMatch(one -> warning.contains(one.description + ": "));
+    /** The warning of a query that a gap affects. */
+    Warning warning(String detail) {
+      WarningKind kind = this == DEAD_LETTERED ? WarningKind.DEAD_LETTERED : WarningKind.DATA_LOST;
+      return kind.warning(description + ": " + detail);
     }
 
     /** The code of this reason on disk; it never changes. */

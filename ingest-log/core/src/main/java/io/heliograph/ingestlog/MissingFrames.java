@@ -3,6 +3,7 @@ package io.heliograph.ingestlog;
 import com.google.common.collect.Iterables;
 import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.ingestlog.LogEntry.Gap;
 import io.heliograph.ingestlog.LogEntry.GapReason;
 import java.time.Duration;
@@ -127,12 +128,12 @@ final class MissingFrames {
     gaps = gaps.stream().filter(gap -> gap.beforeUnixNanos() >= beforeUnixNanos).toList();
   }
 
-  List<String> between(long startUnixNanos, long endUnixNanos) {
+  List<Warning> between(long startUnixNanos, long endUnixNanos) {
     return gaps.stream()
         .filter(gap ->
             gap.beforeUnixNanos() >= startUnixNanos
                 && gap.afterUnixNanos() - LATENESS_NANOS < endUnixNanos)
-        .map(gap -> gap.reason().description() + ": " + gap.detail())
+        .map(gap -> gap.reason().warning(gap.detail()))
         .distinct()
         .toList();
   }

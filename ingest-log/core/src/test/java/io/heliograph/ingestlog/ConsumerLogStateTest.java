@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.warning.Warning;
+import io.heliograph.base.warning.WarningKind;
 import io.heliograph.ingestlog.LogEntry.Gap;
 import io.heliograph.ingestlog.LogEntry.GapReason;
 import java.time.Duration;
@@ -55,7 +57,8 @@ class ConsumerLogStateTest {
     assertThat(log.gaps()).containsExactly(gap(0, 10, 11, 5 * HOUR, 6 * HOUR));
     assertThat(log.missing(9 * HOUR, 10 * HOUR)).isEmpty();
     assertThat(log.missing(0, 4 * HOUR)).isEmpty();
-    assertThat(log.missing(5 * HOUR, 5 * HOUR + 1)).containsExactly("corrupt ingest log: file 10");
+    assertThat(Warning.texts(log.missing(5 * HOUR, 5 * HOUR + 1)))
+        .containsExactly("corrupt ingest log: file 10");
   }
 
   @Test
@@ -134,9 +137,13 @@ class ConsumerLogStateTest {
       ConsumerLogState read = ConsumerLogState.decode(new ByteInput(out.toByteArray()));
 
       assertThat(read.gaps()).isEqualTo(state.gaps());
-      assertThat(read.missing(0, 2 * HOUR)).hasSize(1).allMatch(GapReason::isReportedBy);
+      assertThat(read.missing(0, 2 * HOUR))
+          .extracting(Warning::kind)
+          .containsExactly(
+              reason == GapReason.DEAD_LETTERED
+                  ? WarningKind.DEAD_LETTERED
+                  : WarningKind.DATA_LOST);
     }
-    assertThat(GapReason.isReportedBy(ConsumerAgent.behindWarning("logs"))).isFalse();
   }
 
   @Test
@@ -178,7 +185,7 @@ class ConsumerLogStateTest {
     log.missing(truncated(5, 6, "declared", Gap.ALL_HISTORY, HOUR + 10));
     log.missing(new Gap(0, 7, 8, GapReason.DEAD_LETTERED, "file", HOUR + 1, HOUR + 1));
 
-    assertThat(log.missing(HOUR + 5, 2 * HOUR))
+    assertThat(Warning.texts(log.missing(HOUR + 5, 2 * HOUR)))
         .containsExactly("no longer in the ingest log: declared");
   }
 

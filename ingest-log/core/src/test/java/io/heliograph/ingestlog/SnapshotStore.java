@@ -5,6 +5,7 @@ import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.base.file.DurableFiles;
 import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.base.log.LogPosition;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.ingestlog.LogConsumerContractTest.OpenStore;
 import io.heliograph.ingestlog.retry.JoinedRequests;
 import io.heliograph.ingestlog.retry.RetryFilter;
@@ -155,7 +156,7 @@ public final class SnapshotStore implements LogConsumer, OpenStore {
 
   @Override
   public List<String> missing(long startUnixNanos, long endUnixNanos) {
-    return log.missing(startUnixNanos, endUnixNanos);
+    return Warning.texts(log.missing(startUnixNanos, endUnixNanos));
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.heliograph.logindex.pattern;
 
 import com.google.common.collect.Maps;
+import io.heliograph.base.warning.WarningKind;
 import io.heliograph.logindex.result.ResultStatistics;
 import io.heliograph.logindex.search.BatchBuilder;
 import io.heliograph.logindex.search.FoundRecord;
@@ -97,7 +98,8 @@ public record PartialPatterns(
     return samplingInterval == 1 || sampledRecords > 0
         ? result
         : result.withWarning(
-            "counts of records below warning severity are estimated from a sample of one in "
-                + samplingInterval);
+            WarningKind.SAMPLED.warning(
+                "counts of records below warning severity are estimated from a sample of one in "
+                    + samplingInterval));
   }
 }

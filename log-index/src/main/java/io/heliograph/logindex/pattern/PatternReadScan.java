@@ -1,6 +1,7 @@
 package io.heliograph.logindex.pattern;
 
 import com.google.common.primitives.Ints;
+import io.heliograph.base.warning.WarningKind;
 import io.heliograph.logindex.pattern.PatternCounts.Role;
 import io.heliograph.logindex.result.Aggregated;
 import io.heliograph.logindex.result.ResultStatistics;
@@ -80,7 +81,7 @@ public final class PatternReadScan {
     boolean usesSummaries = needsSummaries(query) || needsSummaries(earlier);
     Aggregated<PatternCounts> before =
         count(earlier, usesSummaries, MessageExtent.FIRST_LINES, Role.BASELINE);
-    if (before.statistics().warnings().stream().anyMatch(Attempt::isReason)) {
+    if (before.statistics().warnings().stream().anyMatch(WarningKind.ATTEMPT_ENDED::matches)) {
       // The patterns of the unread part of the baseline would look new.
       throw budget.stopAttempt();
     }

@@ -1,5 +1,7 @@
 package io.heliograph.logindex.result;
 
+import io.heliograph.base.warning.Warning;
+import io.heliograph.base.warning.WarningKind;
 import io.heliograph.storage.budget.SearchStatistics;
 import io.heliograph.storage.budget.Truncation;
 import io.heliograph.storage.estimate.Read;
@@ -21,7 +23,7 @@ import java.util.stream.Stream;
  */
 public record ResultStatistics(
     boolean complete,
-    List<String> warnings,
+    List<Warning> warnings,
     SearchStatistics cost,
     Optional<Truncation> truncation,
     Optional<SampledRows> sample) {
@@ -31,7 +33,7 @@ public record ResultStatistics(
     truncation = truncation.isPresent() ? truncation : Truncation.of(warnings);
   }
 
-  public ResultStatistics(boolean complete, List<String> warnings, SearchStatistics cost) {
+  public ResultStatistics(boolean complete, List<Warning> warnings, SearchStatistics cost) {
     this(complete, warnings, cost, Optional.empty(), Optional.empty());
   }
 
@@ -50,15 +52,16 @@ public record ResultStatistics(
     return sampledRecords == 0
         ? this
         : withWarning(
-            String.format(
-                Locale.ROOT,
-                "counts are estimated from a sample of %,d records, and rare entries may be"
-                    + " missing; narrow the query or request exact counts",
-                sampledRecords));
+            WarningKind.SAMPLED.warning(
+                String.format(
+                    Locale.ROOT,
+                    "counts are estimated from a sample of %,d records, and rare entries may be"
+                        + " missing; narrow the query or request exact counts",
+                    sampledRecords)));
   }
 
   /** Returns a copy with an additional warning that does not affect completeness. */
-  public ResultStatistics withWarning(String warning) {
+  public ResultStatistics withWarning(Warning warning) {
     return new ResultStatistics(
         complete,
         Stream.concat(warnings.stream(), Stream.of(warning)).toList(),
@@ -69,7 +72,8 @@ public record ResultStatistics(
 
   /** Returns a copy with an additional warning, flagged as incomplete. */
   public ResultStatistics withIncompleteWarning(String warning) {
-    return new ResultStatistics(false, withWarning(warning).warnings(), cost, truncation, sample);
+    return new ResultStatistics(
+        false, withWarning(Warning.other(warning)).warnings(), cost, truncation, sample);
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.heliograph.logindex.search;
 
 import io.heliograph.base.log.LogEnds;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.logindex.record.RecordIndexedFields;
 import io.heliograph.logindex.record.RecordPage;
 import io.heliograph.logindex.result.Aggregated;
@@ -61,7 +62,7 @@ public final class RecordSource {
   private final SearchBudget budget;
   private final LogEnds seen;
   private final LogEnds visible;
-  private final Set<String> exhausted;
+  private final Set<Warning> exhausted;
 
   /** The records that the read did not get from summaries; null for all. */
   private final @Nullable RestOfPages rest;
@@ -113,7 +114,7 @@ public final class RecordSource {
       RestOfPages uncovered = summaries.get();
       return uncovered.hasRollups() ? new RecordSource(this, uncovered) : this;
     } catch (SearchBudgetExceededException e) {
-      exhausted.add(String.valueOf(e.getMessage()));
+      exhausted.add(Warning.of(e));
       return new RecordSource(this, new RestOfPages(Candidates.NONE, TimeRange.ALL));
     }
   }
@@ -136,20 +137,20 @@ public final class RecordSource {
       part.run();
       return true;
     } catch (SearchBudgetExceededException e) {
-      exhausted.add(String.valueOf(e.getMessage()));
+      exhausted.add(Warning.of(e));
       return false;
     }
   }
 
   /** The reason why a phase of the read ended early; empty if none did. */
-  public Optional<String> exhausted() {
+  public Optional<Warning> exhausted() {
     return exhausted.stream().findFirst();
   }
 
   /** The read's warnings and statistics so far. */
   public ResultStatistics statistics() {
-    List<String> warnings = new ArrayList<>();
-    exhausted.forEach(reason -> warnings.add("the search ended early: " + reason));
+    List<Warning> warnings = new ArrayList<>();
+    exhausted.forEach(reason -> warnings.add(reason.prefixed("the search ended early: ")));
     warnings.addAll(snapshot.missing());
     return new ResultStatistics(
         warnings.isEmpty(),

@@ -1,5 +1,6 @@
 package io.heliograph.logindex.search;
 
+import io.heliograph.base.warning.Warning;
 import io.heliograph.logindex.record.RecordIndexedFields;
 import io.heliograph.logindex.result.Aggregated;
 import io.heliograph.logindex.result.SeverityRange;
@@ -146,7 +147,7 @@ public final class SampledReads {
 
   private <A extends Accumulator<MatchedPage, A>> Aggregated<A> fromSample(
       RecordQuery query, Sampling sampling, Supplier<A> factory) {
-    List<String> warnings = new ArrayList<>();
+    List<Warning> warnings = new ArrayList<>();
     long rows = 2 * sampling.records();
     Function<Aggregated<A>, Read<Aggregated<A>>> read = found -> found.statistics().read(found);
     Aggregated<A> found =

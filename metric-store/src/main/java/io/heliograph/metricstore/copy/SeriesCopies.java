@@ -1,5 +1,6 @@
 package io.heliograph.metricstore.copy;
 
+import io.heliograph.base.warning.Warning;
 import io.heliograph.metricstore.head.PartDictionary;
 import io.heliograph.metricstore.index.PartKind;
 import io.heliograph.metricstore.index.SeriesIndex;
@@ -38,7 +39,7 @@ public final class SeriesCopies implements SeriesIndex {
       PartKind.all().stream().map(PartDictionary::new).toList();
   private final List<Copy> copies = new ArrayList<>();
   private final SeriesOfParts postings = new SeriesOfParts();
-  private final Set<String> warnings = new LinkedHashSet<>();
+  private final Set<Warning> warnings = new LinkedHashSet<>();
   private final Reservation memory;
   private long pointBytes;
 
@@ -78,11 +79,11 @@ public final class SeriesCopies implements SeriesIndex {
   }
 
   /** Adds reasons why the copies are incomplete. */
-  public void warn(Collection<String> reasons) {
+  public void warn(Collection<Warning> reasons) {
     warnings.addAll(reasons);
   }
 
-  public List<String> warnings() {
+  public List<Warning> warnings() {
     return List.copyOf(warnings);
   }
 

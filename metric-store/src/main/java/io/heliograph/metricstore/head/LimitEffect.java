@@ -2,6 +2,8 @@ package io.heliograph.metricstore.head;
 
 import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.warning.Warning;
+import io.heliograph.base.warning.WarningKind;
 import io.heliograph.metricstore.series.Metric;
 import io.heliograph.metricstore.series.MetricType;
 import io.heliograph.metricstore.series.OtlpBytes;
@@ -19,7 +21,7 @@ import java.util.stream.Stream;
 public record LimitEffect(Optional<Metric> metric, boolean isOverflow) {
 
   /** The start of every warning. */
-  public static final String WARNING_PREFIX = "cardinality limit reached: ";
+  private static final String WARNING_PREFIX = "cardinality limit reached: ";
 
   private static final int NAMED_WARNINGS_MAX = 5;
 
@@ -51,24 +53,27 @@ public record LimitEffect(Optional<Metric> metric, boolean isOverflow) {
    * Describes effects for a query's response. The warnings have no times or counts, because a rule
    * holds its alerts whenever it sees a new warning.
    */
-  public static List<String> warnings(Collection<LimitEffect> effects) {
-    List<String> all = effects.stream().map(LimitEffect::warning).distinct().sorted().toList();
+  public static List<Warning> warnings(Collection<LimitEffect> effects) {
+    List<Warning> all = effects.stream().map(LimitEffect::warning).distinct().sorted().toList();
     return all.size() <= NAMED_WARNINGS_MAX
         ? all
         : Stream.concat(
                 all.stream().limit(NAMED_WARNINGS_MAX),
-                Stream.of(WARNING_PREFIX + "further metrics are affected"))
+                Stream.of(
+                    WarningKind.INGEST_LIMIT.warning(
+                        WARNING_PREFIX + "further metrics are affected")))
             .toList();
   }
 
-  private String warning() {
-    return "%spoints of new series of %s were %s"
-        .formatted(
-            WARNING_PREFIX,
-            metric.map(Metric::name).orElse("some metrics"),
-            isOverflow
-                ? "added to an overflow series, so only totals are correct"
-                : "dropped, so series may be missing");
+  private Warning warning() {
+    return WarningKind.INGEST_LIMIT.warning(
+        "%spoints of new series of %s were %s"
+            .formatted(
+                WARNING_PREFIX,
+                metric.map(Metric::name).orElse("some metrics"),
+                isOverflow
+                    ? "added to an overflow series, so only totals are correct"
+                    : "dropped, so series may be missing"));
   }
 
   void encode(ByteOutput out) {

@@ -9,6 +9,8 @@ import com.google.common.collect.RangeSet;
 import com.google.common.collect.TreeRangeSet;
 import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.warning.Warning;
+import io.heliograph.base.warning.WarningKind;
 import io.heliograph.metricstore.series.Metric;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.search.TimeRange;
@@ -51,8 +53,9 @@ public final class Omissions {
   public static final String HELD_SAMPLE = "held_sample";
 
   /** It has no times or counts, like the warnings of {@link LimitEffect}. */
-  public static final String HELD_SAMPLES_WARNING =
-      "held samples of Prometheus replicas were dropped, so series may have gaps";
+  public static final Warning HELD_SAMPLES_WARNING =
+      WarningKind.INGEST_LIMIT.warning(
+          "held samples of Prometheus replicas were dropped, so series may have gaps");
 
   /** Limits the number and length of a tenant's tracked names, because exporters control them. */
   private static final int NAMES_MAX = 1_000;

@@ -1,6 +1,8 @@
 package io.heliograph.metricstore.read;
 
 import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.warning.Warning;
+import io.heliograph.base.warning.WarningKind;
 import io.heliograph.metricstore.block.BlockReader;
 import io.heliograph.metricstore.block.PointScan;
 import io.heliograph.metricstore.deletion.DeletedPoints;
@@ -53,7 +55,9 @@ final class HeldBlocks {
     count = held.size() + view.generations().size();
     view.corrupt().stream()
         .filter(this::overlaps)
-        .forEach(entry -> session.warn("corrupt block quarantined: " + entry.fileName()));
+        .forEach(entry ->
+            session.warn(
+                WarningKind.UNREADABLE.warning("corrupt block quarantined: " + entry.fileName())));
     List<ReadSource> sources = new ArrayList<>();
     for (OpenBlock block : view.sealed()) {
       if (overlaps(block.entry()) && hasTimeFor(block)) {
@@ -118,7 +122,7 @@ final class HeldBlocks {
       }
       return true;
     } catch (SearchBudgetExceededException e) {
-      session.warn(String.valueOf(e.getMessage()));
+      session.warn(Warning.of(e));
       return false;
     }
   }

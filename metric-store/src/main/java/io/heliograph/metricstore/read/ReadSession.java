@@ -2,6 +2,7 @@ package io.heliograph.metricstore.read;
 
 import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.base.tenant.ServiceScope;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.metricstore.copy.SeriesCopies;
 import io.heliograph.metricstore.index.SeriesIndex;
 import io.heliograph.metricstore.index.SeriesSelector;
@@ -61,7 +62,7 @@ public final class ReadSession implements AutoCloseable {
   /** Reports why results for {@code [startUnixNanos, endUnixNanos)} may be incomplete. */
   @FunctionalInterface
   public interface GapWarnings {
-    List<String> in(long startUnixNanos, long endUnixNanos);
+    List<Warning> in(long startUnixNanos, long endUnixNanos);
   }
 
   private final ServiceScope scope;
@@ -214,7 +215,7 @@ public final class ReadSession implements AutoCloseable {
     try {
       part.run();
     } catch (SearchBudgetExceededException e) {
-      warn(String.valueOf(e.getMessage()));
+      warn(Warning.of(e));
     } catch (CorruptFileException e) {
       warnings.corrupt(e);
     }
@@ -245,7 +246,7 @@ public final class ReadSession implements AutoCloseable {
   }
 
   /** Flags the result as incomplete. */
-  void warn(String reason) {
+  void warn(Warning reason) {
     warnings.add(reason);
   }
 
@@ -277,7 +278,7 @@ public final class ReadSession implements AutoCloseable {
   }
 
   public ReadStatistics statistics() {
-    List<String> reasons = warnings.all();
+    List<Warning> reasons = warnings.all();
     return new ReadStatistics(
         reasons.isEmpty(),
         reasons,

@@ -1,5 +1,6 @@
 package io.heliograph.metricstore.read;
 
+import io.heliograph.base.warning.Warning;
 import java.util.List;
 
 /**
@@ -15,7 +16,7 @@ import java.util.List;
  */
 public record ReadStatistics(
     boolean complete,
-    List<String> warnings,
+    List<Warning> warnings,
     int blocksSearched,
     long pointsRead,
     long pagesRead,

@@ -1,6 +1,7 @@
 package io.heliograph.metricstore.read;
 
 import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.metricstore.block.BlockReader;
 import io.heliograph.storage.remote.RemoteReadException;
 import java.util.LinkedHashSet;
@@ -13,7 +14,7 @@ import java.util.function.Consumer;
 final class ReadWarnings {
 
   private final Consumer<CorruptFileException> corruption;
-  private final Set<String> reasons = new LinkedHashSet<>();
+  private final Set<Warning> reasons = new LinkedHashSet<>();
 
   /** Evicted blocks that could not be fetched. No thread of this read retries them. */
   private final Set<BlockReader> unreachable = ConcurrentHashMap.newKeySet();
@@ -25,16 +26,16 @@ final class ReadWarnings {
     this.corruption = corruption;
   }
 
-  synchronized void add(String reason) {
+  synchronized void add(Warning reason) {
     reasons.add(reason);
   }
 
-  synchronized List<String> all() {
+  synchronized List<Warning> all() {
     return List.copyOf(reasons);
   }
 
   void corrupt(CorruptFileException e) {
-    add(String.valueOf(e.getMessage()));
+    add(Warning.of(e));
     corruption.accept(e);
   }
 

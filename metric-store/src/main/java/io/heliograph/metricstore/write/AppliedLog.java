@@ -2,6 +2,7 @@ package io.heliograph.metricstore.write;
 
 import com.google.common.collect.Streams;
 import io.heliograph.base.log.LogPosition;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.ingestlog.ConsumerLogState;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
@@ -321,9 +322,9 @@ public final class AppliedLog {
    * Returns warnings if points in {@code [startUnixNanos, endUnixNanos)} may be missing.
    * Thread-safe.
    */
-  public List<String> gapWarnings(long startUnixNanos, long endUnixNanos) {
-    List<String> gapWarnings = new ArrayList<>(log.missing(startUnixNanos, endUnixNanos));
-    backlogs.values().forEach(backlog -> gapWarnings.add(backlog.reason));
+  public List<Warning> gapWarnings(long startUnixNanos, long endUnixNanos) {
+    List<Warning> gapWarnings = new ArrayList<>(log.missing(startUnixNanos, endUnixNanos));
+    backlogs.values().forEach(backlog -> gapWarnings.add(Warning.other(backlog.reason)));
     return gapWarnings;
   }
 }

@@ -16,9 +16,4 @@ public final class OutsideScope {
   public static String filterWarning(String service) {
     return "the service " + service + FILTER_SUFFIX;
   }
-
-  /** A retry gives no more data, so clients do not treat this warning as a failure. */
-  public static boolean isWarning(String text) {
-    return text.endsWith(SUFFIX) || text.endsWith(FILTER_SUFFIX);
-  }
 }

@@ -20,6 +20,7 @@ import io.heliograph.api.v1.RootCause;
 import io.heliograph.api.v1.RootCause.MissingData;
 import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.query.QueryFixture;
@@ -200,7 +201,7 @@ class RootCauseSampleTest {
     single.send(0, Signal.TRACES, TENANT, data.build());
     RootCauses causes = new RootCauses(spans(single), logs(single), new Notes(documents));
     TenantScope scope = new TenantScope(TENANT, ServiceScope.of(List.of(), List.of("audit")));
-    Function<Call, List<String>> warnings =
+    Function<Call, List<Warning>> warnings =
         call -> {
           Call scoped = new Call(scope, call.budget());
           var _ = causes.find(scoped, CauseStory.request().build());

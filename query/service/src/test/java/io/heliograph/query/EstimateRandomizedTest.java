@@ -294,11 +294,11 @@ class EstimateRandomizedTest {
         assertThat(marked.getStatistics().hasEstimate()).isFalse();
         assertThat(marked.getStatistics().getComplete()).isFalse();
         assertThat(marked.getStatistics().getWarningsList())
-            .containsExactly(Attempt.WITHOUT_DISTANT_SPANS);
+            .containsExactly(Attempt.WITHOUT_DISTANT_SPANS.text());
       }
       assertThat(again.getStatistics().getPagesDecoded()).isZero();
       assertThat(restarted.getStatistics().getWarningsList())
-          .doesNotContain(Attempt.WITHOUT_DISTANT_SPANS);
+          .doesNotContain(Attempt.WITHOUT_DISTANT_SPANS.text());
       assertThat(restarted.getStatistics().getPagesDecoded()).isPositive();
       assertThat(shorter.getSeriesList()).isNotEmpty().isEqualTo(exact.getSeriesList());
     }

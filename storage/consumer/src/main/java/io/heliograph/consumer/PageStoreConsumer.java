@@ -7,6 +7,7 @@ import io.heliograph.base.file.StoreSnapshot;
 import io.heliograph.base.log.LaneRule;
 import io.heliograph.base.log.LogPosition;
 import io.heliograph.base.process.CpuPriority;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.Lanes;
@@ -178,7 +179,7 @@ public final class PageStoreConsumer<R extends StripeRows> implements LogConsume
   }
 
   /** The gap warnings for a query over a time range. Thread-safe. */
-  public List<String> gapWarnings(TimeRange range) {
+  public List<Warning> gapWarnings(TimeRange range) {
     return logState.missing(range);
   }
 

@@ -2,6 +2,7 @@ package io.heliograph.consumer;
 
 import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.ingestlog.ConsumerLogState;
 import io.heliograph.ingestlog.retry.RetryFilter;
 import io.heliograph.storage.Retention;
@@ -71,7 +72,7 @@ final class PageStoreLogState implements ConsumerState {
   }
 
   @Override
-  public List<String> missing(TimeRange range) {
+  public List<Warning> missing(TimeRange range) {
     // Filter by age here: forget() is never called if the store has no partition to drop.
     return log.missing(range.startUnixNanos(), range.endUnixNanos(), longestAge);
   }

@@ -2,6 +2,7 @@ package io.heliograph.documentstore;
 
 import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.ingestlog.ConsumerLogState;
 import java.time.Duration;
 import java.util.List;
@@ -54,7 +55,7 @@ final class DocumentLogState {
 
   /** Warnings about changes in this time range that may be missing. */
   List<String> missing(long startUnixNanos, long endUnixNanos) {
-    return followed.missing(startUnixNanos, endUnixNanos, GAP_RETENTION);
+    return Warning.texts(followed.missing(startUnixNanos, endUnixNanos, GAP_RETENTION));
   }
 
   void encode(ByteOutput out) {

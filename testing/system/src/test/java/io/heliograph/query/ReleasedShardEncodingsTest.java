@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableRangeSet;
 import com.google.common.collect.Range;
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.logql.pipeline.LogLine;
 import io.heliograph.logql.pipeline.LogqlEntry;
 import io.heliograph.promql.series.Labels;
@@ -22,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -145,7 +148,7 @@ class ReleasedShardEncodingsTest {
             .orElseThrow();
     Constructor<?> constructor = type.getDeclaredConstructor(List.class, List.class, List.class);
     constructor.setAccessible(true);
-    return constructor.newInstance(entries, stored, List.of("warning"));
+    return constructor.newInstance(entries, stored, List.of(Warning.other("warning")));
   }
 
   private static ShardCodecs codecsWith(Class<?> type) {
@@ -157,7 +160,14 @@ class ReleasedShardEncodingsTest {
         .orElseThrow();
   }
 
+  /** Omits the kinds of warnings. They follow the message, where a release stops reading. */
   private static <T> byte[] encode(ShardCodecs codecs, Class<T> type, Object value) {
-    return codecs.of(type).encode(type.cast(value));
+    byte[] bytes = codecs.of(type).encode(type.cast(value));
+    if (!type.getSimpleName().equals("LineBatch")) {
+      return bytes;
+    }
+    ByteInput in = new ByteInput(bytes);
+    int length = in.size();
+    return Arrays.copyOf(bytes, in.skip(length) + length);
   }
 }

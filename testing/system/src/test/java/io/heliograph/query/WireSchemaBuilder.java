@@ -40,11 +40,18 @@ final class WireSchemaBuilder {
   /** Built-in types that share an encoding, or that would otherwise be described as derived. */
   private static final Map<String, String> BUILT_IN =
       Map.of(
-          "byte[]", "bytes",
-          "Bytes", "bytes",
-          "ByteString", "bytes",
-          "long[]", "deltas",
-          "Filter", "filter");
+          "byte[]",
+          "bytes",
+          "Bytes",
+          "bytes",
+          "ByteString",
+          "bytes",
+          "long[]",
+          "deltas",
+          "Filter",
+          "filter",
+          "Warning",
+          "string");
 
   private record Instance(Class<?> type, List<String> arguments) {}
 

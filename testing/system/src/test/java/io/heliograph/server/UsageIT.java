@@ -250,6 +250,8 @@ class UsageIT {
 
       assertThat(answer.statusCode()).isEqualTo(429);
       assertThat(answer.headers().allValues("retry-after")).containsExactly("1");
+      assertThat(answer.headers().allValues("x-heliograph-error-kind"))
+          .containsExactly("RATE_LIMITED");
       assertThat(answer.body()).contains("limits.queries-per-second");
     }
   }

@@ -2,6 +2,7 @@ package io.heliograph.tracestore.catalogue;
 
 import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.base.tenant.ServiceNames;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.Truncation;
 import io.heliograph.storage.filter.Filter;
@@ -59,7 +60,7 @@ public final class RedCatalogue {
   private final boolean isDistributed;
   private final SearchBudget budget;
   private final Set<RedSums.Origin> origins = new HashSet<>();
-  private final Set<String> warnings = new LinkedHashSet<>();
+  private final Set<Warning> warnings = new LinkedHashSet<>();
   private Optional<Truncation> truncation = Optional.empty();
 
   /**
@@ -140,8 +141,9 @@ public final class RedCatalogue {
     // A shard of 77075f8 returns all spans. A scan by any other returns roles.
     if (filter.isPresent() && sums.keySet().removeIf(key -> key.role() == SpanRole.UNKNOWN)) {
       warnings.add(
-          "the cluster is being upgraded, so the services lack the spans of some shards; repeat"
-              + " the query later");
+          Warning.other(
+              "the cluster is being upgraded, so the services lack the spans of some shards; repeat"
+                  + " the query later"));
     }
     return new ServiceOverview(
         listing(ServiceOverview.services(sums, origins, steps, budget::reserve)),
@@ -324,8 +326,9 @@ public final class RedCatalogue {
     var sums = sum(new RedRequest.OfCalls(keys, steps, groups));
     if (sums.containsKey(RedRequest.OfCalls.UNGROUPED)) {
       warnings.add(
-          "the cluster is being upgraded, so the steps of dependencies lack the calls of some"
-              + " shards; repeat the query later");
+          Warning.other(
+              "the cluster is being upgraded, so the steps of dependencies lack the calls of some"
+                  + " shards; repeat the query later"));
     }
     return listing(
         groups.stream()

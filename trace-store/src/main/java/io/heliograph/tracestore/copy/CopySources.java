@@ -1,6 +1,7 @@
 package io.heliograph.tracestore.copy;
 
 import io.heliograph.base.log.LogEnds;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.span.TraceId;
 import java.util.Collection;
@@ -27,7 +28,7 @@ public interface CopySources {
   List<SpanCopy> copy(Collection<TraceId> traceIds);
 
   /** Warnings for the ingest log gaps of a trace's other homes that overlap a range. */
-  List<String> gapWarnings(TraceId traceId, TimeRange range);
+  List<Warning> gapWarnings(TraceId traceId, TimeRange range);
 
   /** A value that is equal for all reads in which each trace has the same homes. */
   Object placement();

@@ -1,6 +1,7 @@
 package io.heliograph.tracestore.copy;
 
 import io.heliograph.base.log.LogEnds;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.span.TraceId;
 import java.util.Collection;
@@ -17,7 +18,7 @@ public record NoCopySources(Optional<LogEnds> pinned) implements CopySources {
   }
 
   @Override
-  public List<String> gapWarnings(TraceId traceId, TimeRange range) {
+  public List<Warning> gapWarnings(TraceId traceId, TimeRange range) {
     return List.of();
   }
 

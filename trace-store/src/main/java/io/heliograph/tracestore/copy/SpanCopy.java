@@ -1,5 +1,6 @@
 package io.heliograph.tracestore.copy;
 
+import io.heliograph.base.warning.Warning;
 import io.heliograph.storage.index.PageSummary;
 import io.heliograph.tracestore.span.TraceId;
 import java.util.List;
@@ -11,7 +12,7 @@ import java.util.List;
  * @param warnings the reasons why spans may be missing, other than gaps
  * @param hasGaps whether the source's ingest log has a gap at any time
  */
-public record SpanCopy(int source, List<Page> pages, List<String> warnings, boolean hasGaps) {
+public record SpanCopy(int source, List<Page> pages, List<Warning> warnings, boolean hasGaps) {
 
   /**
    * An encoded page, which may also have spans of other traces.

@@ -1,5 +1,6 @@
 package io.heliograph.tracestore.outline;
 
+import io.heliograph.base.warning.Warning;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.index.PageAddress;
@@ -86,7 +87,7 @@ public final class ExtentCopier {
   private static void require(boolean condition, String reason) {
     if (!condition) {
       throw new SearchBudgetExceededException(
-          "cannot list the traces of a shard's spans: " + reason);
+          Warning.other("cannot list the traces of a shard's spans: " + reason));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.heliograph.tracestore.read;
 
+import io.heliograph.base.warning.Warning;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.search.RowMask;
 import io.heliograph.tracestore.copy.CopiedPage;
@@ -31,7 +32,7 @@ record CopiedTraces(Set<TraceId> traceIds, List<CopiedPage> pages, boolean hasGa
       Collection<TraceId> traceIds,
       RowMask mask,
       SearchBudget budget,
-      Collection<String> warnings) {
+      Collection<Warning> warnings) {
     List<CopiedPage> pages = new ArrayList<>();
     boolean hasGaps = false;
     for (SpanCopy copy : sources.copy(traceIds)) {

@@ -1,6 +1,7 @@
 package io.heliograph.tracestore.read;
 
-import io.heliograph.ingestlog.LogEntry;
+import io.heliograph.base.warning.Warning;
+import io.heliograph.base.warning.WarningKind;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.SearchStatistics;
 import io.heliograph.storage.budget.Truncation;
@@ -18,14 +19,14 @@ import java.util.stream.Stream;
  *     read knows what it covered
  */
 public record ReadOutcome(
-    List<String> warnings, SearchStatistics statistics, Optional<Truncation> truncation) {
+    List<Warning> warnings, SearchStatistics statistics, Optional<Truncation> truncation) {
 
   public ReadOutcome {
     warnings = List.copyOf(warnings);
     truncation = truncation.isPresent() ? truncation : Truncation.of(warnings);
   }
 
-  public ReadOutcome(List<String> warnings, SearchStatistics statistics) {
+  public ReadOutcome(List<Warning> warnings, SearchStatistics statistics) {
     this(warnings, statistics, Optional.empty());
   }
 
@@ -40,7 +41,9 @@ public record ReadOutcome(
 
   /** Whether the read lacks at most the frames of gaps in the ingest log. */
   public boolean isCompleteExceptForGaps() {
-    return warnings.stream().allMatch(LogEntry.GapReason::isReportedBy);
+    return warnings.stream()
+        .map(Warning::kind)
+        .allMatch(kind -> kind == WarningKind.DATA_LOST || kind == WarningKind.DEAD_LETTERED);
   }
 
   /**

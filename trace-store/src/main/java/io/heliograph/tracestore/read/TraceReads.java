@@ -3,9 +3,10 @@ package io.heliograph.tracestore.read;
 import io.heliograph.base.file.CapacityExceededException;
 import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.base.log.LogEnds;
+import io.heliograph.base.warning.Warning;
+import io.heliograph.base.warning.WarningKind;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
-import io.heliograph.storage.budget.Truncation;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.index.RowCounts;
 import io.heliograph.storage.rollup.RollupReader;
@@ -63,7 +64,7 @@ public final class TraceReads {
   /** The read's share of the budget. */
   private final double allowed;
 
-  private final Collection<String> warnings;
+  private final Collection<Warning> warnings;
   private boolean isOver;
   private final Map<ScannedPage, SpanPage> pages =
       new LinkedHashMap<>(16, 0.75f, true) {
@@ -87,7 +88,7 @@ public final class TraceReads {
       Optional<RollupReader> rollups,
       SearchBudget budget,
       CopySources sources,
-      Collection<String> warnings) {
+      Collection<Warning> warnings) {
     this.warnings = warnings;
     this.snapshot = snapshot;
     this.rollups = rollups;
@@ -239,13 +240,15 @@ public final class TraceReads {
   }
 
   /** Records a reason why the result is incomplete. Thread-safe. */
-  public void warn(String warning) {
+  public void warn(Warning warning) {
     warnings.add(warning);
   }
 
   /** Records a warning that a trace was omitted for lack of memory. Thread-safe. */
   public void omitted(TraceId traceId) {
-    warnings.add("trace %s omitted: its spans %s".formatted(traceId, Truncation.TOO_LARGE));
+    warnings.add(
+        WarningKind.ITEM_TOO_LARGE.warning(
+            "trace %s omitted: its spans exceed the search memory limit".formatted(traceId)));
   }
 
   /**
@@ -274,9 +277,9 @@ public final class TraceReads {
       part.run();
     } catch (SearchBudgetExceededException e) {
       isOver = true;
-      warnings.add(e.getMessage());
+      warnings.add(Warning.of(e));
     } catch (CorruptFileException e) {
-      warnings.add(e.getMessage());
+      warnings.add(Warning.of(e));
     }
   }
 
@@ -342,8 +345,8 @@ public final class TraceReads {
   }
 
   /** The known reasons why the result is incomplete; empty if it is complete. */
-  List<String> warnings() {
-    Set<String> all = new LinkedHashSet<>(snapshot.missing());
+  List<Warning> warnings() {
+    Set<Warning> all = new LinkedHashSet<>(snapshot.missing());
     all.addAll(warnings);
     return List.copyOf(all);
   }

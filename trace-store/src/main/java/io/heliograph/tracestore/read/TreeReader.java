@@ -1,6 +1,7 @@
 package io.heliograph.tracestore.read;
 
 import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.storage.budget.Reservation;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
 import io.heliograph.tracestore.page.SpanPage;
@@ -70,7 +71,7 @@ public final class TreeReader {
     StoredTree trace = found.get();
     TraceSkeleton.Context context =
         new TraceSkeleton.Context(
-            traceId, trace.services(), trace.names(), reads.warnings(), withSpanIds);
+            traceId, trace.services(), trace.names(), Warning.texts(reads.warnings()), withSpanIds);
     TraceSkeleton.write(context, trace.tree(), parts);
     return new TraceRead(trace.tree().spanCount(), reads.outcome());
   }

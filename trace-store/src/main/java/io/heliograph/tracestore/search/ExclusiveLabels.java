@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.base.Utf8;
 import io.heliograph.base.file.HumanUnits;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.storage.attribute.AttributeVisitor;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.attribute.ValueType;
@@ -53,8 +54,8 @@ public final class ExclusiveLabels {
 
   private static final int LABEL_OVERHEAD_BYTES = 16;
 
-  private static final String TOO_MANY =
-      "distinct names in the spans exceed " + HumanUnits.size(LABEL_BYTES_MAX);
+  private static final Warning TOO_MANY =
+      Warning.other("distinct names in the spans exceed " + HumanUnits.size(LABEL_BYTES_MAX));
 
   /** Fraction of the budget for collecting values. The rest is for checking other spans. */
   private static final double COLLECTING_SHARE = 0.5;
@@ -120,7 +121,7 @@ public final class ExclusiveLabels {
    *
    * @param warnings receives a warning if values were omitted
    */
-  public static List<SpanLabel> merge(Stream<SpanLabel> found, Consumer<String> warnings) {
+  public static List<SpanLabel> merge(Stream<SpanLabel> found, Consumer<Warning> warnings) {
     List<SpanLabel> labels = new ArrayList<>();
     long bytes = 0;
     for (SpanLabel label : found.distinct().toList()) {
@@ -147,9 +148,10 @@ public final class ExclusiveLabels {
         }
       }
     });
-    List<String> warnings = new ArrayList<>(reads.outcome().warnings());
+    List<Warning> warnings = new ArrayList<>(reads.outcome().warnings());
     if (exclusive.removeIf(isInThinnedSpans)) {
-      warnings.add("their series may also count spans that retention rules have removed");
+      warnings.add(
+          Warning.other("their series may also count spans that retention rules have removed"));
     }
     return new Listing<>(exclusive, new ReadOutcome(warnings, reads.budget().statistics()));
   }

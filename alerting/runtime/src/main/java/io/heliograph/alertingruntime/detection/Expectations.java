@@ -11,12 +11,14 @@ import io.heliograph.api.v1.ExpectedSeries;
 import io.heliograph.api.v1.GetExpectationResponse;
 import io.heliograph.api.v1.QueryStatistics;
 import io.heliograph.api.v1.TimeRange;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.detection.DetectorSettings;
 import io.heliograph.detection.Operation;
 import io.heliograph.detection.Step;
 import io.heliograph.detection.calendar.CalendarHistory;
 import io.heliograph.detection.model.Expectation;
 import io.heliograph.detection.model.ExpectedStep;
+import io.heliograph.query.call.ApiWarnings;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.detection.ExpectationQuery;
 import io.heliograph.query.series.Metrics;
@@ -28,6 +30,7 @@ import io.heliograph.storage.filter.Value;
 import io.opentelemetry.proto.trace.v1.Span.SpanKind;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -66,9 +69,8 @@ final class Expectations {
     try {
       builder.read(call);
     } catch (SearchBudgetExceededException e) {
-      statistics
+      ApiWarnings.add(statistics, List.of(Warning.of(e)))
           .setComplete(false)
-          .addWarnings(String.valueOf(e.getMessage()))
           .setCovered(builder.truncate());
     }
     return builder.toResponse().setStatistics(statistics).build();

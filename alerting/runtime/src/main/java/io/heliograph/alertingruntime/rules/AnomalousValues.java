@@ -1,6 +1,7 @@
 package io.heliograph.alertingruntime.rules;
 
 import io.heliograph.alerting.query.AnomalyCondition;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.promql.evaluation.EvaluationSteps;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.query.alert.AlertQueries;
@@ -31,7 +32,7 @@ final class AnomalousValues {
       String text,
       AnomalyCondition condition,
       EvaluationSteps steps,
-      Collection<String> warnings) {
+      Collection<Warning> warnings) {
     List<ValueSeries> seen = checked(queries.promql(call, text, steps, warnings));
     if (seen.isEmpty()) {
       return seen;

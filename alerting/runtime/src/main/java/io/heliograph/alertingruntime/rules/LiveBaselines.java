@@ -1,6 +1,7 @@
 package io.heliograph.alertingruntime.rules;
 
 import io.heliograph.alerting.query.AnomalyCondition;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.promql.evaluation.EvaluationSteps;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.query.alert.AlertQueries;
@@ -51,7 +52,7 @@ final class LiveBaselines {
    *
    * @param warnings gets the reasons why the current values may be incomplete
    */
-  List<ValueSeries> alerts(Call call, long unixMillis, Collection<String> warnings) {
+  List<ValueSeries> alerts(Call call, long unixMillis, Collection<Warning> warnings) {
     List<ValueSeries> seen =
         AnomalousValues.checked(
             queries.promql(call, text, EvaluationSteps.at(unixMillis), warnings));
@@ -61,7 +62,7 @@ final class LiveBaselines {
             : BaselineTraining.next(learnedUnixMillis, unixMillis);
     if (due.isPresent()) {
       // A gap in two weeks of history must not disable the rule; the baseline uses quantiles.
-      List<String> gaps = new ArrayList<>();
+      List<Warning> gaps = new ArrayList<>();
       List<ValueSeries> history = queries.promql(call, text, due.get(), gaps);
       QueryLimits.check(call, gaps);
       learn(history, unixMillis);

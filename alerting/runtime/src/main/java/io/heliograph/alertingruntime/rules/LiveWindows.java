@@ -1,5 +1,6 @@
 package io.heliograph.alertingruntime.rules;
 
+import io.heliograph.base.warning.Warning;
 import io.heliograph.promql.evaluation.EvaluationSteps;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.query.alert.ValueSeries;
@@ -41,7 +42,7 @@ final class LiveWindows implements RuleSeries.AlertSearch {
    * @param warnings an empty collection that receives the reasons why data may be missing
    */
   @Override
-  public List<ValueSeries> alerts(Call call, long unixMillis, Collection<String> warnings) {
+  public List<ValueSeries> alerts(Call call, long unixMillis, Collection<Warning> warnings) {
     long elapsed = evaluatedAt == 0 ? 0 : unixMillis - evaluatedAt;
     long covered = Math.clamp(elapsed, intervalMillis, intervalMillis + CATCH_UP_MAX.toMillis());
     List<ValueSeries> alerts;

@@ -2,6 +2,7 @@ package io.heliograph.alertingruntime.rules;
 
 import io.grpc.Status;
 import io.heliograph.base.file.CapacityExceededException;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.query.call.Call;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
 import io.heliograph.storage.budget.Truncation;
@@ -21,15 +22,15 @@ final class QueryLimits {
    * @param warnings those of the call's queries so far
    * @throws SearchBudgetExceededException if a limit has truncated one of them, on any shard
    */
-  static void check(Call call, Collection<String> warnings) {
-    Optional<String> reason = reason(warnings).or(() -> reason(call.shards().warnings()));
+  static void check(Call call, Collection<Warning> warnings) {
+    Optional<Warning> reason = reason(warnings).or(() -> reason(call.shards().warnings()));
     if (reason.isPresent()) {
       throw new SearchBudgetExceededException(reason.get());
     }
   }
 
   /** The first warning that reports a limit. */
-  static Optional<String> reason(Collection<String> warnings) {
+  static Optional<Warning> reason(Collection<Warning> warnings) {
     return warnings.stream().filter(Truncation::isLimit).findFirst();
   }
 

@@ -11,6 +11,7 @@ import io.heliograph.analysis.clock.ClockOffsets;
 import io.heliograph.api.v1.AlertRule;
 import io.heliograph.api.v1.PreviewRuleResponse;
 import io.heliograph.api.v1.PreviewedSeries;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.promql.evaluation.EvaluationSteps;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.query.alert.AlertQueries;
@@ -47,7 +48,7 @@ final class RulePreviews {
     Rule.Alerting alerting = read(rule);
     Duration interval = AlertMessages.interval(rule);
     EvaluationSteps steps = steps(alerting.expression(), interval, range);
-    Set<String> warnings = new LinkedHashSet<>();
+    Set<Warning> warnings = new LinkedHashSet<>();
     List<ValueSeries> found;
     try {
       found = alerts(call, alerting.expression(), interval, steps, warnings);
@@ -79,7 +80,7 @@ final class RulePreviews {
 
   /** An unread window would look like a time without data, so no firing period is certain. */
   private static PreviewRuleResponse truncated(
-      Call call, EvaluationSteps steps, Set<String> warnings) {
+      Call call, EvaluationSteps steps, Set<Warning> warnings) {
     return PreviewRuleResponse.newBuilder()
         .setStepNanos(steps.interval() * NANOS_PER_MILLI)
         .setStatistics(ApiConversions.statistics(List.copyOf(warnings), call.budget().statistics()))
@@ -91,7 +92,7 @@ final class RulePreviews {
       RuleExpression expression,
       Duration interval,
       EvaluationSteps steps,
-      Set<String> warnings) {
+      Set<Warning> warnings) {
     return switch (expression) {
       case PromqlExpression promql -> queries.promql(call, promql.text(), steps, warnings);
       case StoreExpression other ->

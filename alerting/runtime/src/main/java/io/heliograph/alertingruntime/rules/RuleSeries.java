@@ -11,6 +11,7 @@ import io.heliograph.alerting.query.StoreQuery;
 import io.heliograph.alerting.query.VectorSample;
 import io.heliograph.analysis.clock.ClockOffsets;
 import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.promql.evaluation.EvaluationBudget;
 import io.heliograph.promql.evaluation.EvaluationSteps;
@@ -96,7 +97,7 @@ final class RuleSeries implements SeriesAccess {
   /** Finds the alerts of one evaluation. */
   @FunctionalInterface
   interface AlertSearch {
-    List<ValueSeries> alerts(Call call, long unixMillis, Collection<String> warnings);
+    List<ValueSeries> alerts(Call call, long unixMillis, Collection<Warning> warnings);
 
     /** As {@link StoreQuery#resume}. */
     default void resume(Map<Labels, Long> activeAt) {}
@@ -126,13 +127,13 @@ final class RuleSeries implements SeriesAccess {
       @Override
       public QueryResult evaluate(long unixMillis) {
         try (BudgetedReading reading = read(ServerRules.signalOf(expression.language()))) {
-          Set<String> warnings = new HashSet<>();
+          Set<Warning> warnings = new HashSet<>();
           List<ValueSeries> alerts = search.alerts(reading.call, unixMillis, warnings);
           QueryLimits.check(reading.call, warnings);
           List<VectorSample> samples =
               alerts.stream().map(one -> VectorSample.of(one.labels(), one.values()[0])).toList();
           warnings.addAll(reading.call.shards().warnings());
-          return new QueryResult(samples, warnings);
+          return new QueryResult(samples, Set.copyOf(Warning.texts(warnings)));
         }
       }
     };
@@ -161,7 +162,8 @@ final class RuleSeries implements SeriesAccess {
     @Override
     public Set<String> warnings() {
       QueryLimits.check(call, series.warnings());
-      return Sets.union(series.warnings(), Set.copyOf(call.shards().warnings()));
+      return Set.copyOf(
+          Warning.texts(Sets.union(series.warnings(), Set.copyOf(call.shards().warnings()))));
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.heliograph.analysis.clock.ClockAlerts;
 import io.heliograph.analysis.clock.ClockOffsets;
 import io.heliograph.base.file.CapacityExceededException;
 import io.heliograph.base.log.LogEnds;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.promql.evaluation.EvaluationSteps;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.query.alert.AlertQueries;
@@ -112,7 +113,7 @@ final class WindowedQuery {
    * @param warnings gets the reasons why data may be missing
    * @throws SearchBudgetExceededException if a limit truncates a query
    */
-  List<ValueSeries> alerts(Call call, EvaluationSteps evaluations, Collection<String> warnings) {
+  List<ValueSeries> alerts(Call call, EvaluationSteps evaluations, Collection<Warning> warnings) {
     return alertsOnAbsence()
         ? ofAbsence(call, evaluations, warnings)
         : ofAnyWindow(call, evaluations, warnings);
@@ -120,7 +121,7 @@ final class WindowedQuery {
 
   /** An evaluation has an alert if any window since the previous evaluation has one. */
   private List<ValueSeries> ofAnyWindow(
-      Call call, EvaluationSteps evaluations, Collection<String> warnings) {
+      Call call, EvaluationSteps evaluations, Collection<Warning> warnings) {
     boolean overlaps =
         expression.language() == Language.LOGQL
             && shape.windowMillis() >= interval.toMillis() + OVERLAP_MILLIS;
@@ -144,7 +145,7 @@ final class WindowedQuery {
    * arrive.
    */
   private List<ValueSeries> ofAbsence(
-      Call call, EvaluationSteps evaluations, Collection<String> warnings) {
+      Call call, EvaluationSteps evaluations, Collection<Warning> warnings) {
     long delay = delayMillis(Math.min(EXPORT_DELAY_MILLIS, shape.windowMillis()));
     EvaluationSteps delayed = earlier(evaluations, delay);
     List<ValueSeries> values = values(call, delayed, warnings);
@@ -187,7 +188,7 @@ final class WindowedQuery {
     double allowed = call.budget().allowed();
     call.budget().allow(HISTORY_SHARE * allowed);
     try {
-      List<String> warnings = new ArrayList<>();
+      List<Warning> warnings = new ArrayList<>();
       groups.remember(read(call, history, warnings), history);
       QueryLimits.check(call, warnings);
     } catch (SearchBudgetExceededException | CapacityExceededException e) {
@@ -218,14 +219,14 @@ final class WindowedQuery {
   }
 
   private List<ValueSeries> values(
-      Call call, EvaluationSteps windows, Collection<String> warnings) {
+      Call call, EvaluationSteps windows, Collection<Warning> warnings) {
     List<ValueSeries> values = read(call, windows, warnings);
     QueryLimits.check(call, warnings);
     return values;
   }
 
   /** The values, which may be truncated. */
-  private List<ValueSeries> read(Call call, EvaluationSteps windows, Collection<String> warnings) {
+  private List<ValueSeries> read(Call call, EvaluationSteps windows, Collection<Warning> warnings) {
     return switch (expression.language()) {
       case TRACEQL -> spans(call, windows, Optional.empty(), warnings).series();
       case CLOCKS ->
@@ -236,7 +237,7 @@ final class WindowedQuery {
   }
 
   private AlertQueries.SpanSeries spans(
-      Call call, EvaluationSteps windows, Optional<LogEnds> seen, Collection<String> warnings) {
+      Call call, EvaluationSteps windows, Optional<LogEnds> seen, Collection<Warning> warnings) {
     return queries.traceql(call, expression.text(), windows, shape.windowMillis(), seen, warnings);
   }
 

@@ -9,14 +9,16 @@ import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
 import io.grpc.ForwardingClientCallListener.SimpleForwardingClientCallListener;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
-import io.heliograph.api.text.OutsideScope;
+import io.heliograph.api.text.ReleasedWarnings;
 import io.heliograph.api.text.SamplingNotice;
 import io.heliograph.api.text.TruncatedResult;
 import io.heliograph.api.v1.QueryStatistics;
+import io.heliograph.api.v1.WarningKind;
 import io.heliograph.client.HeliographClient;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -38,6 +40,7 @@ public final class Completeness {
   private final Set<String> sampling = new LinkedHashSet<>();
   private boolean isPartial;
   private boolean isTruncated;
+  private boolean hidesData;
 
   /** Runs work, and collects the statistics of the calls that it starts on this thread. */
   public <T> T during(Supplier<T> work) {
@@ -73,8 +76,13 @@ public final class Completeness {
   }
 
   /** Like {@link #nothing(String)}, for a response that has warnings but no statistics. */
-  public static String nothing(String ifComplete, List<String> warnings) {
-    return warnings.stream().anyMatch(OutsideScope::isWarning) ? HIDDEN : nothing(ifComplete);
+  public static String nothing(
+      String ifComplete, List<String> warnings, Map<String, WarningKind> kinds) {
+    return hides(warnings, kinds) ? HIDDEN : nothing(ifComplete);
+  }
+
+  private static boolean hides(List<String> warnings, Map<String, WarningKind> kinds) {
+    return ReleasedWarnings.kinds(warnings, kinds).contains(WarningKind.WARNING_KIND_OUTSIDE_SCOPE);
   }
 
   /** The words before a total: "at least " in a partial result. */
@@ -83,7 +91,7 @@ public final class Completeness {
   }
 
   private synchronized boolean hidesData() {
-    return warnings.stream().anyMatch(OutsideScope::isWarning);
+    return hidesData;
   }
 
   private synchronized boolean lacksData() {
@@ -96,6 +104,7 @@ public final class Completeness {
     isPartial |=
         !statistics.getComplete()
             && (statistics.getWarningsCount() > 0 || statistics.hasEstimate());
+    hidesData |= hides(statistics.getWarningsList(), statistics.getWarningKindsMap());
     isTruncated |= TruncatedResult.isTruncated(statistics);
   }
 

@@ -42,7 +42,11 @@ record IncidentTools(HeliographClient client, Links links) {
                 .setByImpact(true)
                 .build());
     if (found.getIncidentsCount() == 0) {
-      page.note(Completeness.nothing("no incidents in the time range", found.getWarningsList()));
+      page.note(
+          Completeness.nothing(
+              "no incidents in the time range",
+              found.getWarningsList(),
+              found.getWarningKindsMap()));
     } else {
       page.list(IncidentView.list(found.getIncidentsList()).withTotal(found.getTotal()));
     }

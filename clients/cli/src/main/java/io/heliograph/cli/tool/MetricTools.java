@@ -76,7 +76,9 @@ record MetricTools(HeliographClient client) {
     if (response.getSeriesCount() == 0 && response.getText().isEmpty()) {
       page.note(
           Completeness.nothing(
-              "no series (list_metrics lists the available metrics)", response.getWarningsList()));
+              "no series (list_metrics lists the available metrics)",
+              response.getWarningsList(),
+              response.getWarningKindsMap()));
     } else {
       SeriesDigest.print(response, new QueriedValues(response), page);
     }

@@ -67,10 +67,10 @@ public final class ExportCommand extends TransferCommand {
       Optional<Manifest> saved = Manifest.read(directory);
       if (saved.isPresent()) {
         requireResumable(saved.get(), request);
-        return report(exporter.resume(saved.get()));
+        return report(exporter, exporter.resume(saved.get()));
       }
       requireEmpty();
-      return report(exporter.start(request, range.range(), fileItems, clock.instant()));
+      return report(exporter, exporter.start(request, range.range(), fileItems, clock.instant()));
     }
   }
 
@@ -99,7 +99,7 @@ public final class ExportCommand extends TransferCommand {
     }
   }
 
-  private int report(Manifest manifest) {
+  private int report(Exporter exporter, Manifest manifest) {
     output.line(
         output.isJson()
             ? StateFile.JSON.writeValueAsString(manifest)
@@ -115,7 +115,7 @@ public final class ExportCommand extends TransferCommand {
       output
           .notices()
           .print(
-              manifest.missing().stream().allMatch(TargetCounts::isPermanent)
+              !exporter.isRetryable()
                   ? "the server has lost that data; the export has everything else, and can be imported"
                   : "run the same command again to retry the incomplete files");
     }

@@ -38,6 +38,7 @@ final class Exporter {
   private final StateFile<Manifest> manifestFile;
   private final Set<String> missing = new LinkedHashSet<>();
   private final Set<String> notes = new LinkedHashSet<>();
+  private boolean isRetryable;
 
   Exporter(
       HeliographClient client, Retries retries, Notices notices, StateFile<Manifest> manifestFile) {
@@ -108,6 +109,12 @@ final class Exporter {
   /** A complete response has warnings too, for example about thinned ranges. */
   private void addWarnings(QueryStatistics statistics) {
     (statistics.getComplete() ? notes : missing).addAll(statistics.getWarningsList());
+    isRetryable |= !statistics.getComplete() && !TargetCounts.isPermanent(statistics);
+  }
+
+  /** Whether another run may get data that this one has missed. */
+  boolean isRetryable() {
+    return isRetryable;
   }
 
   private Manifest run(Manifest first) throws IOException, InterruptedException {

@@ -1,21 +1,22 @@
 package io.heliograph.cli.transfer;
 
+import io.heliograph.api.text.ReleasedWarnings;
 import io.heliograph.api.v1.ExportSelection;
 import io.heliograph.api.v1.ExportSignal;
 import io.heliograph.api.v1.PlanExportRequest;
 import io.heliograph.api.v1.PlanExportResponse;
 import io.heliograph.api.v1.QueryStatistics;
 import io.heliograph.api.v1.TimeRange;
+import io.heliograph.api.v1.WarningKind;
 import io.heliograph.client.HeliographClient;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.Set;
 
 /** Counts the items that the target of an import has stored, without query limits. Thread-safe. */
 public record TargetCounts(HeliographClient client) {
   /** The warnings about data that is gone for good: gaps in the ingest log, and thinned ranges. */
-  private static final Pattern NOT_STORED =
-      Pattern.compile(
-          "no longer in the ingest log: |corrupt ingest log: |retention rules have removed ");
+  private static final Set<WarningKind> NOT_STORED =
+      Set.of(WarningKind.WARNING_KIND_DATA_LOST, WarningKind.WARNING_KIND_THINNED);
 
   /**
    * Counts all acknowledged items that match.
@@ -35,9 +36,12 @@ public record TargetCounts(HeliographClient client) {
     return plan.getItemCount();
   }
 
-  /** Whether a warning is about data that the server does not have, so that a retry cannot help. */
-  static boolean isPermanent(String warning) {
-    return NOT_STORED.matcher(warning).lookingAt();
+  /**
+   * Whether all warnings are about data that the server does not have, so that a retry cannot help.
+   */
+  static boolean isPermanent(QueryStatistics statistics) {
+    return NOT_STORED.containsAll(
+        ReleasedWarnings.kinds(statistics.getWarningsList(), statistics.getWarningKindsMap()));
   }
 
   /**
@@ -45,8 +49,7 @@ public record TargetCounts(HeliographClient client) {
    */
   static void requireAllStored(QueryStatistics statistics) {
     List<String> warnings = statistics.getWarningsList();
-    if (!statistics.getComplete()
-        && (warnings.isEmpty() || !warnings.stream().allMatch(TargetCounts::isPermanent))) {
+    if (!statistics.getComplete() && (warnings.isEmpty() || !isPermanent(statistics))) {
       throw new TransferException(
           "cannot count the target's items: " + String.join("; ", warnings));
     }

@@ -184,15 +184,17 @@ public final class DeadLetterDirectory implements DeadLetterStore {
    * Reads every byte of a directory that no process is using, and reports each frame, corrupt or
    * not.
    *
-   * @param lines receives one line per frame
+   * @param intact receives one line per readable frame
+   * @param corrupt receives one line per other frame
    */
-  public static void verify(Path directory, Consumer<String> lines) throws IOException {
+  public static void verify(Path directory, Consumer<String> intact, Consumer<String> corrupt)
+      throws IOException {
     for (Path file : files(directory)) {
       try {
         IngestFrame ignored = DeadLetterFile.readFrame(file);
-        lines.accept("set aside: " + file + ": " + DeadLetterFile.readLabel(file).summary());
+        intact.accept("set aside: " + file + ": " + DeadLetterFile.readLabel(file).summary());
       } catch (StorageException e) {
-        lines.accept(String.valueOf(e.getMessage()));
+        corrupt.accept(String.valueOf(e.getMessage()));
       }
     }
   }

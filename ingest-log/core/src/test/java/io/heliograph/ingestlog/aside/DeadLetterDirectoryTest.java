@@ -171,13 +171,13 @@ class DeadLetterDirectoryTest {
     FaultFileSystem disk = allDeadLettered();
     Path file = disk.path("/aside/traces-0-0.frame");
     List<String> lines = new ArrayList<>();
-    DeadLetterDirectory.verify(disk.path("/aside"), lines::add);
+    DeadLetterDirectory.verify(disk.path("/aside"), lines::add, lines::add);
     assertThat(lines).hasSize(FRAMES).allMatch(line -> line.startsWith("set aside: "));
     for (long bit = 0; bit < Files.size(file) * 8; bit += 5) {
       FaultFileSystem corrupt = disk.processKill();
       corrupt.flipBit(corrupt.path(file.toString()), bit);
       lines.clear();
-      DeadLetterDirectory.verify(corrupt.path("/aside"), lines::add);
+      DeadLetterDirectory.verify(corrupt.path("/aside"), lines::add, lines::add);
       assertThat(lines).as("bit %s", bit).hasSize(FRAMES);
       assertThat(lines.getFirst()).as("bit %s", bit).doesNotStartWith("set aside").contains("0-0");
     }
@@ -185,7 +185,7 @@ class DeadLetterDirectoryTest {
 
   private static List<String> verify(FaultFileSystem disk) throws IOException {
     List<String> lines = new ArrayList<>();
-    DeadLetterDirectory.verify(disk.path("/aside"), lines::add);
+    DeadLetterDirectory.verify(disk.path("/aside"), lines::add, lines::add);
     return lines;
   }
 

@@ -12,6 +12,7 @@ import io.heliograph.api.v1.RootCause;
 import io.heliograph.api.v1.SharedCause;
 import io.heliograph.api.v1.Suspect;
 import io.heliograph.base.location.Location;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.ParallelParts.Found;
 import io.heliograph.query.shard.Shards;
@@ -53,7 +54,7 @@ final class PodCauses {
     }
   }
 
-  private final Set<String> warnings = new LinkedHashSet<>();
+  private final Set<Warning> warnings = new LinkedHashSet<>();
   private final ClusterReader reader;
   private final ServiceWorkloads workloads;
   private final CauseQuery query;

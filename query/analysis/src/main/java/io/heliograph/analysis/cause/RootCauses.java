@@ -18,6 +18,7 @@ import io.heliograph.api.v1.RootCause.MissingData;
 import io.heliograph.api.v1.Suspect;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.query.call.ApiErrors;
+import io.heliograph.query.call.ApiWarnings;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.ParallelParts;
 import io.heliograph.query.document.Notes;
@@ -192,15 +193,12 @@ public final class RootCauses {
 
   /** The later statistics have the cost of the whole call. */
   private static QueryStatistics merged(QueryStatistics earlier, QueryStatistics later) {
-    QueryStatistics.Builder merged = later.toBuilder();
+    QueryStatistics.Builder merged = later.toBuilder().clearWarnings().clearWarningKinds();
+    ApiWarnings.add(merged, ApiWarnings.of(earlier));
+    ApiWarnings.add(merged, ApiWarnings.of(later));
     if (earlier.hasCovered() && !later.hasCovered()) {
       merged.setCovered(earlier.getCovered());
     }
-    return merged
-        .setComplete(earlier.getComplete() && later.getComplete())
-        .clearWarnings()
-        .addAllWarnings(earlier.getWarningsList())
-        .addAllWarnings(later.getWarningsList())
-        .build();
+    return merged.setComplete(earlier.getComplete() && later.getComplete()).build();
   }
 }

@@ -6,6 +6,7 @@ import io.heliograph.api.v1.GetChangesResponse;
 import io.heliograph.api.v1.SeriesChange;
 import io.heliograph.api.v1.SpanMetrics;
 import io.heliograph.api.v1.TraceSummary;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.exceptions.ExceptionAttributes;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.Call;
@@ -198,7 +199,7 @@ public final class Changes {
             "change start times",
             Map.<Operation, Long>of(),
             () -> {
-              List<String> warnings = new ArrayList<>();
+              List<Warning> warnings = new ArrayList<>();
               Set<Operation> examined = operations.examined(query.limit());
               OnsetSearch search =
                   new OnsetSearch(

@@ -3,6 +3,7 @@ package io.heliograph.analysis.change;
 import io.heliograph.analysis.change.Baselines.Siblings;
 import io.heliograph.analysis.change.SeriesLevels.Measured;
 import io.heliograph.api.v1.SeriesChange;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.metricstore.copy.CopyDetail;
 import io.heliograph.metricstore.series.Metric;
 import io.heliograph.metricstore.series.SeriesParts;
@@ -83,7 +84,7 @@ public final class SeriesChanges {
       List<ChangedSeries> moved,
       List<Measured> newcomers,
       Map<SeriesKind, Siblings> siblings,
-      List<String> warnings) {}
+      List<Warning> warnings) {}
 
   private static final ShardCall<CountRequest, Counts> COUNT =
       ShardCall.of("changes.series-counts", CountRequest.class, Counts.class, SeriesChanges::count);

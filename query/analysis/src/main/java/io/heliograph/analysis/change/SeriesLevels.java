@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.Lists;
 import io.heliograph.base.process.ProcessBudget;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.metricstore.copy.CopyDetail;
 import io.heliograph.metricstore.read.SelectedSeries;
 import io.heliograph.metricstore.read.SeriesScan;
@@ -33,7 +34,7 @@ final class SeriesLevels {
   private final OwnedSeries owned;
   private final Filter filter;
   private final SeriesSample sample;
-  private final Set<String> warnings = new LinkedHashSet<>();
+  private final Set<Warning> warnings = new LinkedHashSet<>();
 
   /**
    * @param filter selects the series
@@ -48,7 +49,7 @@ final class SeriesLevels {
   record Measured(SeriesId id, SeriesParts parts, MetricLevel level) {}
 
   /** The warnings so far. */
-  List<String> warnings() {
+  List<Warning> warnings() {
     return List.copyOf(warnings);
   }
 
@@ -60,7 +61,7 @@ final class SeriesLevels {
       try {
         read(scan, parts, idle, sink);
       } catch (SearchBudgetExceededException e) {
-        warnings.add(String.valueOf(e.getMessage()));
+        warnings.add(Warning.of(e));
       } finally {
         idle.forEach(LevelReader::close);
       }

@@ -1,6 +1,7 @@
 package io.heliograph.analysis.clock;
 
 import io.heliograph.analysis.clock.HostClocks.Pair;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.promql.evaluation.EvaluationSteps;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.query.alert.ValueSeries;
@@ -56,7 +57,7 @@ public final class ClockAlerts {
    * @param warnings receives the reasons why the result is incomplete
    */
   public List<ValueSeries> values(
-      Call call, EvaluationSteps ends, long windowMillis, Collection<String> warnings) {
+      Call call, EvaluationSteps ends, long windowMillis, Collection<Warning> warnings) {
     long window = TimeUnit.MILLISECONDS.toNanos(windowMillis);
     long spacing = ends.count() == 1 ? window : TimeUnit.MILLISECONDS.toNanos(ends.interval());
     int stepsPerSpacing = (int) Math.ceilDiv(spacing * WINDOW_STEPS, window);

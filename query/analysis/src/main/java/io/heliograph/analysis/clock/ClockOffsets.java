@@ -2,6 +2,7 @@ package io.heliograph.analysis.clock;
 
 import io.heliograph.analysis.host.HostNames;
 import io.heliograph.analysis.host.Placement;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.feature.QueryContext;
 import io.heliograph.query.shard.LocalShard;
@@ -33,7 +34,7 @@ public final class ClockOffsets {
   /**
    * @param warnings the reasons why the result is incomplete
    */
-  record Found(List<CallScan.Calls> calls, List<String> warnings, boolean isSampled) {}
+  record Found(List<CallScan.Calls> calls, List<Warning> warnings, boolean isSampled) {}
 
   static final ShardCall<CallScan.Request, Found> SCAN =
       ShardCall.of("clocks.calls", CallScan.Request.class, Found.class, ClockOffsets::scan);
@@ -77,10 +78,10 @@ public final class ClockOffsets {
    * @param requested the names that will be looked up, if they are known
    */
   HostClocks read(Call call, CallScan.Request request, Optional<List<String>> requested) {
-    Set<String> warnings = new LinkedHashSet<>();
+    Set<Warning> warnings = new LinkedHashSet<>();
     var known = shards.allIfKnown(call, SCAN, request);
     if (known.isEmpty()) {
-      warnings.add("clock offsets are unavailable until all shards are upgraded");
+      warnings.add(Warning.other("clock offsets are unavailable until all shards are upgraded"));
     }
     List<Found> parts = known.map(Partials::values).orElse(List.of());
     List<CallScan.Calls> calls = parts.stream().flatMap(part -> part.calls.stream()).toList();
@@ -118,7 +119,7 @@ public final class ClockOffsets {
         request.traceIds().isEmpty()
             ? new JoinScan(request.range(), Filter.ALL, NeededSpans.ALL, CallScan.PROJECTION)
             : JoinScan.ofTraces(request.range(), request.traceIds(), CallScan.PROJECTION);
-    List<String> warnings = store.join(call.scope(), scan, call.budget(), calls).warnings();
+    List<Warning> warnings = store.join(call.scope(), scan, call.budget(), calls).warnings();
     return new Found(calls.merged().calls(), warnings, isSampled);
   }
 }

@@ -5,6 +5,7 @@ import com.google.common.collect.Maps;
 import io.heliograph.analysis.host.HostNames;
 import io.heliograph.analysis.host.HostNames.Name;
 import io.heliograph.api.v1.ClockOffset;
+import io.heliograph.base.warning.Warning;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -66,7 +67,7 @@ public final class HostClocks {
   }
 
   /** The reasons why calls may be missing. */
-  public List<String> warnings() {
+  public List<Warning> warnings() {
     return found.warnings();
   }
 

@@ -8,6 +8,7 @@ import io.heliograph.api.v1.CorrelateResponse;
 import io.heliograph.api.v1.CorrelatedExemplars;
 import io.heliograph.api.v1.CorrelationSummary;
 import io.heliograph.api.v1.TimeRange;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.logindex.LogSearch;
 import io.heliograph.logindex.result.LogBatch;
 import io.heliograph.logindex.result.LogSearchResult;
@@ -116,7 +117,7 @@ final class Correlation {
       TimeRange window =
           extent.window(
               request.getWindowNanos() == 0 ? DEFAULT_WINDOW_NANOS : request.getWindowNanos());
-      List<String> gaps = logs.gapWarnings(call, ApiConversions.range(window, "window"));
+      List<Warning> gaps = logs.gapWarnings(call, ApiConversions.range(window, "window"));
       parts.add(LOGS, gaps.isEmpty(), gaps);
       long seriesCount =
           request.getWithoutMetrics() ? 0 : metrics(window, seriesPerResource, parts);
@@ -166,11 +167,11 @@ final class Correlation {
    * Log records and exemplars are looked up in all time, so their warnings name every gap. The gaps
    * that overlap the trace are added once its time is known.
    */
-  private List<String> withoutGaps(List<String> warnings) {
+  private List<Warning> withoutGaps(List<Warning> warnings) {
     if (warnings.isEmpty()) {
       return warnings;
     }
-    List<String> gaps = logs.gapWarnings(call, io.heliograph.storage.search.TimeRange.ALL);
+    List<Warning> gaps = logs.gapWarnings(call, io.heliograph.storage.search.TimeRange.ALL);
     return warnings.stream().filter(warning -> !gaps.contains(warning)).toList();
   }
 
@@ -180,7 +181,7 @@ final class Correlation {
     while (withoutGaps(response.statistics().warnings()).isEmpty()
         && !response.nextCursor().isEmpty()) {
       response = records(response.nextCursor());
-      List<String> warnings = withoutGaps(response.statistics().warnings());
+      List<Warning> warnings = withoutGaps(response.statistics().warnings());
       parts.add(LOGS, warnings.isEmpty(), warnings);
       logs(response.batch());
     }
@@ -208,7 +209,8 @@ final class Correlation {
       parts.add(
           EXEMPLARS,
           false,
-          List.of(found.exemplarsOmitted() + " of the trace's exemplars were omitted"));
+          List.of(
+              Warning.other(found.exemplarsOmitted() + " of the trace's exemplars were omitted")));
     }
     if (!request.getWithoutExemplars()) {
       for (List<ExemplarList.Entry> batch :
@@ -228,7 +230,7 @@ final class Correlation {
       String warning =
           "showing results for %d of %d participating resources"
               .formatted(participants.size(), all.size());
-      parts.add(METRICS, false, List.of(warning));
+      parts.add(METRICS, false, List.of(Warning.other(warning)));
     }
     ResourceSeriesQuery query =
         new ResourceSeriesQuery(

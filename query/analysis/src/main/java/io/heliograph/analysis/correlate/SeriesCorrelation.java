@@ -7,6 +7,7 @@ import io.heliograph.api.v1.CorrelateSeriesResponse;
 import io.heliograph.api.v1.LogBatch;
 import io.heliograph.api.v1.SeriesExemplar;
 import io.heliograph.api.v1.TraceSummary;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.logindex.LogSearch;
 import io.heliograph.logindex.result.LogSearchResult;
 import io.heliograph.metricstore.ExemplarList;
@@ -125,7 +126,7 @@ final class SeriesCorrelation {
       String warning =
           "searched traces and log records for only %d of %d resources"
               .formatted(resources.size(), all.size());
-      parts.add("resources", false, List.of(warning));
+      parts.add("resources", false, List.of(Warning.other(warning)));
     }
     return resources;
   }
@@ -152,7 +153,7 @@ final class SeriesCorrelation {
     List<SeriesExemplar> exemplars =
         found.exemplars().stream().map(MetricMessages::exemplar).toList();
     Found<List<TraceSummary>> exemplarTraces = FoundTraces.byId(traces, call, traceIds(exemplars));
-    List<String> warnings = new ArrayList<>(found.statistics().warnings());
+    List<Warning> warnings = new ArrayList<>(found.statistics().warnings());
     warnings.addAll(exemplarTraces.warnings());
     return Found.of(new Exemplars(exemplars, exemplarTraces.value()), warnings);
   }

@@ -15,6 +15,7 @@ import io.heliograph.api.v1.ListErrorGroupsResponse;
 import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.base.time.UnixNanos;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
@@ -147,12 +148,13 @@ final class ErrorQueries {
     List<String> ids = currentIds(requestedId, counts, sources);
     String id = ids.getFirst();
     MergedGroup members = merges.groupOf(id);
-    List<String> warnings = new ArrayList<>(counts.warnings());
+    List<Warning> warnings = new ArrayList<>(counts.warnings());
     int groupCount = merges.groupsOf(ids).size();
     if (groupCount > 1) {
       warnings.add(
-          "error group %s is now %d groups, of which this is the oldest; search for its ID to list all"
-              .formatted(requestedId, groupCount));
+          Warning.other(
+              "error group %s is now %d groups, of which this is the oldest; search for its ID to list all"
+                  .formatted(requestedId, groupCount)));
     }
     Function<String, ErrorGroupState> states = states(call.scope(), counts);
     FoundGroup group =

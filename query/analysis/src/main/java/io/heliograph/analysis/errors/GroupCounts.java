@@ -5,6 +5,7 @@ import io.heliograph.analysis.errors.scan.ExceptionReads;
 import io.heliograph.analysis.errors.scan.FoundExceptions;
 import io.heliograph.analysis.errors.scan.Sighting;
 import io.heliograph.analysis.errors.scan.SourceFilter;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.query.call.Call;
 import io.heliograph.storage.search.TimeRange;
 import java.time.Duration;
@@ -22,15 +23,16 @@ import java.util.stream.Stream;
 record GroupCounts(
     Map<String, List<Occurrence>> occurrences,
     Map<String, GroupHistory> histories,
-    List<String> warnings) {
+    List<Warning> warnings) {
 
   /** A history starts this long before the time range. */
   private static final long HISTORY_NANOS = Duration.ofDays(30).toNanos();
 
   /** The replicas of a shard can have different versions, and the two reads different replicas. */
-  private static final List<String> MIXED =
+  private static final List<Warning> MIXED =
       List.of(
-          "the cluster is being upgraded, so a group may be older than shown; repeat the query later");
+          Warning.other(
+              "the cluster is being upgraded, so a group may be older than shown; repeat the query later"));
 
   /* The range is read first, so that a query that runs out of time still has its counts. */
   static GroupCounts read(ExceptionReads reads, Call call, TimeRange range, SourceFilter sources) {
@@ -45,7 +47,7 @@ record GroupCounts(
     return new GroupCounts(
         occurrences,
         GroupHistory.byGroup(sightings.stream()),
-        Stream.of(inRange.warnings(), history.warnings(), isMixed ? MIXED : List.<String>of())
+        Stream.of(inRange.warnings(), history.warnings(), isMixed ? MIXED : List.<Warning>of())
             .flatMap(List::stream)
             .distinct()
             .toList());

@@ -1,6 +1,7 @@
 package io.heliograph.analysis.errors;
 
 import com.google.common.base.Suppliers;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.catalogue.Listing;
 import io.heliograph.tracestore.catalogue.RedCatalogue;
@@ -35,7 +36,7 @@ final class Rises {
 
   private final Steps steps;
   private final Supplier<Listing<ServiceRequests>> services;
-  private List<String> warnings = List.of();
+  private List<Warning> warnings = List.of();
 
   /**
    * @param environment empty for all
@@ -47,7 +48,7 @@ final class Rises {
   }
 
   /** The reasons why {@link #since} may have missed a rise so far. */
-  List<String> warnings() {
+  List<Warning> warnings() {
     return warnings;
   }
 

@@ -4,6 +4,7 @@ import io.heliograph.analysis.explain.compare.ComparedField;
 import io.heliograph.analysis.explain.compare.PackedCounts;
 import io.heliograph.api.v1.ExplainRequest;
 import io.heliograph.api.v1.ExplainResponse;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
@@ -61,7 +62,10 @@ public final class Explanations {
    * @param operations the span names to which both sets were limited; empty for all
    */
   private record Compared(
-      List<ComparedField> fields, SampleSize size, List<String> warnings, List<String> operations) {
+      List<ComparedField> fields,
+      SampleSize size,
+      List<Warning> warnings,
+      List<String> operations) {
 
     /** Whether the baseline has more than the selection, which it may contain. */
     boolean hasRest() {

@@ -1,6 +1,7 @@
 package io.heliograph.analysis.explain;
 
 import io.heliograph.analysis.explain.compare.ItemPage;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.query.call.Call;
 import io.heliograph.storage.sample.Sample;
 import io.heliograph.storage.search.PageSampler;
@@ -41,7 +42,7 @@ interface ItemSource<P extends ItemPage> extends AutoCloseable {
   <T> boolean read(Function<P, Optional<T>> evaluation, PageSampler.Sink<T> sink);
 
   /** The reasons why items are missing so far. */
-  List<String> warnings();
+  List<Warning> warnings();
 
   @Override
   void close();

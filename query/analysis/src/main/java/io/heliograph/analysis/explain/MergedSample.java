@@ -5,6 +5,7 @@ import io.heliograph.analysis.explain.compare.ComparedValue;
 import io.heliograph.analysis.explain.compare.CountedFields;
 import io.heliograph.analysis.explain.compare.Downscale;
 import io.heliograph.analysis.explain.compare.PackedCounts;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.query.shard.ShardRounds;
 import io.heliograph.storage.budget.SearchBudget;
 import java.util.LinkedHashSet;
@@ -20,7 +21,7 @@ final class MergedSample {
   private final List<Downscale> scales;
   private final CountedFields fields;
 
-  private final Set<String> warnings = new LinkedHashSet<>();
+  private final Set<Warning> warnings = new LinkedHashSet<>();
 
   MergedSample(ShardRounds<ShardSample<?>, ShardSample.Count> shards, SearchBudget budget) {
     this.shards = shards;
@@ -32,7 +33,7 @@ final class MergedSample {
         counted.size() == 1 ? counted.getFirst() : CountedFields.sum(counted, scales, budget);
     parts.forEach(part -> warnings.addAll(part.warnings()));
     if (fields.isInexact()) {
-      warnings.add("there are more fields than can be counted exactly");
+      warnings.add(Warning.other("there are more fields than can be counted exactly"));
     }
   }
 
@@ -67,7 +68,7 @@ final class MergedSample {
         fields.correct(values.get(value), counts);
       }
     } else {
-      warnings.add("some counts of the sample are lower bounds");
+      warnings.add(Warning.other("some counts of the sample are lower bounds"));
     }
   }
 
@@ -77,7 +78,7 @@ final class MergedSample {
   }
 
   /** The reasons why the counts are incomplete. */
-  List<String> warnings() {
+  List<Warning> warnings() {
     return List.copyOf(warnings);
   }
 }

@@ -1,6 +1,7 @@
 package io.heliograph.analysis.explain;
 
 import io.heliograph.analysis.explain.compare.ItemPage;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.logindex.LogSamples;
 import io.heliograph.logindex.record.RecordPage;
 import io.heliograph.logindex.search.MatchedPage;
@@ -102,7 +103,7 @@ record RecordItems(MatchedPage records) implements ItemPage {
     }
 
     @Override
-    public List<String> warnings() {
+    public List<Warning> warnings() {
       return records.statistics().warnings();
     }
 

@@ -5,6 +5,7 @@ import io.heliograph.api.v1.LogRecordSet;
 import io.heliograph.api.v1.LogRecordSets;
 import io.heliograph.api.v1.SpanSet;
 import io.heliograph.api.v1.SpanSets;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
@@ -98,14 +99,14 @@ record RequestedSets(Definition selection, Optional<Definition> baseline) {
    *
    * @param warnings receives the reasons why spans may be missing from the sets
    */
-  ItemSets<SpanItems> ofSpans(TraceStore store, Call call, List<String> warnings) {
+  ItemSets<SpanItems> ofSpans(TraceStore store, Call call, List<Warning> warnings) {
     return new ItemSets<>(
         ofSpans(selection, store, call, warnings),
         baseline.map(set -> ofSpans(set, store, call, warnings)));
   }
 
   private static ItemSet<SpanItems> ofSpans(
-      Definition set, TraceStore store, Call call, List<String> warnings) {
+      Definition set, TraceStore store, Call call, List<Warning> warnings) {
     Filter filter = SpanFilter.bind(set.filter);
     SharedPageFilter shared = SharedPageFilter.compile(filter);
     if (set.traceql.isEmpty()) {

@@ -8,6 +8,7 @@ import io.heliograph.analysis.explain.compare.FieldTotals;
 import io.heliograph.analysis.explain.compare.ItemPage;
 import io.heliograph.analysis.explain.compare.PackedCounts;
 import io.heliograph.analysis.explain.compare.ValueRecount;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.LocalShard;
 import io.heliograph.query.shard.ShardRound;
@@ -42,7 +43,7 @@ final class ShardSample<P extends ItemPage> implements AutoCloseable {
   /**
    * @param isWhole whether the sample was read to its end
    */
-  record Count(SampleSize size, CountedFields fields, boolean isWhole, List<String> warnings) {}
+  record Count(SampleSize size, CountedFields fields, boolean isWhole, List<Warning> warnings) {}
 
   record Wanted(List<ComparedValue> values) {}
 
@@ -51,7 +52,7 @@ final class ShardSample<P extends ItemPage> implements AutoCloseable {
    * @param isWhole whether the sample was read to its end
    * @param warnings the warnings of both passes
    */
-  record Recount(List<Long> counts, boolean isWhole, List<String> warnings) {}
+  record Recount(List<Long> counts, boolean isWhole, List<Warning> warnings) {}
 
   private static final long ITEMS_MAX = 1_000_000;
   private static final long SAMPLE_ROWS = 1_000_000;
@@ -89,7 +90,7 @@ final class ShardSample<P extends ItemPage> implements AutoCloseable {
 
   private final List<ItemSource<P>> opened = new ArrayList<>();
   private final List<Pass<P>> passes = new ArrayList<>();
-  private final Set<String> warnings = new LinkedHashSet<>();
+  private final Set<Warning> warnings = new LinkedHashSet<>();
 
   /** The last stored samples that were read to their ends. Empty if the sets are small. */
   private List<StoredSets<P>> stored = List.of();
@@ -165,7 +166,8 @@ final class ShardSample<P extends ItemPage> implements AutoCloseable {
       RequestedSets request, List<Long> parts, long rows, long itemsMax, Counter empty) {
     List<StoredSets<P>> read =
         parts.stream().map(sets -> new StoredSets<>(open(request.only(sets), rows), sets)).toList();
-    List<String> problems = read.stream().flatMap(sets -> sets.source.warnings().stream()).toList();
+    List<Warning> problems =
+        read.stream().flatMap(sets -> sets.source.warnings().stream()).toList();
     boolean isUsed =
         Truncation.of(problems).isEmpty()
             && read.stream().mapToLong(StoredSets::items).sum() > itemsMax;
@@ -187,7 +189,7 @@ final class ShardSample<P extends ItemPage> implements AutoCloseable {
         LongStream.of(PackedCounts.SELECTION, PackedCounts.BASELINE)
             .filter(set -> matches(set) < PLAN.sufficient())
             .sum();
-    List<String> problems = new ArrayList<>();
+    List<Warning> problems = new ArrayList<>();
     for (long part : request.parts()) {
       if ((part & rare) != 0) {
         // A set that used up the budget would leave the set that is read next empty.
@@ -245,7 +247,7 @@ final class ShardSample<P extends ItemPage> implements AutoCloseable {
     return new Recount(recount.counts(), isWhole, warnings());
   }
 
-  private List<String> warnings() {
+  private List<Warning> warnings() {
     passes.forEach(pass -> warnings.addAll(pass.source().warnings()));
     return List.copyOf(warnings);
   }

@@ -1,6 +1,7 @@
 package io.heliograph.analysis.explain;
 
 import io.heliograph.analysis.explain.compare.ItemPage;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.LocalShard;
 import io.heliograph.query.spancopy.ShardCopySources;
@@ -108,7 +109,7 @@ record SpanItems(SpanRows spans) implements ItemPage {
       ItemSets<SpanItems> sets,
       SpanSamples spans,
       Optional<SampledSpans> stored,
-      List<String> setWarnings)
+      List<Warning> setWarnings)
       implements ItemSource<SpanItems> {
 
     /** See {@link ItemSource.Opener}. */
@@ -122,7 +123,7 @@ record SpanItems(SpanRows spans) implements ItemPage {
                   all.sample(call.scope(), request.range(), sampleRows, unit, call.budget()));
       try {
         TraceStore store = stored.map(SampledSpans::store).orElse(all);
-        List<String> warnings = new ArrayList<>();
+        List<Warning> warnings = new ArrayList<>();
         ItemSets<SpanItems> sets = request.ofSpans(store, call, warnings);
         return new Source(sets, store.samples(call.scope(), call.budget()), stored, warnings);
       } catch (RuntimeException | Error e) {
@@ -147,7 +148,7 @@ record SpanItems(SpanRows spans) implements ItemPage {
     }
 
     @Override
-    public List<String> warnings() {
+    public List<Warning> warnings() {
       return Stream.concat(setWarnings.stream(), spans.outcome().warnings().stream())
           .distinct()
           .toList();

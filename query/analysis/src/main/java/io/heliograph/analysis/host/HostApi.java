@@ -11,6 +11,7 @@ import io.heliograph.api.v1.ListHostsResponse;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.base.tenant.ServiceScope;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.promql.evaluation.EvaluationSteps;
 import io.heliograph.query.alert.AlertQueries;
 import io.heliograph.query.call.ApiConversions;
@@ -78,7 +79,7 @@ public final class HostApi implements BindableService {
     int limit = ApiErrors.limit("limit", request.getLimit(), HOSTS_DEFAULT, HOSTS_MAX);
     Comparator<HostEntry> order = order(request.getOrderBy(), request.getPods());
     MillisRange range = range(request.getRange());
-    Set<String> warnings = new LinkedHashSet<>();
+    Set<Warning> warnings = new LinkedHashSet<>();
     HostMetrics metrics = new HostMetrics(queries, call, request.getEnvironment(), warnings);
     Set<Placement> placed = placements.at(call, range.end, request.getEnvironment(), "", warnings);
     SeenTargets seen = metrics.seen(range.start, range.end);
@@ -121,7 +122,7 @@ public final class HostApi implements BindableService {
       throw ApiErrors.invalid("name", "empty (expected: the name of a host or pod)");
     }
     MillisRange range = range(request.getRange());
-    Set<String> warnings = new LinkedHashSet<>();
+    Set<Warning> warnings = new LinkedHashSet<>();
     HostMetrics metrics = new HostMetrics(queries, call, request.getEnvironment(), warnings);
     SeenTargets seen = metrics.seen(range.start, range.end);
     String name = request.getName();
@@ -187,7 +188,7 @@ public final class HostApi implements BindableService {
   }
 
   private static HostEntry first(
-      List<HostEntry> named, GetHostRequest request, Set<String> warnings) {
+      List<HostEntry> named, GetHostRequest request, Set<Warning> warnings) {
     if (named.isEmpty()) {
       throw ApiErrors.notFound(
           "no host or pod '" + request.getName() + "' in the time range", List.copyOf(warnings));

@@ -9,6 +9,7 @@ import io.heliograph.analysis.kubernetes.WorkloadStatus;
 import io.heliograph.api.v1.ListHostsRequest;
 import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.base.tenant.ServiceNames;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.Shards;
 import java.util.Collection;
@@ -24,7 +25,7 @@ final class HostConditions {
   private final ServiceWorkloads workloads;
   private final long time;
 
-  HostConditions(Shards shards, Call call, long unixMillis, Collection<String> warnings) {
+  HostConditions(Shards shards, Call call, long unixMillis, Collection<Warning> warnings) {
     this.reader = new ClusterReader(shards, call, warnings);
     this.workloads = new ServiceWorkloads(shards, call, warnings);
     this.time = TimeUnit.MILLISECONDS.toNanos(unixMillis);

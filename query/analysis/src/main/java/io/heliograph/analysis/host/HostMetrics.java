@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Multimaps;
 import io.heliograph.api.v1.HostSeries;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.promql.evaluation.EvaluationSteps;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.query.alert.AlertQueries;
@@ -40,13 +41,13 @@ final class HostMetrics {
   private final AlertQueries queries;
   private final Call call;
   private final String environment;
-  private final Collection<String> warnings;
+  private final Collection<Warning> warnings;
 
   /**
    * @param environment empty for all
    * @param warnings receives the reasons why a result is incomplete
    */
-  HostMetrics(AlertQueries queries, Call call, String environment, Collection<String> warnings) {
+  HostMetrics(AlertQueries queries, Call call, String environment, Collection<Warning> warnings) {
     this.queries = queries;
     this.call = call;
     this.environment = environment;

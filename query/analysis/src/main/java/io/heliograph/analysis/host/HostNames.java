@@ -1,5 +1,6 @@
 package io.heliograph.analysis.host;
 
+import io.heliograph.base.warning.Warning;
 import io.heliograph.query.alert.AlertQueries;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.Shards;
@@ -60,7 +61,7 @@ public final class HostNames {
         Collection<Placement> wanted,
         Optional<List<String>> names,
         String environment,
-        Collection<String> warnings) {
+        Collection<Warning> warnings) {
       SeenTargets seen =
           new HostMetrics(queries, call, environment, warnings)
               .seen(

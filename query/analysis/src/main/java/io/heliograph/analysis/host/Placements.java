@@ -3,6 +3,7 @@ package io.heliograph.analysis.host;
 import static io.heliograph.analysis.host.PlacementSummary.MINUTE_NANOS;
 
 import com.google.common.math.LongMath;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.feature.QueryContext;
 import io.heliograph.query.shard.LocalShard;
@@ -37,7 +38,7 @@ final class Placements {
   /**
    * @param warnings the reasons why the result is incomplete
    */
-  record Found(List<Placement> placements, List<String> warnings) {}
+  record Found(List<Placement> placements, List<Warning> warnings) {}
 
   static final ShardCall<Request, Found> READ =
       ShardCall.of("hosts.placements", Request.class, Found.class, Placements::read);
@@ -68,7 +69,7 @@ final class Placements {
    * @param warnings receives the reasons why the result is incomplete
    */
   NavigableSet<Placement> at(
-      Call call, long unixMillis, String environment, String name, Collection<String> warnings) {
+      Call call, long unixMillis, String environment, String name, Collection<Warning> warnings) {
     long time = TimeUnit.MILLISECONDS.toNanos(unixMillis);
     return in(call, TimeRange.closed(time - WINDOW_NANOS, time), environment, name, warnings);
   }
@@ -80,7 +81,7 @@ final class Placements {
       long end,
       String environment,
       String name,
-      Collection<String> warnings) {
+      Collection<Warning> warnings) {
     TimeRange times =
         TimeRange.closed(TimeUnit.MILLISECONDS.toNanos(start), TimeUnit.MILLISECONDS.toNanos(end));
     return in(call, times, environment, name, warnings);
@@ -88,7 +89,7 @@ final class Placements {
 
   /** As {@link #at}, for the minutes that a range touches. */
   NavigableSet<Placement> in(
-      Call call, TimeRange times, String environment, String name, Collection<String> warnings) {
+      Call call, TimeRange times, String environment, String name, Collection<Warning> warnings) {
     Request request = new Request(wholeMinutes(times), environment, name);
     List<Found> parts =
         shards
@@ -106,7 +107,7 @@ final class Placements {
 
   private static Found read(LocalShard shard, Call call, Request request) {
     Set<Bytes> resources = new HashSet<>();
-    List<String> warnings = new ArrayList<>();
+    List<Warning> warnings = new ArrayList<>();
     for (PlacementRollup kind : PlacementRollup.values()) {
       resources.addAll(resources(shard, call, kind, request.range, warnings));
     }
@@ -127,7 +128,7 @@ final class Placements {
 
   /** The visible resources that sent rows in a range of whole minutes. */
   static Set<Bytes> resources(
-      LocalShard shard, Call call, PlacementRollup kind, TimeRange range, List<String> warnings) {
+      LocalShard shard, Call call, PlacementRollup kind, TimeRange range, List<Warning> warnings) {
     Set<Bytes> resources = new HashSet<>();
     Rollups rollups =
         kind == PlacementRollup.SPANS ? shard.traces().rollups() : shard.logs().rollups();

@@ -16,6 +16,7 @@ import io.heliograph.api.v1.ListRolloutsResponse;
 import io.heliograph.api.v1.Pod;
 import io.heliograph.api.v1.PodServiceGrpc;
 import io.heliograph.base.time.UnixNanos;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
@@ -86,7 +87,7 @@ public final class PodApi implements BindableService {
     int limit = ApiErrors.limit("limit", request.getLimit(), PODS_DEFAULT, PODS_MAX);
     long now = UnixNanos.of(clock.instant());
     long time = request.getEndUnixNano() > 0 ? Math.min(request.getEndUnixNano(), now) : now;
-    Set<String> warnings = new LinkedHashSet<>();
+    Set<Warning> warnings = new LinkedHashSet<>();
     ServiceWorkloads.Found found =
         new ServiceWorkloads(shards, call, warnings)
             .of(request.getService(), request.getEnvironment(), ClusterReader.before(time));
@@ -121,7 +122,7 @@ public final class PodApi implements BindableService {
     Duration limit =
         request.getService().isEmpty() ? ALL_ROLLOUTS_RANGE_MAX : SERVICE_ROLLOUTS_RANGE_MAX;
     long start = Math.max(range.startUnixNanos(), end - limit.toNanos());
-    Set<String> warnings = new LinkedHashSet<>();
+    Set<Warning> warnings = new LinkedHashSet<>();
     ListRolloutsResponse.Builder response = ListRolloutsResponse.newBuilder();
     boolean hasMetrics = new ClusterReader(shards, call, warnings).hasMetrics(end);
     if (hasMetrics) {

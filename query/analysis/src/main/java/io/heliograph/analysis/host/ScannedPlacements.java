@@ -5,6 +5,7 @@ import io.heliograph.api.v1.QueryTraceMetricsResponse;
 import io.heliograph.api.v1.TraceMetricSeries;
 import io.heliograph.logindex.result.LogStreams;
 import io.heliograph.query.cache.CachedTraceql;
+import io.heliograph.query.call.ApiWarnings;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.promql.AttributeNaming;
 import io.heliograph.query.records.Logs;
@@ -45,7 +46,7 @@ final class ScannedPlacements {
                         Placement.of(one.resource().message(), request.environment()).stream()))
             .toList(),
         Stream.concat(
-                counts.getStatistics().getWarningsList().stream(),
+                ApiWarnings.of(counts.getStatistics()).stream(),
                 streams.statistics().warnings().stream())
             .toList());
   }

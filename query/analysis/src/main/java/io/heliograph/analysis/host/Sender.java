@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.heliograph.analysis.kubernetes.WorkloadStatus;
 import io.heliograph.base.tenant.ServiceId;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.LocalShard;
 import io.heliograph.query.shard.ShardCall;
@@ -24,14 +25,14 @@ record Sender(Placement placement, String environment, boolean hasSpans) {
    */
   record Request(TimeRange range, List<String> prefixes) {}
 
-  record Found(List<Sender> senders, List<String> warnings) {}
+  record Found(List<Sender> senders, List<Warning> warnings) {}
 
   static final ShardCall<Request, Found> READ =
       ShardCall.of("hosts.senders", Request.class, Found.class, Sender::read);
 
   private static Found read(LocalShard shard, Call call, Request request) {
     List<Sender> senders = new ArrayList<>();
-    List<String> warnings = new ArrayList<>();
+    List<Warning> warnings = new ArrayList<>();
     for (PlacementRollup kind : PlacementRollup.values()) {
       for (Bytes resource : Placements.resources(shard, call, kind, request.range, warnings)) {
         // Searching the bytes is much faster than parsing the resources of all pods.

@@ -10,6 +10,7 @@ import io.heliograph.api.v1.Rollout;
 import io.heliograph.api.v1.Workload;
 import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.base.tenant.ServiceNames;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.Partials;
 import io.heliograph.query.shard.Shards;
@@ -59,13 +60,13 @@ public final class ServiceWorkloads {
 
   private final Shards shards;
   private final Call call;
-  private final Collection<String> warnings;
+  private final Collection<Warning> warnings;
   private final ClusterReader reader;
 
   /**
    * @param warnings receives the reasons why a result is incomplete
    */
-  public ServiceWorkloads(Shards shards, Call call, Collection<String> warnings) {
+  public ServiceWorkloads(Shards shards, Call call, Collection<Warning> warnings) {
     this.shards = shards;
     this.call = call;
     this.warnings = warnings;

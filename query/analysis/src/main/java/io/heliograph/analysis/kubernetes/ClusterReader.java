@@ -4,6 +4,7 @@ import com.google.common.collect.HashMultimap;
 import com.google.common.collect.Lists;
 import com.google.common.collect.SetMultimap;
 import io.heliograph.api.v1.Workload;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.records.Logs;
 import io.heliograph.query.series.Metrics;
@@ -42,12 +43,12 @@ public final class ClusterReader {
 
   private final Shards shards;
   private final Call call;
-  private final Collection<String> warnings;
+  private final Collection<Warning> warnings;
 
   /**
    * @param warnings receives the reasons why a result is incomplete
    */
-  public ClusterReader(Shards shards, Call call, Collection<String> warnings) {
+  public ClusterReader(Shards shards, Call call, Collection<Warning> warnings) {
     this.shards = shards;
     this.call = call;
     this.warnings = warnings;

@@ -4,6 +4,7 @@ import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Multimaps;
 import io.heliograph.api.v1.KubernetesCondition.Kind;
 import io.heliograph.api.v1.KubernetesEvent;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.logindex.LogFields;
 import io.heliograph.logindex.LogSearch;
 import io.heliograph.logindex.body.ClusterEvent;
@@ -54,7 +55,7 @@ public final class Events {
 
   /** Each workload has its own search, so that the events of one do not displace another's. */
   static Events read(
-      Logs logs, Call call, Collection<String> workloads, long time, Collection<String> warnings) {
+      Logs logs, Call call, Collection<String> workloads, long time, Collection<Warning> warnings) {
     TimeRange range = TimeRange.closed(Math.max(0, time - RANGE_NANOS), time);
     List<Event> events = new ArrayList<>();
     for (String workload : workloads) {

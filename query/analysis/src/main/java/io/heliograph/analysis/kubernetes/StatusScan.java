@@ -3,6 +3,7 @@ package io.heliograph.analysis.kubernetes;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Multimaps;
 import io.heliograph.analysis.kubernetes.History.Run;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.metricstore.copy.CopyDetail;
 import io.heliograph.metricstore.read.SelectedSeries;
 import io.heliograph.metricstore.read.SeriesScan;
@@ -32,7 +33,7 @@ final class StatusScan {
    */
   record Request(SeriesOwners owners, TimeRange range, List<Filter> filters, boolean omitsZeros) {}
 
-  record Found(List<StatusSeries> series, List<String> warnings) {}
+  record Found(List<StatusSeries> series, List<Warning> warnings) {}
 
   static final ShardCall<Request, Found> READ =
       ShardCall.of("kubernetes.status", Request.class, Found.class, StatusScan::read);

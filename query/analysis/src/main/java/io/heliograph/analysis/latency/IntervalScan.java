@@ -1,6 +1,7 @@
 package io.heliograph.analysis.latency;
 
 import io.heliograph.base.log.LogEnds;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.LocalShard;
 import io.heliograph.query.shard.ShardCall;
@@ -42,7 +43,7 @@ final class IntervalScan implements Accumulator<JoinedSpans, IntervalScan> {
   /**
    * @param sets in the order of the request's selections
    */
-  record Result(List<IntervalSet> sets, List<String> warnings) {}
+  record Result(List<IntervalSet> sets, List<Warning> warnings) {}
 
   static final ShardCall<Request, Result> CALL =
       ShardCall.of("latency.samples", Request.class, Result.class, IntervalScan::scan)
@@ -70,7 +71,7 @@ final class IntervalScan implements Accumulator<JoinedSpans, IntervalScan> {
             request.query, request.selections.stream().map(Selection::filter).toList());
     Aggregation<JoinedSpans, IntervalScan> scans =
         new Aggregation<>(() -> new IntervalScan(request, query, call.budget()));
-    List<String> warnings =
+    List<Warning> warnings =
         ShardCopySources.forScans(shard, call, request.pinned)
             .join(call.scope(), query.scan(request.range), call.budget(), scans)
             .warnings();

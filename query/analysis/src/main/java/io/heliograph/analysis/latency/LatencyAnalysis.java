@@ -7,6 +7,7 @@ import io.heliograph.analysis.explain.Explanations;
 import io.heliograph.api.v1.AnalyzeLatencyResponse;
 import io.heliograph.api.v1.SamplingStatus;
 import io.heliograph.base.log.LogEnds;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
@@ -60,7 +61,7 @@ final class LatencyAnalysis {
   private final QueryContext context;
   private final Call call;
   private final LatencyQuery query;
-  private final Set<String> warnings = new LinkedHashSet<>();
+  private final Set<Warning> warnings = new LinkedHashSet<>();
   private final Set<String> caveats = new LinkedHashSet<>();
 
   /** The first points without a second in the range that was analyzed last, in all environments. */

@@ -2,6 +2,7 @@ package io.heliograph.analysis.latency;
 
 import com.google.common.collect.Lists;
 import io.heliograph.base.log.LogEnds;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.LocalShard;
 import io.heliograph.query.shard.ShardCall;
@@ -42,7 +43,7 @@ final class PathScan implements Accumulator<JoinedSpans, PathScan> {
   /**
    * @param hops paths have few distinct hops, so each is sent once
    */
-  record Result(List<Hop> hops, List<PackedPath> paths, List<String> warnings) {
+  record Result(List<Hop> hops, List<PackedPath> paths, List<Warning> warnings) {
 
     Stream<Path> unpack() {
       return paths.stream().map(path -> path.unpack(hops));
@@ -101,7 +102,7 @@ final class PathScan implements Accumulator<JoinedSpans, PathScan> {
             TablePaths.projection(query.storedFields()));
     Aggregation<JoinedSpans, PathScan> scans =
         new Aggregation<>(() -> new PathScan(request, query, call.budget()));
-    List<String> warnings =
+    List<Warning> warnings =
         ShardCopySources.forScans(shard, call, request.pinned)
             .join(call.scope(), scan, call.budget(), scans)
             .warnings();

@@ -6,6 +6,8 @@ import io.heliograph.api.v1.AttributeLevel;
 import io.heliograph.api.v1.ExplainResponse;
 import io.heliograph.api.v1.TailAttribute;
 import io.heliograph.api.v1.ValueDifference;
+import io.heliograph.base.warning.Warning;
+import io.heliograph.query.call.ApiWarnings;
 import io.heliograph.query.call.Call;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
@@ -77,7 +79,7 @@ final class TailAttributes {
   private final Call call;
   private final Distribution intervals;
   private final int spansMax;
-  private final Collection<String> warnings;
+  private final Collection<Warning> warnings;
   private final Set<List<Sampled>> compared = new HashSet<>();
 
   /** By condition, regardless of the span. */
@@ -92,7 +94,7 @@ final class TailAttributes {
       Call call,
       Distribution intervals,
       int spansMax,
-      Collection<String> warnings) {
+      Collection<Warning> warnings) {
     this.spansMax = spansMax;
     this.explanations = explanations;
     this.call = call;
@@ -154,7 +156,7 @@ final class TailAttributes {
             TimeRange.closed(starts.getMin(), starts.getMax()),
             filter(tail),
             filter(typical));
-    warnings.addAll(response.getStatistics().getWarningsList());
+    warnings.addAll(ApiWarnings.of(response.getStatistics()));
     Hop.Site site = Frequent.among(tail.stream().map(one -> one.span.site()), 1).getFirst();
     for (AttributeDifference attribute : response.getAttributesList()) {
       field(attribute)

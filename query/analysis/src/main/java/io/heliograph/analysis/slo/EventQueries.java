@@ -6,8 +6,10 @@ import io.heliograph.api.v1.QueriedSeries;
 import io.heliograph.api.v1.QueryRequest;
 import io.heliograph.api.v1.QueryResponse;
 import io.heliograph.base.tenant.ServiceNames;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.query.cache.CachedPromql;
 import io.heliograph.query.cache.CachedTraceql;
+import io.heliograph.query.call.ApiWarnings;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.CallShards;
 import java.time.Duration;
@@ -37,7 +39,7 @@ final class EventQueries {
   private final Engine engine;
   private final Call call;
   private final Indicator indicator;
-  private final Set<String> warnings = new LinkedHashSet<>();
+  private final Set<Warning> warnings = new LinkedHashSet<>();
   private final Set<String> infos = new LinkedHashSet<>();
   private boolean hasSkippedValues;
 
@@ -68,7 +70,7 @@ final class EventQueries {
   }
 
   /** The reasons why counts may be incomplete. */
-  Set<String> warnings() {
+  Set<Warning> warnings() {
     return warnings;
   }
 
@@ -151,7 +153,7 @@ final class EventQueries {
 
   private double[] values(Call caller, Indicator.Count count, long first, long step, int steps) {
     QueryResponse response = query(caller, count, first, step, steps);
-    warnings.addAll(response.getWarningsList());
+    warnings.addAll(ApiWarnings.of(response));
     infos.addAll(response.getInfosList());
     double[] values = new double[steps];
     response.getSeriesList().forEach(series -> copy(series, first, step, values));

@@ -2,6 +2,8 @@ package io.heliograph.analysis.slo;
 
 import io.heliograph.analysis.slo.objective.BurnCondition;
 import io.heliograph.analysis.slo.objective.Objective;
+import io.heliograph.base.warning.Warning;
+import io.heliograph.base.warning.WarningKind;
 import io.heliograph.query.cache.CachedTraceql;
 import io.heliograph.query.call.Call;
 import java.time.Duration;
@@ -36,7 +38,7 @@ public final class IntervalBurnRule {
    *
    * @param warnings receives the reasons why counts may be incomplete
    */
-  public OptionalDouble evaluate(Call call, long unixMillis, Collection<String> warnings) {
+  public OptionalDouble evaluate(Call call, long unixMillis, Collection<Warning> warnings) {
     long end =
         Math.floorDiv(unixMillis - counter.intervals().delay().toMillis(), STEP_MILLIS)
             * STEP_MILLIS;
@@ -46,7 +48,7 @@ public final class IntervalBurnRule {
     EventTimeline timeline = EventTimeline.read(queries, end - reach, end, STEP_MILLIS);
     warnings.addAll(queries.warnings());
     if (queries.lacksSpans(end - reach, end)) {
-      warnings.add(SloNotices.THINNED);
+      warnings.add(WarningKind.THINNED.warning(SloNotices.THINNED));
     }
     BurnCondition.BurnRates rates = timeline.burnRates(end, objective.budget());
     return conditions.stream()

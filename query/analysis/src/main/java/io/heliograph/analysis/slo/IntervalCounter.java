@@ -11,6 +11,7 @@ import io.heliograph.api.v1.QueryTraceMetricsResponse;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.api.v1.TraceMetricSeries;
 import io.heliograph.query.cache.CachedTraceql;
+import io.heliograph.query.call.ApiWarnings;
 import io.heliograph.query.call.Call;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
 
@@ -40,7 +41,7 @@ record IntervalCounter(CachedTraceql traceql, IntervalSelection intervals)
           String.join("; ", counted.getStatistics().getWarningsList()));
     }
     QueryResponse.Builder response =
-        QueryResponse.newBuilder().addAllWarnings(counted.getStatistics().getWarningsList());
+        ApiWarnings.add(QueryResponse.newBuilder(), ApiWarnings.of(counted.getStatistics()));
     for (TraceMetricSeries series : counted.getSeriesList()) {
       response.addSeries(
           QueriedSeries.newBuilder()

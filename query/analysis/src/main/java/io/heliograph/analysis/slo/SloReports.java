@@ -15,6 +15,7 @@ import io.heliograph.api.v1.SloReport;
 import io.heliograph.api.v1.SloStatus;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.base.file.CapacityExceededException;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.promql.evaluation.EvaluationException;
 import io.heliograph.query.cache.CachedPromql;
 import io.heliograph.query.cache.CachedTraceql;
@@ -43,7 +44,7 @@ final class SloReports {
   private final TenantSettings settings;
   private final ListMultimap<Optional<String>, Incident> incidentsBySlo;
   private final long nowUnixMillis;
-  private final Set<String> warnings = new LinkedHashSet<>();
+  private final Set<Warning> warnings = new LinkedHashSet<>();
 
   /** The query limit that the call has reached; empty if none. */
   private String exceededLimit = "";
@@ -93,7 +94,7 @@ final class SloReports {
         return status;
       } catch (SearchBudgetExceededException e) {
         exceededLimit = String.valueOf(e.getMessage());
-        warnings.add("some SLOs were not evaluated: " + exceededLimit);
+        warnings.add(Warning.of(e).prefixed("some SLOs were not evaluated: "));
       } catch (IllegalArgumentException | EvaluationException | CapacityExceededException e) {
         return failure(failed, String.valueOf(e.getMessage()));
       } catch (StatusRuntimeException e) {

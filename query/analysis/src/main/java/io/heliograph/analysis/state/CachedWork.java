@@ -5,6 +5,7 @@ import io.heliograph.analysis.state.WorkSlice.Content;
 import io.heliograph.analysis.state.WorkSlice.SeriesKey;
 import io.heliograph.analysis.state.WorkSlice.SliceId;
 import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.tracestore.catalogue.Listing;
 import io.heliograph.tracestore.catalogue.ServiceBatch;
@@ -90,7 +91,7 @@ final class CachedWork implements WorkSource {
     ids.forEach(id -> slices.slice(id).forEach(batch, sums));
     slices.used(ids);
     SearchBudget budget = stored.call().budget();
-    List<String> warnings =
+    List<Warning> warnings =
         ids.stream().flatMap(id -> slices.warnings(id).stream()).distinct().toList();
     return new Listing<>(sums.finish(budget), new ReadOutcome(warnings, budget.statistics()));
   }

@@ -2,6 +2,7 @@ package io.heliograph.analysis.state;
 
 import io.heliograph.api.v1.StateCorrection.Treatment;
 import io.heliograph.api.v1.SubjectState;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.query.detection.Production;
 import io.heliograph.query.trace.red.RedMessages;
 import io.heliograph.storage.search.TimeRange;
@@ -30,7 +31,7 @@ final class Reading {
   final KnownWork known;
   final Pause.Calendar calendar;
   private final Recoveries recoveries;
-  private final Set<String> warnings = new LinkedHashSet<>();
+  private final Set<Warning> warnings = new LinkedHashSet<>();
   private boolean hasLastHours = true;
 
   Reading(
@@ -71,7 +72,8 @@ final class Reading {
     if (withDay) {
       return List.of(timeline.recent, timeline.earlier, timeline.day);
     }
-    warnings.add("rollups are being rebuilt, so states lack older faults and rare jobs");
+    warnings.add(
+        Warning.other("rollups are being rebuilt, so states lack older faults and rare jobs"));
     return List.of(timeline.recent, timeline.earlier);
   }
 

@@ -6,6 +6,7 @@ import com.google.common.collect.Multimaps;
 import com.google.common.collect.Sets;
 import io.heliograph.analysis.state.WorkSlice.Cell;
 import io.heliograph.analysis.state.WorkSlice.SliceId;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.catalogue.Listing;
@@ -39,7 +40,7 @@ final class SliceReads {
   private final ServiceBatch services;
   private final Set<String> corrected;
   private final Map<SliceId, WorkSlice> slices;
-  private final Map<SliceId, List<String>> warnings = new HashMap<>();
+  private final Map<SliceId, List<Warning>> warnings = new HashMap<>();
   private final Set<SliceId> thinned = new HashSet<>();
   private final Set<WorkSlice.SeriesKey> counted = Sets.newIdentityHashSet();
   private long weekBytes;
@@ -67,7 +68,7 @@ final class SliceReads {
     return Objects.requireNonNull(slices.get(id));
   }
 
-  List<String> warnings(SliceId id) {
+  List<Warning> warnings(SliceId id) {
     return warnings.getOrDefault(id, List.of());
   }
 

@@ -6,6 +6,7 @@ import io.heliograph.analysis.host.ServiceWorkloads;
 import io.heliograph.analysis.host.ServiceWorkloads.Fault;
 import io.heliograph.base.file.CapacityExceededException;
 import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
@@ -25,7 +26,7 @@ final class WorkloadFaults {
   private static final int FAULTS_MAX = 10_000;
 
   /** The faults of all services at one time. */
-  record Found(long time, List<Fault> faults, List<String> warnings) {}
+  record Found(long time, List<Fault> faults, List<Warning> warnings) {}
 
   private record Key(String tenant, long minute) {}
 
@@ -67,7 +68,7 @@ final class WorkloadFaults {
   Found read(Shards shards, Call call, long time) {
     Call unscoped =
         new Call(TenantScope.all(call.tenant()), call.budget(), call.mayUseCache(), call.shards());
-    Set<String> warnings = new LinkedHashSet<>();
+    Set<Warning> warnings = new LinkedHashSet<>();
     long reservedBytes = call.budget().reservedBytes();
     try {
       Found found =
@@ -81,7 +82,7 @@ final class WorkloadFaults {
       return found;
     } catch (SearchBudgetExceededException | CapacityExceededException e) {
       // The states of requests must not fail with those of pods.
-      return new Found(time, List.of(), List.of(String.valueOf(e.getMessage())));
+      return new Found(time, List.of(), List.of(Warning.of(e)));
     } finally {
       call.budget().releaseAbove(reservedBytes);
     }

@@ -82,7 +82,11 @@ final class WorkloadStates {
         .warnings()
         .forEach(one ->
             call.shards()
-                .warn("faults of pods may be missing" + (call.scope().isAll() ? ": " + one : "")));
+                .warn(
+                    one.kind()
+                        .warning(
+                            "faults of pods may be missing"
+                                + (call.scope().isAll() ? ": " + one : ""))));
     List<String> wanted =
         request.getService().isEmpty() ? request.getServicesList() : List.of(request.getService());
     List<SubjectState> faults =

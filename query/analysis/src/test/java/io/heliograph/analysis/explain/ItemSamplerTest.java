@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.heliograph.analysis.explain.compare.ItemCount;
 import io.heliograph.analysis.explain.compare.ItemPage;
 import io.heliograph.analysis.explain.compare.PackedCounts;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.storage.attribute.AttributeColumns;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.attribute.LevelItems;
@@ -113,7 +114,7 @@ class ItemSamplerTest {
     }
 
     @Override
-    public List<String> warnings() {
+    public List<Warning> warnings() {
       return List.of();
     }
 

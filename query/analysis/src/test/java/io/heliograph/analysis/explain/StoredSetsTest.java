@@ -17,6 +17,7 @@ import io.heliograph.analysis.explain.compare.ItemPage;
 import io.heliograph.analysis.explain.compare.ValueGroup;
 import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.query.QueryFixture;
 import io.heliograph.query.Telemetry;
@@ -226,7 +227,8 @@ class StoredSetsTest {
     try (SearchBudget budget = new SearchBudget(limits, new MemoryBudget(1 << 28), nanos::get);
         ShardSample<SpanItems> sample = new ShardSample<>(opener, new Call(ALL, budget))) {
       Count count = sample.count(sets, itemsMax, budget);
-      assertThat(count.warnings()).anyMatch(warning -> warning.contains("row limit"));
+      assertThat(Warning.texts(count.warnings()))
+          .anyMatch(warning -> warning.contains("row limit"));
       return baseline(count.size().items());
     }
   }

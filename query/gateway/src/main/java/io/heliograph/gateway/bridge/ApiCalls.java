@@ -12,11 +12,12 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
-import io.heliograph.api.text.OutsideScope;
+import io.heliograph.api.text.ReleasedWarnings;
 import io.heliograph.api.text.TruncatedResult;
 import io.heliograph.api.v1.Accuracy;
 import io.heliograph.api.v1.GetTraceResponse;
 import io.heliograph.api.v1.QueryStatistics;
+import io.heliograph.api.v1.WarningKind;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
@@ -152,10 +153,13 @@ public final class ApiCalls {
   /** Records the warnings of a response. */
   public void note(QueryStatistics statistics) {
     warnings.addAll(TruncatedResult.warnings(statistics));
-    // Each thinned range has a warning, but no retry would find its rows.
+    // No retry would find thinned or hidden rows.
     isMissingData |=
-        statistics.getWarningsList().stream().filter(one -> !OutsideScope.isWarning(one)).count()
-            > statistics.getThinnedCount();
+        ReleasedWarnings.kinds(statistics.getWarningsList(), statistics.getWarningKindsMap())
+            .stream()
+            .anyMatch(kind ->
+                kind != WarningKind.WARNING_KIND_THINNED
+                    && kind != WarningKind.WARNING_KIND_OUTSIDE_SCOPE);
   }
 
   /** Why the results so far may be incomplete; empty if they are complete. */

@@ -1,5 +1,6 @@
 package io.heliograph.gateway.bridge;
 
+import com.google.rpc.ErrorInfo;
 import com.google.rpc.RetryInfo;
 import com.linecorp.armeria.common.HttpHeaderNames;
 import com.linecorp.armeria.server.ServiceRequestContext;
@@ -16,10 +17,12 @@ import io.grpc.Status;
 import java.util.Optional;
 
 /**
- * Adds Retry-After to an HTTP response if one of its calls is rejected with RetryInfo, regardless
- * of the API's error format. Immutable.
+ * Adds Retry-After and the kind of the error to an HTTP response if one of its calls is rejected
+ * with RetryInfo, regardless of the API's error format. Immutable.
  */
 public final class RetryAfter implements ClientInterceptor {
+
+  private static final String KIND_HEADER = "x-heliograph-error-kind";
 
   private final ServiceRequestContext request;
 
@@ -59,8 +62,12 @@ public final class RetryAfter implements ClientInterceptor {
       @Override
       public void onClose(Status status, Metadata trailers) {
         seconds(status, trailers)
-            .ifPresent(seconds ->
-                request.setAdditionalResponseHeader(HttpHeaderNames.RETRY_AFTER, seconds));
+            .ifPresent(seconds -> {
+              request.setAdditionalResponseHeader(HttpHeaderNames.RETRY_AFTER, seconds);
+              GrpcErrors.details(status, trailers, ErrorInfo.class)
+                  .forEach(
+                      info -> request.setAdditionalResponseHeader(KIND_HEADER, info.getReason()));
+            });
         super.onClose(status, trailers);
       }
     };

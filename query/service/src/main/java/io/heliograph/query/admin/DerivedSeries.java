@@ -1,5 +1,6 @@
 package io.heliograph.query.admin;
 
+import io.heliograph.base.warning.Warning;
 import io.heliograph.metricstore.span.SpanSeriesFilter;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.ReadWatermark;
@@ -26,13 +27,14 @@ import java.util.Set;
  */
 public final class DerivedSeries {
 
-  private static final List<String> BEHIND = List.of("the stores are behind the ingest log");
+  private static final List<Warning> BEHIND =
+      List.of(Warning.other("the stores are behind the ingest log"));
 
   /**
    * @param filter selects the series to delete; empty if there are none
    * @param warnings about names that may remain
    */
-  record Plan(Optional<Filter> filter, List<String> warnings) {}
+  record Plan(Optional<Filter> filter, List<Warning> warnings) {}
 
   /**
    * @param among the label values to check; empty for those of the shard's matching spans
@@ -41,7 +43,7 @@ public final class DerivedSeries {
       Filter spans, TimeRange range, Optional<List<SpanLabel>> among, Duration timeout) {}
 
   /** The label values that no remaining span of a shard has. */
-  record Exclusive(List<SpanLabel> labels, List<String> warnings) {}
+  record Exclusive(List<SpanLabel> labels, List<Warning> warnings) {}
 
   final ShardCall<Request, Exclusive> exclusiveLabels =
       ShardCall.of("traces.exclusiveLabels", Request.class, Exclusive.class, this::exclusive);
@@ -61,7 +63,7 @@ public final class DerivedSeries {
 
   /** Must be called before the spans are deleted. */
   Plan plan(Call call, Filter spans, TimeRange range) {
-    Set<String> reasons = new LinkedHashSet<>();
+    Set<Warning> reasons = new LinkedHashSet<>();
     List<Exclusive> found =
         shards
             .all(call, exclusiveLabels, new Request(spans, range, Optional.empty(), timeout))
@@ -77,19 +79,20 @@ public final class DerivedSeries {
         reasons.addAll(shard.warnings());
       }
     }
-    List<String> warnings = new ArrayList<>(reasons);
+    List<Warning> warnings = new ArrayList<>(reasons);
     warnings.replaceAll(DerivedSeries::remains);
     if (labels.isEmpty()) {
       return new Plan(Optional.empty(), warnings);
     }
     warnings.add(
-        "span metrics for names that occur only in these spans are also deleted; later incidents and"
-            + " the state of anomaly detection may still contain those names");
+        Warning.other(
+            "span metrics for names that occur only in these spans are also deleted; later incidents and"
+                + " the state of anomaly detection may still contain those names"));
     return new Plan(Optional.of(SpanSeriesFilter.ofLabels(labels)), warnings);
   }
 
   /** Waits until this server's stores have all acknowledged data, or returns why they do not. */
-  List<String> awaitStores() throws InterruptedException {
+  List<Warning> awaitStores() throws InterruptedException {
     return watermark.awaitApplied(timeout) ? List.of() : BEHIND;
   }
 
@@ -102,14 +105,14 @@ public final class DerivedSeries {
     Listing<SpanLabel> labels =
         store.exclusiveLabels(
             call.scope(), request.spans(), request.range(), request.among(), call.budget());
-    List<String> warnings = new ArrayList<>(labels.outcome().warnings());
+    List<Warning> warnings = new ArrayList<>(labels.outcome().warnings());
     warnings.removeAll(store.gapWarnings(TimeRange.ALL));
     return new Exclusive(labels.entries(), warnings);
   }
 
-  static String remains(String reason) {
-    return "span metrics may still contain text of the deleted items; delete them with"
-        + " DeleteDataPoints: "
-        + reason;
+  static Warning remains(Warning reason) {
+    return reason.prefixed(
+        "span metrics may still contain text of the deleted items; delete them with"
+            + " DeleteDataPoints: ");
   }
 }

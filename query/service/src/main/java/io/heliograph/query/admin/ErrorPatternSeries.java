@@ -2,6 +2,7 @@ package io.heliograph.query.admin;
 
 import com.google.common.collect.SetMultimap;
 import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.metricstore.AttributeValueList;
 import io.heliograph.metricstore.MetricStore;
 import io.heliograph.metricstore.SeriesQuery;
@@ -50,7 +51,7 @@ final class ErrorPatternSeries {
   CompletableFuture<DeletedSeries> delete(
       MetricStore store, String tenant, Filter filter, TimeRange range)
       throws InterruptedException {
-    List<String> reasons = new ArrayList<>(derived.awaitStores());
+    List<Warning> reasons = new ArrayList<>(derived.awaitStores());
     // Open steps are read first, because they may be written meanwhile.
     SetMultimap<String, String> open = store.openErrorPatterns(tenant);
     Set<String> services = new TreeSet<>(open.keySet());
@@ -61,7 +62,8 @@ final class ErrorPatternSeries {
     patterns.addAll(values(store, tenant, SpanSeriesFilter.ERROR_PATTERN, points, reasons));
 
     List<Filter> series = select(new EntryFilter(filter), services, patterns);
-    List<String> warnings = reasons.stream().distinct().map(DerivedSeries::remains).toList();
+    List<String> warnings =
+        reasons.stream().distinct().map(DerivedSeries::remains).map(Warning::text).toList();
     return series.isEmpty()
         ? CompletableFuture.completedFuture(new DeletedSeries(0, warnings))
         : rows.dataPoints(tenant, new Filter.Or(series), points)
@@ -90,7 +92,7 @@ final class ErrorPatternSeries {
 
   /** Has its own budget, because a deletion continues if its client disconnects. */
   private List<String> values(
-      MetricStore store, String tenant, String label, TimeRange range, List<String> reasons) {
+      MetricStore store, String tenant, String label, TimeRange range, List<Warning> reasons) {
     try (SearchBudget budget = budgets.begin(() -> false)) {
       SeriesQuery query =
           new SeriesQuery(
@@ -105,7 +107,7 @@ final class ErrorPatternSeries {
           .map(value -> new AnyValueView().wrap(value.array(), 0, value.length()).content().utf8())
           .toList();
     } catch (SearchBudgetExceededException e) {
-      reasons.add(String.valueOf(e.getMessage()));
+      reasons.add(Warning.of(e));
       return List.of();
     }
   }

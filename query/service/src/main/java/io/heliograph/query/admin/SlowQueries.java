@@ -11,6 +11,8 @@ import io.heliograph.api.v1.SlowQuery;
 import io.heliograph.base.file.StorageException;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.base.time.UnixNanos;
+import io.heliograph.base.warning.Warning;
+import io.heliograph.base.warning.WarningKind;
 import io.heliograph.promql.evaluation.EvaluationException;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.Budgets;
@@ -104,7 +106,10 @@ public final class SlowQueries implements CompletedCall.Listener {
 
   private SlowQuery describe(CompletedCall call) {
     Instant start = clock.instant().minusNanos(call.cost().nanos()).minus(call.waited());
-    List<String> warnings = call.exceeded().isEmpty() ? List.of() : List.of(call.exceeded());
+    List<Warning> warnings =
+        call.exceeded().isEmpty()
+            ? List.of()
+            : List.of(WarningKind.QUERY_LIMIT.warning(call.exceeded()));
     return SlowQuery.newBuilder()
         .setStartUnixNano(UnixNanos.of(start))
         .setMethod(call.method())

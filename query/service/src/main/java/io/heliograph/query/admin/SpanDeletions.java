@@ -3,6 +3,7 @@ package io.heliograph.query.admin;
 import io.grpc.Status;
 import io.heliograph.api.v1.DeleteSpansResponse;
 import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.metricstore.write.DeletedSeries;
 import io.heliograph.query.call.Budgets;
 import io.heliograph.query.call.Call;
@@ -80,7 +81,7 @@ final class SpanDeletions {
         .setMetricSeriesCount(deleted.stream().mapToLong(Deleted::series).sum())
         .addAllWarnings(
             deleted.stream().flatMap(shard -> shard.warnings().stream()).distinct().toList())
-        .addAllWarnings(plan.warnings())
+        .addAllWarnings(Warning.texts(plan.warnings()))
         .addAllUnsearchedPlaces(UnsearchedPlaces.ALL)
         .build();
   }

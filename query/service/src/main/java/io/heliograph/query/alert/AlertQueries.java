@@ -1,6 +1,7 @@
 package io.heliograph.query.alert;
 
 import io.heliograph.base.log.LogEnds;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.promql.engine.QueryEvaluation;
 import io.heliograph.promql.evaluation.EvaluationSteps;
 import io.heliograph.promql.evaluation.PromqlQuery;
@@ -65,7 +66,7 @@ public final class AlertQueries {
    * @param warnings receives one sentence per reason that the result is incomplete
    */
   public List<ValueSeries> promql(
-      Call call, String text, EvaluationSteps steps, Collection<String> warnings) {
+      Call call, String text, EvaluationSteps steps, Collection<Warning> warnings) {
     ShardedSeries source = series(call);
     PromqlResult outcome =
         QueryEvaluation.evaluate(
@@ -82,7 +83,7 @@ public final class AlertQueries {
 
   /** Evaluates a LogQL metric query. */
   public List<ValueSeries> logql(
-      Call call, String text, EvaluationSteps steps, Collection<String> warnings) {
+      Call call, String text, EvaluationSteps steps, Collection<Warning> warnings) {
     return series(logs.series(call, text, steps, warnings).value(), steps);
   }
 
@@ -106,7 +107,7 @@ public final class AlertQueries {
       EvaluationSteps steps,
       long windowMillis,
       Optional<LogEnds> seen,
-      Collection<String> warnings) {
+      Collection<Warning> warnings) {
     SpanWindows.Result result =
         traces.evaluate(
             call,

@@ -4,6 +4,7 @@ import io.heliograph.api.v1.ExpectedSeries;
 import io.heliograph.api.v1.GetSeriesExpectationRequest;
 import io.heliograph.api.v1.GetSeriesExpectationResponse;
 import io.heliograph.api.v1.UsualSeries;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.promql.evaluation.EvaluationSteps;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.promql.syntax.ExprType;
@@ -44,7 +45,7 @@ public final class SeriesExpectations {
   public GetSeriesExpectationResponse execute(Call call, GetSeriesExpectationRequest request) {
     check(request.getQuery());
     EvaluationSteps steps = ChartSteps.of(request);
-    Set<String> warnings = new LinkedHashSet<>();
+    Set<Warning> warnings = new LinkedHashSet<>();
     List<ValueSeries> observed = queries.promql(call, request.getQuery(), steps, warnings);
     if (observed.size() > SERIES_MAX) {
       throw ApiErrors.invalid(
@@ -89,7 +90,7 @@ public final class SeriesExpectations {
   }
 
   private Map<Labels, ValueSeries> histories(
-      Call call, String query, long[] times, Set<String> warnings) {
+      Call call, String query, long[] times, Set<Warning> warnings) {
     EvaluationSteps trainingSteps = BaselineTraining.history(times[0], times[times.length - 1]);
     return queries.promql(call, query, trainingSteps, warnings).stream()
         .collect(Collectors.toMap(ValueSeries::labels, Function.identity()));

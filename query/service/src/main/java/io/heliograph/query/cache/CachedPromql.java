@@ -21,9 +21,6 @@ import java.util.Set;
 /** Evaluates PromQL queries through the result cache. Thread-safe. */
 public final class CachedPromql {
 
-  /** The only annotation that carries no counts or times of the range. */
-  private static final String REPEATABLE_INFO = "metric might not be a counter";
-
   private final ResultCache cache;
   private final Metrics metrics;
   private final PromqlQueries queries;
@@ -124,9 +121,7 @@ public final class CachedPromql {
       QueryResponse response = queries.evaluate(call, query, steps.inMillis(), decisions);
       statistics.add(response.getStatistics());
       evaluatedInfos.add(response.getInfosList());
-      boolean isExtensible =
-          !decisions.hasMixedCounters()
-              && response.getInfosList().stream().allMatch(info -> info.contains(REPEATABLE_INFO));
+      boolean isExtensible = !decisions.hasMixedCounters();
       return new Result(
           response.toBuilder().clearStatistics().build(), isExtensible ? naming : Optional.empty());
     }
@@ -145,7 +140,11 @@ public final class CachedPromql {
       return Optional.of(new Result(joined, naming));
     }
 
-    /** An info does not name its steps, so it is kept only if steps of this range repeat it. */
+    /**
+     * An info does not name its steps, so it is kept only if steps of this range repeat it. One
+     * with counts or times, such as "over 3 samples", differs for other steps, and prevents the
+     * join.
+     */
     private boolean areInfosValid() {
       if (!earlierInfos.isEmpty() && evaluatedInfos.isEmpty()) {
         var _ = evaluate(grid.slice(0, 2));

@@ -2,6 +2,7 @@ package io.heliograph.query.cache;
 
 import io.heliograph.api.v1.QueryTraceMetricsRequest;
 import io.heliograph.api.v1.QueryTraceMetricsResponse;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.query.traceql.TraceMetrics;
@@ -67,7 +68,7 @@ public final class CachedTraceql {
   /** Applies a query's operators to the results of its functions over spans. */
   static Found combine(
       Call call, Query.Metrics query, MetricSteps steps, Function<Query.Metrics, Found> functions) {
-    Set<String> warnings = new LinkedHashSet<>();
+    Set<Warning> warnings = new LinkedHashSet<>();
     List<Optional<Truncation>> truncations = new ArrayList<>();
     Map<String, IntervalTally> intervals = new LinkedHashMap<>();
     WeightedSteps weighted = new WeightedSteps(steps);

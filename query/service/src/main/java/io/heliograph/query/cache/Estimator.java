@@ -4,6 +4,7 @@ import com.google.common.collect.Range;
 import com.google.common.collect.RangeSet;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.heliograph.api.v1.Accuracy;
+import io.heliograph.base.warning.WarningKind;
 import io.heliograph.query.cache.CachedResults.Entry;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
@@ -125,7 +126,7 @@ public final class Estimator {
           && estimation.exact().stream()
               .flatMap(found -> found.warnings().stream())
               .filter(Truncation::isReason)
-              .allMatch(Attempt::isReason);
+              .allMatch(WarningKind.ATTEMPT_ENDED::matches);
     }
 
     private Optional<Read<E>> sample() {

@@ -1,6 +1,7 @@
 package io.heliograph.query.cache;
 
 import com.google.common.collect.Range;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.logindex.result.LogHistogram;
 import io.heliograph.logindex.result.LogHistogram.Bucket;
 import io.heliograph.logindex.result.ResultStatistics;
@@ -43,7 +44,7 @@ record LogHistogramSteps(Logs logs, Call call, TimeRange range, Filter filter, i
   }
 
   private LogHistogram histogram(
-      List<Bucket> counts, boolean isComplete, List<String> warnings, Optional<Truncation> read) {
+      List<Bucket> counts, boolean isComplete, List<Warning> warnings, Optional<Truncation> read) {
     return new LogHistogram(
         counts,
         counts.stream().mapToLong(Bucket::total).sum(),

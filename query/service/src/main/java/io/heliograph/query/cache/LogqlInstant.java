@@ -1,6 +1,7 @@
 package io.heliograph.query.cache;
 
 import io.heliograph.api.v1.QueryResponse;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.logql.syntax.MetricExpr;
 import io.heliograph.promql.engine.QueryEvaluation;
 import io.heliograph.promql.evaluation.EvaluationSteps;
@@ -112,7 +113,7 @@ final class LogqlInstant {
     if (parts.stream().anyMatch(LogqlResult::hasAnnotations)) {
       return Optional.empty();
     }
-    List<String> warnings =
+    List<Warning> warnings =
         parts.stream().flatMap(part -> part.warnings().stream()).distinct().toList();
     if (parts.stream().anyMatch(part -> part.truncation().isPresent())) {
       QueryResponse none = QueryResponse.newBuilder().setType("vector").build();

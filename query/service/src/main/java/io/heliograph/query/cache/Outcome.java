@@ -2,6 +2,7 @@ package io.heliograph.query.cache;
 
 import io.heliograph.api.v1.Estimate;
 import io.heliograph.api.v1.QueryStatistics;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.logql.SampledStatistics;
@@ -38,7 +39,7 @@ record Outcome<R, E>(Optional<Read<R>> exact, Optional<Read<E>> estimate, boolea
   /**
    * The problems of both evaluations. A limit is none, because the estimate has the other steps.
    */
-  List<String> warnings() {
+  List<Warning> warnings() {
     return Stream.concat(
             estimate.orElseThrow().warnings().stream(),
             exact.stream().flatMap(found -> found.warnings().stream()))

@@ -2,6 +2,8 @@ package io.heliograph.query.cache;
 
 import com.google.common.collect.Range;
 import com.google.common.collect.RangeSet;
+import io.heliograph.base.warning.Warning;
+import io.heliograph.base.warning.WarningKind;
 import io.heliograph.storage.budget.Attempt;
 import io.heliograph.storage.budget.Truncation;
 import io.heliograph.storage.change.DataChanges;
@@ -28,13 +30,12 @@ interface SteppedQuery<R> {
    * @param firstStepUnixNanos the steps at or after this time are exact
    * @param warnings they name the limit
    */
-  record Stop(long firstStepUnixNanos, List<String> warnings) {
+  record Stop(long firstStepUnixNanos, List<Warning> warnings) {
 
     /** Empty if the result is not truncated, or if a warning reports another problem. */
-    static Optional<Stop> of(Optional<Truncation> steps, List<String> warnings) {
+    static Optional<Stop> of(Optional<Truncation> steps, List<Warning> warnings) {
       return warnings.stream()
-              .allMatch(
-                  one -> Truncation.isReason(one) || one.equals(Attempt.WITHOUT_DISTANT_SPANS))
+              .allMatch(one -> Truncation.isReason(one) || one.kind() == WarningKind.DISTANT_SPANS)
           ? steps.map(covered -> new Stop(covered.coveredFromUnixNanos(), warnings))
           : Optional.empty();
     }

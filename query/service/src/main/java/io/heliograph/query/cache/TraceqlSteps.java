@@ -4,6 +4,8 @@ import com.google.common.collect.ImmutableRangeSet;
 import com.google.common.collect.Range;
 import com.google.common.collect.RangeSet;
 import com.google.common.collect.TreeRangeSet;
+import io.heliograph.base.warning.Warning;
+import io.heliograph.base.warning.WarningKind;
 import io.heliograph.query.cache.SteppedQuery.Piece;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.Call;
@@ -184,7 +186,7 @@ final class TraceqlSteps implements SteppedQuery<Found> {
     }
     List<SpanMetricSeries> joined = splice.series();
     call.budget().reserve(ApiConversions.VALUE_BYTES * steps.count() * joined.size());
-    List<String> warnings =
+    List<Warning> warnings =
         pieces.stream().anyMatch(piece -> isOnlyForAttempts(piece.result()))
             ? List.of(Attempt.WITHOUT_DISTANT_SPANS)
             : List.of();
@@ -208,7 +210,7 @@ final class TraceqlSteps implements SteppedQuery<Found> {
   @Override
   public Found truncated(Found joined, Stop stop) {
     Truncation read = Truncation.after(stop.firstStepUnixNanos() - steps.stepNanos());
-    List<String> warnings =
+    List<Warning> warnings =
         Stream.concat(stop.warnings().stream(), joined.warnings().stream()).distinct().toList();
     return new Found(
         steps, joined.series(), joined.intervals(), joined.weighted(), warnings, Optional.of(read));
@@ -216,12 +218,12 @@ final class TraceqlSteps implements SteppedQuery<Found> {
 
   @Override
   public boolean isComplete(Found found) {
-    return found.warnings().stream().allMatch(Attempt.WITHOUT_DISTANT_SPANS::equals);
+    return found.warnings().stream().allMatch(WarningKind.DISTANT_SPANS::matches);
   }
 
   @Override
   public boolean isOnlyForAttempts(Found found) {
-    return found.warnings().contains(Attempt.WITHOUT_DISTANT_SPANS);
+    return found.warnings().stream().anyMatch(WarningKind.DISTANT_SPANS::matches);
   }
 
   @Override

@@ -2,12 +2,12 @@ package io.heliograph.query.cache;
 
 import com.google.common.collect.Range;
 import com.google.common.collect.RangeSet;
+import io.heliograph.base.warning.WarningKind;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.query.traceql.TraceMetrics;
 import io.heliograph.query.traceql.TraceMetrics.EncodedPartial;
 import io.heliograph.query.traceql.TraceMetrics.Found;
-import io.heliograph.storage.budget.Attempt;
 import io.heliograph.storage.budget.Truncation;
 import io.heliograph.storage.change.DataChanges;
 import io.heliograph.storage.search.TimeRange;
@@ -190,13 +190,13 @@ final class TraceqlWindow implements SteppedQuery<TraceqlWindow.Result> {
 
   @Override
   public boolean isComplete(Result evaluated) {
-    return evaluated.found.warnings().stream().allMatch(Attempt.WITHOUT_DISTANT_SPANS::equals);
+    return evaluated.found.warnings().stream().allMatch(WarningKind.DISTANT_SPANS::matches);
   }
 
   @Override
   public boolean isOnlyForAttempts(Result evaluated) {
     return evaluated.parts.values().stream()
-        .anyMatch(part -> part.warnings().contains(Attempt.WITHOUT_DISTANT_SPANS));
+        .anyMatch(part -> part.warnings().stream().anyMatch(WarningKind.DISTANT_SPANS::matches));
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.heliograph.query.call;
 
 import io.heliograph.api.v1.Estimate;
 import io.heliograph.api.v1.QueryStatistics;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.storage.budget.SearchStatistics;
 import io.heliograph.storage.budget.Truncation;
 import io.heliograph.tracestore.read.ReadOutcome;
@@ -19,14 +20,13 @@ public final class ApiConversions {
    * Builds query statistics. The result is complete if there are no warnings. If one reports a
    * limit, the result covers nothing, unless the caller knows better and sets {@link #covered}.
    */
-  public static QueryStatistics statistics(List<String> warnings, SearchStatistics statistics) {
+  public static QueryStatistics statistics(List<Warning> warnings, SearchStatistics statistics) {
     QueryStatistics.Builder message = QueryStatistics.newBuilder();
     if (Truncation.of(warnings).isPresent()) {
       message.setCovered(covered(Long.MAX_VALUE, 0));
     }
-    return message
+    return ApiWarnings.add(message, warnings)
         .setComplete(warnings.isEmpty())
-        .addAllWarnings(warnings)
         .setPartitions(statistics.partitions())
         .setPagesCandidate(statistics.pagesCandidate())
         .setPagesDecoded(statistics.pagesDecoded())

@@ -6,7 +6,9 @@ import com.google.rpc.Code;
 import com.google.rpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.protobuf.StatusProto;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.syntax.SyntaxException;
+import java.util.Collection;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -76,13 +78,17 @@ public final class ApiErrors {
    *
    * @param warnings why the resource may exist after all; empty if all data was searched
    */
-  public static StatusRuntimeException notFound(String subject, List<String> warnings) {
+  public static StatusRuntimeException notFound(String subject, List<Warning> warnings) {
     return warnings.isEmpty()
         ? notFound(subject)
         : io.grpc.Status.UNAVAILABLE
-            .withDescription(
-                subject + ", but the search was incomplete: " + String.join("; ", warnings))
+            .withDescription(subject + ", but the search was incomplete: " + Warning.join(warnings))
             .asRuntimeException();
+  }
+
+  /** As {@link #notFound(String, List)}, for the document store, whose warnings have no kinds. */
+  public static StatusRuntimeException notFound(String subject, Collection<String> warnings) {
+    return notFound(subject, warnings.stream().map(Warning::other).toList());
   }
 
   /**

@@ -4,6 +4,8 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.heliograph.base.log.LogEnds;
 import io.heliograph.base.log.LogPosition;
+import io.heliograph.base.warning.Warning;
+import io.heliograph.base.warning.WarningKind;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.ThinnedRange;
 import java.util.HashMap;
@@ -57,7 +59,7 @@ public final class CallShards {
    * @param hasCopies whether the part read from other shards
    */
   public record Report(
-      List<String> warnings,
+      List<Warning> warnings,
       Map<Integer, String> missing,
       LogEnds required,
       boolean hasCopies,
@@ -67,7 +69,7 @@ public final class CallShards {
   public record Horizon(int shard, String signal, long unixNanos) {}
 
   private final Policy policy;
-  private final Set<String> warnings = new LinkedHashSet<>();
+  private final Set<Warning> warnings = new LinkedHashSet<>();
   private final NavigableMap<Integer, String> missing = new TreeMap<>();
   private final Map<Integer, String> replicas = new HashMap<>();
   private final Map<Integer, String> preferred = new HashMap<>();
@@ -99,12 +101,17 @@ public final class CallShards {
   }
 
   /** Marks the response as incomplete. */
-  public synchronized void warn(String warning) {
+  public synchronized void warn(Warning warning) {
     warnings.add(warning);
   }
 
+  /** Adds a new warning of the kind {@link WarningKind#OTHER}. */
+  public void warn(String text) {
+    warn(Warning.other(text));
+  }
+
   /** The reasons why the response is incomplete, one sentence each. */
-  public synchronized List<String> warnings() {
+  public synchronized List<Warning> warnings() {
     if (missing.isEmpty() && warnings.isEmpty()) {
       return List.of();
     }
@@ -135,8 +142,9 @@ public final class CallShards {
   }
 
   /** The warning about a missing shard. */
-  public static String warning(int shard, String reason) {
-    return "shard " + shard + " is unavailable, so its data is missing (" + reason + ")";
+  public static Warning warning(int shard, String reason) {
+    return WarningKind.SHARD_UNAVAILABLE.warning(
+        "shard " + shard + " is unavailable, so its data is missing (" + reason + ")");
   }
 
   /** The failure of a call that requires an unavailable shard. */

@@ -5,6 +5,7 @@ import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
+import io.heliograph.base.warning.Warning;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,7 +40,7 @@ record LaggingStoreInterceptor(ReadWatermark watermark, String store) implements
       @Override
       public void sendMessage(RespT message) {
         super.sendMessage(
-            new ResponseMarker(List.of(warning), List.of(), List.of(), true)
+            new ResponseMarker(List.of(Warning.other(warning)), List.of(), List.of(), true)
                 .mark(getMethodDescriptor(), message));
       }
     };

@@ -6,6 +6,7 @@ import com.google.common.base.Throwables;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.heliograph.api.v1.QueryStatistics;
 import io.heliograph.base.file.CapacityExceededException;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
 import java.util.ArrayList;
@@ -29,14 +30,14 @@ public final class ParallelParts implements AutoCloseable {
    * @param isComplete whether all relevant data was searched
    * @param warnings the warnings for users, one sentence each
    */
-  public record Found<T>(T value, boolean isComplete, List<String> warnings) {
+  public record Found<T>(T value, boolean isComplete, List<Warning> warnings) {
 
     public Found {
       warnings = List.copyOf(warnings);
     }
 
     /** Creates a result that is complete if there are no warnings. */
-    public static <T> Found<T> of(T value, List<String> warnings) {
+    public static <T> Found<T> of(T value, List<Warning> warnings) {
       return new Found<>(value, warnings.isEmpty(), warnings);
     }
   }
@@ -104,7 +105,7 @@ public final class ParallelParts implements AutoCloseable {
   }
 
   /** Adds the warnings of a part that has already been computed. */
-  public void add(String name, boolean isComplete, List<String> warnings) {
+  public void add(String name, boolean isComplete, List<Warning> warnings) {
     FutureTask<Found<String>> done =
         new FutureTask<>(() -> new Found<>(name, isComplete, warnings));
     done.run();
@@ -114,11 +115,11 @@ public final class ParallelParts implements AutoCloseable {
   /** Waits for all parts, and returns the query's cost and their warnings. */
   public QueryStatistics statistics(SearchBudget budget) {
     boolean isComplete = true;
-    List<String> warnings = new ArrayList<>();
+    List<Warning> warnings = new ArrayList<>();
     for (Part<?> part : parts) {
       Found<?> found = part.found();
       isComplete &= found.isComplete();
-      found.warnings().forEach(warning -> warnings.add(part.name + ": " + warning));
+      found.warnings().forEach(warning -> warnings.add(warning.prefixed(part.name + ": ")));
     }
     return ApiConversions.statistics(warnings.stream().distinct().toList(), budget.statistics())
         .toBuilder()
@@ -154,7 +155,7 @@ public final class ParallelParts implements AutoCloseable {
       try {
         return resultOf(search);
       } catch (SearchBudgetExceededException | CapacityExceededException e) {
-        return new Found<>(fallback, false, List.of(String.valueOf(e.getMessage())));
+        return new Found<>(fallback, false, List.of(Warning.of(e)));
       }
     }
   }

@@ -74,6 +74,7 @@ public final class QueryRateLimiter {
         });
     if (!delay.isZero()) {
       throw RetryableRejection.of(
+          RetryableRejection.Kind.RATE_LIMITED,
           "tenant %s exceeded its rate limit of %d queries per second (limits.queries-per-second)"
               .formatted(tenant, bucket.orElseThrow().tokensPerSecond()),
           delay);

@@ -190,7 +190,7 @@ final class QuerySlots {
   /** Queues a call and blocks until it is granted a slot. */
   private void await(Tenant tenant, Client client, Duration timeout) throws InterruptedException {
     if (tenant.queue.size() >= MAX_HELD_PER_FREE * (waitingMax - waiting)) {
-      throw exhausted("concurrency limit reached");
+      throw exhausted(RetryableRejection.Kind.QUEUE_FULL, "concurrency limit reached");
     }
     Waiter waiter = new Waiter(lock.newCondition());
     tenant.queue.add(waiter);
@@ -214,16 +214,18 @@ final class QuerySlots {
       }
     }
     if (!waiter.isGranted) {
-      // The UI recognizes "no free slot", and sends such a request again.
       throw client.isCancelled()
           ? Status.CANCELLED.withDescription("client disconnected").asRuntimeException()
-          : exhausted("no free slot within " + GoDuration.text(timeout.toNanos()));
+          : exhausted(
+              RetryableRejection.Kind.NO_FREE_SLOT,
+              "no free slot within " + GoDuration.text(timeout.toNanos()));
     }
   }
 
-  private RuntimeException exhausted(String problem) {
+  private RuntimeException exhausted(RetryableRejection.Kind kind, String problem) {
     rejected++;
     return RetryableRejection.of(
+        kind,
         "server busy with %s: %s (%d running, %d queued); retry later"
             .formatted(callKind, problem, running, waiting),
         RETRY_AFTER);

@@ -10,15 +10,14 @@ import io.grpc.MethodDescriptor;
 import io.grpc.protobuf.ProtoMethodDescriptorSupplier;
 import io.heliograph.api.text.OutsideScope;
 import io.heliograph.api.v1.QueryStatistics;
+import io.heliograph.base.warning.Warning;
+import io.heliograph.base.warning.WarningKind;
 import io.heliograph.storage.budget.ThinnedRange;
 import java.util.List;
 import java.util.function.IntFunction;
 
 /** Flags a response of any type as incomplete or thinned. Confined to one thread. */
 final class ResponseMarker {
-
-  /** The field for warnings, in {@link QueryStatistics} and in responses without statistics. */
-  private static final String WARNINGS = "warnings";
 
   private static final List<Integer> COSTS =
       List.of(
@@ -27,7 +26,7 @@ final class ResponseMarker {
           QueryStatistics.PAGES_DECODED_FIELD_NUMBER,
           QueryStatistics.BYTES_DECODED_FIELD_NUMBER);
 
-  private final List<String> warnings;
+  private final List<Warning> warnings;
   private final boolean isIncomplete;
   private final List<ThinnedRange> thinned;
   private final List<String> hidden;
@@ -42,13 +41,13 @@ final class ResponseMarker {
    *     candidate pages would reveal whether one of them has a value
    */
   ResponseMarker(
-      List<String> warnings, List<ThinnedRange> thinned, List<String> hidden, boolean keepsCosts) {
+      List<Warning> warnings, List<ThinnedRange> thinned, List<String> hidden, boolean keepsCosts) {
     this.keepsCosts = keepsCosts;
     this.warnings =
         Streams.concat(
-                hidden.stream().map(OutsideScope::warning),
+                hidden.stream().map(OutsideScope::warning).map(WarningKind.OUTSIDE_SCOPE::warning),
                 warnings.stream(),
-                thinned.stream().map(ThinnedWarnings::sentence))
+                thinned.stream().map(ThinnedWarnings::sentence).map(WarningKind.THINNED::warning))
             .toList();
     this.isIncomplete = !warnings.isEmpty();
     this.thinned = thinned;
@@ -56,7 +55,7 @@ final class ResponseMarker {
   }
 
   /** Only adds warnings that leave the response complete. */
-  ResponseMarker(List<String> remarks) {
+  ResponseMarker(List<Warning> remarks) {
     this.warnings = remarks;
     this.isIncomplete = false;
     this.thinned = List.of();
@@ -100,12 +99,9 @@ final class ResponseMarker {
     }
     for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
       if (field.isRepeated()) {
-        if (field.getName().equals(WARNINGS)) {
+        if (field.getName().equals(ApiWarnings.TEXTS)) {
           hasMarked = true;
-          List<?> present = (List<?>) message.getField(field);
-          warnings.stream()
-              .filter(warning -> !present.contains(warning))
-              .forEach(warning -> marked.addRepeatedField(field, warning));
+          ApiWarnings.add(marked, warnings);
         }
       } else if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
           && message.hasField(field)) {

@@ -2,6 +2,7 @@ package io.heliograph.query.call;
 
 import com.google.protobuf.Any;
 import com.google.rpc.Code;
+import com.google.rpc.ErrorInfo;
 import com.google.rpc.RetryInfo;
 import com.google.rpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -17,7 +18,14 @@ final class RetryableRejection extends StatusRuntimeException {
     super(error.getStatus(), error.getTrailers());
   }
 
-  static RetryableRejection of(String description, Duration retryAfter) {
+  /** The kinds of rejection. Clients get the name as the reason of an {@link ErrorInfo}. */
+  enum Kind {
+    RATE_LIMITED,
+    QUEUE_FULL,
+    NO_FREE_SLOT
+  }
+
+  static RetryableRejection of(Kind kind, String description, Duration retryAfter) {
     RetryInfo.Builder retry = RetryInfo.newBuilder();
     retry
         .getRetryDelayBuilder()
@@ -29,6 +37,12 @@ final class RetryableRejection extends StatusRuntimeException {
                 .setCode(Code.RESOURCE_EXHAUSTED_VALUE)
                 .setMessage(description)
                 .addDetails(Any.pack(retry.build()))
+                .addDetails(
+                    Any.pack(
+                        ErrorInfo.newBuilder()
+                            .setDomain("heliograph")
+                            .setReason(kind.name())
+                            .build()))
                 .build()));
   }
 }

@@ -6,6 +6,8 @@ import io.grpc.ServerCall;
 import io.grpc.Status;
 import io.heliograph.api.text.OutsideScope;
 import io.heliograph.base.tenant.ServiceScope;
+import io.heliograph.base.warning.Warning;
+import io.heliograph.base.warning.WarningKind;
 import io.heliograph.storage.budget.ThinnedRange;
 import java.util.List;
 import java.util.stream.Stream;
@@ -31,7 +33,7 @@ final class ShardWarningsCall<ReqT, RespT> extends SimpleForwardingServerCall<Re
   @Override
   public void sendMessage(RespT response) {
     RespT message = context.filter().isSet() ? filtered(response) : response;
-    List<String> warnings = warnings();
+    List<Warning> warnings = warnings();
     List<ThinnedRange> thinned = shards.thinned();
     if (warnings.isEmpty() && thinned.isEmpty() && context.caller().isAll()) {
       super.sendMessage(message);
@@ -49,17 +51,18 @@ final class ShardWarningsCall<ReqT, RespT> extends SimpleForwardingServerCall<Re
   private RespT filtered(RespT response) {
     ServiceScope caller = context.caller().services();
     RespT rows = new FilteredRows(context.filter(), caller).of(response);
-    List<String> excluded =
+    List<Warning> excluded =
         HiddenServices.of(context.request().message(), rows, context.scope().services()).stream()
             .filter(service -> !HiddenServices.hides(caller, service))
             .map(OutsideScope::filterWarning)
+            .map(WarningKind.OUTSIDE_SCOPE::warning)
             .toList();
     return excluded.isEmpty()
         ? rows
         : new ResponseMarker(excluded).mark(getMethodDescriptor(), rows);
   }
 
-  private List<String> warnings() {
+  private List<Warning> warnings() {
     List<CallShards.Horizon> horizons = shards.horizons();
     if (horizons.isEmpty()) {
       return shards.warnings();
@@ -67,7 +70,8 @@ final class ShardWarningsCall<ReqT, RespT> extends SimpleForwardingServerCall<Re
     String service = String.valueOf(getMethodDescriptor().getServiceName());
     return Stream.concat(
             shards.warnings().stream(),
-            RetentionWarnings.of(service, context.request().message(), horizons).stream())
+            RetentionWarnings.of(service, context.request().message(), horizons).stream()
+                .map(Warning::other))
         .toList();
   }
 
@@ -82,7 +86,7 @@ final class ShardWarningsCall<ReqT, RespT> extends SimpleForwardingServerCall<Re
       super.close(status, trailers);
     } else if (status.isOk()) {
       super.close(
-          Status.UNAVAILABLE.withDescription(String.join("; ", shards.warnings())), new Metadata());
+          Status.UNAVAILABLE.withDescription(Warning.join(shards.warnings())), new Metadata());
     } else {
       super.close(
           ApiErrors.notFound(String.valueOf(status.getDescription()), shards.warnings())

@@ -10,6 +10,7 @@ import io.heliograph.api.v1.LogPattern;
 import io.heliograph.api.v1.QueryStatistics;
 import io.heliograph.api.v1.Service;
 import io.heliograph.api.v1.TimeRange;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.storage.budget.Truncation;
 import java.util.List;
 import java.util.Set;
@@ -43,7 +44,7 @@ final class TruncatedResponses {
    * @param callWarnings the warnings that the call adds to its response later
    */
   @SuppressWarnings("unchecked") // The result has the response's type.
-  static <T> T finish(Object request, T response, List<String> callWarnings) {
+  static <T> T finish(Object request, T response, List<Warning> callWarnings) {
     if (!(response instanceof Message message)) {
       return response;
     }
@@ -52,9 +53,7 @@ final class TruncatedResponses {
       return response;
     }
     boolean isStopped =
-        Truncation.of(statistics.getWarningsList())
-            .or(() -> Truncation.of(callWarnings))
-            .isPresent();
+        Truncation.of(ApiWarnings.of(statistics)).or(() -> Truncation.of(callWarnings)).isPresent();
     TimeRange covered = statistics.getCovered();
     if (!isStopped || covered.getStartUnixNano() < covered.getEndUnixNano()) {
       return response;

@@ -22,9 +22,11 @@ import io.heliograph.api.v1.ListIncidentsResponse;
 import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.query.baseline.SeriesExpectations;
 import io.heliograph.query.call.ApiErrors;
+import io.heliograph.query.call.ApiWarnings;
 import io.heliograph.query.call.CallRunner;
 import io.heliograph.query.call.CallScope;
 import io.heliograph.query.call.Principal;
@@ -111,14 +113,13 @@ public final class DetectionApi implements BindableService {
             .toList();
     List<Incident> listed = found.stream().limit(limit).map(detection::described).toList();
     // Only the listed alerts are checked for a recovery, which can change their order.
-    return ListIncidentsResponse.newBuilder()
+    return ApiWarnings.add(ListIncidentsResponse.newBuilder(), lagWarnings())
         .addAllIncidents(
             states.complete(CallScope.current(), listed, detection.now()).stream()
                 .sorted(order)
                 .map(DetectionApi::withFewFindings)
                 .toList())
         .setTotal(found.size())
-        .addAllWarnings(lagWarnings())
         .build();
   }
 
@@ -247,8 +248,11 @@ public final class DetectionApi implements BindableService {
   }
 
   /** A warning if incidents may be missing because the document store is lagging. */
-  private List<String> lagWarnings() {
-    return Optional.ofNullable(watermark.behind().get(DocumentStore.NAME)).stream().toList();
+  private List<Warning> lagWarnings() {
+    return Optional.ofNullable(watermark.behind().get(DocumentStore.NAME))
+        .map(Warning::other)
+        .stream()
+        .toList();
   }
 
   private RuntimeException incidentNotFound(String id) {

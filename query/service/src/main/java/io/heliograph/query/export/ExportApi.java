@@ -16,8 +16,10 @@ import io.heliograph.api.v1.ShardOffset;
 import io.heliograph.base.log.LogEnds;
 import io.heliograph.base.log.LogPosition;
 import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.ApiErrors;
+import io.heliograph.query.call.ApiWarnings;
 import io.heliograph.query.call.Budgets;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.CallRunner;
@@ -114,7 +116,7 @@ public final class ExportApi implements BindableService {
         plan.addPosition(
             ShardOffset.newBuilder().setShard(end.partition()).setOffset(end.offset()));
       }
-      List<String> warnings =
+      List<Warning> warnings =
           counts.stream().flatMap(shard -> shard.warnings().stream()).distinct().toList();
       responses.send(
           plan.setStatistics(ApiConversions.statistics(warnings, budget.statistics())).build());
@@ -169,14 +171,14 @@ public final class ExportApi implements BindableService {
   private void read(Call call, ExportSelection selection, Consumer<ReadExportResponse> client)
       throws InterruptedException {
     ShardScans.Scan scan = scan(call, selection);
-    Set<String> warnings = new LinkedHashSet<>();
+    Set<Warning> warnings = new LinkedHashSet<>();
     shards.forEach(
         call,
         numbers(scan),
         scans.read,
         _ -> scan,
         batch -> {
-          warnings.addAll(batch.value().getStatistics().getWarningsList());
+          warnings.addAll(ApiWarnings.of(batch.value().getStatistics()));
           if (batch.value().getItemCount() > 0) {
             client.accept(batch.value());
           }

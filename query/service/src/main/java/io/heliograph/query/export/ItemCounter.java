@@ -1,5 +1,6 @@
 package io.heliograph.query.export;
 
+import io.heliograph.base.warning.Warning;
 import io.heliograph.storage.index.PageSummary;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +12,7 @@ final class ItemCounter implements ItemSink {
   /**
    * @param sliceStarts in Unix nanoseconds, ascending and positive
    */
-  record Result(long itemCount, List<Long> sliceStarts, List<String> warnings) {}
+  record Result(long itemCount, List<Long> sliceStarts, List<Warning> warnings) {}
 
   private final int sliceItems;
   private final List<Long> sliceStarts = new ArrayList<>();
@@ -41,7 +42,7 @@ final class ItemCounter implements ItemSink {
     return true;
   }
 
-  Result result(List<String> warnings) {
+  Result result(List<Warning> warnings) {
     return new Result(itemCount, sliceStarts, warnings);
   }
 }

@@ -1,6 +1,7 @@
 package io.heliograph.query.export;
 
 import io.heliograph.base.log.LogEnds;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.LocalShard;
 import io.heliograph.storage.search.TimeRange;
@@ -16,5 +17,5 @@ sealed interface ItemScan permits SpanExport, RecordExport, PointExport {
    * @param position the frames to read, by shard; the shard has applied its own
    * @return warnings about missing data
    */
-  List<String> run(LocalShard shard, Call call, TimeRange range, LogEnds position, ItemSink sink);
+  List<Warning> run(LocalShard shard, Call call, TimeRange range, LogEnds position, ItemSink sink);
 }

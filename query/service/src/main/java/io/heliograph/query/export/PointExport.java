@@ -3,6 +3,7 @@ package io.heliograph.query.export;
 import com.google.common.math.LongMath;
 import io.heliograph.base.file.CapacityExceededException;
 import io.heliograph.base.log.LogEnds;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.metricstore.StoredMetrics;
 import io.heliograph.metricstore.copy.CopyDetail;
 import io.heliograph.metricstore.read.SelectedSeries;
@@ -41,7 +42,7 @@ record PointExport(String selector, TimeRange stored) implements ItemScan {
   private static final long WINDOW_NANOS_MIN = Duration.ofSeconds(10).toNanos();
 
   @Override
-  public List<String> run(
+  public List<Warning> run(
       LocalShard shard, Call call, TimeRange range, LogEnds position, ItemSink sink) {
     OwnedSeries owned =
         new OwnedSeries(shard, call, new Metrics(shard.shards()).owners(call).withoutMoves());
@@ -49,7 +50,7 @@ record PointExport(String selector, TimeRange stored) implements ItemScan {
         selector.isEmpty()
             ? Optional.empty()
             : Optional.of(SeriesSelection.parse("query", selector));
-    Set<String> warnings = new LinkedHashSet<>();
+    Set<Warning> warnings = new LinkedHashSet<>();
     TimeRange populated = populated(range);
     long start = populated.startUnixNanos();
     long last = populated.endUnixNanos();
@@ -86,7 +87,7 @@ record PointExport(String selector, TimeRange stored) implements ItemScan {
   }
 
   /** A range may be without points because its blocks are corrupt, or the log has a gap there. */
-  private static List<String> warnings(OwnedSeries owned, TimeRange range) {
+  private static List<Warning> warnings(OwnedSeries owned, TimeRange range) {
     if (range.startUnixNanos() == range.endUnixNanos()) {
       return List.of();
     }

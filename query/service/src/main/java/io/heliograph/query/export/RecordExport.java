@@ -1,6 +1,7 @@
 package io.heliograph.query.export;
 
 import io.heliograph.base.log.LogEnds;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.logindex.record.RecordEncoder;
 import io.heliograph.logindex.record.RecordPage;
 import io.heliograph.logindex.search.MatchedPage;
@@ -33,7 +34,7 @@ import java.util.function.Consumer;
 record RecordExport(Filter filter, String logql) implements ItemScan {
 
   @Override
-  public List<String> run(
+  public List<Warning> run(
       LocalShard shard, Call call, TimeRange range, LogEnds position, ItemSink sink) {
     Filter candidates = filter;
     PageMatcher matcher = PageMatcher.of(filter);

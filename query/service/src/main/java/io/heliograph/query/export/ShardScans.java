@@ -9,7 +9,9 @@ import io.heliograph.api.v1.QueryStatistics;
 import io.heliograph.api.v1.ReadExportResponse;
 import io.heliograph.base.log.LogEnds;
 import io.heliograph.base.process.LowPriorityThreads;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.metricstore.MetricStoreStatistics;
+import io.heliograph.query.call.ApiWarnings;
 import io.heliograph.query.call.Budgets;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.LocalShard;
@@ -102,15 +104,15 @@ final class ShardScans {
   private void readOnShard(
       LocalShard shard, Call call, Scan scan, ShardStream.Sink<ReadExportResponse> batches) {
     BatchWriter writer = new BatchWriter(batches::send);
-    List<String> warnings = run(shard, call, scan, writer);
+    List<Warning> warnings = run(shard, call, scan, writer);
     writer.flush();
     batches.send(
         ReadExportResponse.newBuilder()
-            .setStatistics(QueryStatistics.newBuilder().addAllWarnings(warnings))
+            .setStatistics(ApiWarnings.add(QueryStatistics.newBuilder(), warnings))
             .build());
   }
 
-  private List<String> run(LocalShard shard, Call call, Scan scan, ItemSink sink) {
+  private List<Warning> run(LocalShard shard, Call call, Scan scan, ItemSink sink) {
     if (!scans.tryAcquire()) {
       throw Status.UNAVAILABLE
           .withDescription(SCANS_MAX + " exports are running on this server; retry later")
@@ -118,10 +120,10 @@ final class ShardScans {
     }
     try (SearchBudget budget = budget(call.budget()::isAbandoned)) {
       Call own = new Call(call.scope(), budget, false, call.shards());
-      FutureTask<List<String>> task =
+      FutureTask<List<Warning>> task =
           new FutureTask<>(() -> scan.items.run(shard, own, scan.range, scan.position, sink));
       THREADS.newThread(task).start();
-      List<String> warnings = Uninterruptibles.getUninterruptibly(task);
+      List<Warning> warnings = Uninterruptibles.getUninterruptibly(task);
       call.budget().include(budget.statistics());
       budget.thinned().forEach(call.budget()::thinned);
       return warnings;

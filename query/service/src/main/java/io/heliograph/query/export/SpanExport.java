@@ -1,6 +1,7 @@
 package io.heliograph.query.export;
 
 import io.heliograph.base.log.LogEnds;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.LocalShard;
 import io.heliograph.query.spancopy.ShardCopySources;
@@ -31,7 +32,7 @@ import java.util.function.Consumer;
 record SpanExport(String query) implements ItemScan {
 
   @Override
-  public List<String> run(
+  public List<Warning> run(
       LocalShard shard, Call call, TimeRange range, LogEnds position, ItemSink sink) {
     SpanMatcher matcher = new SpanMatcher(query.isEmpty() ? "{}" : query);
     Consumer<SpanRows> reader =

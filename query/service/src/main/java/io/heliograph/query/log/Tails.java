@@ -6,6 +6,7 @@ import io.heliograph.api.v1.TailLogsRequest;
 import io.heliograph.api.v1.TailLogsResponse;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.logindex.LogTail;
+import io.heliograph.query.call.ApiWarnings;
 import io.heliograph.query.call.Budgets;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.CallShards;
@@ -79,10 +80,9 @@ final class Tails {
 
   private static TailLogsResponse next(RecordTail tail) throws InterruptedException {
     LogTail.Arrived arrived = tail.next(POLL);
-    return TailLogsResponse.newBuilder()
+    return ApiWarnings.add(TailLogsResponse.newBuilder(), arrived.warnings())
         .setBatch(LogMessages.batch(arrived.batch()))
         .setDropped(arrived.dropped())
-        .addAllWarnings(arrived.warnings())
         .setCursor(tail.cursor())
         .build();
   }

@@ -1,6 +1,7 @@
 package io.heliograph.query.logql;
 
 import io.grpc.Status;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.logindex.result.LogKeys;
 import io.heliograph.logindex.result.LogStreams;
 import io.heliograph.logindex.result.ResultStatistics;
@@ -71,7 +72,7 @@ public final class ExactLineFilter {
           FIELD, "matches every stream (expected: a matcher that requires a non-empty value)");
     }
     LogKeys known = logs.keysWithThinned(call, range);
-    List<String> gaps = logs.gapWarnings(call, range);
+    List<Warning> gaps = logs.gapWarnings(call, range);
     requireComplete(known.statistics(), gaps);
     ExactLineFilter exact = new ExactLineFilter(query, known.keys());
     Filter selected = new Filter.And(exact.labels);
@@ -92,10 +93,10 @@ public final class ExactLineFilter {
   }
 
   /** A gap does not block a deletion: its records will never arrive. */
-  private static void requireComplete(ResultStatistics statistics, List<String> gaps) {
+  private static void requireComplete(ResultStatistics statistics, List<Warning> gaps) {
     if (!gaps.containsAll(statistics.warnings())) {
       throw Status.UNAVAILABLE
-          .withDescription("deletion was not started: " + String.join("; ", statistics.warnings()))
+          .withDescription("deletion was not started: " + Warning.join(statistics.warnings()))
           .asRuntimeException();
     }
   }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.heliograph.api.v1.QueryLogsResponse;
 import io.heliograph.api.v1.TailLogLinesResponse;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.logindex.LogTail;
 import io.heliograph.logindex.result.LogBatch;
 import io.heliograph.logql.pipeline.LogLine;
@@ -12,6 +13,7 @@ import io.heliograph.logql.pipeline.Pipeline;
 import io.heliograph.logql.pipeline.PipelineExecution;
 import io.heliograph.logql.syntax.LogQuery;
 import io.heliograph.promql.series.Labels;
+import io.heliograph.query.call.ApiWarnings;
 import io.heliograph.query.call.StoredOtlp;
 import io.heliograph.query.promql.AttributeNaming;
 import io.heliograph.query.records.RecordTail;
@@ -50,7 +52,7 @@ public final class LineTail implements AutoCloseable {
   private static final class MatchedLines {
     final Pipeline pipeline;
     final List<LogqlEntry> lines = new ArrayList<>();
-    final List<String> warnings = new ArrayList<>();
+    final List<Warning> warnings = new ArrayList<>();
     long dropped;
 
     MatchedLines(Pipeline pipeline) {
@@ -86,11 +88,10 @@ public final class LineTail implements AutoCloseable {
     }
     found.lines.sort(Comparator.comparingLong(LogqlEntry::unixNanos));
     QueryLogsResponse.Builder lines = LogqlQueries.lines(found.lines);
-    return TailLogLinesResponse.newBuilder()
+    return ApiWarnings.add(TailLogLinesResponse.newBuilder(), found.warnings)
         .addAllLines(lines.getLinesList())
         .addAllStreams(lines.getStreamsList())
         .setDropped(found.dropped)
-        .addAllWarnings(found.warnings)
         .setCursor(cursor())
         .build();
   }

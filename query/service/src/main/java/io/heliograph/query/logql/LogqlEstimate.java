@@ -3,11 +3,13 @@ package io.heliograph.query.logql;
 import io.heliograph.api.v1.ConfidenceIntervals;
 import io.heliograph.api.v1.QueriedSeries;
 import io.heliograph.api.v1.QueryResponse;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.logindex.result.ResultStatistics;
 import io.heliograph.logql.metric.MetricEstimate;
 import io.heliograph.promql.evaluation.EvaluationSteps;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.query.call.ApiConversions;
+import io.heliograph.query.call.ApiWarnings;
 import io.heliograph.query.promql.PromqlMessages;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.estimate.SampledRows;
@@ -22,7 +24,7 @@ import java.util.function.LongPredicate;
  *
  * @param warnings the warnings from the log index
  */
-public record LogqlEstimate(QueryResponse metrics, List<String> warnings, SampledRows sample) {
+public record LogqlEstimate(QueryResponse metrics, List<Warning> warnings, SampledRows sample) {
 
   private static final String PENDING =
       "this query cannot be estimated, so it has values only in the covered range";
@@ -67,10 +69,7 @@ public record LogqlEstimate(QueryResponse metrics, List<String> warnings, Sample
     joined.values().stream()
         .filter(series -> series.getValuesCount() > 0)
         .forEach(response::addSeries);
-    exact.getWarningsList().stream()
-        .filter(warning -> !metrics.getWarningsList().contains(warning))
-        .forEach(response::addWarnings);
-    return response;
+    return ApiWarnings.add(response, ApiWarnings.of(exact));
   }
 
   private static void append(

@@ -11,6 +11,8 @@ import io.heliograph.api.v1.QueryLogsRequest;
 import io.heliograph.api.v1.QueryLogsResponse;
 import io.heliograph.api.v1.QueryResponse;
 import io.heliograph.api.v1.TailLogLinesRequest;
+import io.heliograph.base.warning.Warning;
+import io.heliograph.base.warning.WarningKind;
 import io.heliograph.logindex.LogSearch;
 import io.heliograph.logindex.result.LogStreams;
 import io.heliograph.logindex.search.Sampling;
@@ -29,6 +31,7 @@ import io.heliograph.promql.series.Labels;
 import io.heliograph.promql.syntax.LabelMatcher;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.ApiErrors;
+import io.heliograph.query.call.ApiWarnings;
 import io.heliograph.query.call.Budgets;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.ResponseStream;
@@ -120,13 +123,15 @@ public final class LogqlQueries {
     }
     EvaluationSteps steps = steps(request);
     ShardLines source = logs.lines(call, clock.instant());
-    List<String> warnings = new ArrayList<>();
+    List<Warning> warnings = new ArrayList<>();
     return source
         .estimate(
-            new MetricSearch(request.getQuery(), metric, steps, SERIES_MAX, rows), warnings::add)
+            new MetricSearch(request.getQuery(), metric, steps, SERIES_MAX, rows),
+            text -> warnings.add(WarningKind.ANNOTATION.warning(text)))
         .map(found ->
             new LogqlEstimate(
-                LogqlEstimate.message(found, steps, call.budget()).addAllWarnings(warnings).build(),
+                ApiWarnings.add(LogqlEstimate.message(found, steps, call.budget()), warnings)
+                    .build(),
                 source.warnings(),
                 source.sample()));
   }
@@ -137,7 +142,7 @@ public final class LogqlQueries {
    * @param warnings receives one sentence per reason that the result is incomplete
    */
   public PromqlResult series(
-      Call call, String text, EvaluationSteps steps, Collection<String> warnings) {
+      Call call, String text, EvaluationSteps steps, Collection<Warning> warnings) {
     MetricExpr metric = metric(text);
     ShardLines source = logs.lines(call, clock.instant());
     PromqlResult result =
@@ -235,13 +240,13 @@ public final class LogqlQueries {
       QueryLogsRequest request, MetricExpr metric, ShardLines source, SearchBudget budget) {
     EvaluationSteps steps = steps(request);
     long startNanos = budget.statistics().nanos();
-    List<String> warnings = new ArrayList<>();
+    List<Warning> warnings = new ArrayList<>();
     PromqlResult result =
         source.evaluate(
-            new MetricSearch(request.getQuery(), metric, steps, SERIES_MAX), warnings::add);
+            new MetricSearch(request.getQuery(), metric, steps, SERIES_MAX),
+            text -> warnings.add(WarningKind.ANNOTATION.warning(text)));
     long nanos = budget.statistics().nanos() - startNanos;
-    return PromqlMessages.response(result, steps, budget)
-        .addAllWarnings(warnings)
+    return ApiWarnings.add(PromqlMessages.response(result, steps, budget), warnings)
         .setStatistics(PromqlMessages.statistics(result, steps, nanos))
         .build();
   }

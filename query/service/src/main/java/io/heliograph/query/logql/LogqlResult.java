@@ -6,6 +6,7 @@ import io.heliograph.api.v1.QueriedSeries;
 import io.heliograph.api.v1.QueryLogsRequest;
 import io.heliograph.api.v1.QueryLogsResponse;
 import io.heliograph.api.v1.QueryResponse;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.promql.evaluation.EvaluationSteps;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.Call;
@@ -22,7 +23,7 @@ import java.util.Optional;
  *     values in the other steps; {@link #response} removes them
  */
 public record LogqlResult(
-    QueryResponse metrics, List<String> warnings, Optional<Truncation> truncation) {
+    QueryResponse metrics, List<Warning> warnings, Optional<Truncation> truncation) {
 
   private static final long NANOS_PER_MILLI = 1_000_000;
 

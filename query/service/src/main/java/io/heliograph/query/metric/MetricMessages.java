@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.heliograph.api.v1.Metric;
 import io.heliograph.api.v1.QueryStatistics;
 import io.heliograph.api.v1.SeriesExemplar;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.metricstore.ExemplarList;
 import io.heliograph.metricstore.MetricList;
 import io.heliograph.metricstore.read.ReadStatistics;
@@ -11,6 +12,7 @@ import io.heliograph.metricstore.series.OtlpBytes;
 import io.heliograph.metricstore.series.OtlpSeriesWriter;
 import io.heliograph.metricstore.series.Series;
 import io.heliograph.metricstore.series.SeriesPoints;
+import io.heliograph.query.call.ApiWarnings;
 import io.heliograph.query.call.StoredOtlp;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.common.v1.KeyValueList;
@@ -28,9 +30,8 @@ public final class MetricMessages {
   private MetricMessages() {}
 
   public static QueryStatistics statistics(ReadStatistics statistics) {
-    return QueryStatistics.newBuilder()
+    return ApiWarnings.add(QueryStatistics.newBuilder(), statistics.warnings())
         .setComplete(statistics.complete())
-        .addAllWarnings(statistics.warnings())
         .setPartitions(statistics.blocksSearched())
         .setPagesDecoded(statistics.pagesRead())
         .setBytesDecoded(statistics.bytesRead())
@@ -42,8 +43,11 @@ public final class MetricMessages {
   static QueryStatistics statistics(ReadStatistics statistics, long omitted, String itemName) {
     QueryStatistics.Builder message = statistics(statistics).toBuilder();
     if (omitted > 0) {
-      message.addWarnings(
-          omitted + " more " + itemName + " omitted; raise the limit or add a matcher");
+      ApiWarnings.add(
+          message,
+          List.of(
+              Warning.other(
+                  omitted + " more " + itemName + " omitted; raise the limit or add a matcher")));
     }
     return message.build();
   }

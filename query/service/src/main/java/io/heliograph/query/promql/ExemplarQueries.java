@@ -5,6 +5,7 @@ import io.heliograph.api.v1.LabeledExemplar;
 import io.heliograph.api.v1.LabeledExemplars;
 import io.heliograph.api.v1.QueryExemplarsRequest;
 import io.heliograph.api.v1.QueryExemplarsResponse;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.metricstore.ExemplarList;
 import io.heliograph.metricstore.ExemplarQuery;
 import io.heliograph.metricstore.series.Metric;
@@ -14,6 +15,7 @@ import io.heliograph.promql.series.Labels;
 import io.heliograph.promql.syntax.Expr.VectorSelector;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.ApiErrors;
+import io.heliograph.query.call.ApiWarnings;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.StoredOtlp;
 import io.heliograph.query.promql.SeriesLister.Listed;
@@ -69,10 +71,13 @@ public final class ExemplarQueries {
                 limit,
                 request.getSpread()));
     QueryExemplarsResponse.Builder response =
-        QueryExemplarsResponse.newBuilder().addAllWarnings(found.statistics().warnings());
+        ApiWarnings.add(QueryExemplarsResponse.newBuilder(), found.statistics().warnings());
     if (found.exemplarsOmitted() > 0 && !request.getSpread()) {
-      response.addWarnings(
-          found.exemplarsOmitted() + " older exemplars omitted; use a shorter range");
+      ApiWarnings.add(
+          response,
+          List.of(
+              Warning.other(
+                  found.exemplarsOmitted() + " older exemplars omitted; use a shorter range")));
     }
     if (found.exemplars().isEmpty()) {
       return response.build();

@@ -1,5 +1,6 @@
 package io.heliograph.query.promql;
 
+import io.heliograph.base.warning.Warning;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.storage.budget.SearchBudget;
 import java.util.Collection;
@@ -19,7 +20,7 @@ final class FirstEntries<T extends Comparable<T>> {
   /** Holds one entry more than the limit, to detect truncation. */
   private final TreeSet<T> first = new TreeSet<>();
 
-  private final Set<String> warnings = new TreeSet<>();
+  private final Set<Warning> warnings = new TreeSet<>();
   private boolean hasTruncatedPart;
 
   /**
@@ -54,18 +55,18 @@ final class FirstEntries<T extends Comparable<T>> {
   }
 
   /** Adds the first entries of one shard. */
-  void include(List<T> entries, boolean isTruncated, Collection<String> reasons) {
+  void include(List<T> entries, boolean isTruncated, Collection<Warning> reasons) {
     entries.forEach(this::add);
     hasTruncatedPart |= isTruncated;
     warn(reasons);
   }
 
   /** Adds reasons why the list is incomplete. */
-  void warn(Collection<String> reasons) {
+  void warn(Collection<Warning> reasons) {
     warnings.addAll(reasons);
   }
 
-  Set<String> warnings() {
+  Set<Warning> warnings() {
     return warnings;
   }
 

@@ -1,11 +1,13 @@
 package io.heliograph.query.promql;
 
+import com.google.common.collect.Lists;
 import io.heliograph.api.v1.EvaluatedPart;
 import io.heliograph.api.v1.EvaluationStatistics;
 import io.heliograph.api.v1.QueriedBucket;
 import io.heliograph.api.v1.QueriedHistogram;
 import io.heliograph.api.v1.QueriedSeries;
 import io.heliograph.api.v1.QueryResponse;
+import io.heliograph.base.warning.WarningKind;
 import io.heliograph.promql.evaluation.ActiveSteps;
 import io.heliograph.promql.evaluation.EvaluationSteps;
 import io.heliograph.promql.evaluation.PromqlResult;
@@ -16,6 +18,7 @@ import io.heliograph.promql.evaluation.StepValues;
 import io.heliograph.promql.histogram.FloatHistogram;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.query.call.ApiConversions;
+import io.heliograph.query.call.ApiWarnings;
 import io.heliograph.storage.budget.SearchBudget;
 import java.util.List;
 
@@ -36,8 +39,9 @@ public final class PromqlMessages {
       PromqlResult result, EvaluationSteps steps, SearchBudget budget) {
     budget.reserve(ApiConversions.VALUE_BYTES * valueCount(result.value(), steps));
     QueryResponse.Builder response =
-        QueryResponse.newBuilder()
-            .addAllWarnings(result.annotations().warnings())
+        ApiWarnings.add(
+                QueryResponse.newBuilder(),
+                Lists.transform(result.annotations().warnings(), WarningKind.ANNOTATION::warning))
             .addAllInfos(result.annotations().infos());
     return switch (result.value()) {
       case PromqlResult.Value.Text(String text) ->

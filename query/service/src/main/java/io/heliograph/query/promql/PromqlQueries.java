@@ -11,6 +11,7 @@ import io.heliograph.promql.series.SeriesSource;
 import io.heliograph.promql.syntax.Expr;
 import io.heliograph.promql.syntax.ExprType;
 import io.heliograph.query.call.ApiErrors;
+import io.heliograph.query.call.ApiWarnings;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.series.Metrics;
 import io.heliograph.query.shard.ShardMethod;
@@ -79,9 +80,8 @@ public final class PromqlQueries {
     long startNanos = call.budget().statistics().nanos();
     PromqlResult result = QueryEvaluation.evaluate(query);
     long nanos = call.budget().statistics().nanos() - startNanos;
-    return PromqlMessages.response(result, steps, call.budget())
+    return ApiWarnings.add(PromqlMessages.response(result, steps, call.budget()), series.warnings())
         .setStatistics(PromqlMessages.statistics(result, steps, nanos))
-        .addAllWarnings(series.warnings())
         .build();
   }
 

@@ -2,14 +2,15 @@ package io.heliograph.query.promql;
 
 import static java.util.stream.Collectors.partitioningBy;
 
+import com.google.common.collect.Lists;
 import com.google.common.primitives.Doubles;
 import io.heliograph.api.v1.NativeBuckets;
 import io.heliograph.api.v1.QueriedHistogram;
 import io.heliograph.api.v1.QueriedSeries;
 import io.heliograph.api.v1.ReadSamplesRequest;
 import io.heliograph.api.v1.ReadSamplesResponse;
-import io.heliograph.metricstore.head.LimitEffect;
-import io.heliograph.metricstore.head.Omissions;
+import io.heliograph.base.warning.Warning;
+import io.heliograph.base.warning.WarningKind;
 import io.heliograph.promql.histogram.BucketCounts;
 import io.heliograph.promql.histogram.CounterResetHint;
 import io.heliograph.promql.histogram.FloatHistogram;
@@ -21,6 +22,7 @@ import io.heliograph.promql.series.StoredSeries;
 import io.heliograph.promql.syntax.LabelMatcher;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.ApiErrors;
+import io.heliograph.query.call.ApiWarnings;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.series.Metrics;
 import io.heliograph.query.series.OwnedSeries;
@@ -71,27 +73,24 @@ public final class SampleReads {
 
   private static ReadSamplesResponse merge(List<ReadSamplesResponse> shards) {
     Map<Labels, QueriedSeries> found = new TreeMap<>();
-    Set<String> warnings = new TreeSet<>();
+    Set<Warning> warnings = new TreeSet<>();
     for (ReadSamplesResponse shard : shards) {
       shard.getSeriesList().forEach(series -> found.put(Labels.of(series.getLabelsMap()), series));
-      warnings.addAll(shard.getWarningsList());
-      warnings.addAll(shard.getLimitWarningsList());
+      warnings.addAll(ApiWarnings.of(shard));
+      warnings.addAll(
+          Lists.transform(shard.getLimitWarningsList(), WarningKind.INGEST_LIMIT::warning));
     }
     return response(found.values(), warnings);
   }
 
   private static ReadSamplesResponse response(
-      Collection<QueriedSeries> series, Set<String> warnings) {
-    Map<Boolean, List<String>> areOfLimits =
-        warnings.stream()
-            .collect(
-                partitioningBy(warning ->
-                    warning.startsWith(LimitEffect.WARNING_PREFIX)
-                        || warning.equals(Omissions.HELD_SAMPLES_WARNING)));
-    return ReadSamplesResponse.newBuilder()
+      Collection<QueriedSeries> series, Set<Warning> warnings) {
+    Map<Boolean, List<Warning>> areOfLimits =
+        warnings.stream().collect(partitioningBy(WarningKind.INGEST_LIMIT::matches));
+    return ApiWarnings.add(
+            ReadSamplesResponse.newBuilder(), areOfLimits.getOrDefault(false, List.of()))
         .addAllSeries(series)
-        .addAllWarnings(areOfLimits.get(false))
-        .addAllLimitWarnings(areOfLimits.get(true))
+        .addAllLimitWarnings(Warning.texts(areOfLimits.getOrDefault(true, List.of())))
         .build();
   }
 

@@ -1,5 +1,6 @@
 package io.heliograph.query.promql;
 
+import io.heliograph.base.warning.Warning;
 import io.heliograph.metricstore.copy.CopyDetail;
 import io.heliograph.metricstore.read.SelectedSeries;
 import io.heliograph.metricstore.read.SeriesScan;
@@ -28,7 +29,7 @@ final class SeriesLister {
   private final OwnedSeries owned;
   private final TimeRange range;
   private final SearchBudget budget;
-  private final Set<String> warnings = new TreeSet<>();
+  private final Set<Warning> warnings = new TreeSet<>();
 
   SeriesLister(OwnedSeries owned, TimeRange range) {
     this.owned = owned.in(range);
@@ -57,7 +58,7 @@ final class SeriesLister {
   }
 
   /** Why the lists are incomplete; empty if they are complete. */
-  Set<String> warnings() {
+  Set<Warning> warnings() {
     return warnings;
   }
 
@@ -158,7 +159,7 @@ final class SeriesLister {
     try {
       return DistinguishingLabels.find(scan, selector, withResources, samples(range), budget);
     } catch (SearchBudgetExceededException e) {
-      warnings.add(String.valueOf(e.getMessage()));
+      warnings.add(Warning.of(e));
       return DistinguishingLabels.NONE;
     }
   }
@@ -181,7 +182,7 @@ final class SeriesLister {
       selector.warnOfLimits(scan);
       warnings.addAll(scan.statistics().warnings());
     } catch (SearchBudgetExceededException e) {
-      warnings.add(String.valueOf(e.getMessage()));
+      warnings.add(Warning.of(e));
     }
   }
 }

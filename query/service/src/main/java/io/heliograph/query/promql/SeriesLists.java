@@ -13,6 +13,7 @@ import io.heliograph.promql.series.Labels;
 import io.heliograph.promql.syntax.LabelMatcher;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.ApiErrors;
+import io.heliograph.query.call.ApiWarnings;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.series.Metrics;
 import io.heliograph.query.series.OwnedSeries;
@@ -76,7 +77,7 @@ public final class SeriesLists {
             series.include(
                 Lists.transform(shard.getSeriesList(), one -> Labels.of(one.getLabelsMap())),
                 shard.getTruncated(),
-                shard.getWarningsList());
+                ApiWarnings.of(shard));
           }
           return seriesResponse(series);
         });
@@ -89,7 +90,7 @@ public final class SeriesLists {
         .merge(shards -> {
           FirstEntries<String> names = new FirstEntries<>(request.getLimit());
           shards.forEach(shard ->
-              names.include(shard.getNamesList(), shard.getTruncated(), shard.getWarningsList()));
+              names.include(shard.getNamesList(), shard.getTruncated(), ApiWarnings.of(shard)));
           return namesResponse(names);
         });
   }
@@ -101,7 +102,7 @@ public final class SeriesLists {
         .merge(shards -> {
           FirstEntries<String> values = new FirstEntries<>(request.getLimit());
           shards.forEach(shard ->
-              values.include(shard.getValuesList(), shard.getTruncated(), shard.getWarningsList()));
+              values.include(shard.getValuesList(), shard.getTruncated(), ApiWarnings.of(shard)));
           return valuesResponse(values);
         });
   }
@@ -124,9 +125,8 @@ public final class SeriesLists {
 
   private static ListSeriesResponse seriesResponse(FirstEntries<Labels> series) {
     ListSeriesResponse.Builder response =
-        ListSeriesResponse.newBuilder()
-            .setTruncated(series.isTruncated())
-            .addAllWarnings(series.warnings());
+        ApiWarnings.add(ListSeriesResponse.newBuilder(), series.warnings())
+            .setTruncated(series.isTruncated());
     for (Labels labels : series.entries()) {
       response.addSeries(SeriesLabels.newBuilder().putAllLabels(labels.toMap()));
     }
@@ -145,10 +145,9 @@ public final class SeriesLists {
   }
 
   private static ListLabelNamesResponse namesResponse(FirstEntries<String> names) {
-    return ListLabelNamesResponse.newBuilder()
+    return ApiWarnings.add(ListLabelNamesResponse.newBuilder(), names.warnings())
         .addAllNames(names.entries())
         .setTruncated(names.isTruncated())
-        .addAllWarnings(names.warnings())
         .build();
   }
 
@@ -168,10 +167,9 @@ public final class SeriesLists {
   }
 
   private static ListLabelValuesResponse valuesResponse(FirstEntries<String> values) {
-    return ListLabelValuesResponse.newBuilder()
+    return ApiWarnings.add(ListLabelValuesResponse.newBuilder(), values.warnings())
         .addAllValues(values.entries())
         .setTruncated(values.isTruncated())
-        .addAllWarnings(values.warnings())
         .build();
   }
 }

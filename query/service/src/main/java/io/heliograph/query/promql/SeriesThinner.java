@@ -1,6 +1,7 @@
 package io.heliograph.query.promql;
 
 import io.heliograph.base.tenant.ServiceScope;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.metricstore.MetricStoreStatistics;
 import io.heliograph.metricstore.SeriesUsage;
 import io.heliograph.metricstore.StoredMetrics;
@@ -39,7 +40,7 @@ public final class SeriesThinner {
       long pointCount,
       long sizeBytes,
       List<String> metricNames,
-      List<String> warnings) {
+      List<Warning> warnings) {
 
     public static final Removal NONE = new Removal(0, 0, 0, List.of(), List.of());
 
@@ -57,7 +58,7 @@ public final class SeriesThinner {
           union(warnings, other.warnings));
     }
 
-    private static List<String> union(List<String> some, List<String> others) {
+    private static <T extends Comparable<T>> List<T> union(List<T> some, List<T> others) {
       return Stream.concat(some.stream(), others.stream()).distinct().sorted().toList();
     }
   }
@@ -92,13 +93,13 @@ public final class SeriesThinner {
   /** The decision for a UTC day; empty if a part of the day could not be read. */
   public static Optional<SeriesThinning> decide(
       LocalShard shard, Call call, long dayUnixNanos, SeriesRules rules) {
-    List<String> warnings = new ArrayList<>();
+    List<Warning> warnings = new ArrayList<>();
     SeriesThinning decision = decide(shard, call, dayUnixNanos, rules, warnings);
     return warnings.isEmpty() ? Optional.of(decision) : Optional.empty();
   }
 
   private static SeriesThinning decide(
-      LocalShard shard, Call call, long day, SeriesRules rules, List<String> warnings) {
+      LocalShard shard, Call call, long day, SeriesRules rules, List<Warning> warnings) {
     Set<String> metrics = new TreeSet<>();
     Set<String> queryNames = new TreeSet<>();
     try (SeriesScan scan =
@@ -153,7 +154,7 @@ public final class SeriesThinner {
 
   private static Removal previewDay(
       LocalShard shard, Call call, TimeRange range, SeriesRules rules) {
-    List<String> warnings = new ArrayList<>();
+    List<Warning> warnings = new ArrayList<>();
     long start = range.startUnixNanos();
     SeriesThinning decision = decide(shard, call, Windows.dayOf(start), rules, warnings);
     SeriesUsage usage =

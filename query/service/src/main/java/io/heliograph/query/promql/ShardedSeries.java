@@ -1,6 +1,7 @@
 package io.heliograph.query.promql;
 
 import com.google.common.collect.Sets;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.promql.engine.FragmentResult;
 import io.heliograph.promql.engine.QueryFragment;
 import io.heliograph.promql.engine.ShardedSource;
@@ -37,7 +38,7 @@ public final class ShardedSeries implements ShardedSource {
       Set<String> labels,
       Map<List<LabelMatcher>, DistinguishingLabels> naming) {}
 
-  record Response(FragmentResult result, Set<String> warnings, boolean hasMixedCounters) {}
+  record Response(FragmentResult result, Set<Warning> warnings, boolean hasMixedCounters) {}
 
   static final ShardCall<Request, Response> EVALUATE =
       ShardCall.of(
@@ -75,7 +76,7 @@ public final class ShardedSeries implements ShardedSource {
   }
 
   /** The warnings so far. */
-  public Set<String> warnings() {
+  public Set<Warning> warnings() {
     return gathered.warnings();
   }
 

@@ -1,6 +1,7 @@
 package io.heliograph.query.promql;
 
 import io.heliograph.base.process.ProcessBudget;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.metricstore.StoredMetrics;
 import io.heliograph.metricstore.copy.CopyDetail;
 import io.heliograph.metricstore.read.KeyedSelector;
@@ -48,7 +49,7 @@ final class StoreSeries implements SeriesSource {
   private final OwnedSeries owned;
   private final SearchBudget budget;
   private final RangeDecisions decisions;
-  private final Set<String> warnings = new ConcurrentSkipListSet<>();
+  private final Set<Warning> warnings = new ConcurrentSkipListSet<>();
 
   StoreSeries(OwnedSeries owned, RangeDecisions decisions) {
     this.owned = owned;
@@ -57,7 +58,7 @@ final class StoreSeries implements SeriesSource {
   }
 
   /** The warnings so far. */
-  Set<String> warnings() {
+  Set<Warning> warnings() {
     return Set.copyOf(warnings);
   }
 
@@ -67,8 +68,8 @@ final class StoreSeries implements SeriesSource {
    * @throws SearchBudgetExceededException if one reports a limit. The store is read series by
    *     series, so no step of a stopped read is exact
    */
-  void warn(Collection<String> others) {
-    for (String warning : others) {
+  void warn(Collection<Warning> others) {
+    for (Warning warning : others) {
       if (Truncation.isReason(warning)) {
         throw new SearchBudgetExceededException(warning);
       }

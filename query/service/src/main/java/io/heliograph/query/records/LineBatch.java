@@ -2,10 +2,12 @@ package io.heliograph.query.records;
 
 import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.logql.pipeline.LabelsCodec;
 import io.heliograph.logql.pipeline.LogLine;
 import io.heliograph.logql.pipeline.LogqlEntry;
 import io.heliograph.promql.series.Labels;
+import io.heliograph.query.shard.codec.WarningCodec;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -19,7 +21,7 @@ import java.util.function.Supplier;
  * @param stored lines that the receiver runs the pipeline on; each owns its whole array
  * @param warnings about missing data, for all batches so far
  */
-record LineBatch(List<LogqlEntry> entries, List<LogLine> stored, List<String> warnings) {
+record LineBatch(List<LogqlEntry> entries, List<LogLine> stored, List<Warning> warnings) {
 
   void writeTo(ByteOutput out) {
     Map<Labels, Integer> streams = new HashMap<>();
@@ -45,7 +47,7 @@ record LineBatch(List<LogqlEntry> entries, List<LogLine> stored, List<String> wa
       LabelsCodec.write(line.metadata(), out);
     }
     out.varint(warnings.size());
-    warnings.forEach(out::string);
+    warnings.forEach(warning -> WarningCodec.write(warning, out));
   }
 
   /** Writes the stream's number, followed by its labels if the number is new. */
@@ -74,7 +76,7 @@ record LineBatch(List<LogqlEntry> entries, List<LogLine> stored, List<String> wa
             () ->
                 new LogLine(
                     in.u64(), in.byteString(), readStream(streams, in), LabelsCodec.read(in))),
-        list(in, in::string));
+        list(in, () -> WarningCodec.read(in)));
   }
 
   private static <T> List<T> list(ByteInput in, Supplier<T> element) {

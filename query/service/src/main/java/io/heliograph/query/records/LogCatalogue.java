@@ -1,5 +1,6 @@
 package io.heliograph.query.records;
 
+import io.heliograph.base.warning.Warning;
 import io.heliograph.logindex.result.KnownLogKeys;
 import io.heliograph.logindex.result.LogKeys;
 import io.heliograph.logindex.result.LogStreams;
@@ -27,7 +28,7 @@ final class LogCatalogue {
 
   record Holdings() {}
 
-  record Gaps(List<String> warnings) {}
+  record Gaps(List<Warning> warnings) {}
 
   private static final ShardCall<TimeRange, LogKeys> KEYS =
       ShardCall.of(
@@ -144,7 +145,7 @@ final class LogCatalogue {
         .reduce(StorageTotals.NONE, StorageTotals::plus);
   }
 
-  List<String> gapWarnings(Call call, TimeRange range) {
+  List<Warning> gapWarnings(Call call, TimeRange range) {
     return shards.all(call, GAPS, range).values().stream()
         .flatMap(gaps -> gaps.warnings.stream())
         .distinct()

@@ -2,6 +2,7 @@ package io.heliograph.query.records;
 
 import com.google.common.collect.Iterables;
 import io.heliograph.base.log.LogPosition;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.logindex.LogSearch;
 import io.heliograph.logindex.facet.LogFacets;
 import io.heliograph.logindex.pattern.LogPatterns;
@@ -247,7 +248,7 @@ public final class Logs {
   }
 
   /** Returns warnings for the gaps in any shard's ingest log that affect a read of the range. */
-  public List<String> gapWarnings(Call call, TimeRange range) {
+  public List<Warning> gapWarnings(Call call, TimeRange range) {
     return catalogue.gapWarnings(call, range);
   }
 

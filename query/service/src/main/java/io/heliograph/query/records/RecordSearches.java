@@ -1,6 +1,7 @@
 package io.heliograph.query.records;
 
 import io.heliograph.base.log.LogEnds;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.logindex.LogSearch;
 import io.heliograph.logindex.result.LogSearchResult;
 import io.heliograph.logindex.result.ResultStatistics;
@@ -113,7 +114,7 @@ final class RecordSearches {
   /** A shard without records of the trace does not know its time, and reports all its gaps. */
   private ResultStatistics withGapsNear(
       Call call, List<FoundRecord> trace, ResultStatistics statistics) {
-    Set<String> warnings = new LinkedHashSet<>(statistics.warnings());
+    Set<Warning> warnings = new LinkedHashSet<>(statistics.warnings());
     catalogue.gapWarnings(call, TimeRange.ALL).forEach(warnings::remove);
     warnings.addAll(catalogue.gapWarnings(call, FoundRecord.timesOf(trace)));
     return new ResultStatistics(warnings.isEmpty(), List.copyOf(warnings), statistics.cost());

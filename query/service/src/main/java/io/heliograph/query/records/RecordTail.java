@@ -1,5 +1,7 @@
 package io.heliograph.query.records;
 
+import io.heliograph.base.warning.Warning;
+import io.heliograph.base.warning.WarningKind;
 import io.heliograph.logindex.LogTail;
 import io.heliograph.logindex.result.LogBatch;
 import io.heliograph.logindex.search.BatchBuilder;
@@ -58,7 +60,7 @@ public final class RecordTail implements AutoCloseable {
   private final ShardFeed<Progress> feed;
 
   /** The warnings about shards that were missing at the last poll. */
-  private List<String> missing = List.of();
+  private List<Warning> missing = List.of();
 
   private RecordTail(TailCursor cursor, ShardFeed<Progress> feed) {
     this.cursor = cursor;
@@ -108,7 +110,10 @@ public final class RecordTail implements AutoCloseable {
           "the tail skipped the records that shard %d received before it became available"
               .formatted(shard.number());
       sink.send(
-          new Progress(new LogTail.Arrived(LogBatch.EMPTY, 0, List.of(warning)), tail.cursor()));
+          new Progress(
+              new LogTail.Arrived(
+                  LogBatch.EMPTY, 0, List.of(WarningKind.SHARD_UNAVAILABLE.warning(warning))),
+              tail.cursor()));
     } else if (request.isResumed) {
       tail.resume(request.cursor);
     } else {
@@ -153,7 +158,7 @@ public final class RecordTail implements AutoCloseable {
           return progress.arrived;
         }
       }
-      List<String> newlyMissing = newlyMissing();
+      List<Warning> newlyMissing = newlyMissing();
       if (!newlyMissing.isEmpty()) {
         return new LogTail.Arrived(LogBatch.EMPTY, 0, newlyMissing);
       }
@@ -161,8 +166,8 @@ public final class RecordTail implements AutoCloseable {
     return LogTail.Arrived.NOTHING;
   }
 
-  private List<String> newlyMissing() {
-    List<String> before = missing;
+  private List<Warning> newlyMissing() {
+    List<Warning> before = missing;
     missing = feed.warnings();
     return missing.stream().filter(warning -> !before.contains(warning)).toList();
   }

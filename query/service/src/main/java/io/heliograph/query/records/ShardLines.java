@@ -1,6 +1,7 @@
 package io.heliograph.query.records;
 
 import com.google.common.collect.Iterators;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.logql.metric.MetricEstimate;
 import io.heliograph.logql.metric.MetricSearch;
 import io.heliograph.logql.metric.MetricSource;
@@ -59,7 +60,7 @@ public final class ShardLines implements MetricSource {
 
   record Totals(
       ScanResult result,
-      List<String> warnings,
+      List<Warning> warnings,
       Optional<Truncation> truncation,
       Optional<SampledRows> sample) {
     Totals {
@@ -104,7 +105,7 @@ public final class ShardLines implements MetricSource {
   private final Shards shards;
   private final Call call;
   private final Instant now;
-  private final Set<String> warnings = new LinkedHashSet<>();
+  private final Set<Warning> warnings = new LinkedHashSet<>();
   private final List<Optional<Truncation>> truncations = new ArrayList<>();
   private SampledRows sample = SampledRows.NONE;
   private boolean lacksSample;
@@ -189,7 +190,7 @@ public final class ShardLines implements MetricSource {
   }
 
   /** Warnings about missing data, a sentence each. */
-  public List<String> warnings() {
+  public List<Warning> warnings() {
     return List.copyOf(warnings);
   }
 
@@ -245,7 +246,7 @@ public final class ShardLines implements MetricSource {
         wantsMore = sink.accept(lines.next().line);
       }
     } catch (SearchBudgetExceededException e) {
-      warnings.add("the search ended early: " + e.getMessage());
+      warnings.add(Warning.of(e).prefixed("the search ended early: "));
     }
   }
 

@@ -3,6 +3,7 @@ package io.heliograph.query.series;
 import static io.heliograph.metricstore.span.SpanSteps.STEP_NANOS;
 
 import io.grpc.Status;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.metricstore.MetricStore;
 import io.heliograph.metricstore.StoredMetrics;
 import io.heliograph.metricstore.copy.CopyDetail;
@@ -82,7 +83,7 @@ record SpanStepReads(Filter filter, TimeRange steps, boolean needsClosedSteps) {
   /** Runs the reader, and returns the starts of the steps that may have lost data. */
   private List<Long> scan(StoredMetrics series, Call call, Consumer<SeriesScan> reader) {
     try (SeriesScan scan = open(series, call, steps.startUnixNanos(), steps.endUnixNanos())) {
-      List<String> known = scan.statistics().warnings();
+      List<Warning> known = scan.statistics().warnings();
       reader.accept(scan);
       // Errors during the read have no time range of their own.
       boolean hasReadErrors = !known.containsAll(scan.statistics().warnings());

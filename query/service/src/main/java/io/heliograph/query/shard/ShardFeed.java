@@ -3,6 +3,7 @@ package io.heliograph.query.shard;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.CallShards;
 import io.heliograph.query.shard.transport.ShardClient.Delivery;
@@ -31,7 +32,7 @@ public final class ShardFeed<R> implements AutoCloseable {
 
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
-  private record Outage(String warning, long sinceNanos) {}
+  private record Outage(Warning warning, long sinceNanos) {}
 
   private final Shards shards;
   private final SearchBudget budget;
@@ -106,14 +107,14 @@ public final class ShardFeed<R> implements AutoCloseable {
     pumps.remove(shard);
     if (!connected.remove(shard) && shards.numbers().contains(shard)) {
       Outage earlier = outages.get(shard);
-      String warning =
+      Warning warning =
           earlier == null ? CallShards.warning(shard, unavailable.reason()) : earlier.warning;
       outages.put(shard, new Outage(warning, System.nanoTime()));
     }
   }
 
   /** A warning for each shard that is missing now. */
-  public List<String> warnings() {
+  public List<Warning> warnings() {
     outages.keySet().retainAll(shards.numbers());
     return outages.values().stream().map(Outage::warning).toList();
   }

@@ -6,6 +6,7 @@ import io.heliograph.base.log.LogEnds;
 import io.heliograph.base.shard.Period;
 import io.heliograph.base.shard.Periods;
 import io.heliograph.base.shard.ShardMap;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.CallShards;
 import io.heliograph.query.shard.LocalShard;
@@ -147,7 +148,7 @@ public final class ShardCopySources implements CopySources {
   }
 
   @Override
-  public List<String> gapWarnings(TraceId traceId, TimeRange range) {
+  public List<Warning> gapWarnings(TraceId traceId, TimeRange range) {
     return SpanCopyCalls.gapWarnings(shards, call, available(homes(traceId)), range);
   }
 

@@ -4,6 +4,7 @@ import io.heliograph.base.log.LogEnds;
 import io.heliograph.base.shard.Period;
 import io.heliograph.base.shard.Periods;
 import io.heliograph.base.shard.ShardKeys;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.Precondition;
 import io.heliograph.query.call.StoreWaits;
@@ -37,7 +38,7 @@ public final class SpanCopyCalls {
   record Extents(
       int destination, Periods periods, long fromOffset, long rowsMax, Optional<LogEnds> pinned) {}
 
-  record Gaps(List<String> warnings) {}
+  record Gaps(List<Warning> warnings) {}
 
   record NoArguments() {}
 
@@ -82,7 +83,7 @@ public final class SpanCopyCalls {
   private SpanCopyCalls() {}
 
   /** Warnings for the ingest log gaps of some shards that affect a read of the range. */
-  public static List<String> gapWarnings(
+  public static List<Warning> gapWarnings(
       Shards shards, Call call, Collection<Integer> numbers, TimeRange range) {
     return shards.on(call, numbers, GAPS, _ -> range).values().stream()
         .flatMap(gaps -> gaps.warnings().stream())

@@ -1,6 +1,7 @@
 package io.heliograph.query.spans;
 
 import io.heliograph.base.tenant.ServiceNames;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.Precondition;
 import io.heliograph.query.call.StoreWaits;
@@ -249,7 +250,7 @@ public final class Traces {
   }
 
   /** Warnings for all ingest log gaps of the shards that a read of a trace by ID consults. */
-  public List<String> gapWarnings(Call call, TraceId traceId) {
+  public List<Warning> gapWarnings(Call call, TraceId traceId) {
     Set<Integer> numbers =
         new TreeSet<>(shards.map().homesOfTrace(call.tenant(), traceId.high(), traceId.low()));
     numbers.add(shards.local().number());

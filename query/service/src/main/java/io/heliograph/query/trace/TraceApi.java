@@ -17,6 +17,7 @@ import io.heliograph.api.v1.RankSpansResponse;
 import io.heliograph.api.v1.SearchTracesRequest;
 import io.heliograph.api.v1.SearchTracesResponse;
 import io.heliograph.api.v1.TraceServiceGrpc;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.query.cache.EstimatedSpans;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.ApiErrors;
@@ -150,7 +151,7 @@ public final class TraceApi implements BindableService {
   }
 
   private RuntimeException notFound(Call call, TraceId traceId, TraceRead read) {
-    List<String> warnings = read.outcome().warnings();
+    List<Warning> warnings = read.outcome().warnings();
     String hint =
         traces
             .firstThinningAge(call)
@@ -160,8 +161,7 @@ public final class TraceApi implements BindableService {
     return warnings.isEmpty() || !isFinal(call, traceId, read)
         ? ApiErrors.notFound("no trace " + traceId + hint, warnings)
         : ApiErrors.notFound(
-            "no trace %s; it may have been lost: %s"
-                .formatted(traceId, String.join("; ", warnings)));
+            "no trace %s; it may have been lost: %s".formatted(traceId, Warning.join(warnings)));
   }
 
   /** Copies the spans into the response as the store encodes them. */

@@ -1,6 +1,8 @@
 package io.heliograph.query.traceql;
 
 import io.heliograph.base.log.LogEnds;
+import io.heliograph.base.warning.Warning;
+import io.heliograph.base.warning.WarningKind;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.query.spancopy.SpanCopyCalls;
@@ -46,7 +48,7 @@ final class ExactPasses {
       List<SpanMetricSeries> series,
       List<IntervalTally> intervals,
       WeightedSteps weighted,
-      List<String> warnings) {}
+      List<Warning> warnings) {}
 
   private final Shards shards;
   private final Call call;
@@ -100,13 +102,8 @@ final class ExactPasses {
     return pass.warnings().isEmpty() && call.shards().warnings().isEmpty();
   }
 
-  /** Whether a warning is the notice of estimates, and not one of its causes. */
-  static boolean isNotice(String warning) {
-    return warning.startsWith(NOTICE);
-  }
-
-  private static Result estimate(SeriesAccumulator buckets, List<String> causes, String reason) {
-    String warning = NOTICE + reason;
+  private static Result estimate(SeriesAccumulator buckets, List<Warning> causes, String reason) {
+    Warning warning = WarningKind.INEXACT_PERCENTILES.warning(NOTICE + reason);
     return new Result(
         buckets.series(),
         buckets.intervals(),

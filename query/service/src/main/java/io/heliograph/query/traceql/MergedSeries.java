@@ -1,5 +1,6 @@
 package io.heliograph.query.traceql;
 
+import io.heliograph.base.warning.Warning;
 import io.heliograph.storage.budget.Truncation;
 import io.heliograph.traceql.metrics.MetricSteps;
 import io.heliograph.traceql.metrics.SeriesAccumulator;
@@ -13,9 +14,9 @@ import java.util.Optional;
  * @param truncation the start times that all shards read, if a limit stopped one
  */
 public record MergedSeries(
-    SeriesAccumulator total, List<String> warnings, Optional<Truncation> truncation) {
+    SeriesAccumulator total, List<Warning> warnings, Optional<Truncation> truncation) {
 
-  MergedSeries(SeriesAccumulator total, List<String> warnings) {
+  MergedSeries(SeriesAccumulator total, List<Warning> warnings) {
     this(total, warnings, Truncation.of(warnings));
   }
 

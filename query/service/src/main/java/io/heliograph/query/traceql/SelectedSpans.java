@@ -1,5 +1,6 @@
 package io.heliograph.query.traceql;
 
+import io.heliograph.base.warning.Warning;
 import io.heliograph.query.call.Call;
 import io.heliograph.storage.aggregate.Accumulator;
 import io.heliograph.storage.aggregate.Aggregation;
@@ -29,7 +30,7 @@ import java.util.stream.LongStream;
  * @param warnings why spans may be missing
  */
 public record SelectedSpans(
-    Filter candidates, Function<SpanRows, RowSet> matching, List<String> warnings) {
+    Filter candidates, Function<SpanRows, RowSet> matching, List<Warning> warnings) {
 
   /**
    * @param path the path of the query in the request, for error messages
@@ -59,7 +60,7 @@ public record SelectedSpans(
     }
     Aggregation<SpanRows, Hashes> found = new Aggregation<>(() -> new Hashes(evaluation, budget));
     SpanScan scan = new SpanScan(range, query.candidates(), SpanScan.Extent.TRACES);
-    List<String> warnings = store.aggregate(call.scope(), scan, budget, found).warnings();
+    List<Warning> warnings = store.aggregate(call.scope(), scan, budget, found).warnings();
     long[] sorted = found.merged().hashes.build().sorted().toArray();
     return new SelectedSpans(
         SpansetCandidates.ofSpans(parsed.expression()), spans -> among(spans, sorted), warnings);

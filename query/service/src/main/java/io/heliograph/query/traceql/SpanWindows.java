@@ -2,6 +2,7 @@ package io.heliograph.query.traceql;
 
 import io.heliograph.base.log.LogEnds;
 import io.heliograph.base.log.LogPosition;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.LocalShard;
 import io.heliograph.query.shard.Partial;
@@ -76,7 +77,7 @@ public final class SpanWindows {
    *
    * @param seen the frames of each shard that the scan saw
    */
-  public record Result(List<Values> series, List<String> warnings, LogEnds seen) {}
+  public record Result(List<Values> series, List<Warning> warnings, LogEnds seen) {}
 
   /**
    * Evaluates a query.

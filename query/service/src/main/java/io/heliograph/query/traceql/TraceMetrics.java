@@ -10,6 +10,8 @@ import io.heliograph.api.v1.TraceMetricSeries;
 import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.base.log.LogEnds;
+import io.heliograph.base.warning.Warning;
+import io.heliograph.base.warning.WarningKind;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
@@ -72,7 +74,7 @@ public final class TraceMetrics {
     }
   }
 
-  record Scanned(PartialSeries series, List<String> warnings, Optional<Truncation> truncation) {
+  record Scanned(PartialSeries series, List<Warning> warnings, Optional<Truncation> truncation) {
 
     Scanned {
       // An older shard sends only the warnings.
@@ -130,7 +132,7 @@ public final class TraceMetrics {
       List<SpanMetricSeries> series,
       List<IntervalTally> intervals,
       WeightedSteps weighted,
-      List<String> warnings,
+      List<Warning> warnings,
       Optional<Truncation> truncation) {}
 
   /**
@@ -139,7 +141,7 @@ public final class TraceMetrics {
    * @param warnings empty if it is complete
    */
   public record EncodedPartial(
-      Bytes encoded, List<String> warnings, Optional<Truncation> truncation) {}
+      Bytes encoded, List<Warning> warnings, Optional<Truncation> truncation) {}
 
   /** Evaluates a query. */
   public QueryTraceMetricsResponse execute(Call call, QueryTraceMetricsRequest request) {
@@ -163,9 +165,10 @@ public final class TraceMetrics {
       ExactPasses.Result exact = new ExactPasses(shards, call, exactScans(call, scan)).run();
       // An exact value needs all passes. The estimates of a truncated query are not returned.
       Optional<Truncation> truncation = Truncation.of(exact.warnings());
-      List<String> warnings =
+      List<Warning> warnings =
           exact.warnings().stream()
-              .filter(warning -> truncation.isEmpty() || !ExactPasses.isNotice(warning))
+              .filter(warning ->
+                  truncation.isEmpty() || warning.kind() != WarningKind.INEXACT_PERCENTILES)
               .toList();
       return new Found(
           steps, exact.series(), exact.intervals(), exact.weighted(), warnings, truncation);

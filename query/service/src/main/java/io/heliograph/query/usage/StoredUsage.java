@@ -8,6 +8,7 @@ import io.heliograph.api.v1.MetricUsage;
 import io.heliograph.api.v1.ServiceUsage;
 import io.heliograph.api.v1.SignalUsage;
 import io.heliograph.api.v1.UnreadMetrics;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.logindex.pattern.MessagePattern;
 import io.heliograph.metricstore.SeriesUsage;
 import io.heliograph.metricstore.series.OtlpBytes;
@@ -49,7 +50,7 @@ final class StoredUsage {
   private final Map<String, ServiceUsage.Builder> services = new HashMap<>();
   private final List<AttributeUsage> attributes = new ArrayList<>();
   private final Set<String> estimates = new LinkedHashSet<>();
-  private final Set<String> warnings = new LinkedHashSet<>();
+  private final Set<Warning> warnings = new LinkedHashSet<>();
 
   /**
    * @param limit the maximum length of each list
@@ -152,7 +153,8 @@ final class StoredUsage {
           "Points and bytes of series that are partly in the range are prorated by time.");
     }
     if (!usage.knowsReads()) {
-      warnings.add("cannot list unused metrics: too many distinct metrics were queried");
+      warnings.add(
+          Warning.other("cannot list unused metrics: too many distinct metrics were queried"));
     }
     warnings.addAll(usage.warnings());
   }
@@ -221,7 +223,7 @@ final class StoredUsage {
     return sum;
   }
 
-  List<String> warnings() {
+  List<Warning> warnings() {
     return List.copyOf(warnings);
   }
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.api.v1.Accuracy;
 import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.query.QueryFixture;
 import io.heliograph.query.Telemetry;
@@ -235,7 +236,7 @@ class EstimatorTest {
         return new Read<>("exact", List.of(), Optional.empty());
       } catch (SearchBudgetExceededException e) {
         Truncation read = new Truncation(START + unreadSteps * STEP);
-        return new Read<>("part", List.of(String.valueOf(e.getMessage())), Optional.of(read));
+        return new Read<>("part", List.of(Warning.of(e)), Optional.of(read));
       }
     }
 

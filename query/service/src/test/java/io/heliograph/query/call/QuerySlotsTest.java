@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.rpc.ErrorInfo;
 import com.google.rpc.RetryInfo;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -148,8 +149,11 @@ class QuerySlotsTest {
             e -> assertThat(e.getStatus().getCode()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED))
         .satisfies(e ->
             assertThat(requireNonNull(StatusProto.fromThrowable(e)).getDetailsList())
-                .singleElement()
-                .matches(detail -> detail.is(RetryInfo.class)))
+                .satisfiesExactly(
+                    retry -> assertThat(retry.is(RetryInfo.class)).isTrue(),
+                    kind ->
+                        assertThat(kind.unpack(ErrorInfo.class).getReason())
+                            .isEqualTo("QUEUE_FULL")))
         .hasMessageContaining("(8 running, 6 queued); retry later");
     var _ = await("second", new FakeClient());
     assertThat(slots.load().waiting()).isEqualTo(7);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.base.encoding.CorruptBytesException;
 import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.logindex.LogIndex;
 import io.heliograph.logindex.LogTail;
@@ -84,7 +85,10 @@ class LogCodecsFuzzTest {
       List<LogqlEntry> entries =
           new LineSearch(Parser.parseLogQuery("{} | logfmt"), 0, Long.MAX_VALUE, true, 5)
               .run(lines, execution());
-      mutate(LineBatch.class, new LineBatch(entries, List.of(), List.of("warning")), _ -> {});
+      mutate(
+          LineBatch.class,
+          new LineBatch(entries, List.of(), List.of(Warning.other("warning"))),
+          _ -> {});
       for (String function :
           List.of(
               "sum_over_time(", "last_over_time(", "rate_counter(", "quantile_over_time(0.5, ")) {

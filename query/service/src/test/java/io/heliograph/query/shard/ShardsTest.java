@@ -10,6 +10,8 @@ import io.heliograph.api.v1.QueryTraceMetricsResponse;
 import io.heliograph.api.v1.SamplingStatus;
 import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.base.warning.Warning;
+import io.heliograph.base.warning.WarningKind;
 import io.heliograph.query.ShardedFixture;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
@@ -144,7 +146,7 @@ class ShardsTest {
     assertThat(shards.all(call, run, "").values()).containsExactly("desk0", "desk1", "desk2");
     assertThat(call.budget().statistics().bytesDecoded()).isEqualTo(1_800);
     assertThat(call.budget().reservedBytes()).isZero();
-    assertThat(call.shards().warnings())
+    assertThat(Warning.texts(call.shards().warnings()))
         .containsExactlyInAnyOrder("gap in 0", "gap in 1", "gap in 2");
   }
 
@@ -185,6 +187,27 @@ class ShardsTest {
     assertThatThrownBy(() -> shards.one(call(Policy.PARTIAL), 1, run, "x".repeat(2_000)))
         .isInstanceOf(SearchBudgetExceededException.class);
     assertThat(ran).hasSize(2);
+  }
+
+  @Test
+  void warnings_and_exceeded_budgets_keep_their_kinds() {
+    Warning reworded = WarningKind.ATTEMPT_ENDED.warning("reworded");
+    part =
+        (_, call, text) -> {
+          call.shards().warn(reworded);
+          return text;
+        };
+    Call warned = call(Policy.PARTIAL);
+    var _ = shards.one(warned, 1, run, "");
+    assertThat(warned.shards().warnings()).containsExactly(reworded);
+
+    part =
+        (_, _, _) -> {
+          throw new SearchBudgetExceededException(reworded);
+        };
+    assertThatThrownBy(() -> shards.one(call(Policy.PARTIAL), 1, run, ""))
+        .extracting(Warning::of)
+        .isEqualTo(reworded);
   }
 
   @Test

@@ -17,6 +17,7 @@ import io.heliograph.api.v1.TimeRange;
 import io.heliograph.api.v1.TraceMetricSeries;
 import io.heliograph.api.v1.TraceServiceGrpc.TraceServiceBlockingStub;
 import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.query.QueryFixture;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.traceql.SpanWindows;
@@ -195,7 +196,7 @@ class ExactPercentilesRandomizedTest {
         .asString()
         .contains("not exact", "older release");
     MetricSteps window = MetricSteps.windows(BASE_UNIX_NANOS + RANGE_NANOS, 1, 1, RANGE_NANOS);
-    assertThat(windows(both.cluster.front(), window).warnings())
+    assertThat(Warning.texts(windows(both.cluster.front(), window).warnings()))
         .isEqualTo(response.getStatistics().getWarningsList());
     both.cluster.startWithout(1);
     check(both.actual.queryTraceMetrics(request), 0, _ -> true);

@@ -35,7 +35,7 @@ public final class DirectoryVerifier {
         };
     try (DataDirectory directory = DataDirectory.openToRead(root)) {
       long frames = LogVerifier.verify(directory.ingestLog(), corruption);
-      DeadLetterDirectory.verify(directory.setAside(), corruption);
+      DeadLetterDirectory.verify(directory.setAside(), corruption, corruption);
       verify(directory.bookmark(), KafkaIngestLog::verify, corruption);
       verify(directory.members(), MemberList::verify, corruption);
       verify(root, ArchiveLink::read, corruption);
@@ -66,13 +66,7 @@ public final class DirectoryVerifier {
    * @param corruption receives one line per error
    */
   public static void verifySnapshot(Path root, Consumer<String> corruption) throws IOException {
-    DeadLetterDirectory.verify(
-        root.resolve(DataDirectory.SET_ASIDE),
-        line -> {
-          if (!line.startsWith("set aside: ")) {
-            corruption.accept(line);
-          }
-        });
+    DeadLetterDirectory.verify(root.resolve(DataDirectory.SET_ASIDE), _ -> {}, corruption);
     StoreVerifier.verify(root.resolve(DataSnapshots.TRACES), corruption);
     StoreVerifier.verify(root.resolve(DataSnapshots.LOGS), corruption);
     BlockVerifier.verify(root.resolve(DataSnapshots.METRICS), corruption);

@@ -1,5 +1,7 @@
 package io.heliograph.storage.budget;
 
+import io.heliograph.base.warning.Warning;
+import io.heliograph.base.warning.WarningKind;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -15,17 +17,19 @@ import java.util.function.Supplier;
  */
 public record Attempt(Duration time, boolean isLocal) {
 
-  /** It has the form that {@link Truncation} recognizes. Users see it only if no sample follows. */
-  static final String STOPPED =
-      "search attempt limit exceeded (no sample is available yet); ask for the exact result";
+  /** Users see it only if no sample follows. */
+  static final Warning STOPPED =
+      WarningKind.ATTEMPT_ENDED.warning(
+          "search attempt limit exceeded (no sample is available yet); ask for the exact result");
 
   /**
    * The warning of a join that had no time to look for the spans of its traces in all retained
    * data. Another attempt would do the same, so attempts may share such a result.
    */
-  public static final String WITHOUT_DISTANT_SPANS =
-      "traces lack any spans that start more than 10 minutes from the counted ones, because"
-          + " finding those takes too long; ask for the exact result";
+  public static final Warning WITHOUT_DISTANT_SPANS =
+      WarningKind.DISTANT_SPANS.warning(
+          "traces lack any spans that start more than 10 minutes from the counted ones, because"
+              + " finding those takes too long; ask for the exact result");
 
   /**
    * Runs work as this attempt, and releases the memory that it has reserved.
@@ -50,13 +54,9 @@ public record Attempt(Duration time, boolean isLocal) {
    * stopped counts as finished, because no other work could follow it.
    */
   public <T> Optional<T> finish(
-      SearchBudget budget, Supplier<T> work, Function<T, List<String>> warnings) {
+      SearchBudget budget, Supplier<T> work, Function<T, List<Warning>> warnings) {
     return run(budget, work)
-        .filter(result -> warnings.apply(result).stream().noneMatch(Attempt::isReason));
-  }
-
-  /** Whether a warning reports the end of an attempt, and not a limit of the whole search. */
-  public static boolean isReason(String warning) {
-    return warning.contains(STOPPED);
+        .filter(result ->
+            warnings.apply(result).stream().noneMatch(WarningKind.ATTEMPT_ENDED::matches));
   }
 }

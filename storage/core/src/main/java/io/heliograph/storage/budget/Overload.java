@@ -1,5 +1,8 @@
 package io.heliograph.storage.budget;
 
+import io.heliograph.base.warning.Warning;
+import io.heliograph.base.warning.WarningKind;
+
 /**
  * Decides when a query that reads samples reads less, instead of running into its time limit.
  *
@@ -13,8 +16,10 @@ package io.heliograph.storage.budget;
  */
 public final class Overload {
 
-  /** The warning of a result whose sample is smaller than usual. The UI knows its first words. */
-  public static final String REDUCED = "the sample was reduced, because reading it took too long";
+  /** The warning of a result whose sample is smaller than usual. */
+  public static final Warning REDUCED =
+      WarningKind.SAMPLE_REDUCED.warning(
+          "the sample was reduced, because reading it took too long");
 
   private static final int TICKS_PER_LIMIT = 30;
   private static final int TARGET_TICKS = 5;

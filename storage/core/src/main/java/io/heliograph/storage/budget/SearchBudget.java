@@ -221,7 +221,7 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
 
   /** Returns the exception that ends the current attempt. */
   public SearchBudgetExceededException stopAttempt() {
-    exceeded = Attempt.STOPPED;
+    exceeded = Attempt.STOPPED.text();
     return new SearchBudgetExceededException(Attempt.STOPPED);
   }
 

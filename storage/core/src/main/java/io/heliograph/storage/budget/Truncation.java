@@ -1,10 +1,11 @@
 package io.heliograph.storage.budget;
 
 import com.google.common.math.LongMath;
+import io.heliograph.base.warning.Warning;
+import io.heliograph.base.warning.WarningKind;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -18,33 +19,26 @@ public record Truncation(long coveredFromUnixNanos) {
   /** No part of the result is known to be exact. */
   public static final Truncation NOTHING_COVERED = new Truncation(Long.MAX_VALUE);
 
-  /** Ends the warning about an item that was omitted for its size. The read continues after it. */
-  public static final String TOO_LARGE = "exceed the search memory limit";
-
-  /** The messages of {@link SearchBudget}. Every release that has shards uses the same words. */
-  private static final Pattern REASON =
-      Pattern.compile("search [a-z ]+ limit exceeded \\(|search was cancelled");
-
   /** The truncation of a read that may have missed rows up to and including a time. */
   public static Truncation after(long latestUnreadUnixNanos) {
     return new Truncation(LongMath.saturatedAdd(latestUnreadUnixNanos, 1));
   }
 
   /** Whether a warning reports a limit, and not corrupt or unavailable data. */
-  public static boolean isReason(String warning) {
-    return REASON.matcher(warning).find();
+  public static boolean isReason(Warning warning) {
+    return warning.kind() == WarningKind.QUERY_LIMIT || warning.kind() == WarningKind.ATTEMPT_ENDED;
   }
 
   /** Whether a warning reports that a limit has stopped a read, or has made it omit an item. */
-  public static boolean isLimit(String warning) {
-    return isReason(warning) || warning.endsWith(TOO_LARGE);
+  public static boolean isLimit(Warning warning) {
+    return isReason(warning) || warning.kind() == WarningKind.ITEM_TOO_LARGE;
   }
 
   /**
    * The truncation of a result for which only the warnings are known, such as that of an older
    * shard. It covers nothing if a warning reports a limit.
    */
-  public static Optional<Truncation> of(Collection<String> warnings) {
+  public static Optional<Truncation> of(Collection<Warning> warnings) {
     return warnings.stream().anyMatch(Truncation::isReason)
         ? Optional.of(NOTHING_COVERED)
         : Optional.empty();

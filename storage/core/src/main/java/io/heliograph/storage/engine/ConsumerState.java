@@ -1,5 +1,6 @@
 package io.heliograph.storage.engine;
 
+import io.heliograph.base.warning.Warning;
 import io.heliograph.storage.search.TimeRange;
 import java.util.List;
 
@@ -22,7 +23,7 @@ public interface ConsumerState {
    * Returns warnings about missing frames that may have had rows in the range. May be called from
    * any thread.
    */
-  List<String> missing(TimeRange range);
+  List<Warning> missing(TimeRange range);
 
   /** Called when retention has dropped all rows of the frames received before the given time. */
   void forget(long beforeUnixNanos);

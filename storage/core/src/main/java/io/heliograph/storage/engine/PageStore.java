@@ -14,6 +14,7 @@ import io.heliograph.base.log.LogPosition;
 import io.heliograph.base.log.LogTime;
 import io.heliograph.base.tenant.TenantName;
 import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.storage.Retention;
 import io.heliograph.storage.UnitSize;
 import io.heliograph.storage.change.ChangeTracker;
@@ -488,7 +489,9 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
         .thenApply(rows ->
             new DeletedRows(
                 rows,
-                Stream.concat(views.missing(tenant).stream(), deletion.warnings().stream())
+                Stream.concat(
+                        views.missing(tenant).stream().map(Warning::text),
+                        deletion.warnings().stream())
                     .toList()));
   }
 

@@ -2,9 +2,12 @@ package io.heliograph.storage.engine;
 
 import static com.google.common.base.Preconditions.checkState;
 
+import com.google.common.collect.Lists;
 import io.heliograph.base.log.LogEnds;
 import io.heliograph.base.log.LogPosition;
 import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.base.warning.Warning;
+import io.heliograph.base.warning.WarningKind;
 import io.heliograph.storage.engine.directory.QuarantinedPartition;
 import io.heliograph.storage.engine.lane.Lane;
 import io.heliograph.storage.engine.stripe.Stripe;
@@ -116,7 +119,7 @@ final class StoreViews<R extends StripeRows> {
   SearchSnapshot snapshot(TenantScope scope, Predicate<Lane> isRead) {
     String tenant = scope.tenant();
     // Read before the views, which may lack data that becomes visible in between.
-    List<String> missing = missing(tenant);
+    List<Warning> missing = missing(tenant);
     LogEnds ends = visible;
     for (LogPosition committed : position.committed().positions()) {
       ends = ends.reaching(committed);
@@ -161,17 +164,21 @@ final class StoreViews<R extends StripeRows> {
   }
 
   /** The warnings that every result for a tenant carries. */
-  List<String> missing(String tenant) {
-    List<String> missing = new ArrayList<>(manifestCorruption);
+  List<Warning> missing(String tenant) {
+    List<Warning> missing =
+        new ArrayList<>(Lists.transform(manifestCorruption, WarningKind.UNREADABLE::warning));
     LogEnds seen = visible;
     backlogs.forEach((partition, frames) -> {
-      if (seen.end(partition) < frames.end() && !missing.contains(frames.reason())) {
-        missing.add(frames.reason());
+      Warning behind = Warning.other(frames.reason());
+      if (seen.end(partition) < frames.end() && !missing.contains(behind)) {
+        missing.add(behind);
       }
     });
     for (QuarantinedPartition partition : corrupt) {
       if (partition.tenant().equals(tenant)) {
-        missing.add("corrupt partition quarantined: " + partition.directory());
+        missing.add(
+            WarningKind.UNREADABLE.warning(
+                "corrupt partition quarantined: " + partition.directory()));
       }
     }
     return missing;

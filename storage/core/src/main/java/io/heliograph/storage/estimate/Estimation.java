@@ -1,5 +1,6 @@
 package io.heliograph.storage.estimate;
 
+import io.heliograph.base.warning.Warning;
 import io.heliograph.storage.budget.Attempt;
 import io.heliograph.storage.budget.Overload;
 import io.heliograph.storage.budget.SearchBudget;
@@ -99,7 +100,7 @@ public final class Estimation<R, E> {
       Plan plan,
       Supplier<Read<T>> pages,
       LongFunction<Optional<Read<T>>> sample,
-      Consumer<String> warnings) {
+      Consumer<Warning> warnings) {
     Estimation<T, T> estimation = new Estimation<>(budget, pages, sample);
     estimation.estimate(plan);
     if (estimation.isExact() || estimation.sampled.isEmpty()) {

@@ -1,5 +1,6 @@
 package io.heliograph.storage.estimate;
 
+import io.heliograph.base.warning.Warning;
 import io.heliograph.storage.budget.Truncation;
 import java.util.List;
 import java.util.Optional;
@@ -12,17 +13,17 @@ import java.util.stream.Stream;
  * @param sample {@link SampledRows#NONE} if it did not read the stored sample
  */
 public record Read<T>(
-    T value, List<String> warnings, Optional<Truncation> truncation, SampledRows sample) {
+    T value, List<Warning> warnings, Optional<Truncation> truncation, SampledRows sample) {
 
-  public Read(T value, List<String> warnings, Optional<Truncation> truncation) {
+  public Read(T value, List<Warning> warnings, Optional<Truncation> truncation) {
     this(value, warnings, truncation, SampledRows.NONE);
   }
 
-  public Read(T value, List<String> warnings, SampledRows sample) {
+  public Read(T value, List<Warning> warnings, SampledRows sample) {
     this(value, warnings, Truncation.of(warnings), sample);
   }
 
-  Read<T> with(String warning) {
+  Read<T> with(Warning warning) {
     return new Read<>(value, Stream.concat(warnings.stream(), Stream.of(warning)).toList(), sample);
   }
 

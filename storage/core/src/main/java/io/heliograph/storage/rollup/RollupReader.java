@@ -1,6 +1,7 @@
 package io.heliograph.storage.rollup;
 
 import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
 import io.heliograph.storage.index.Candidates;
@@ -104,13 +105,13 @@ public final class RollupReader implements AutoCloseable {
       RollupKind<S> kind, TimeSteps steps, Function<Map<Integer, S>, RestOfPages> slices) {
     SortedMap<Integer, S> sums = new TreeMap<>();
     Queue<Map<Integer, S>> partials = new ConcurrentLinkedQueue<>();
-    List<String> warnings = new ArrayList<>();
+    List<Warning> warnings = new ArrayList<>();
     try {
       RestOfPages rest = slices.apply(sums);
       PageScan scan = snapshot.scan(rest, steps.range(), ScanOrder.NEWEST_FIRST, budget);
       snapshot.sweepByWorker(scan, () -> scanner(kind, steps, rest, partials));
     } catch (SearchBudgetExceededException e) {
-      warnings.add(String.valueOf(e.getMessage()));
+      warnings.add(Warning.of(e));
     }
     for (Map<Integer, S> partial : partials) {
       partial.forEach((step, summary) -> kind.merge(at(sums, step, kind), summary));

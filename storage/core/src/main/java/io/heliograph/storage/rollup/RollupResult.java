@@ -1,5 +1,6 @@
 package io.heliograph.storage.rollup;
 
+import io.heliograph.base.warning.Warning;
 import java.util.List;
 import java.util.SortedMap;
 
@@ -9,4 +10,4 @@ import java.util.SortedMap;
  * @param steps by step number; a step without rows may be missing
  * @param warnings the reasons why rows are missing; empty if the result is complete
  */
-public record RollupResult<S>(SortedMap<Integer, S> steps, List<String> warnings) {}
+public record RollupResult<S>(SortedMap<Integer, S> steps, List<Warning> warnings) {}

@@ -1,6 +1,8 @@
 package io.heliograph.storage.search;
 
 import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.warning.Warning;
+import io.heliograph.base.warning.WarningKind;
 import io.heliograph.storage.remote.RemoteReadException;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,24 +18,24 @@ final class MissingParts {
   /** Limits the warnings, because an unavailable object store fails for thousands of objects. */
   private static final int UNREAD_MAX = 8;
 
-  private final Set<String> reasons;
+  private final Set<Warning> reasons;
 
   /** The failed object reads, by message. */
-  private final Map<String, CorruptFileException> unread = new ConcurrentHashMap<>();
+  private final Map<Warning, CorruptFileException> unread = new ConcurrentHashMap<>();
 
   /** The corrupt local files, by path. */
   private final Map<String, CorruptFileException> corrupt = new ConcurrentHashMap<>();
 
-  MissingParts(List<String> known) {
+  MissingParts(List<Warning> known) {
     this.reasons = new CopyOnWriteArraySet<>(known);
   }
 
-  void addAll(List<String> more) {
+  void addAll(List<Warning> more) {
     reasons.addAll(more);
   }
 
   void add(CorruptFileException failure) {
-    String reason = String.valueOf(failure.getMessage());
+    Warning reason = Warning.of(failure);
     if (!RemoteReadException.isCauseOf(failure)) {
       corrupt.put(failure.path(), failure);
       reasons.add(reason);
@@ -41,7 +43,7 @@ final class MissingParts {
       unread.put(reason, failure);
       reasons.add(reason);
     } else if (!unread.containsKey(reason)) {
-      reasons.add("other objects also cannot be read");
+      reasons.add(WarningKind.UNREADABLE.warning("other objects also cannot be read"));
     }
   }
 
@@ -53,7 +55,7 @@ final class MissingParts {
     return Optional.ofNullable(corrupt.get(file.toString()));
   }
 
-  List<String> reasons() {
+  List<Warning> reasons() {
     return List.copyOf(reasons);
   }
 }

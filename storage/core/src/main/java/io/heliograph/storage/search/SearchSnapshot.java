@@ -5,6 +5,7 @@ import static com.google.common.base.Preconditions.checkState;
 import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.base.log.LogEnds;
 import io.heliograph.base.tenant.ServiceScope;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.storage.UnitSize;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.index.Candidates;
@@ -44,9 +45,9 @@ public final class SearchSnapshot implements AutoCloseable {
   private final RowMask mask;
   private final LogEnds applied;
   private final MissingParts missing;
-  private final Function<TimeRange, List<String>> missingFrames;
-  private final Set<String> gapsOfScans;
-  private final Set<String> gapsOfSubject;
+  private final Function<TimeRange, List<Warning>> missingFrames;
+  private final Set<Warning> gapsOfScans;
+  private final Set<Warning> gapsOfSubject;
   private final AtomicBoolean hasSubject;
   private final ThinnedScans thinned;
   private final List<StripeView> views;
@@ -67,8 +68,8 @@ public final class SearchSnapshot implements AutoCloseable {
   public SearchSnapshot(
       ServiceScope scope,
       LogEnds applied,
-      List<String> missing,
-      Function<TimeRange, List<String>> missingFrames,
+      List<Warning> missing,
+      Function<TimeRange, List<Warning>> missingFrames,
       List<StripeView> views,
       int pagesAtOnce,
       ColumnCache cache) {
@@ -163,7 +164,7 @@ public final class SearchSnapshot implements AutoCloseable {
    * Warnings about missing data found so far, such as corrupt files. A result is complete only if
    * this is empty after all reads.
    */
-  public List<String> missing() {
+  public List<Warning> missing() {
     return Stream.concat(
             missing.reasons().stream(), (hasSubject.get() ? gapsOfSubject : gapsOfScans).stream())
         .distinct()
@@ -275,7 +276,8 @@ public final class SearchSnapshot implements AutoCloseable {
     if (outOfRange.stream().mapToLong(PartitionReader::sizeBytes).sum() <= evictedBytesMax) {
       return scan(Candidates.ALL, TimeRange.ALL, ScanOrder.OLDEST_FIRST, budget);
     }
-    missing.addAll(List.of(operation + " of evicted partitions outside the time range"));
+    missing.addAll(
+        List.of(Warning.other(operation + " of evicted partitions outside the time range")));
     return scan(around, TimeRange.ALL, ScanOrder.OLDEST_FIRST, budget);
   }
 

@@ -1,6 +1,7 @@
 package io.heliograph.storage.usage;
 
 import com.google.common.collect.Iterables;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.storage.attribute.Level;
 import java.util.HashMap;
 import java.util.List;
@@ -26,7 +27,7 @@ public record PageUsage(
     int pages,
     int sampledPages,
     boolean isCut,
-    List<String> warnings,
+    List<Warning> warnings,
     List<OfGroup> groups,
     int measuredPages) {
 

@@ -1,6 +1,7 @@
 package io.heliograph.storage.usage;
 
 import com.google.common.collect.Comparators;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.storage.attribute.AttributeName;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
@@ -115,12 +116,12 @@ public final class PageUsageReader {
   public static PageUsage read(
       SearchSnapshot snapshot, TimeRange range, Services naming, int samples, SearchBudget budget) {
     PageUsageReader reader = new PageUsageReader(snapshot, range, naming, budget);
-    List<String> warnings = new ArrayList<>();
+    List<Warning> warnings = new ArrayList<>();
     try {
       reader.count();
       reader.sample(samples);
     } catch (SearchBudgetExceededException e) {
-      warnings.add(String.valueOf(e.getMessage()));
+      warnings.add(Warning.of(e));
     }
     warnings.addAll(snapshot.missing());
     return reader.usage(warnings);
@@ -238,7 +239,7 @@ public final class PageUsageReader {
         });
   }
 
-  private PageUsage usage(List<String> warnings) {
+  private PageUsage usage(List<Warning> warnings) {
     long rows = services.values().stream().mapToLong(service -> service.rows).sum();
     double weights = services.values().stream().mapToDouble(this::weight).sum();
     double unit = weights == 0 ? 0 : weighed.sizeBytes(rows) / weights;

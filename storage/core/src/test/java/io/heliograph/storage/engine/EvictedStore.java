@@ -1,6 +1,7 @@
 package io.heliograph.storage.engine;
 
 import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.stripe.PageStoreConfig;
 import io.heliograph.storage.index.Candidates;
@@ -107,7 +108,7 @@ final class EvictedStore implements AutoCloseable {
       for (ScannedPage page : scan.rest()) {
         scan.read(() -> TextStore.addRows(page.open(), TimeRange.ALL, rows));
       }
-      return new Answer(rows, snapshot.missing());
+      return new Answer(rows, Warning.texts(snapshot.missing()));
     }
   }
 

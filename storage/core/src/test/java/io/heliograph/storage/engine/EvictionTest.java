@@ -11,6 +11,7 @@ import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.base.file.FileLinks;
 import io.heliograph.base.file.StoreSnapshot;
 import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.storage.Retention;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.directory.PartitionFormat;
@@ -98,7 +99,7 @@ class EvictionTest {
       assertThat(snapshot.scanAround(last, 0, "without the rows", budget).rest())
           .isNotEmpty()
           .allMatch(page -> page.summary().minLogOffset() >= 24);
-      assertThat(snapshot.missing())
+      assertThat(Warning.texts(snapshot.missing()))
           .containsExactly("without the rows of evicted partitions outside the time range");
     }
   }

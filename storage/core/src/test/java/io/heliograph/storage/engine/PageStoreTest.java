@@ -7,6 +7,7 @@ import io.heliograph.base.file.CapacityExceededException;
 import io.heliograph.base.log.LogPosition;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.base.time.UnixNanos;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.storage.Retention;
 import io.heliograph.storage.UnitSize;
 import io.heliograph.storage.budget.SearchBudget;
@@ -310,7 +311,7 @@ class PageStoreTest {
           .extracting(QuarantinedPartition::tenant)
           .containsExactly("a");
       try (SearchSnapshot snapshot = store.store.snapshot(TenantScope.all("a"))) {
-        assertThat(snapshot.missing())
+        assertThat(Warning.texts(snapshot.missing()))
             .containsExactly("corrupt partition quarantined: " + corrupt + ".damaged");
       }
     }
@@ -346,7 +347,7 @@ class PageStoreTest {
       assertThat(snapshot.missing())
           .hasSize(1)
           .first()
-          .satisfies(reason -> assertThat(reason).contains(index.toString()));
+          .satisfies(reason -> assertThat(reason.text()).contains(index.toString()));
     }
     List<String> corruption = new ArrayList<>();
     StoreVerifier.verify(directory, corruption::add);

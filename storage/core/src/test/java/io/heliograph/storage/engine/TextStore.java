@@ -3,6 +3,7 @@ package io.heliograph.storage.engine;
 import io.heliograph.base.log.LaneRule;
 import io.heliograph.base.log.LogPosition;
 import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.storage.Retention;
 import io.heliograph.storage.RetentionGuard;
 import io.heliograph.storage.budget.MemoryBudget;
@@ -55,7 +56,7 @@ final class TextStore implements AutoCloseable {
         }
 
         @Override
-        public List<String> missing(TimeRange range) {
+        public List<Warning> missing(TimeRange range) {
           return List.of();
         }
 

@@ -161,6 +161,13 @@ public final class Endpoint implements AutoCloseable {
       result.setField(
           warnings, all.stream().filter(one -> !isAboutHiddenService(one.toString())).toList());
     }
+    Descriptors.FieldDescriptor kinds = type.findFieldByName("warning_kinds");
+    if (kinds != null) {
+      List<?> all = (List<?>) response.getField(kinds);
+      result.setField(
+          kinds,
+          all.stream().filter(one -> !isAboutHiddenService(text((Message) one, "key"))).toList());
+    }
     Descriptors.FieldDescriptor hidden = type.findFieldByName("hidden_services");
     if (hidden != null) {
       List<?> all = (List<?>) response.getField(hidden);

@@ -45,6 +45,7 @@ public final class RecordedResponses {
           "workload",
           "replica_set",
           "hidden_services",
+          "warning_kinds",
           "burn_reason");
 
   /** A release did not store late spans, so its upgrade removes this notice from an SLO. */
@@ -126,7 +127,10 @@ public final class RecordedResponses {
   /** They say whether a response is complete. A failed response is returned whole. */
   private static Object statistics(Map<String, Object> response) {
     return response.get("pages") instanceof List<?> pages
-        ? pages.stream().map(page -> ((Map<?, ?>) page).get("statistics")).distinct().toList()
+        ? pages.stream()
+            .map(page -> ((Map<?, ?>) without(Set.of("warning_kinds"), page)).get("statistics"))
+            .distinct()
+            .toList()
         : response;
   }
 }

@@ -16,6 +16,7 @@ import io.heliograph.api.v1.Accuracy;
 import io.heliograph.api.v1.RpcPermission;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.base.time.UnixNanos;
+import io.heliograph.query.call.ApiWarnings;
 import io.heliograph.server.ReflectedGrpc;
 import io.heliograph.server.TenantQuestions;
 import io.heliograph.server.TenantQuestions.Question;
@@ -191,7 +192,9 @@ final class Routes {
 
   /** A gap has no data that could have the text. Data that is unread or corrupt may have it. */
   private static boolean isEmptyInGap(String error) {
-    return error.contains(INCOMPLETE) && !Truncation.isLimit(error) && !error.contains("corrupt");
+    return error.contains(INCOMPLETE)
+        && !Truncation.isLimit(ApiWarnings.received(error, Map.of()))
+        && !error.contains("corrupt");
   }
 
   private String readAuditLog() {

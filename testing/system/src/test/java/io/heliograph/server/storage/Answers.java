@@ -2,6 +2,7 @@ package io.heliograph.server.storage;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.logindex.LogSearch;
 import io.heliograph.logindex.result.LogResultEntry;
 import io.heliograph.logindex.result.LogSearchResult;
@@ -60,12 +61,12 @@ record Answers(List<Map<Long, String>> items, List<String> warnings) {
     TraceSearch everything =
         new TraceSearch(TimeRange.ALL, Filter.ALL, TraceOrder.NEWEST, TraceSearch.LIMIT_MAX, "");
     TraceSearchResult found = storage.traces().search(TenantScope.all(tenant), everything, budget);
-    warnings.addAll(found.outcome().warnings());
+    warnings.addAll(Warning.texts(found.outcome().warnings()));
     for (TraceSummary trace : found.traces()) {
       ByteArrayOutputStream parts = new ByteArrayOutputStream();
       TraceRead read =
           storage.traces().trace(TenantScope.all(tenant), trace.traceId(), budget, parts::write);
-      warnings.addAll(read.outcome().warnings());
+      warnings.addAll(Warning.texts(read.outcome().warnings()));
       TracesData.parseFrom(parts.toByteArray()).getResourceSpansList().stream()
           .flatMap(resource -> resource.getScopeSpansList().stream())
           .flatMap(scope -> scope.getSpansList().stream())
@@ -82,7 +83,7 @@ record Answers(List<Map<Long, String>> items, List<String> warnings) {
                 TenantScope.all(tenant),
                 LogSearch.oldest(TimeRange.ALL, Filter.ALL, LogSearch.LIMIT_MAX),
                 budget);
-    warnings.addAll(found.statistics().warnings());
+    warnings.addAll(Warning.texts(found.statistics().warnings()));
     for (LogResultEntry entry : found.batch().entries()) {
       LogRecord log = LogRecord.parseFrom(entry.message().toArray());
       items.get(1).put(NumberedRequests.item(log.getBody()), log.toString());
@@ -100,7 +101,7 @@ record Answers(List<Map<Long, String>> items, List<String> warnings) {
                 new SeriesQuery(Filter.ALL, 0, Long.MAX_VALUE, Integer.MAX_VALUE, false),
                 budget,
                 (one, points) -> series.add(OtlpSeriesWriter.metricsData(one, points)));
-    warnings.addAll(found.statistics().warnings());
+    warnings.addAll(Warning.texts(found.statistics().warnings()));
     for (byte[] message : series) {
       MetricsData.parseFrom(message).getResourceMetricsList().stream()
           .flatMap(resource -> resource.getScopeMetricsList().stream())

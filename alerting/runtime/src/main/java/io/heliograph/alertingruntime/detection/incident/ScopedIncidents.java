@@ -141,10 +141,10 @@ public final class ScopedIncidents {
   private static Incident summarized(Incident visible, Incident whole) {
     List<IncidentFinding> findings = visible.getFindingsList();
     List<String> services = namedServices(visible, whole);
+    Incident.Builder summarized =
+        visible.toBuilder().setShared(services.contains(ScopedCauses.OUTSIDE));
     if (findings.isEmpty()) {
-      return visible.toBuilder()
-          .setSummary("affected: " + FindingFormatter.names(services))
-          .build();
+      return summarized.setSummary("affected: " + FindingFormatter.names(services)).build();
     }
     int worst =
         Math.max(
@@ -153,7 +153,7 @@ public final class ScopedIncidents {
                 Iterables.get(
                     whole.getFindingsList(), whole.getWorstFinding(), findings.getFirst())));
 
-    return visible.toBuilder()
+    return summarized
         .setWorstFinding(worst)
         .setSummary(FindingFormatter.summary(findings.get(worst), findings, services))
         .build();

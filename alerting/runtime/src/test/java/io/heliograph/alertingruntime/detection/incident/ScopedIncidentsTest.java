@@ -84,6 +84,7 @@ class ScopedIncidentsTest {
     assertThat(visible.getSummary())
         .startsWith("cart: ")
         .endsWith("started in a service outside your scope");
+    assertThat(visible.getShared()).isTrue();
     assertThat(visible.getRootCause().getSummary())
         .startsWith("The likely root cause is a service outside your scope");
     assertThat(visible.getRootCause().getSuspectsList())

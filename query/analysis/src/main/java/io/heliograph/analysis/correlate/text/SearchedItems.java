@@ -1,6 +1,7 @@
 package io.heliograph.analysis.correlate.text;
 
 import io.heliograph.api.v1.TextPlace;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.query.call.Call;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
@@ -17,7 +18,7 @@ abstract sealed class SearchedItems permits SearchedSpans, SearchedRecords, Sear
   final TimeRange range;
 
   /** Why the search may have missed something. */
-  final List<String> warnings = new ArrayList<>();
+  final List<Warning> warnings = new ArrayList<>();
 
   SearchedItems(Call call, TimeRange range) {
     this.call = call;

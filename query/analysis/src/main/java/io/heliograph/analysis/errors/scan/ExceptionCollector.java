@@ -1,6 +1,7 @@
 package io.heliograph.analysis.errors.scan;
 
 import com.google.common.math.DoubleMath;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.storage.budget.SearchBudget;
 import java.math.RoundingMode;
 import java.util.Arrays;
@@ -36,7 +37,7 @@ final class ExceptionCollector {
   private final Map<GroupSource, Sighting> sightings = new HashMap<>();
   private final Map<String, GroupSampler> samplers = new HashMap<>();
   private final Map<String, Integer> expectedLevels = new HashMap<>();
-  private final TreeSet<String> warnings = new TreeSet<>();
+  private final TreeSet<Warning> warnings = new TreeSet<>();
   private int capacity = GroupSampler.EXCEPTIONS_MAX;
 
   /** The sum of the parts of the capacity that the groups need. */
@@ -120,7 +121,7 @@ final class ExceptionCollector {
     return Math.max(sampler == null ? 0 : sampler.level(), expectedLevels.getOrDefault(groupId, 0));
   }
 
-  synchronized void warn(Iterable<String> more) {
+  synchronized void warn(Iterable<Warning> more) {
     more.forEach(warnings::add);
   }
 

@@ -7,6 +7,7 @@ import com.google.common.collect.Iterables;
 import com.google.common.math.LongMath;
 import io.heliograph.analysis.errors.fingerprint.GroupingRules;
 import io.heliograph.base.tenant.ServiceNames;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.ParallelParts;
 import io.heliograph.query.shard.LocalShard;
@@ -176,17 +177,17 @@ public final class ExceptionReads {
   }
 
   /** Runs a read on a store, and returns one sentence for each reason that data is missing. */
-  private static List<String> readStore(
+  private static List<Warning> readStore(
       ExceptionStore store,
       LocalShard shard,
       Call call,
       BiConsumer<ExceptionStore, RollupReader> read) {
-    List<String> warnings = new ArrayList<>();
+    List<Warning> warnings = new ArrayList<>();
     try (RollupReader reader = store.rollups(shard).reader(call.scope(), call.budget())) {
       try {
         read.accept(store, reader);
       } catch (SearchBudgetExceededException e) {
-        warnings.add(String.valueOf(e.getMessage()));
+        warnings.add(Warning.of(e));
       }
       warnings.addAll(reader.snapshot().missing());
     }

@@ -1,6 +1,7 @@
 package io.heliograph.analysis.errors.scan;
 
 import io.heliograph.analysis.errors.fingerprint.GroupingRules;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.page.RowSet;
@@ -80,7 +81,7 @@ final class ExceptionScan {
     for (var rows = pages.next(); rows.isPresent(); rows = pages.next()) {
       rows.get().forEach(variants::add);
       if (stopAt.isPositive() && budget.timeLeft().compareTo(stopAt) < 0) {
-        collector.warn(List.of(HISTORY_WARNING));
+        collector.warn(List.of(Warning.other(HISTORY_WARNING)));
         break;
       }
     }

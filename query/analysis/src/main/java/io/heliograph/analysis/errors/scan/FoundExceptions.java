@@ -2,6 +2,7 @@ package io.heliograph.analysis.errors.scan;
 
 import com.google.common.collect.Maps;
 import io.heliograph.base.tenant.ServiceNames;
+import io.heliograph.base.warning.Warning;
 import java.util.List;
 import java.util.Map;
 
@@ -13,7 +14,7 @@ import java.util.Map;
  * @param warnings one sentence for each reason that data is missing
  */
 public record FoundExceptions(
-    List<Sighting> sightings, Map<String, GroupSample> samples, List<String> warnings) {
+    List<Sighting> sightings, Map<String, GroupSample> samples, List<Warning> warnings) {
 
   FoundExceptions named(ServiceNames names) {
     return new FoundExceptions(

@@ -4,6 +4,7 @@ import com.google.common.cache.CacheBuilder;
 import com.google.common.cache.CacheLoader;
 import com.google.common.cache.LoadingCache;
 import io.heliograph.base.encoding.ByteOutput;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.logindex.LogIndex;
 import io.heliograph.logindex.LogScan;
 import io.heliograph.logindex.LogSearch.Order;
@@ -41,7 +42,7 @@ public final class StoredLines implements LogSource {
   private final long sampleRows;
   private final RecordLabels labels = new RecordLabels();
   private final BodyText texts = new BodyText();
-  private Supplier<List<String>> warnings = List::of;
+  private Supplier<List<Warning>> warnings = List::of;
   private Optional<Truncation> truncation = Optional.empty();
   private Optional<SampledRows> sample = Optional.empty();
 
@@ -60,7 +61,7 @@ public final class StoredLines implements LogSource {
   }
 
   /** Warnings about missing data so far, a sentence each. */
-  public List<String> warnings() {
+  public List<Warning> warnings() {
     return warnings.get();
   }
 

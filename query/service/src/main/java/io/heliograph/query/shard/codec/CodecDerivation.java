@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.common.primitives.Primitives;
 import com.google.common.reflect.TypeToken;
+import io.heliograph.base.warning.Warning;
 import java.lang.reflect.AnnotatedArrayType;
 import java.lang.reflect.AnnotatedParameterizedType;
 import java.lang.reflect.AnnotatedType;
@@ -33,6 +34,11 @@ final class CodecDerivation {
   @SuppressWarnings("unchecked") // The codec was derived from this type.
   <T> ShardCodec<T> of(Class<T> type) {
     return (ShardCodec<T>) of(new Key(Primitives.wrap(type), List.of()));
+  }
+
+  /** Whether a type that was derived so far contains warnings. */
+  boolean hasWarnings() {
+    return finished.containsKey(new Key(Warning.class, List.of()));
   }
 
   /** A recursive type refers to itself through a codec that forwards to the finished one. */

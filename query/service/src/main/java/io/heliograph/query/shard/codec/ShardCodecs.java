@@ -67,14 +67,25 @@ public final class ShardCodecs {
   }
 
   /**
-   * Returns the codec of a type.
+   * Returns the codec of a whole message. It may read to the end of its input.
    *
    * @throws IllegalStateException if the type, or one that it contains, is not supported
    */
   @SuppressWarnings("unchecked") // The map has each type's own codec.
   public <T> ShardCodec<T> of(Class<T> type) {
-    return (ShardCodec<T>)
-        derived.computeIfAbsent(type, _ -> checked(type, new CodecDerivation(custom).of(type)));
+    return (ShardCodec<T>) derived.computeIfAbsent(type, _ -> checked(type, ofMessage(type)));
+  }
+
+  private <T> ShardCodec<T> ofMessage(Class<T> type) {
+    CodecDerivation derivation = new CodecDerivation(custom);
+    ShardCodec<T> codec = derivation.of(type);
+    boolean hasLengthPrefix =
+        sentAs(type).map(sent -> sent == type || sent.isRecord()).orElse(type.isRecord());
+    if (!hasLengthPrefix && derivation.hasWarnings()) {
+      throw new IllegalStateException(
+          "cannot send the kinds of the warnings in " + type.getName() + "; wrap it in a record");
+    }
+    return hasLengthPrefix ? WarningCodec.withKinds(codec) : codec;
   }
 
   /** Constructors and custom readers reject invalid values with various exceptions. */

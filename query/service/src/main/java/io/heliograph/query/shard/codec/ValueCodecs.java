@@ -9,6 +9,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.base.encoding.CorruptBytesException;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.FilterCodec;
 import io.heliograph.storage.page.Bytes;
@@ -53,6 +54,7 @@ final class ValueCodecs {
     table.put(Double.class, DOUBLE);
     table.put(Float.class, DOUBLE.map(Float::doubleValue, Double::floatValue));
     table.put(String.class, STRING);
+    table.put(Warning.class, new ShardCodec<>(WarningCodec::write, WarningCodec::read));
     table.put(byte[].class, BYTES);
     table.put(long[].class, LONGS);
     table.put(double[].class, DOUBLES);

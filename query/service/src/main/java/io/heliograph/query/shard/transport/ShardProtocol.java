@@ -7,6 +7,9 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.heliograph.base.file.CapacityExceededException;
+import io.heliograph.base.warning.Warning;
+import io.heliograph.base.warning.WarningKind;
+import io.heliograph.query.call.ApiWarnings;
 import io.heliograph.query.call.CallFailure;
 import io.heliograph.query.shard.codec.ShardCodecs;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
@@ -14,6 +17,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -49,6 +53,10 @@ public final class ShardProtocol {
   private static final Metadata.Key<String> QUERY_FAILURE =
       Metadata.Key.of("x-heliograph-failure", Metadata.ASCII_STRING_MARSHALLER);
 
+  /** The {@link WarningKind} of an exceeded budget. Releases up to 064b7a6 omit it. */
+  private static final Metadata.Key<String> WARNING_KIND =
+      Metadata.Key.of("x-heliograph-warning-kind", Metadata.ASCII_STRING_MARSHALLER);
+
   private static final Metadata.Key<byte[]> DETAILS =
       Metadata.Key.of("grpc-status-details-bin", Metadata.BINARY_BYTE_MARSHALLER);
 
@@ -66,7 +74,8 @@ public final class ShardProtocol {
     StatusRuntimeException failure = CallFailure.of(problem);
     Metadata trailers =
         details(failure.getTrailers() == null ? new Metadata() : failure.getTrailers());
-    if (problem instanceof SearchBudgetExceededException) {
+    if (problem instanceof SearchBudgetExceededException exceeded) {
+      trailers.put(WARNING_KIND, exceeded.kind().name());
       trailers.put(QUERY_FAILURE, BUDGET);
     } else if (problem instanceof CapacityExceededException) {
       trailers.put(QUERY_FAILURE, MEMORY);
@@ -82,10 +91,17 @@ public final class ShardProtocol {
     return Optional.ofNullable(trailers.get(QUERY_FAILURE))
         .map(kind ->
             switch (kind) {
-              case BUDGET -> new SearchBudgetExceededException(description);
+              case BUDGET -> new SearchBudgetExceededException(warning(description, trailers));
               case MEMORY -> new CapacityExceededException(description);
               default -> status.asRuntimeException(details(trailers));
             });
+  }
+
+  private static Warning warning(String text, Metadata trailers) {
+    String kind = trailers.get(WARNING_KIND);
+    return kind == null
+        ? ApiWarnings.received(text, Map.of())
+        : WarningKind.named(kind).warning(text);
   }
 
   /** Describes the failure of a replica, with its cause, such as a refused connection. */

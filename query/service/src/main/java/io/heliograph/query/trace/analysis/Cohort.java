@@ -1,6 +1,7 @@
 package io.heliograph.query.trace.analysis;
 
 import io.heliograph.api.v1.TraceCohort;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
@@ -31,7 +32,7 @@ import java.util.function.Predicate;
  * @param traceIds newest first, excluding the compared trace
  * @param warnings why the list may be incomplete
  */
-record Cohort(List<TraceId> traceIds, List<String> warnings) {
+record Cohort(List<TraceId> traceIds, List<Warning> warnings) {
 
   private static final int DEFAULT_TRACES = 100;
 

@@ -3,6 +3,7 @@ package io.heliograph.query.trace.analysis;
 import io.heliograph.api.v1.GetCriticalPathResponse;
 import io.heliograph.api.v1.PathSegment;
 import io.heliograph.api.v1.PathShare;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.tracestore.read.StoredTree;
 import io.heliograph.tracestore.span.SpanId;
@@ -85,7 +86,7 @@ final class PathParts implements CriticalPath.Visitor {
    *
    * @return warnings about omitted data
    */
-  List<String> addTo(GetCriticalPathResponse.Builder response) {
+  List<Warning> addTo(GetCriticalPathResponse.Builder response) {
     parts.forEach(part -> response.addSegments(segment(part)));
     List<PathShare> shares = new ArrayList<>();
     nanosByOperation.forEach((operation, nanos) -> shares.add(share(operation, nanos)));
@@ -96,12 +97,13 @@ final class PathParts implements CriticalPath.Visitor {
             .thenComparing(PathShare::getName));
     int shown = Math.min(shares.size(), SHARES_MAX);
     response.addAllShares(shares.subList(0, shown));
-    List<String> warnings = new ArrayList<>();
+    List<Warning> warnings = new ArrayList<>();
     if (omitted > 0) {
-      warnings.add("the last " + omitted + " segments of the path were omitted");
+      warnings.add(Warning.other("the last " + omitted + " segments of the path were omitted"));
     }
     if (shown < shares.size()) {
-      warnings.add("the shares of " + (shares.size() - shown) + " operations were omitted");
+      warnings.add(
+          Warning.other("the shares of " + (shares.size() - shown) + " operations were omitted"));
     }
     return warnings;
   }

@@ -5,6 +5,7 @@ import io.heliograph.api.v1.RankSpansRequest;
 import io.heliograph.api.v1.RankSpansResponse;
 import io.heliograph.api.v1.RankedSpan;
 import io.heliograph.api.v1.TimeRange;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
@@ -34,7 +35,7 @@ public final class TraceAnalysis {
   public GetCriticalPathResponse criticalPath(Call call, TraceId traceId) {
     ReadTree read = ReadTree.of(traces, call, traceId);
     GetCriticalPathResponse.Builder response = GetCriticalPathResponse.newBuilder();
-    List<String> warnings = new ArrayList<>(read.outcome().warnings());
+    List<Warning> warnings = new ArrayList<>(read.outcome().warnings());
     if (read.tree().isPresent()) {
       StoredTree trace = read.tree().get();
       call.budget().reserve((long) CriticalPath.ROW_BYTES * trace.tree().rowCount());
@@ -57,7 +58,7 @@ public final class TraceAnalysis {
     int limit = ApiErrors.limit("limit", request.getLimit(), DEFAULT_SPANS, MAX_SPANS);
     ReadTree read = ReadTree.of(traces, call, traceId);
     RankSpansResponse.Builder response = RankSpansResponse.newBuilder();
-    List<String> warnings = new ArrayList<>(read.outcome().warnings());
+    List<Warning> warnings = new ArrayList<>(read.outcome().warnings());
     if (read.tree().isPresent()) {
       StoredTree trace = read.tree().get();
       TimeRange range = request.hasRange() ? request.getRange() : TraceTimes.around(trace.tree());

@@ -2,6 +2,7 @@ package io.heliograph.query.trace.analysis;
 
 import io.heliograph.api.v1.CompareTracesResponse;
 import io.heliograph.api.v1.TraceCohort;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.spans.Traces;
@@ -24,7 +25,7 @@ public final class TraceComparison {
   private final TraceId traceId;
   private final MergedCallTree calls = new MergedCallTree();
   private final Reservation memory;
-  private final Set<String> warnings = new LinkedHashSet<>();
+  private final Set<Warning> warnings = new LinkedHashSet<>();
 
   public TraceComparison(Traces traces, Call call, TraceId traceId) {
     this.traces = traces;
@@ -86,7 +87,8 @@ public final class TraceComparison {
 
   private CompareTracesResponse response() {
     if (calls.isCut()) {
-      warnings.add("calls beyond the first " + MergedCallTree.CALLS_MAX + " were omitted");
+      warnings.add(
+          Warning.other("calls beyond the first " + MergedCallTree.CALLS_MAX + " were omitted"));
     }
     return CompareTracesResponse.newBuilder()
         .addAllCalls(calls.inOrder())

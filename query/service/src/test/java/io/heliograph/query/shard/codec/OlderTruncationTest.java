@@ -2,6 +2,7 @@ package io.heliograph.query.shard.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.warning.WarningKind;
 import io.heliograph.logindex.result.ResultStatistics;
 import io.heliograph.storage.budget.SearchStatistics;
 import io.heliograph.storage.budget.Truncation;
@@ -18,7 +19,11 @@ class OlderTruncationTest {
       "the search ended early: search row limit exceeded (1000); narrow the query";
   private static final ResultStatistics COVERED =
       new ResultStatistics(
-          false, List.of(LIMIT), COST, Optional.of(new Truncation(42)), Optional.empty());
+          false,
+          List.of(WarningKind.QUERY_LIMIT.warning(LIMIT)),
+          COST,
+          Optional.of(new Truncation(42)),
+          Optional.empty());
 
   /** The statistics as release 080d914 sends and reads them. */
   record Older(boolean complete, List<String> warnings, SearchStatistics cost) {}

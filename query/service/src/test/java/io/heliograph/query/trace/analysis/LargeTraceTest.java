@@ -6,6 +6,7 @@ import io.heliograph.api.v1.ComparedCall;
 import io.heliograph.api.v1.GetCriticalPathResponse;
 import io.heliograph.api.v1.PathSegment;
 import io.heliograph.api.v1.PathShare;
+import io.heliograph.base.warning.Warning;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.tracestore.read.StoredTree;
@@ -29,7 +30,8 @@ class LargeTraceTest {
       CriticalPath.walk(trace.tree(), parts);
 
       assertThat(parts.addTo(response))
-          .containsExactly("the last " + children + " segments of the path were omitted");
+          .containsExactly(
+              Warning.other("the last " + children + " segments of the path were omitted"));
     }
     assertThat(response.getSegmentsList())
         .hasSize(PathParts.SEGMENTS_MAX)
