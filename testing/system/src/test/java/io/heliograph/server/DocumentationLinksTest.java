@@ -30,6 +30,7 @@ class DocumentationLinksTest {
             "docs/adr",
             "docs/format",
             "docs/internals",
+            "docs/releases",
             "bench",
             "bench/results",
             "clients",
