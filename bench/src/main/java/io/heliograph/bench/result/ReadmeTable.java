@@ -119,9 +119,9 @@ public final class ReadmeTable {
 
   private String dayRow() throws IOException {
     List<Figure> day = read(DAY);
-    return "| %s with 86 million spans and 36 million log records | on their first load, Traces has its data after %s, Logs after %s, and the slowest page after %s |\n"
+    return "| Opening the UI on %s with 86 million spans and 36 million log records | the Traces page has its data after %s, the Logs page after %s, and the slowest page after %s |\n"
         .formatted(
-            link("A day", DAY),
+            link("a day", DAY),
             seconds(day, "Traces page", "**%.1f**"),
             seconds(day, "Logs page", "%.1f"),
             seconds(day, "slowest page", "%.1f"));
@@ -129,20 +129,19 @@ public final class ReadmeTable {
 
   private String loadRow() throws IOException {
     List<Figure> load = read(LOAD);
-    return "| %s for %s minutes | %s spans, %s log records and %s data points per second take %s cores; 95 %% of spans are found within %s |\n"
+    return "| %s for %s minutes | %s spans, %s log records and %s data points per second take %s cores; 95 %% of spans are searchable within %s |\n"
             .formatted(
-                link("Constant load", LOAD),
+                link("Constant ingestion", LOAD),
                 figure(load, "duration", "%.0f"),
                 figure(load, "spans", "**%,.0f**"),
                 figure(load, "log records", "%,.0f"),
                 figure(load, "data points", "%,.0f"),
                 figure(load, "ingestion alone", "%.1f"),
                 seconds(load, "freshness p95", "%.1f"))
-        + "| Queries under that load | medians of up to %s for the overview pages and %s for others; the slowest takes %s; failed: %s%s |\n"
+        + "| Opening the UI during that ingestion | an overview page typically takes up to %s, and the slowest page %s; failed page loads: %s%s |\n"
             .formatted(
                 seconds(load, "slowest median of the overviews", "%.1f"),
                 seconds(load, "slowest median", "%.1f"),
-                seconds(load, "slowest request", "%.1f"),
                 figure(load, "failed requests", "%.0f"),
                 partial(load));
   }
@@ -155,9 +154,9 @@ public final class ReadmeTable {
 
   private String spikeRow() throws IOException {
     List<Figure> spike = read(SPIKE);
-    return "| %s from a fifth of that load | %s items are lost; an alert arrives after %s; the slowest query takes %s |\n"
+    return "| %s, to twice that ingestion rate | %s acknowledged items are lost; errors cause an alert after %s; the slowest query takes %s |\n"
         .formatted(
-            link("Tenfold spike", SPIKE),
+            link("A tenfold spike", SPIKE),
             figure(spike, "lost", "**%,.0f**"),
             seconds(spike, "from errors to their alert", "%.0f"),
             seconds(spike, "slowest request", "%.1f"));

@@ -42,7 +42,7 @@ class ReadmeTableTest {
     publish("spike", "1.95", Figure.of("Heliograph", "lost", 5120, "items"));
 
     assertThat(new ReadmeTable(copy).readme())
-        .contains("**5,120** items are lost; an alert arrives after an unknown time;")
+        .contains("**5,120** acknowledged items are lost; errors cause an alert after an unknown time;")
         .contains("; and on 2 busy cores of Abacus, at commit 01234567-dirty.");
   }
 
@@ -56,7 +56,7 @@ class ReadmeTableTest {
         Figure.of("Heliograph", "incomplete results", 7, "loads"));
 
     assertThat(new ReadmeTable(copy).readme())
-        .contains("an unknown time for others", "failed: 0; partial: 7 |");
+        .contains("the slowest page an unknown time", "failed page loads: 0; partial: 7 |");
   }
 
   @Test
