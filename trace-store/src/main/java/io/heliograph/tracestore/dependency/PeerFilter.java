@@ -15,18 +15,29 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Builds a filter that matches at least the spans that name certain peers. It is much cheaper than
- * finding a page's calls, so pages without a match are skipped.
+ * Builds a filter for the spans that may call a <i>peer</i>: a database, queue or external host.
+ *
+ * <p>A peer's name is derived from several attributes, so no column has it, and finding all calls
+ * of a page is expensive. This filter tests each attribute from which the name can come, so that
+ * pages without a match are skipped. It may match other spans too, but must never miss a call.
+ *
+ * <p>Example: for the peer {@code db-1:5433}, it matches a span with that peer service, or with
+ * {@code db-1} in its address or URL. A call to {@code db-10} matches too, which only costs time.
  */
 public final class PeerFilter {
 
   private PeerFilter() {}
 
+  /** Matches at least the spans that name the peers of these edges of the service graph. */
   static Filter of(Set<RedKey.Calls> keys) {
     return new Filter.Or(keys.stream().flatMap(PeerFilter::alternatives).distinct().toList());
   }
 
-  /** Matches the spans of one destination that the node of temporary queues stands for. */
+  /**
+   * Matches the spans of one temporary queue. All such queues of a system share a node, so this
+   * selects {@code amq.gen-x7} within {@code rabbitmq (temporary)}, for example. Matches nothing
+   * for any other kind of node.
+   */
   public static Filter ofTemporaryQueue(GraphNode node, String destination) {
     if (node.type() != GraphNode.Type.MESSAGING || !node.name().endsWith(SpanPeer.TEMPORARY)) {
       return Filter.NONE;
@@ -40,8 +51,10 @@ public final class PeerFilter {
             : new Filter.Or(equal(system, Part.MESSAGING_SYSTEM).toList()));
   }
 
+  /** The conditions of which a span of this edge meets at least one. */
   private static Stream<Filter> alternatives(RedKey.Calls key) {
     if (key.isPeerQualified()) {
+      // No single attribute has a composed name such as "mysql/stock".
       return fields(Part.DATABASE_NAME).map(Filter::exists);
     }
     if (key.peer().equals(GraphNode.NONE)) {
@@ -64,6 +77,7 @@ public final class PeerFilter {
         : named;
   }
 
+  /** A temporary queue is marked by an attribute, or by the name that RabbitMQ generates. */
   private static Stream<Filter> temporary() {
     return Stream.concat(
         fields(Part.TEMPORARY).map(field -> Filter.equal(field, Value.of(true))),
@@ -75,6 +89,7 @@ public final class PeerFilter {
     return fields(parts).map(field -> Filter.equal(field, Value.of(name)));
   }
 
+  /** The attributes of these parts, under their current and former keys. */
   private static Stream<Field> fields(Part... parts) {
     return Arrays.stream(parts)
         .flatMap(part -> part.keys().stream())

@@ -3,8 +3,16 @@ package io.heliograph.receiver.redaction.words;
 import io.heliograph.receiver.redaction.words.Parameter.Style;
 
 /**
- * Finds the end of header values that have several words: {@code Authorization} (RFC 9110) and
- * cookies (RFC 6265). Other fields of the line are not included. Confined to one thread.
+ * Finds where the value of an {@code Authorization} header (RFC 9110) or of cookies (RFC 6265) ends
+ * in a log line.
+ *
+ * <p>Most secrets end at the first space, but these values have several words. Masking only the
+ * first word would leave the secret, and masking the rest of the line would destroy other fields.
+ *
+ * <p>Example: in {@code Authorization: Basic YTpi status=401}, the value is {@code Basic YTpi}. In
+ * {@code Cookie: a=1; b=2 status=200}, it is {@code a=1; b=2}.
+ *
+ * <p>Positions are offsets in the text, and an end is exclusive. Confined to one thread.
  */
 final class HeaderSyntax extends TextView {
 
@@ -17,7 +25,10 @@ final class HeaderSyntax extends TextView {
     this.parameter = parameter;
   }
 
-  /** The end of a scheme and its token or parameters, or of a token without a scheme. */
+  /**
+   * Returns the end of a value whose first word lies between {@code from} and {@code wordEnd}. That
+   * word is either the whole token, or a scheme that a token or parameters follow.
+   */
   int endOfAuthorization(int from, int wordEnd) {
     int second = skip(wordEnd, TextView::isSpace);
     if (second == wordEnd || !isScheme(from, wordEnd)) {
@@ -31,6 +42,8 @@ final class HeaderSyntax extends TextView {
     if (end == second || !isPair(second, end)) {
       return end == second ? wordEnd : end;
     }
+    // A pair can be a parameter, as in "Digest nonce=a, response=b", or the line's next field, as
+    // in "authorization=abc status=401". A comma, a quote or a header's form shows a parameter.
     boolean isHeaderLine = parameter.style() == Style.COLON && !isLowerCase(at(from));
     if (!isHeaderLine && at(end) != ',' && !isQuote(at(end - 1))) {
       return wordEnd;
@@ -41,7 +54,10 @@ final class HeaderSyntax extends TextView {
     return end;
   }
 
-  /** Such as Bearer, ApiKey or AWS4-HMAC-SHA256. A token mixes lower case and digits. */
+  /**
+   * Whether a word looks like a scheme, such as Bearer, OAuth2 or AWS4-HMAC-SHA256. A word that
+   * mixes lower case and digits, such as abc123, is a token.
+   */
   private boolean isScheme(int from, int to) {
     int letters = skip(from, c -> isLetter(c) || c == '-' || c == '_');
     int capitals = skip(from, c -> isBase64Url(c) && !isLowerCase(c));
@@ -49,13 +65,17 @@ final class HeaderSyntax extends TextView {
     return isLetter(at(from)) && (letters >= to || capitals >= to || endsWithVersion);
   }
 
-  /** The equals signs at the end of base64 do not make a pair. */
+  /** Whether a word is {@code name=value}. Padded Base64, such as {@code YQ==}, is not. */
   private boolean isPair(int from, int to) {
     int value = skip(skip(from, TextView::isNameCharacter), c -> c == '=');
     return syntax.startsPair(from) && value < to && at(value - 1) == '=';
   }
 
-  /** The end of all cookies and their attributes. */
+  /**
+   * Returns the end of all cookies and their attributes, given the end of the first word.
+   * Semicolons separate them. So do commas if several headers were folded into one, as in {@code
+   * Set-Cookie: a=1, b=2}.
+   */
   int endOfCookies(int wordEnd) {
     int end = wordEnd;
     while (true) {
