@@ -85,7 +85,7 @@ final class Chance {
 
   /** The steps that give the current rate. */
   private static List<Requests> latest(List<Requests> steps) {
-    int first = RequestHistory.latest(steps, Requests.FEW);
+    int first = WorkSteps.latest(steps, Requests.FEW);
     while (first > Math.max(0, steps.size() - RATE_STEPS)
         && steps.get(first - 1).end() > steps.getLast().end() - RATE_NANOS) {
       first--;

@@ -1,6 +1,6 @@
 package io.heliograph.analysis.state;
 
-import static io.heliograph.analysis.state.RequestHistory.MINUTE;
+import static io.heliograph.analysis.state.WorkSteps.MINUTE;
 
 import io.heliograph.storage.search.TimeRange;
 import java.util.List;
@@ -12,7 +12,6 @@ import java.util.List;
  * @param start that of the work on which the state rests
  * @param pauseNanos the time for which there has been no work, in whole steps
  * @param steps the last step with work, and all in which a recovery can be reported
- * @param errors has only the baseline
  */
 record LatestWork(
     WorkKind kind,
@@ -20,7 +19,7 @@ record LatestWork(
     long pauseNanos,
     String pauseText,
     List<TimeRange> steps,
-    Faults errors) {
+    Baseline errors) {
 
   /** Whether some calls fail more often than the baseline. */
   boolean isFailing(Share calls) {

@@ -1,10 +1,7 @@
 package io.heliograph.analysis.state;
 
-import io.heliograph.analysis.state.Faults.Fault;
 import io.heliograph.storage.search.TimeRange;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -13,9 +10,7 @@ import java.util.Optional;
  * Finds the symptoms in one kind of a subject's work, and chooses the figures that show them.
  *
  * <p>{@link Pause} looks for a silence, and {@link Faults} for a change of each {@link Measure}.
- * The measures affect each other: requests that fail at once lower the median, and their recovery
- * would then look like a slowdown. So errors are searched first, then the median, then the tail,
- * and the faults of each are excluded from the baselines of the later ones. A silence takes
+ * A silence takes
  * precedence over an open fault, and an open fault over one that has ended.
  *
  * <p>The figures must be recent, and must also justify the state. They come from the latest steps
@@ -30,10 +25,8 @@ import java.util.Optional;
  */
 final class RequestHistory {
 
-  static final long MINUTE = Duration.ofMinutes(1).toNanos();
-
-  /** The period with steps of a minute, for which a recovery is reported. */
-  static final long RECENT = 15 * MINUTE;
+  static final long MINUTE = WorkSteps.MINUTE;
+  static final long RECENT = WorkSteps.RECENT;
 
   private static final long DAY = Duration.ofDays(1).toNanos();
 
@@ -46,7 +39,7 @@ final class RequestHistory {
   private final LastRuns lastRuns;
 
   /** By measure, the most urgent first. */
-  private final List<Faults> faults = new ArrayList<>();
+  private final List<Faults> faults;
 
   private final Optional<Faults> ongoing;
 
@@ -79,13 +72,8 @@ final class RequestHistory {
     this.pause = new Pause(this.steps, end, kind, calendar);
     this.lastRuns = LastRuns.of(kind, this.steps, pause);
     // Of little work, one half is the baseline.
-    int window = latest(steps, Math.min(kind.windowSamples(), Math.floor(samples() / 2)));
-    BitSet faulty = new BitSet();
-    for (Measure measure :
-        kind.hasLatency() ? List.of(Measure.values()) : List.of(Measure.ERRORS)) {
-      faults.add(Faults.find(measure, kind, this.steps, window, faulty));
-      faults.getLast().all().forEach(one -> faulty.set(one.first(), one.last() + 1));
-    }
+    int window = WorkSteps.latest(steps, Math.min(kind.windowSamples(), Math.floor(samples() / 2)));
+    this.faults = Faults.byMeasure(kind, this.steps, window);
     List<Faults> over =
         faults.stream().filter(one -> incident.filter(one::endedWith).isPresent()).toList();
     this.ongoing =
@@ -104,12 +92,12 @@ final class RequestHistory {
                         range.startUnixNanos(),
                         range.endUnixNanos(),
                         "")));
-    int first = hasBaseline() ? window : latest(steps, kind.windowSamples());
-    int healthy = recovery.map(one -> faults.getFirst().firstFrom(one.end())).orElse(0);
+    int first = hasBaseline() ? window : WorkSteps.latest(steps, kind.windowSamples());
+    int healthy = recovery.map(one -> WorkSteps.firstFrom(steps, one.end())).orElse(0);
     this.current =
         since(
             ongoing
-                .map(one -> proof(one, first))
+                .map(one -> one.firstOfProof(first))
                 .orElse(Math.clamp(healthy, first, steps.size() - 1)));
   }
 
@@ -122,37 +110,17 @@ final class RequestHistory {
     return new RequestHistory(kind, name, steps, end, calendar, Optional.of(incident));
   }
 
-  /** The first of the latest steps that together have so many samples, if there are that many. */
   static int latest(List<Requests> steps, double samples) {
-    int first = steps.size() - 1;
-    for (Share sum = steps.get(first).errors(); first > 0 && sum.samples() < samples; ) {
-      sum = sum.plus(steps.get(--first).errors());
-    }
-    return first;
+    return WorkSteps.latest(steps, samples);
   }
 
   private Requests since(int first) {
     return Requests.sum(steps.get(first).start(), end, steps.subList(first, steps.size()));
   }
 
-  /** The first of the latest steps that show the open fault by themselves. */
-  private int proof(Faults found, int window) {
-    int onset = found.open().orElseThrow().first();
-    int first = Math.max(window, onset);
-    while (first > onset && !found.proves(found.share(first, steps.size() - 1))) {
-      first--;
-    }
-    return first;
-  }
-
-  /** Whether a separate slowdown of this size was active a day ago, as at a market's opening. */
+  /** A slowdown that also occurred a day ago is normal, as at a market's opening. */
   private boolean isDaily(Faults found) {
-    List<Fault> earlier = found.all().subList(0, found.all().size() - 1);
-    return found.measure() != Measure.ERRORS
-        && earlier.stream()
-            .flatMap(one -> steps.subList(one.first(), one.last() + 1).stream())
-            .filter(step -> Math.abs(step.start() + step.nanos() / 2 - (end - DAY)) <= step.nanos())
-            .anyMatch(step -> 2 * step.median() >= steps.getLast().median());
+    return found.wasAsSlowAt(end - DAY);
   }
 
   /**
@@ -161,7 +129,7 @@ final class RequestHistory {
    * @param time when someone accepted the state
    */
   RequestHistory accepted(long time) {
-    int first = ongoing.flatMap(Faults::open).map(Fault::first).orElse(steps.size());
+    int first = ongoing.map(Faults::onset).orElse(steps.size());
     if (first >= steps.size() - 1 || steps.get(first).start() - steps.get(first).nanos() > time) {
       return this;
     }
@@ -206,31 +174,13 @@ final class RequestHistory {
             .formatted(
                 measure.describe(current),
                 Texts.period(current.nanos()),
-                found.hasBaseline() ? ", usually " + measure.value(found.baseline()) : "");
-    int first = found.open().orElseThrow().first();
-    // A single step does not show when the fault began, and too early a start would precede its
-    // cause.
-    long start =
-        steps.get(first).end()
-            - (first == steps.size() - 1 ? 0 : found.faultyNanos(first, first + 1));
-    return new Symptom(measure.state, reason, start, Symptom.ONGOING, "");
+                found.baseline().isEnough() ? ", usually " + measure.value(found.baseline().work()) : "");
+    return new Symptom(measure.state, reason, found.start(), Symptom.ONGOING, "");
   }
 
-  /** A single abnormal step is not reported once it is over. */
   private Optional<Symptom> ended() {
     return faults.stream()
-        .flatMap(found ->
-            found.all().stream()
-                .filter(one -> one.first() < one.last() && !found.open().equals(Optional.of(one)))
-                .filter(one -> steps.get(one.last()).end() > end - RECENT)
-                .map(one ->
-                    new Symptom(
-                        found.measure().state,
-                        "",
-                        steps.get(one.first()).start(),
-                        steps.get(one.last()).start()
-                            + found.faultyNanos(one.last(), one.last() - 1),
-                        "")))
+        .flatMap(found -> found.endedAfter(end - RECENT))
         .max(Comparator.comparingLong(Symptom::end));
   }
 
@@ -277,17 +227,17 @@ final class RequestHistory {
   }
 
   boolean hasBaseline() {
-    return faults.getFirst().hasBaseline();
+    return faults.getFirst().baseline().isEnough();
   }
 
   /** The earlier work without its errors' faults and, for the durations, its slow periods. */
   Requests baseline() {
-    Requests healthy = faults.getFirst().baseline();
+    Requests healthy = faults.getFirst().baseline().work();
     Faults latency =
         ongoing
             .filter(one -> one.measure() != Measure.ERRORS)
             .orElse(faults.get(Math.min(1, faults.size() - 1)));
-    return new Requests(0, healthy.end(), healthy.errors(), latency.baseline().durations());
+    return new Requests(0, healthy.end(), healthy.errors(), latency.baseline().work().durations());
   }
 
   double samples() {
@@ -306,6 +256,6 @@ final class RequestHistory {
             .map(step -> new TimeRange(step.start(), step.end()))
             .toList();
     return new LatestWork(
-        kind, current.start(), pause.nanos(), pauseText(), times, faults.getFirst().withoutSteps());
+        kind, current.start(), pause.nanos(), pauseText(), times, faults.getFirst().baseline());
   }
 }

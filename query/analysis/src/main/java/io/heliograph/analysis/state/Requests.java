@@ -52,8 +52,7 @@ record Requests(long start, long end, Share errors, Durations durations) {
    * large batch of fast requests does not decide.
    */
   Requests plus(double part, Requests step, long newEnd) {
-    double weight =
-        Math.min(step.samples(), (double) ENOUGH * step.nanos() / RequestHistory.MINUTE);
+    double weight = Math.min(step.samples(), (double) ENOUGH * step.nanos() / WorkSteps.MINUTE);
     return new Requests(
         start,
         newEnd,

@@ -46,7 +46,6 @@ enum WorkKind {
     return this == RUNS
         ? earlier.samples() >= 2
         : earlier.samples() >= Requests.ENOUGH
-            || (earlier.samples() >= Requests.FEW / 2.0
-                && earlier.nanos() >= 2 * RequestHistory.RECENT);
+            || (earlier.samples() >= Requests.FEW / 2.0 && earlier.nanos() >= 2 * WorkSteps.RECENT);
   }
 }
