@@ -42,7 +42,8 @@ class ReadmeTableTest {
     publish("spike", "1.95", Figure.of("Heliograph", "lost", 5120, "items"));
 
     assertThat(new ReadmeTable(copy).readme())
-        .contains("**5,120** acknowledged items are lost; errors cause an alert after an unknown time;")
+        .contains(
+            "**5,120** acknowledged items are lost; errors cause an alert after an unknown time;")
         .contains("; and on 2 busy cores of Abacus, at commit 01234567-dirty.");
   }
 

@@ -7,9 +7,10 @@ import java.util.List;
 /**
  * The healthy work of a subject, and the tests of whether other work is worse in one measure.
  *
- * <p>A ratio alone misleads: a large change in few requests can be chance, and a tiny change in many
- * is harmless. For example, if 2 % of the requests usually fail, one error in five {@link #matters},
- * but only more such work {@link #proves} a fault. A ratio of 2.5 % never matters. Immutable.
+ * <p>A ratio alone misleads: a large change in few requests can be chance, and a tiny change in
+ * many is harmless. For example, if 2 % of the requests usually fail, one error in five {@link
+ * #matters}, but only more such work {@link #proves} a fault. A ratio of 2.5 % never matters.
+ * Immutable.
  *
  * @param work its period is the time that its steps stand for
  * @param threshold the duration above which a span is slow, for a measure of latency
@@ -34,8 +35,12 @@ record Baseline(Measure measure, WorkKind kind, Requests work, long threshold, S
 
   /** Adds a healthy step that stands for so much time, and fades the older work. */
   Baseline plus(Requests step, long nanos) {
-    double kept = Math.min(1, Math.max(MEMORY_SAMPLES_MIN / work.samples(),
-        (double) (MEMORY - nanos) / (double) Math.max(1, work.nanos())));
+    double kept =
+        Math.min(
+            1,
+            Math.max(
+                MEMORY_SAMPLES_MIN / work.samples(),
+                (double) (MEMORY - nanos) / (double) Math.max(1, work.nanos())));
     Requests sum = work.plus(kept, step, Math.round(kept * (double) work.nanos()) + nanos);
     long slow = measure.threshold(sum.durations());
     return new Baseline(measure, kind, sum, slow, measure.share(sum, slow));

@@ -95,14 +95,16 @@ final class Faults {
     Share sum = Share.NONE;
     for (int step = last; step >= pending && baseline.matters(share(last, last)); step--) {
       sum = sum.plus(share(step, step));
-      if (baseline.proves(sum) && (first < 0 || sum.deviance(baseline.usual()) >= level.deviance(baseline.usual()))) {
+      if (baseline.proves(sum)
+          && (first < 0 || sum.deviance(baseline.usual()) >= level.deviance(baseline.usual()))) {
         first = step;
         level = sum;
       }
     }
     if (first >= 0) {
       // The fault may have begun within the step before, which would then raise the threshold.
-      boolean isMixed = first > pending && share(first - 1, first - 1).ratio() > baseline.usual().ratio();
+      boolean isMixed =
+          first > pending && share(first - 1, first - 1).ratio() > baseline.usual().ratio();
       while (pending < Math.min(isMixed ? first - 1 : first, window)) {
         keep();
       }
@@ -120,7 +122,8 @@ final class Faults {
       return false;
     }
     Share sum = share(pending, last);
-    return baseline.matters(sum) && sum.samples() <= Math.max(Requests.FEW, baseline.work().samples());
+    return baseline.matters(sum)
+        && sum.samples() <= Math.max(Requests.FEW, baseline.work().samples());
   }
 
   /** Extends or closes the open fault, and returns whether it is still open. */
@@ -242,8 +245,13 @@ final class Faults {
     return all.stream()
         .filter(one -> one.first < one.last && !open().equals(Optional.of(one)))
         .filter(one -> steps.get(one.last).end() > time)
-        .map(one -> new Symptom(measure().state, "", steps.get(one.first).start(),
-            steps.get(one.last).start() + faultyNanos(one.last, one.last - 1), ""));
+        .map(one ->
+            new Symptom(
+                measure().state,
+                "",
+                steps.get(one.first).start(),
+                steps.get(one.last).start() + faultyNanos(one.last, one.last - 1),
+                ""));
   }
 
   Measure measure() {

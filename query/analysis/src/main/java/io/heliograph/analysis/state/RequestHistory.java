@@ -9,9 +9,8 @@ import java.util.Optional;
 /**
  * Finds the symptoms in one kind of a subject's work, and chooses the figures that show them.
  *
- * <p>{@link Pause} looks for a silence, and {@link Faults} for a change of each {@link Measure}.
- * A silence takes
- * precedence over an open fault, and an open fault over one that has ended.
+ * <p>{@link Pause} looks for a silence, and {@link Faults} for a change of each {@link Measure}. A
+ * silence takes precedence over an open fault, and an open fault over one that has ended.
  *
  * <p>The figures must be recent, and must also justify the state. They come from the latest steps
  * that have 20 spans, or 3 runs, and reach further into an open fault until they prove it.
@@ -174,7 +173,9 @@ final class RequestHistory {
             .formatted(
                 measure.describe(current),
                 Texts.period(current.nanos()),
-                found.baseline().isEnough() ? ", usually " + measure.value(found.baseline().work()) : "");
+                found.baseline().isEnough()
+                    ? ", usually " + measure.value(found.baseline().work())
+                    : "");
     return new Symptom(measure.state, reason, found.start(), Symptom.ONGOING, "");
   }
 

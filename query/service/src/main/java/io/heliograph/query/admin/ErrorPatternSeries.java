@@ -27,8 +27,17 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Deletes the span metrics whose error pattern has the text by which spans or log records are
- * deleted. Runs on each shard. Thread-safe.
+ * Deletes the span metrics that quote deleted spans or log records.
+ *
+ * <p>The pattern of an error's message is a label of a span metric, so its text would outlive a
+ * deletion. A series does not know its items, so the deletion's filter is tested against the
+ * service and the text of each pattern.
+ *
+ * <p>Example: a user deletes the log records with {@code service:shop alice}. That also deletes
+ * shop's series for the pattern "no account for alice", but not billing's. A deletion by trace ID
+ * names no text, and so deletes no series.
+ *
+ * <p>Runs on each shard. Thread-safe.
  */
 final class ErrorPatternSeries {
 
@@ -47,16 +56,20 @@ final class ErrorPatternSeries {
     this.budgets = budgets;
   }
 
-  /** Starts the deletion, if any series has such a pattern. */
+  /**
+   * Starts to delete the series whose patterns match a filter for spans or log records. The result
+   * has a warning if the search was incomplete, because such series may then remain.
+   */
   CompletableFuture<DeletedSeries> delete(
       MetricStore store, String tenant, Filter filter, TimeRange range)
       throws InterruptedException {
     List<Warning> reasons = new ArrayList<>(derived.awaitStores());
-    // Open steps are read first, because they may be written meanwhile.
+    // Steps in memory are read first. In the other order, both reads could miss a step that is
+    // written between them.
     SetMultimap<String, String> open = store.openErrorPatterns(tenant);
     Set<String> services = new TreeSet<>(open.keySet());
     Set<String> patterns = new TreeSet<>(open.values());
-    // A point is later than its items, so the range has no end.
+    // A late span counts in a later point, so the range of the points has no end.
     TimeRange points = new TimeRange(range.startUnixNanos(), Long.MAX_VALUE);
     services.addAll(values(store, tenant, "service", points, reasons));
     patterns.addAll(values(store, tenant, SpanSeriesFilter.ERROR_PATTERN, points, reasons));
@@ -70,6 +83,10 @@ final class ErrorPatternSeries {
             .thenApply(deleted -> new DeletedSeries(deleted.count(), warnings));
   }
 
+  /**
+   * Returns one filter for the series of each service with matching patterns. A first pass without
+   * a service avoids testing every pattern for every service.
+   */
   private static List<Filter> select(
       EntryFilter filter, Set<String> services, Set<String> patterns) {
     List<String> candidates = found(filter, new SummaryEntry(), patterns);
@@ -90,7 +107,10 @@ final class ErrorPatternSeries {
         .toList();
   }
 
-  /** Has its own budget, because a deletion continues if its client disconnects. */
+  /**
+   * Lists a label's stored values, and adds to {@code reasons} why some may be missing. The search
+   * has its own budget, because a deletion continues if its client disconnects.
+   */
   private List<String> values(
       MetricStore store, String tenant, String label, TimeRange range, List<Warning> reasons) {
     try (SearchBudget budget = budgets.begin(() -> false)) {
@@ -100,7 +120,7 @@ final class ErrorPatternSeries {
       AttributeValueList list =
           store.attributeValues(TenantScope.all(tenant), Level.ITEM, label, query, budget);
       reasons.addAll(list.statistics().warnings());
-      // Data that was lost has no text.
+      // A gap needs no warning: its data was lost, so none of its text can remain.
       reasons.removeAll(store.gapWarnings(range));
       return list.values().stream()
           .map(AttributeValueList.Entry::value)

@@ -24,12 +24,21 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * An instant TraceQL query over a long window, such as a dashboard's range. The values of buckets
- * cannot be combined into a quantile or an average, so the cache keeps the partial result of each
- * of the window's {@linkplain WindowBuckets#parts parts}. Confined to the call's thread.
+ * Caches an instant TraceQL query over a long, moving window, such as the p99 of the last 6 hours.
+ *
+ * <p>The cache normally reuses the values of steps, but this query has a single step, which changes
+ * with each refresh. Nor can the p99 of a window be computed from the p99s of its pieces. So the
+ * window is divided into {@linkplain WindowBuckets#parts parts} that are aligned to the clock. The
+ * cache keeps each part's partial result, such as a histogram, and each query merges these.
+ *
+ * <p>Example: the window moves from 06:00-12:00 to 06:01-12:01. Of about ten parts, only those at
+ * its ends have changed, and are scanned. A late span at 09:00 also causes a scan of its part.
+ *
+ * <p>Confined to the call's thread.
  */
 final class TraceqlWindow implements SteppedQuery<TraceqlWindow.Result> {
 
+  /** The estimated memory of a cached part, besides its encoded result. */
   private static final int PART_BYTES = 200;
 
   /** The series of a window, and the partial results that they were merged from. */
@@ -43,6 +52,8 @@ final class TraceqlWindow implements SteppedQuery<TraceqlWindow.Result> {
   private final WindowBuckets buckets;
   private final Map<Range<Long>, EncodedPartial> parts = new HashMap<>();
   private Optional<Result> result = Optional.empty();
+
+  /** Whether the cached result is incomplete, for example because it reached a query limit. */
   private boolean isRetry;
 
   private TraceqlWindow(
@@ -72,7 +83,10 @@ final class TraceqlWindow implements SteppedQuery<TraceqlWindow.Result> {
         .map(buckets -> new TraceqlWindow(shards, call, query, steps, buckets));
   }
 
-  /** Whether a part finds its traces by its own counted spans. */
+  /**
+   * Whether the parts of a query of whole traces add up to the window. They do not if the query
+   * finds its traces by some spans and counts others, because those can lie in different parts.
+   */
   private static boolean addsUp(Query.Metrics query, MetricSteps steps) {
     SpanSeriesQuery compiled = SpanSeriesQuery.compile(query, steps, 0);
     return compiled.candidates().equals(compiled.countedSpans());
@@ -108,6 +122,7 @@ final class TraceqlWindow implements SteppedQuery<TraceqlWindow.Result> {
     return earlier.found.steps().equals(window);
   }
 
+  /** Keeps the cached parts that are still in the window, and whose data has not changed. */
   @Override
   public boolean prepareToExtend(Result earlier, RangeSet<Long> changedTimes) {
     parts.putAll(earlier.parts);
@@ -175,12 +190,16 @@ final class TraceqlWindow implements SteppedQuery<TraceqlWindow.Result> {
     return new EncodedPartial(partial.encoded(), partial.warnings(), truncation);
   }
 
+  /** Ignores the pieces, because the merge of all parts already covers the window. */
   @Override
   public Optional<Result> join(List<Piece<Result>> pieces) {
     return Optional.of(evaluate()).filter(all -> isComplete(all) || stop(all).isPresent());
   }
 
-  /** The finished parts are in the result, so no step needs to be marked as exact. */
+  /**
+   * After a query limit, the window's only value is not exact, so nothing counts as covered. A
+   * retry still makes progress, because the result keeps the finished parts.
+   */
   @Override
   public Optional<Stop> stop(Result evaluated) {
     return Stop.of(
