@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Monitors {
 
-  /** The maximum number of monitors per role. */
-  static final int MONITORS_MAX = 200;
+  /** The maximum number of monitors per role. A deploy doubles the instances for a while. */
+  static final int MONITORS_MAX = 1_000;
 
   /** A monitor can be replaced after this long without data. */
   private static final long IDLE_SECONDS = 600;
