@@ -3,7 +3,7 @@ import { Link } from "@tanstack/react-router";
 import { listLimits, type LimitStatus } from "../api/limits";
 import { useSession } from "../app/session";
 import { plainText } from "../controls/plainText";
-import { Failure, LoadingBar, StaleStrip } from "../controls/states";
+import { Failure, LoadingBar, StaleStrip, Strip } from "../controls/states";
 import { StatusBar } from "../controls/StatusBar";
 import { formatBytes, formatCount } from "../time/format";
 import sections from "../controls/sections.module.css";
@@ -30,6 +30,9 @@ export function LimitsSection() {
   return (
     <>
       {result.error && <StaleStrip query={result} />}
+      {result.data.warnings.map((warning) => (
+        <Strip key={warning}>{plainText(warning)}</Strip>
+      ))}
       <div className={sections.text} tabIndex={0} role="region" aria-label="Limits">
         <h1>Limits</h1>
         <p>
