@@ -5,8 +5,11 @@ import { getOption, ScalarType } from "@bufbuild/protobuf";
 const PACKAGE = "heliograph.v1.";
 const ROOT = "/api/heliograph/v1";
 
-/** Types that stay in their JSON form, because the UI sends them back. OTLP's messages stay too. */
-const JSON_TYPES = new Set(["AttributeLevel", "Filter", "Slo", "SloAlert"]);
+/**
+ * Types that stay in their JSON form, because the UI sends them back, or because a reader would
+ * enlarge the first load. OTLP's messages stay too.
+ */
+const JSON_TYPES = new Set(["AttributeLevel", "Filter", "Slo", "SloAlert", "WarningKind"]);
 
 /** Messages whose absence means that all their fields are empty. Others are read as undefined. */
 const NEVER_ABSENT = new Set([

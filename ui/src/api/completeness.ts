@@ -111,13 +111,13 @@ interface ResponseJson {
 /** These responses have warnings, but no field `complete`. */
 const PROMQL_PATH = /\/prometheus\/|\/MetricService\/(Query|ListSeries|ListLabel)/;
 /** The warnings of a PromQL result that has read all stored data. */
-const NOT_PARTIAL: unknown[] = ["WARNING_KIND_ANNOTATION", "WARNING_KIND_THINNED"];
+const NOT_PARTIAL = new Set<unknown>(["WARNING_KIND_ANNOTATION", "WARNING_KIND_THINNED"]);
 
 /** Reads the completeness of a response, or of one message of a stream; empty if it states none. */
 export function readCompleteness(path: string, json: ResponseJson): Statistics[] {
   if (PROMQL_PATH.test(path)) {
     const { warnings = [], warningKinds } = json;
-    const complete = warnings.every((one) => NOT_PARTIAL.includes(warningKinds?.[one]));
+    const complete = warnings.every((one) => NOT_PARTIAL.has(warningKinds?.[one]));
     return [readStatistics({ complete, warnings, warningKinds })];
   }
   const { statistics } = json.summary ?? json;
@@ -130,7 +130,7 @@ export function readCompleteness(path: string, json: ResponseJson): Statistics[]
 
 /** Whether a warning only says that a sample is smaller. A strip for it would move the page during the refinement. */
 export const isReduction = (statistics: Statistics, warning: string) =>
-  statistics.warningKinds[warning] === "sample_reduced";
+  statistics.warningKinds[warning] === "WARNING_KIND_SAMPLE_REDUCED";
 
 /** The coverage of a result that needs all of these responses. */
 export function coverageOf(all: readonly Statistics[]): Coverage {
