@@ -21,12 +21,15 @@ final class TimeShift {
 
   private static final Pattern STEP = Pattern.compile("\"stepNanos\":\"?([1-9]\\d*)");
 
+  /** Without a step, the UI aligns to this the requests whose responses viewers can share. */
+  private static final long SHARED_STEP_NANOS = Duration.ofSeconds(10).toNanos();
+
   private TimeShift() {}
 
   /** Shifts the times in a JSON body or a URL. */
   static String apply(String request, Duration shift) {
     Matcher step = STEP.matcher(request);
-    long stepNanos = step.find() ? Long.parseLong(step.group(1)) : 1;
+    long stepNanos = step.find() ? Long.parseLong(step.group(1)) : SHARED_STEP_NANOS;
     return TIME.matcher(request).replaceAll(time -> shifted(time, shift.toNanos(), stepNanos));
   }
 

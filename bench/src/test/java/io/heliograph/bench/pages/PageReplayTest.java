@@ -35,7 +35,14 @@ final class PageReplayTest {
   @Test
   void otherTimes_moveByTheShift() {
     assertThat(TimeShift.apply(range(0, 907, 30), SHIFT)).isEqualTo(range(60, 977, 30));
-    assertThat(TimeShift.apply(range(0, 900, 0), SHIFT)).isEqualTo(range(70, 970, 0));
+    assertThat(TimeShift.apply(range(7, 907, 0), SHIFT)).isEqualTo(range(77, 977, 0));
+  }
+
+  @Test
+  void sharedRequestsOfTwoViewers_stayIdentical() {
+    assertThat(TimeShift.apply(range(0, 900, 0), Duration.ofSeconds(73)))
+        .isEqualTo(TimeShift.apply(range(0, 900, 0), Duration.ofSeconds(78)))
+        .isEqualTo(range(70, 980, 0));
   }
 
   @Test
