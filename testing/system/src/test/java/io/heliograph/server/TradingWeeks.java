@@ -26,6 +26,7 @@ final class TradingWeeks {
 
   static final ZonedDateTime START =
       LocalDate.of(2027, 3, 8).atStartOfDay(ZoneId.of("Europe/Berlin"));
+  static final LocalDate HOLIDAY = LocalDate.of(2027, 4, 2);
   private static final long SECOND = 1_000_000_000;
 
   /**
@@ -102,6 +103,14 @@ final class TradingWeeks {
               t -> t.getDayOfMonth() == 9 && at(t, 600),
               "04-09T06:00"),
           job(
+              "quotes",
+              1,
+              "* 10 * * 1-5",
+              5,
+              t -> isOpen(t) && t.getHour() == 10,
+              "03-11T10:31",
+              "03-30T10:00"),
+          job(
               "positions",
               1,
               "*/5 9-16 * * 1-5",
@@ -129,7 +138,7 @@ final class TradingWeeks {
   }
 
   static boolean isHoliday(ZonedDateTime time) {
-    return time.toLocalDate().equals(LocalDate.of(2027, 4, 2));
+    return time.toLocalDate().equals(HOLIDAY);
   }
 
   private static boolean isOpen(ZonedDateTime time) {

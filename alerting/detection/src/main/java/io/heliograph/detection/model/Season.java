@@ -193,6 +193,24 @@ final class Season {
     return isKnown && Math.max(before, after) > 3 * Math.min(before, after) + 3;
   }
 
+  /**
+   * Whether traffic may stop now, on the first day of its kind. The first Saturday has only its
+   * last minutes as a baseline. A market that trades until Friday's midnight would look like an
+   * outage, and so would the daily close at 20:00. A stop at any other time still counts.
+   */
+  boolean mayClose() {
+    return !isKnown
+        && !hasRecurred()
+        && trainingCounts[ofOtherDays(0)] > 0
+        && (slot % SLOTS == 0
+            || calls[ofOtherDays(-1)] > 2 * Math.min(calls[ofOtherDays(0)], calls[ofOtherDays(1)]));
+  }
+
+  /** A nearby slot of the other kind of day. */
+  private int ofOtherDays(int distance) {
+    return (neighbour(distance) + SLOTS) % (2 * SLOTS);
+  }
+
   /** Whether durations jump around this time by more than the noise of their baseline. */
   boolean hasDurationEdge() {
     return isKnown && highestDuration - lowestDuration > 0.1 + 0.2 / Math.sqrt(baselineCalls + 1);

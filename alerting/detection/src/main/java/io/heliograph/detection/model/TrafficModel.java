@@ -165,7 +165,7 @@ final class TrafficModel extends WindowedModel {
   void step(ServiceStep service, Season season, double calls) {
     LocalStep time = service.time();
     tenantLevel = service.tenantLevel();
-    if (time.isClosed()) {
+    if (time.isClosed() || season.mayClose()) {
       baselineNow = calls;
       recentCalls = calls;
       observe(new Observation(1, calls, calls, calls), 0);
