@@ -16,10 +16,7 @@ public final class SpanMeasures {
   SpanMeasures(SpanPage page) {
     starts = page.starts().toArray();
     durations = page.durations().toArray();
-    errors =
-        page.statuses()
-            .between(SpanPageBuilder.STATUS_ERROR, SpanPageBuilder.STATUS_ERROR)
-            .where(row -> !page.driverSteps().isSkipped(row));
+    errors = FailedSpans.of(page);
     weights = page.samplingWeights();
   }
 
