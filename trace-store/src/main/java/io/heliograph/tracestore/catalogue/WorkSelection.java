@@ -25,8 +25,10 @@ public record WorkSelection(Set<String> corrected, Map<String, Set<SpanWork>> sk
 
   private static final int NAMES_MAX = 32;
 
-  /** Runs have few steps each, and one name is one job. */
-  private static final int RUN_NAMES_MAX = 200;
+  /**
+   * Runs have few steps each, and one name is one job. A scheduler can have all of a firm's jobs.
+   */
+  private static final int RUN_NAMES_MAX = 1_000;
 
   /** The names that one kind of work may have in one service and environment. */
   public static int namesMax(SpanWork work) {

@@ -3,6 +3,7 @@ package io.heliograph.analysis.schedule;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.collect.Multimaps;
+import com.google.common.hash.Hashing;
 import io.grpc.Status;
 import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.documentstore.ChangeResult;
@@ -25,7 +26,10 @@ import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Stores a tenant's activities in up to 32 documents, by a hash of the service. Thread-safe. */
+/**
+ * Stores a tenant's activities in up to 32 documents, by a hash of the service and the span name.
+ * Thread-safe.
+ */
 public final class ActivityDocuments {
 
   private static final Logger LOG = LoggerFactory.getLogger(ActivityDocuments.class);
@@ -76,13 +80,13 @@ public final class ActivityDocuments {
     }
   }
 
-  /**
-   * The services of an unreadable document are judged by their spans, until it is written again.
-   */
+  /** The work of an unreadable document is judged by its spans, until it is written again. */
   public Recorded read(String tenant) {
     Collection<Parsed> all = documents.all(tenant, _ -> {}).values();
     Map<ServiceId, Collection<Entry>> byService = new HashMap<>();
-    all.forEach(one -> byService.putAll(one.byService));
+    all.forEach(one ->
+        one.byService.forEach((service, entries) ->
+            byService.computeIfAbsent(service, _ -> new ArrayList<>()).addAll(entries)));
     return new Recorded(
         all.stream().mapToLong(one -> one.document.until()).min().orElse(0), byService);
   }
@@ -127,8 +131,15 @@ public final class ActivityDocuments {
     }
   }
 
+  /**
+   * Three weeks of 500 hourly jobs take 3 MB, so one service must be able to use several documents.
+   */
   private static String nameOf(ActivityKey key) {
-    return "part-" + Math.floorMod(key.service().name().hashCode(), COUNT);
+    int hash =
+        Hashing.murmur3_32_fixed()
+            .hashString(key.service().name() + key.operation(), UTF_8)
+            .asInt();
+    return "part-" + Math.floorMod(hash, COUNT);
   }
 
   private static String fitted(String tenant, ActivityDocument document) {
@@ -137,9 +148,14 @@ public final class ActivityDocuments {
       return json;
     }
     LOG.warn(
-        "tenant {} has too many jobs for one document; dropping the older half of their runs",
+        "tenant {} has too many jobs for one document; dropping the older runs of the most frequent ones",
         tenant);
-    return fitted(tenant, document.map((_, all) -> all.latest(all.periods().size() / 2)));
+    int longest =
+        document.activities().values().stream()
+            .mapToInt(one -> one.periods().size())
+            .max()
+            .orElse(0);
+    return fitted(tenant, document.map((_, all) -> all.latest(longest / 2)));
   }
 
   private void put(String tenant, DocumentKey key, String json) throws InterruptedException {

@@ -25,7 +25,9 @@ final class ActivityRetention {
   private static final int PERIODS_MAX = 1_200;
 
   private static final int TRAFFIC_PERIODS_MAX = 200;
-  private static final int NAMES_MAX = 200;
+
+  /** Per document. A service with 1,000 jobs has about 31 in each. */
+  private static final int NAMES_MAX = 64;
 
   private ActivityRetention() {}
 

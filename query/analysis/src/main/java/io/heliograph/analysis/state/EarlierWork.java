@@ -35,9 +35,8 @@ record EarlierWork(Reading reading, Map<Subject, ServiceWork> subjects) {
 
   void add(ServiceBatch batch) {
     for (String service : reading.known.services(batch)) {
-      reading
-          .known
-          .environments(service)
+      List<String> recordedIn = reading.known.environments(service).toList();
+      recordedIn.stream()
           .filter(this::isSelected)
           .forEach(environment -> {
             ServiceWork work = work(service, environment);
@@ -50,7 +49,7 @@ record EarlierWork(Reading reading, Map<Subject, ServiceWork> subjects) {
               }
             }
           });
-      reading.known.stated().get(service).forEach(one -> addIfNeverRun(service, one));
+      reading.known.stated().get(service).forEach(one -> addIfNeverRun(service, recordedIn, one));
     }
   }
 
@@ -113,12 +112,12 @@ record EarlierWork(Reading reading, Map<Subject, ServiceWork> subjects) {
     }
   }
 
-  private void addIfNeverRun(String service, StatedSchedule schedule) {
+  private void addIfNeverRun(String service, List<String> recordedIn, StatedSchedule schedule) {
     var job = reading.operation(service, schedule.message().getOperation(), SpanWork.RUN);
     String named = schedule.message().getEnvironment();
     List<String> environments =
         Stream.concat(
-                reading.known.environments(service),
+                recordedIn.stream(),
                 subjects.keySet().stream()
                     .filter(one -> one.node().name().equals(service))
                     .map(Subject::environment))
