@@ -1,6 +1,7 @@
 package io.heliograph.analysis.schedule;
 
 import com.google.common.base.Preconditions;
+import com.google.common.math.LongMath;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.util.JsonFormat;
@@ -29,6 +30,9 @@ record ActivityDocument(long until, Map<ActivityKey, Activity> activities) {
   private static final int VERSION = 1;
   private static final long MICROSECOND = 1_000;
   private static final int SLOTS_MAX = (int) (Long.MAX_VALUE / Activity.SLOT / 2);
+
+  /** The sum of all slots must not overflow when periods are joined. */
+  private static final long SPANS_PER_SLOT_MAX = Long.MAX_VALUE / 2 / SLOTS_MAX;
 
   /**
    * @throws IllegalArgumentException if it is corrupt, or has another version
@@ -63,13 +67,15 @@ record ActivityDocument(long until, Map<ActivityKey, Activity> activities) {
                 end * Activity.SLOT,
                 in.varint(),
                 in.varint(),
-                in.varint() * MICROSECOND);
+                LongMath.saturatedMultiply(in.varint(), MICROSECOND));
         Preconditions.checkArgument(
             end > start
                 && one.count() > 0
+                && one.count() / (end - start) <= SPANS_PER_SLOT_MAX
                 && one.errors() >= 0
                 && one.errors() <= one.count()
-                && one.durationNanos() >= 0,
+                && one.durationNanos() >= 0
+                && one.durationNanos() < Long.MAX_VALUE,
             "corrupt period: %s",
             one);
         periods.add(one);

@@ -39,7 +39,7 @@ public final class StatedSchedules {
                     document.version()));
   }
 
-  private static JobSchedule parse(JsonFormat.Parser parser, String json) {
+  static JobSchedule parse(JsonFormat.Parser parser, String json) {
     return ParsedDocuments.merge(parser, json, JobSchedule.newBuilder()).build();
   }
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ActivityDocumentTest {
 
-  private static final String VERSION_1 =
+  static final String VERSION_1 =
       """
       {"version":1,"untilUnixNano":"7200000000000","activities":[{"namespace":"bank","service":"ledger",\
       "work":"RUN","operation":"settle","periods":"DAEBAAULAQIBBw=="}]}\
