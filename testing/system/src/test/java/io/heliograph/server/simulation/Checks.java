@@ -46,6 +46,7 @@ final class Checks {
       if (isLast || searchedChanges != world.changes) {
         checkRoutes(front, isLast || Boolean.getBoolean(Rounds.PROPERTY));
       }
+      ActivityChecks.checkDocuments(world, front);
       model.tokens.forEach((number, token) -> checkToken(front.as(token.secret()), number));
     }
     searchedChanges = world.changes;

@@ -11,6 +11,8 @@ import io.heliograph.server.simulation.DataOperations.Retry;
 import io.heliograph.server.simulation.DataOperations.Send;
 import io.heliograph.server.simulation.DataOperations.SendToManyPartitions;
 import io.heliograph.server.simulation.DataOperations.UseTenant;
+import io.heliograph.server.simulation.JobOperations.DeleteJob;
+import io.heliograph.server.simulation.JobOperations.RunJob;
 import io.heliograph.server.simulation.RemovalOperations.CreateToken;
 import io.heliograph.server.simulation.RemovalOperations.Delete;
 import io.heliograph.server.simulation.RemovalOperations.DeleteElsewhere;
@@ -57,6 +59,7 @@ final class Generator {
 
   private int batches;
   private int tokens;
+  private int jobs;
 
   private Generator(long seed) {
     random = new SplittableRandom(seed);
@@ -153,6 +156,10 @@ final class Generator {
     }
     if (percent(40)) {
       add(2, this::sendToManyPartitions);
+    }
+    if (percent(30)) {
+      add(3, () -> new RunJob(++jobs));
+      add(3, () -> new DeleteJob(jobs - random.nextInt(2)));
     }
   }
 

@@ -43,6 +43,11 @@ final class Model {
   final Map<Integer, Token> tokens = new TreeMap<>();
   final Map<Integer, Removal> revocations = new TreeMap<>();
 
+  /** When each recorded job ran. */
+  final Map<Integer, Instant> jobs = new TreeMap<>();
+
+  final Map<Integer, Removal> jobDeletions = new TreeMap<>();
+
   /** The directories of complete exports. */
   final Map<Item, Path> exports = new LinkedHashMap<>();
 

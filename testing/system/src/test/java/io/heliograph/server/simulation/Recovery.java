@@ -2,6 +2,7 @@ package io.heliograph.server.simulation;
 
 import static java.util.Objects.requireNonNull;
 
+import io.heliograph.server.simulation.JobOperations.DeleteJob;
 import io.heliograph.server.simulation.Model.Removal;
 import io.heliograph.server.simulation.RemovalOperations.Delete;
 import io.heliograph.server.simulation.RemovalOperations.RevokeToken;
@@ -39,6 +40,7 @@ record Recovery(World world, boolean isToEarlierTime) {
     world.model.retentions.forEach(recovery::adoptRules);
     recovery.adoptItems();
     recovery.repeatDeletions();
+    recovery.repeatJobDeletions();
     recovery.repeatRevocations();
   }
 
@@ -100,6 +102,16 @@ record Recovery(World world, boolean isToEarlierTime) {
         new Delete(batch.number()).apply(world);
       }
     }
+  }
+
+  private void repeatJobDeletions() {
+    new TreeMap<>(world.model.jobDeletions)
+        .forEach((job, deletion) -> {
+          if (isAtRisk(deletion)) {
+            world.model.jobDeletions.remove(job);
+            new DeleteJob(job).apply(world);
+          }
+        });
   }
 
   private void repeatRevocations() {

@@ -11,9 +11,12 @@ import io.heliograph.server.simulation.AlertOperations.OpenIncident;
 import io.heliograph.server.simulation.Batch.Category;
 import io.heliograph.server.simulation.DataOperations.Send;
 import io.heliograph.server.simulation.DataOperations.SendToManyPartitions;
+import io.heliograph.server.simulation.JobOperations.DeleteJob;
+import io.heliograph.server.simulation.JobOperations.RunJob;
 import io.heliograph.server.simulation.RemovalOperations.Delete;
 import io.heliograph.server.simulation.RetentionOperations.PassTime;
 import io.heliograph.server.simulation.ServerOperations.Disaster;
+import io.heliograph.server.simulation.ServerOperations.RestoreToEarlierTime;
 import io.heliograph.server.simulation.ServerOperations.SetLanes;
 import io.heliograph.testkit.Rounds;
 import java.io.IOException;
@@ -50,6 +53,20 @@ class SimulationIT {
   void alert_is_notified_while_a_store_with_several_lanes_lags() {
     Simulation.SINGLE_SERVER.run(
         new SetLanes(3), new Send(1, Category.AUDIT, "0s"), new StoreLags(Signal.TRACES, false));
+  }
+
+  @Test
+  void activity_outlasts_its_spans_and_recoveries_until_it_is_deleted() {
+    Simulation.SINGLE_SERVER.run(
+        new RunJob(1),
+        new RunJob(2),
+        new DeleteJob(2),
+        new RestoreToEarlierTime(),
+        new RunJob(3),
+        new PassTime("35d"),
+        new DeleteJob(1),
+        new Disaster(),
+        new RunJob(4));
   }
 
   /** A sample has about half of these batches. */
