@@ -63,15 +63,31 @@ public final class StatedSchedule {
    * @param acceptedAt the runs until this time are no longer expected
    */
   public Timetable timetable(
-      Activity runs, long duration, LongPredicate isClosed, long acceptedAt, long now) {
-    long from = runs.isEmpty() || version.version() > 1 ? version.changedUnixNanos() : runs.start();
+      Activity runs,
+      RunStarts starts,
+      long duration,
+      LongPredicate isClosed,
+      long acceptedAt,
+      long now) {
+    long from =
+        runs.isEmpty() || version.version() > 1
+            ? version.changedUnixNanos()
+            : firstRun(runs, starts);
     // If no run is known, an earlier one may have expired without being recorded.
     from = runs.isEmpty() ? Math.max(from, now - Activity.DAY) : from;
     return new StatedTimetable(
         this,
         runs,
+        starts,
         Math.max(from, acceptedAt),
         duration,
         message.getRunsDuringClosures() ? _ -> false : isClosed);
+  }
+
+  /** An estimated period can begin minutes before the first run, and no run was due in those. */
+  private static long firstRun(Activity runs, RunStarts starts) {
+    return runs.start() >= starts.since() && !starts.slices().isEmpty()
+        ? starts.slices().periods().getFirst().end() - 1
+        : runs.start();
   }
 }

@@ -1,7 +1,9 @@
 package io.heliograph.analysis.state;
 
 import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Multimaps;
 import com.google.common.collect.Sets;
 import io.heliograph.analysis.schedule.Activity;
 import io.heliograph.analysis.schedule.ActivityDocuments;
@@ -16,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -32,24 +35,31 @@ final class KnownWork {
   /**
    * That of one service in one environment.
    *
+   * @param byName the recorded entries by span name, which is empty for traffic
    * @param stated by span name
    */
   record Of(
-      List<ActivityDocuments.Entry> recorded, Map<String, StatedSchedule> stated, long acceptedAt) {
+      ListMultimap<String, ActivityDocuments.Entry> byName,
+      Map<String, StatedSchedule> stated,
+      long acceptedAt) {
 
-    static final Of NONE = new Of(List.of(), Map.of(), 0);
+    static final Of NONE = new Of(ImmutableListMultimap.of(), Map.of(), 0);
+
+    Collection<ActivityDocuments.Entry> recorded() {
+      return byName.values();
+    }
 
     Activity traffic(String work) {
-      return find(key -> key.isTraffic() && key.work().equals(work));
+      return find("", key -> key.work().equals(work));
     }
 
     /** Stating a schedule changes the kind of work, so a job can have two entries. */
     Activity runs(String operation) {
-      return find(key -> !key.isTraffic() && key.operation().equals(operation));
+      return find(operation, key -> !key.isTraffic());
     }
 
-    private Activity find(Predicate<ActivityKey> isWanted) {
-      return recorded.stream()
+    private Activity find(String name, Predicate<ActivityKey> isWanted) {
+      return byName.get(name).stream()
           .filter(one -> isWanted.test(one.key()))
           .map(ActivityDocuments.Entry::activity)
           .reduce(Activity.NONE, Activity::with);
@@ -58,6 +68,7 @@ final class KnownWork {
 
   private final Map<String, Collection<ActivityDocuments.Entry>> recorded = new HashMap<>();
   private final ListMultimap<String, StatedSchedule> stated = ArrayListMultimap.create();
+  private final Set<List<String>> statedJobs = new HashSet<>();
   private final Map<String, String> plainNames = new HashMap<>();
   private final List<String> problems = new ArrayList<>();
   private final boolean isCurrent;
@@ -91,6 +102,7 @@ final class KnownWork {
         .forEach((name, schedule) -> {
           String service = names.identify(name).map(shown).orElse(name);
           stated.put(service, schedule);
+          statedJobs.add(List.of(service, schedule.message().getOperation()));
           plainNames.put(service, names.idOf(name).name());
         });
   }
@@ -126,9 +138,7 @@ final class KnownWork {
   }
 
   boolean isStated(String service, String operation) {
-    return stated.containsKey(service)
-        && stated.get(service).stream()
-            .anyMatch(one -> one.message().getOperation().equals(operation));
+    return statedJobs.contains(List.of(service, operation));
   }
 
   /**
@@ -136,13 +146,16 @@ final class KnownWork {
    */
   Of of(Subject subject, long acceptedAt) {
     String service = subject.node().name();
+    var all =
+        Multimaps.index(recorded.getOrDefault(service, List.of()), one -> one.key().operation());
     return new Of(
-        recorded.getOrDefault(service, List.of()).stream()
-            .filter(one -> one.key().environment().equals(subject.environment()))
-            .toList(),
+        ImmutableListMultimap.copyOf(
+            Multimaps.filterValues(
+                all, one -> one.key().environment().equals(subject.environment()))),
         stated.get(service).stream()
-            .filter(
-                one -> one.appliesIn(subject.environment()) && !hasMoved(one, subject, acceptedAt))
+            .filter(one ->
+                one.appliesIn(subject.environment())
+                    && !hasMoved(one, all.get(one.message().getOperation()), subject, acceptedAt))
             .sorted(Comparator.comparing(one -> one.message().getEnvironment().isEmpty()))
             .collect(
                 Collectors.toMap(
@@ -154,18 +167,20 @@ final class KnownWork {
    * Whether a job has left an environment, as after {@code prod} became {@code production}. It has
    * run only elsewhere for a week, or someone has accepted that.
    */
-  private boolean hasMoved(StatedSchedule schedule, Subject subject, long acceptedAt) {
-    long here = lastRun(schedule, subject, subject.environment()::equals);
+  private static boolean hasMoved(
+      StatedSchedule schedule,
+      List<ActivityDocuments.Entry> runs,
+      Subject subject,
+      long acceptedAt) {
+    long here = lastRun(runs, subject.environment()::equals);
     return here > 0
-        && lastRun(schedule, subject, schedule::appliesIn)
+        && lastRun(runs, schedule::appliesIn)
             > here + (acceptedAt > here ? Timeline.HOUR : Pause.OVERDUE_MAX);
   }
 
-  private long lastRun(StatedSchedule schedule, Subject subject, Predicate<String> environments) {
-    return recorded.getOrDefault(subject.node().name(), List.of()).stream()
-        .filter(one ->
-            one.key().operation().equals(schedule.message().getOperation())
-                && environments.test(one.key().environment()))
+  private static long lastRun(List<ActivityDocuments.Entry> runs, Predicate<String> environments) {
+    return runs.stream()
+        .filter(one -> environments.test(one.key().environment()))
         .mapToLong(one -> one.activity().last().end())
         .max()
         .orElse(0);

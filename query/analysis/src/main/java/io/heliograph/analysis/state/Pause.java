@@ -5,6 +5,7 @@ import static io.heliograph.analysis.state.Timeline.DAY;
 import static io.heliograph.analysis.state.Timeline.HOUR;
 
 import io.heliograph.analysis.schedule.Activity;
+import io.heliograph.analysis.schedule.RunStarts;
 import io.heliograph.analysis.schedule.StatedSchedule;
 import io.heliograph.analysis.schedule.Timetable;
 import io.heliograph.analysis.schedule.Timetable.Due;
@@ -54,19 +55,23 @@ final class Pause {
       long retiredAfter,
       UnaryOperator<Activity> activity,
       Optional<StatedSchedule> stated,
+      RunStarts starts,
       long acceptedAt) {
 
     Calendar(ZoneId zone, LongPredicate isClosed) {
-      this(zone, isClosed, DAY, UnaryOperator.identity(), Optional.empty(), 0);
+      this(zone, isClosed, DAY, UnaryOperator.identity(), Optional.empty(), RunStarts.UNREAD, 0);
     }
 
     Calendar retiringAfter(long nanos) {
-      return new Calendar(zone, isClosed, nanos, activity, stated, acceptedAt);
+      return new Calendar(zone, isClosed, nanos, activity, stated, starts, acceptedAt);
     }
 
     Calendar knowing(
-        UnaryOperator<Activity> recorded, Optional<StatedSchedule> schedule, long accepted) {
-      return new Calendar(zone, isClosed, retiredAfter, recorded, schedule, accepted);
+        UnaryOperator<Activity> recorded,
+        Optional<StatedSchedule> schedule,
+        RunStarts latest,
+        long accepted) {
+      return new Calendar(zone, isClosed, retiredAfter, recorded, schedule, latest, accepted);
     }
   }
 
@@ -130,8 +135,9 @@ final class Pause {
   private Optional<Timetable> findTimetable() {
     long duration = before.durations().quantile(0.9);
     if (calendar.stated.isPresent()) {
-      return calendar.stated.map(
-          one -> one.timetable(activity(), duration, calendar.isClosed, calendar.acceptedAt, end));
+      return calendar.stated.map(one ->
+          one.timetable(
+              activity(), calendar.starts, duration, calendar.isClosed, calendar.acceptedAt, end));
     }
     // More frequent runs are judged as traffic.
     return Timetable.guess(pattern(activity()), Schedule.interval(steps), duration)

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -41,14 +42,20 @@ final class ServiceReads {
   private final Reading reading;
   private final Timeline timeline;
   private final WorkSource source;
+  private final Optional<SliceReads> slices;
   private final ServiceBatch batch;
   private final Map<Subject, ServiceWork> subjects = new HashMap<>();
   private final Map<String, Set<SpanWork>> skipped = new HashMap<>();
 
-  ServiceReads(Reading reading, WorkSource source, ServiceBatch batch) {
+  /**
+   * @param slices those of the source, if it reads the history
+   */
+  ServiceReads(
+      Reading reading, WorkSource source, Optional<SliceReads> slices, ServiceBatch batch) {
     this.reading = reading;
     this.timeline = reading.timeline;
     this.source = source;
+    this.slices = slices;
     this.batch = batch;
   }
 
@@ -66,6 +73,7 @@ final class ServiceReads {
         }
       });
     }
+    new StartReads(reading, slices).addTo(subjects);
     if (periods.contains(timeline.day)) {
       readWeek();
       new EarlierWork(reading, subjects).add(batch);

@@ -2,9 +2,13 @@ package io.heliograph.analysis.state;
 
 import static io.heliograph.analysis.state.RequestHistory.MINUTE;
 
+import com.google.common.base.Suppliers;
 import com.google.common.collect.EnumMultiset;
 import com.google.common.collect.Multiset;
 import io.heliograph.analysis.schedule.Activity;
+import io.heliograph.analysis.schedule.ActivityDocuments;
+import io.heliograph.analysis.schedule.Period;
+import io.heliograph.analysis.schedule.RunStarts;
 import io.heliograph.analysis.schedule.Timetable;
 import io.heliograph.tracestore.catalogue.WorkSelection;
 import io.heliograph.wire.trace.SpanWork;
@@ -22,6 +26,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -73,6 +78,7 @@ final class ServiceWork {
   private @Nullable List<RequestHistory> histories;
 
   private final SortedMap<String, RequestHistory> jobs = new TreeMap<>();
+  private final Map<String, RunStarts> runStarts = new HashMap<>();
   private final KnownWork.Of known;
   private BiFunction<String, Activity, Activity> refinement = (_, activity) -> activity;
 
@@ -96,6 +102,11 @@ final class ServiceWork {
       samples.merge(operation, pieces.stream().mapToDouble(Requests::samples).sum(), Double::sum);
       histories = null;
     }
+  }
+
+  void addStarts(String job, RunStarts starts) {
+    runStarts.merge(job, starts, RunStarts::plus);
+    histories = null;
   }
 
   KnownWork.Of known() {
@@ -167,6 +178,10 @@ final class ServiceWork {
 
   /** Adds a predecessor's history of the operations that both have. */
   void inherit(ServiceWork old) {
+    // The predecessor's starts were read only if the schedule applies to it too.
+    runStarts.keySet().retainAll(old.runStarts.keySet());
+    old.runStarts.forEach(this::addStarts);
+    histories = null;
     old.operations.forEach((operation, pieces) -> {
       if (has(operation)) {
         add(operation, pieces);
@@ -232,7 +247,9 @@ final class ServiceWork {
         jobs.put(part.name, all.getLast());
       }
     });
-    List<RequestHistory> renamed = jobs.values().stream().filter(this::wasRenamed).toList();
+    Supplier<List<Period>> firstRuns = Suppliers.memoize(this::firstRuns);
+    List<RequestHistory> renamed =
+        jobs.values().stream().filter(one -> wasRenamed(one, firstRuns)).toList();
     jobs.values().removeAll(renamed);
     all.removeAll(renamed);
     return all;
@@ -250,17 +267,27 @@ final class ServiceWork {
                 .filter(one -> (isJob ? one.end() : one.start()) <= end)
                 .with(narrower.apply(work, ofSteps)),
         Optional.ofNullable(isJob ? known.stated().get(part.name) : null),
+        runStarts.getOrDefault(part.name, RunStarts.UNREAD),
         known.acceptedAt());
   }
 
   /** Whether another job had its first run when this one's guessed schedule missed its first. */
-  private boolean wasRenamed(RequestHistory job) {
+  private boolean wasRenamed(RequestHistory job, Supplier<List<Period>> firstRuns) {
     Pause pause = job.pause();
     if (pause.stated().isPresent() || pause.timetable().isEmpty() || pause.symptom().isEmpty()) {
       return false;
     }
     long due = pause.symptom().orElseThrow().start();
     long tolerance = Timetable.grace(pause.interval());
+    return firstRuns.get().stream()
+        .anyMatch(first ->
+            first.start() >= timeline.end - pause.nanos()
+                && first.start() < due + tolerance
+                && first.end()
+                    > due - tolerance - Timeline.widthAt(due - pause.interval(), timeline.end));
+  }
+
+  private List<Period> firstRuns() {
     return operations.entrySet().stream()
         .filter(one -> one.getKey().work == SpanWork.RUN || jobs.containsKey(one.getKey().name))
         .flatMap(one ->
@@ -270,11 +297,7 @@ final class ServiceWork {
                 .periods()
                 .stream()
                 .limit(1))
-        .anyMatch(first ->
-            first.start() >= timeline.end - pause.nanos()
-                && first.start() < due + tolerance
-                && first.end()
-                    > due - tolerance - Timeline.widthAt(due - pause.interval(), timeline.end));
+        .toList();
   }
 
   /** Celery and Sidekiq send a job's runs as messages, and the timers of functions as requests. */
@@ -293,8 +316,8 @@ final class ServiceWork {
     return pieces.stream()
             .allMatch(one -> one.samples() <= RETRIES_MAX + (double) one.nanos() / Activity.SLOT)
         && (operation.work == SpanWork.NONE || !isMerged(operation))
-        && (known.recorded().stream()
-                .anyMatch(one -> one.isScheduled() && one.key().operation().equals(operation.name))
+        && (known.byName().get(operation.name).stream()
+                .anyMatch(ActivityDocuments.Entry::isScheduled)
             || Timetable.isScheduled(StepPeriods.activity(timeline.steps(pieces), timeline.end)))
         && !mayBeProbe(operation, usualNanos(pieces));
   }
@@ -318,7 +341,7 @@ final class ServiceWork {
       case REQUEST ->
           isMerged(operation) ? pooled(WorkKind.REQUESTS) : ofRequests(operation, pieces);
       case RUN ->
-          isMerged(operation) || samples(operation::equals) < SAMPLES_MIN
+          isMerged(operation) || samples.getOrDefault(operation, 0.0) < SAMPLES_MIN
               ? pooled(WorkKind.RUNS)
               : ofRuns(operation, pieces);
       case NONE ->

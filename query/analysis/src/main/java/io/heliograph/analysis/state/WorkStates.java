@@ -272,9 +272,8 @@ public final class WorkStates {
     DataVersions.Update update =
         reading.history.versions().update(shards, call, ChangedStore.TRACES);
     var valid = reading.history.unchanged(update.changes().times(), naming);
-    CachedWork cached =
-        new CachedWork(
-            stored, timeline, new SliceReads(stored, selected, naming.corrected(), valid));
+    SliceReads slices = new SliceReads(stored, selected, naming.corrected(), valid);
+    CachedWork cached = new CachedWork(stored, timeline, slices);
     try {
       List<Steps> periods =
           reading.periods(cached.hasDay() || stored.canReadDay(timeline, selected));
@@ -283,7 +282,9 @@ public final class WorkStates {
           stored,
           selected,
           BATCH_SIZE,
-          batch -> judge.apply(new ServiceReads(reading, cached, batch).read(periods)));
+          batch ->
+              judge.apply(
+                  new ServiceReads(reading, cached, Optional.of(slices), batch).read(periods)));
     } finally {
       // A query that fails still leaves its slices, so that the next one gets further.
       if (updates && call.shards().isCacheable()) {
@@ -313,6 +314,7 @@ public final class WorkStates {
         Integer.MAX_VALUE,
         batch ->
             judge.apply(
-                new ServiceReads(reading, stored.in(reading.timeline), batch).read(periods)));
+                new ServiceReads(reading, stored.in(reading.timeline), Optional.empty(), batch)
+                    .read(periods)));
   }
 }

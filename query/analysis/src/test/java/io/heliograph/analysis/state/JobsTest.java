@@ -6,7 +6,9 @@ import static io.heliograph.analysis.state.Timeline.HOUR;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.collect.Maps;
 import com.google.protobuf.ByteString;
+import com.google.protobuf.TextFormat;
 import io.heliograph.analysis.AnalysisFixture;
 import io.heliograph.analysis.schedule.Activity;
 import io.heliograph.analysis.schedule.ActivityDocuments;
@@ -24,11 +26,16 @@ import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.query.QueryFixture;
 import io.heliograph.query.Telemetry;
+import io.heliograph.testkit.Seeds;
+import io.opentelemetry.proto.trace.v1.Span;
+import io.opentelemetry.proto.trace.v1.Status;
 import io.opentelemetry.proto.trace.v1.TracesData;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -51,6 +58,7 @@ class JobsTest {
 
   private QueryFixture server;
   private int traces;
+  private UnaryOperator<Span.Builder> details = UnaryOperator.identity();
 
   @BeforeEach
   void open(@TempDir Path directory) {
@@ -67,6 +75,7 @@ class JobsTest {
     return LongStream.iterate(NOW - first, time -> time <= NOW - last, time -> time + interval);
   }
 
+  /** A {@code #} in the name stands for the number of the span. */
   private void send(String name, int kind, LongStream starts, long nanos, boolean isError) {
     TracesData.Builder data = TracesData.newBuilder();
     var spans =
@@ -74,8 +83,8 @@ class JobsTest {
             .setResource(Telemetry.resource("worker"))
             .addScopeSpansBuilder();
     starts.forEach(start ->
-        spans
-            .addSpansBuilder()
+        details
+            .apply(spans.addSpansBuilder())
             .setTraceId(Telemetry.traceId(++traces))
             .setSpanId(ByteString.copyFromUtf8("12345678"))
             .addAllAttributes(
@@ -84,12 +93,11 @@ class JobsTest {
                         Telemetry.text("db.system.name", "redis"),
                         Telemetry.text("db.query.text", name + " key"))
                     : List.of())
-            .setName(name)
+            .setName(name.replace("#", Integer.toString(traces)))
             .setKindValue(kind)
             .setStartTimeUnixNano(start)
             .setEndTimeUnixNano(start + nanos)
-            .getStatusBuilder()
-            .setCodeValue(isError ? 2 : 0));
+            .mergeStatus(Status.newBuilder().setCodeValue(isError ? 2 : 0).build()));
     server.send(Signal.TRACES, QueryFixture.TENANT, data.build());
     server.tick();
   }
@@ -139,6 +147,41 @@ class JobsTest {
     assertThat(state()).contains("SILENT");
     send("daily report", INTERNAL, every(DAY, 4 * DAY + 3 * HOUR, 0), false);
     assertThat(state()).contains("NORMAL");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          1 | 0 | bool_value: true      | ''      | 0   | FAILING
+          5 | 0 | string_value: "True"  | ''      | 0   | FAILING
+          1 | 0 | string_value: "False" | ''      | 0   | NORMAL
+          1 | 0 | ''                    | Timeout | 0   | FAILING
+          1 | 1 | bool_value: true      | Timeout | 0   | NORMAL
+          2 | 0 | ''                    | 500     | 500 | FAILING
+          2 | 0 | bool_value: true      | Missing | 404 | NORMAL
+          3 | 0 | bool_value: true      | Timeout | 0   | NORMAL
+          """)
+  void run_can_fail_without_an_error_status(
+      int kind, int status, String escaped, String type, int code, String expected)
+      throws TextFormat.ParseException {
+    send("load", kind, every(HOUR, DAY + 20 * MINUTE, 5 * HOUR), false);
+    Span outcome =
+        TextFormat.parse(
+            """
+            status {code: %d}
+            events {name: 'started'}
+            events {name: 'exception' attributes {key: 'exception.escaped' value {%s}}}
+            attributes {key: 'error.type' value {string_value: '%s'}}
+            attributes {key: 'http.response.status_code' value {int_value: %d}}
+            """
+                .formatted(status, escaped, type, code),
+            Span.class);
+    details = span -> span.mergeFrom(outcome);
+    send("load", kind, every(HOUR, 4 * HOUR + 20 * MINUTE, 0), false);
+
+    assertThat(state()).contains(expected);
   }
 
   @Test
@@ -209,6 +252,73 @@ class JobsTest {
         .map(Job::getNextRunUnixNano)
         .containsExactly(NOW / HOUR * HOUR + HOUR);
     assertThat(jobs("cart")).isEmpty();
+  }
+
+  /** A state notifies after five minutes. Checks 70 s apart meet each alignment of the steps. */
+  @ParameterizedTest
+  @CsvSource({"1, 1, 0", "1, 50, 0", "1, 1, 12", "2, 1, 0", "3, 100, 0", "5, 240, 0", "10, 1, 25"})
+  void one_missed_run_among_frequent_ones_is_overdue_long_enough_to_notify(
+      int minutes, int seconds, int grace) {
+    put(
+        "job-schedule",
+        "sync",
+        "{'service': 'worker', 'operation': 'sync', 'cron': '*/%d * * * *', 'graceMinutes': %d}"
+            .formatted(minutes, grace));
+    long interval = minutes * MINUTE;
+    long nanos = seconds * MINUTE / 60;
+    long missed = NOW - HOUR - interval;
+    var random = Seeds.random("JobsTest");
+    send(
+        "sync",
+        INTERNAL,
+        every(interval, 90 * MINUTE, 0)
+            .filter(time -> time != missed)
+            .map(time -> time + random.nextLong(MINUTE * 2 / 3)),
+        nanos,
+        false);
+
+    assertThat(silences()).matches("-{12,}S{6,12}-+");
+
+    send("sync", INTERNAL, LongStream.of(missed + MINUTE * 3 / 2), nanos, false);
+
+    assertThat(silences()).as("the run was only late").doesNotContain("S");
+  }
+
+  /** One letter for each check. The history and the rollups must agree. */
+  private String silences() {
+    StringBuilder all = new StringBuilder();
+    for (long time : every(MINUTE * 7 / 6, 78 * MINUTE, 35 * MINUTE).toArray()) {
+      server.server.detection.now = Instant.EPOCH.plusNanos(time);
+      boolean isSilent = state().contains("SILENT");
+      server.server.detection.now = Instant.EPOCH.plusNanos(NOW);
+      assertThat(state(ListStatesRequest.newBuilder().setEndUnixNano(time)).contains("SILENT"))
+          .isEqualTo(isSilent);
+      all.append(isSilent ? 'S' : '-');
+    }
+    return all.toString();
+  }
+
+  @Test
+  void each_of_500_jobs_of_one_service_keeps_its_weeks_and_is_judged() throws InterruptedException {
+    Activity weeks =
+        Activity.of(
+            every(HOUR, 21 * DAY, 2 * DAY)
+                .mapToObj(time -> new Period(time, time + Activity.SLOT, 1, 0, MINUTE)));
+    ServiceId service = new ServiceId("", "worker");
+    send("job #", INTERNAL, LongStream.range(0, 500).map(_ -> NOW - HOUR), false);
+    var keys =
+        IntStream.rangeClosed(1, 500)
+            .mapToObj(job -> new ActivityKey(service, "", "RUN", "job " + job));
+    var documents = new ActivityDocuments(server.documents(), server::change);
+
+    documents.add(
+        QueryFixture.TENANT, Maps.toMap(keys.toList(), _ -> weeks), NOW - HOUR, () -> false);
+
+    assertThat(documents.read(QueryFixture.TENANT).byService().get(service))
+        .map(one -> one.activity().count())
+        .hasSize(500)
+        .containsOnly(weeks.count());
+    assertThat(jobs("worker")).hasSize(500);
   }
 
   @Test
