@@ -73,7 +73,7 @@ function LimitRow({ limit }: { readonly limit: LimitStatus }) {
   ];
   return (
     <tr data-state={state}>
-      <th scope="row">
+      <th scope="row" aria-label={limit.title}>
         <details open={state !== undefined}>
           <summary>
             {limit.title} <span className="text3">{usedBy.filter(Boolean).join(", ")}</span>
