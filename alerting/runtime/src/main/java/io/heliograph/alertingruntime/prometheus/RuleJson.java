@@ -1,10 +1,12 @@
 package io.heliograph.alertingruntime.prometheus;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.google.common.collect.MapMaker;
 import io.heliograph.alerting.evaluation.Alert;
 import io.heliograph.alerting.evaluation.Alert.Phase;
 import io.heliograph.alerting.evaluation.GroupStatus;
 import io.heliograph.alerting.evaluation.RuleStatus;
+import io.heliograph.alerting.query.RuleExpression;
 import io.heliograph.alerting.rulefile.Rule;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.syntax.GoNumbers;
@@ -22,6 +24,12 @@ final class RuleJson {
 
   /** Go's zero time, for a time that isn't known. */
   private static final String NO_TIME = "0001-01-01T00:00:00Z";
+
+  /**
+   * Each viewer polls all rules, and the expression of an SLO has kilobytes. An entry lasts as long
+   * as its rule.
+   */
+  private static final Map<RuleExpression, String> QUERIES = new MapMaker().weakKeys().makeMap();
 
   private final Function<Labels, Optional<String>> silences;
 
@@ -88,7 +96,8 @@ final class RuleJson {
       out.writeStringField("type", "recording");
     }
     out.writeStringField("name", status.rule().name());
-    out.writeStringField("query", status.rule().expression().toString());
+    out.writeStringField(
+        "query", QUERIES.computeIfAbsent(status.rule().expression(), RuleExpression::toString));
     writeTexts(out, "labels", status.rule().writtenLabels());
     out.writeStringField("health", status.health());
     if (!status.error().isEmpty()) {
