@@ -78,7 +78,7 @@ function Teams() {
           {rows.map((team) => (
             <tr key={team.name}>
               <th scope="row">{team.name}</th>
-              <td>{plainText(team.services.join(", "))}</td>
+              <td className={css.services}>{plainText(team.services.join(", "))}</td>
               <td>
                 {plainText(
                   Object.entries(team.groups)
