@@ -65,16 +65,18 @@ public final class FailedSpans {
       SpanPage page, Level level, List<String> keys, Predicate<String> matches) {
     var attributes = page.attributes(level);
     RowSet found = RowSet.none(attributes.rowCount());
-    attributes.forEach(
-        keys.stream().map(Bytes::utf8).toList()::contains,
-        (_, _, rows, column) -> {
-          Values values = column.get();
-          for (int index = 0; index < rows.length; index++) {
-            if (matches.test(text(values, index))) {
-              found.add(rows[index]);
+    for (String key : keys) {
+      attributes.forEach(
+          Bytes.utf8(key),
+          (_, _, rows, column) -> {
+            Values values = column.get();
+            for (int index = 0; index < rows.length; index++) {
+              if (matches.test(text(values, index))) {
+                found.add(rows[index]);
+              }
             }
-          }
-        });
+          });
+    }
     return found;
   }
 
