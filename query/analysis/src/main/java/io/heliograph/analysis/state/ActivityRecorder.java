@@ -23,7 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class ActivityRecorder {
 
   private static final long PERIOD = 2 * Timeline.HOUR;
-  private static final long DELAY = 20 * RequestHistory.MINUTE;
+  private static final long DELAY = 20 * WorkSteps.MINUTE;
 
   /** The history that is read for a new tenant, or after an upgrade. */
   private static final long BACKFILL = 8 * Timeline.DAY;

@@ -102,7 +102,7 @@ public final class Corrections {
                   found.acceptances.merge(Subject.service(name).in(environment), until, Math::max));
         });
     // A later acceptance does not change a state in the past. The index can be minutes behind.
-    found.acceptances.values().removeIf(at -> at > time + RequestHistory.RECENT);
+    found.acceptances.values().removeIf(at -> at > time + WorkSteps.RECENT);
     return found;
   }
 

@@ -85,7 +85,7 @@ final class IncidentSymptoms {
   }
 
   private boolean isRecent(long start, long end) {
-    return start <= time && end > time - RequestHistory.RECENT;
+    return start <= time && end > time - WorkSteps.RECENT;
   }
 
   private void addAlert(Incident incident) {
@@ -193,7 +193,7 @@ final class IncidentSymptoms {
             state.getState() == State.STATE_RECOVERED
                 ? IncidentStates.end(one)
                 : one.getStartUnixNano())
-        .filter(other -> other <= time && Math.abs(other - own) <= RequestHistory.MINUTE)
+        .filter(other -> other <= time && Math.abs(other - own) <= WorkSteps.MINUTE)
         .min(Comparator.comparingLong(other -> Math.abs(other - own)))
         .orElse(own);
   }

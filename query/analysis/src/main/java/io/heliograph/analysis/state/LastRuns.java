@@ -18,7 +18,7 @@ import java.util.Optional;
 record LastRuns(List<Requests> failed, boolean isRare, Pause pause) {
 
   private static final long RETRY_WAIT = 2 * Timeline.HOUR;
-  private static final long RARE_MIN = 9 * RequestHistory.MINUTE;
+  private static final long RARE_MIN = 9 * WorkSteps.MINUTE;
 
   static LastRuns of(WorkKind kind, List<Requests> steps, Pause pause) {
     if (kind != WorkKind.RUNS) {

@@ -1,6 +1,6 @@
 package io.heliograph.analysis.state;
 
-import static io.heliograph.analysis.state.RequestHistory.MINUTE;
+import static io.heliograph.analysis.state.WorkSteps.MINUTE;
 
 import io.heliograph.api.v1.StateFigures;
 import io.heliograph.api.v1.SubjectState;

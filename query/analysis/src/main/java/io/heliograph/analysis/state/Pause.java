@@ -1,8 +1,8 @@
 package io.heliograph.analysis.state;
 
-import static io.heliograph.analysis.state.RequestHistory.MINUTE;
 import static io.heliograph.analysis.state.Timeline.DAY;
 import static io.heliograph.analysis.state.Timeline.HOUR;
+import static io.heliograph.analysis.state.WorkSteps.MINUTE;
 
 import io.heliograph.analysis.schedule.Activity;
 import io.heliograph.analysis.schedule.RunStarts;
@@ -105,8 +105,7 @@ final class Pause {
     this.calendar = calendar;
     int first =
         Math.max(
-            0,
-            Math.min(steps.size() - STEADY_STEPS_MIN, RequestHistory.latest(steps, Requests.FEW)));
+            0, Math.min(steps.size() - STEADY_STEPS_MIN, WorkSteps.latest(steps, Requests.FEW)));
     this.before =
         Requests.sum(
             steps.get(first).start(), steps.getLast().end(), steps.subList(first, steps.size()));

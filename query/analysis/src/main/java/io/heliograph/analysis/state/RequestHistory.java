@@ -24,9 +24,6 @@ import java.util.Optional;
  */
 final class RequestHistory {
 
-  static final long MINUTE = WorkSteps.MINUTE;
-  static final long RECENT = WorkSteps.RECENT;
-
   private static final long DAY = Duration.ofDays(1).toNanos();
 
   private final WorkKind kind;
@@ -109,10 +106,6 @@ final class RequestHistory {
     return new RequestHistory(kind, name, steps, end, calendar, Optional.of(incident));
   }
 
-  static int latest(List<Requests> steps, double samples) {
-    return WorkSteps.latest(steps, samples);
-  }
-
   private Requests since(int first) {
     return Requests.sum(steps.get(first).start(), end, steps.subList(first, steps.size()));
   }
@@ -142,13 +135,13 @@ final class RequestHistory {
     // A job's last runs still count over a weekend.
     boolean counts =
         ongoing.isPresent()
-            && (!isIdle() || (pause.interval() > RECENT && pause.due().isPresent()));
+            && (!isIdle() || (pause.interval() > WorkSteps.RECENT && pause.due().isPresent()));
     return pause
         .symptom()
         .or(() -> counts ? ongoing.map(this::ongoingSymptom) : Optional.empty())
         .or(() -> hasFailedRun() ? lastRuns.symptom(end) : Optional.empty())
         .map(one -> one.withReason(named(one.reason())))
-        .or(() -> recovery.filter(one -> one.end() > end - RECENT))
+        .or(() -> recovery.filter(one -> one.end() > end - WorkSteps.RECENT))
         .or(this::ended);
   }
 
@@ -181,7 +174,7 @@ final class RequestHistory {
 
   private Optional<Symptom> ended() {
     return faults.stream()
-        .flatMap(found -> found.endedAfter(end - RECENT))
+        .flatMap(found -> found.endedAfter(end - WorkSteps.RECENT))
         .max(Comparator.comparingLong(Symptom::end));
   }
 
@@ -197,7 +190,10 @@ final class RequestHistory {
       long count = found.isOpen() || found.measure() == Measure.TAIL ? 0 : found.doubtfulSamples();
       boolean isErrors = found.measure() == Measure.ERRORS;
       // One bad span matters only if the next one is far off.
-      if (count >= (pause.interval() >= RECENT ? 1 : isErrors || kind == WorkKind.RUNS ? 2 : 5)) {
+      if (count
+          >= (pause.interval() >= WorkSteps.RECENT
+              ? 1
+              : isErrors || kind == WorkKind.RUNS ? 2 : 5)) {
         String last = count == 1 ? kind.noun(1) : count + " " + kind.noun(count);
         return Optional.of(
             named("the last " + last + (isErrors ? " failed" : " took unusually long")));
@@ -250,7 +246,7 @@ final class RequestHistory {
   }
 
   LatestWork latestWork() {
-    long from = Math.min(steps.getLast().end(), end - 2 * RECENT);
+    long from = Math.min(steps.getLast().end(), end - 2 * WorkSteps.RECENT);
     List<TimeRange> times =
         steps.stream()
             .filter(step -> step.end() >= from)

@@ -13,7 +13,7 @@ final class Schedule {
   private static final int STEPS_MAX = 50;
 
   /** A few runs within less time can be the instances of a rolling deploy, starting in turn. */
-  private static final long PERIOD_MIN = 30 * RequestHistory.MINUTE;
+  private static final long PERIOD_MIN = 30 * WorkSteps.MINUTE;
 
   /** Two consecutive steps that have work. Times are nanoseconds. */
   private record Pair(Requests first, Requests second) {

@@ -147,7 +147,7 @@ public final class StateApi implements BindableService {
             .max()
             .orElse(0);
     long indexed = Math.min(time, now - lag);
-    long minutes = (time - indexed) / RequestHistory.MINUTE;
+    long minutes = (time - indexed) / WorkSteps.MINUTE;
     if (minutes > 0) {
       call.shards()
           .warn(

@@ -126,7 +126,7 @@ final class StateDecision {
     RequestHistory history = deciding.history;
     Requests latest = history.current();
     Requests current =
-        hasNoWork ? Requests.none(latest.end() - RequestHistory.MINUTE, latest.end()) : latest;
+        hasNoWork ? Requests.none(latest.end() - WorkSteps.MINUTE, latest.end()) : latest;
     StateFigures.Builder figures = figures(current);
     if (!hasNoWork) {
       long count = figures.getStoredSpanCount();

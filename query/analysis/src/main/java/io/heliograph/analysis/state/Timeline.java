@@ -1,6 +1,6 @@
 package io.heliograph.analysis.state;
 
-import static io.heliograph.analysis.state.RequestHistory.MINUTE;
+import static io.heliograph.analysis.state.WorkSteps.MINUTE;
 
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.catalogue.OperationSeries.Step;
@@ -61,7 +61,7 @@ final class Timeline {
   Timeline(long time) {
     this.time = time;
     this.end = time - time % SLICE;
-    long start = end - RequestHistory.RECENT;
+    long start = end - WorkSteps.RECENT;
     long hour = start - start % HOUR - 3 * HOUR;
     this.recent = new Steps(new TimeRange(start, time), MINUTE);
     this.earlier = new Steps(new TimeRange(hour, start), 5 * MINUTE);
@@ -93,7 +93,7 @@ final class Timeline {
 
   /** The width of the step that contains a time, in the timeline that ends at {@code end}. */
   static long widthAt(long time, long end) {
-    long start = end - RequestHistory.RECENT;
+    long start = end - WorkSteps.RECENT;
     return time >= start ? MINUTE : time >= start - start % HOUR - 3 * HOUR ? 5 * MINUTE : HOUR;
   }
 

@@ -110,7 +110,7 @@ public final class WorkStates {
   public void refresh(Call call, long unixNanos) {
     histories.workloads.refresh(shards, call, unixNanos);
     Reading reading = readInBackground(call, unixNanos);
-    if (isLarge(reading) || Math.abs(unixNanos - reading.history.end()) >= RequestHistory.MINUTE) {
+    if (isLarge(reading) || Math.abs(unixNanos - reading.history.end()) >= WorkSteps.MINUTE) {
       var _ = update(reading);
     }
   }
@@ -299,7 +299,7 @@ public final class WorkStates {
   private static boolean mayUseHistory(Reading reading, WorkHistory.Naming naming, long now) {
     Call call = reading.stored.call();
     return call.mayUseCache()
-        && reading.timeline.end > now - RequestHistory.RECENT
+        && reading.timeline.end > now - WorkSteps.RECENT
         && !reading.stored.names().isEmpty()
         && (naming.isComplete() || !call.scope().services().selectsNamespaces());
   }

@@ -40,7 +40,7 @@ final class WorkloadFaults {
 
   /** Reads the faults, unless the last result stays usable until the next update. */
   void refresh(Shards shards, Call call, long time) {
-    if (kept(call, time, AGE_MAX.toNanos() - RequestHistory.MINUTE / WorkStates.UPDATES_PER_MINUTE)
+    if (kept(call, time, AGE_MAX.toNanos() - WorkSteps.MINUTE / WorkStates.UPDATES_PER_MINUTE)
         .isEmpty()) {
       var _ = read(shards, call, time);
     }
@@ -54,7 +54,7 @@ final class WorkloadFaults {
   }
 
   private Optional<Found> kept(Call call, long time, long ageNanosMax) {
-    long minute = time / RequestHistory.MINUTE;
+    long minute = time / WorkSteps.MINUTE;
     return Stream.of(minute, minute - 1, minute + 1)
         .flatMap(one -> Stream.ofNullable(recent.getIfPresent(new Key(call.tenant(), one))))
         .filter(found -> Math.abs(time - found.time) <= ageNanosMax)
@@ -77,7 +77,7 @@ final class WorkloadFaults {
               new ServiceWorkloads(shards, unscoped, warnings).faults(time),
               List.copyOf(warnings));
       if (call.shards().isCacheable() && call.budget().exceeded().isEmpty()) {
-        recent.put(new Key(call.tenant(), time / RequestHistory.MINUTE), found);
+        recent.put(new Key(call.tenant(), time / WorkSteps.MINUTE), found);
       }
       return found;
     } catch (SearchBudgetExceededException | CapacityExceededException e) {

@@ -1,8 +1,8 @@
 package io.heliograph.analysis.state;
 
-import static io.heliograph.analysis.state.RequestHistory.MINUTE;
 import static io.heliograph.analysis.state.Timeline.DAY;
 import static io.heliograph.analysis.state.Timeline.HOUR;
+import static io.heliograph.analysis.state.WorkSteps.MINUTE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class ManyOperationsTest {
 
-  private static final long MINUTE = RequestHistory.MINUTE;
+  private static final long MINUTE = WorkSteps.MINUTE;
   private static final int MINUTES = 28 * 60;
   private static final long NOW = Telemetry.START_UNIX_NANOS + MINUTES * MINUTE;
   private static final int SERVICES = Rounds.of(14, 400);

@@ -1,6 +1,6 @@
 package io.heliograph.analysis.state;
 
-import static io.heliograph.analysis.state.RequestHistory.MINUTE;
+import static io.heliograph.analysis.state.WorkSteps.MINUTE;
 import static io.opentelemetry.proto.trace.v1.Span.SpanKind.SPAN_KIND_CONSUMER;
 import static io.opentelemetry.proto.trace.v1.Span.SpanKind.SPAN_KIND_INTERNAL;
 import static io.opentelemetry.proto.trace.v1.Span.SpanKind.SPAN_KIND_SERVER;

@@ -1,6 +1,6 @@
 package io.heliograph.analysis.state;
 
-import static io.heliograph.analysis.state.RequestHistory.MINUTE;
+import static io.heliograph.analysis.state.WorkSteps.MINUTE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.alertingruntime.detection.incident.IncidentNotifier;
