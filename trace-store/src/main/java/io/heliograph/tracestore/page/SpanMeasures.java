@@ -16,7 +16,10 @@ public final class SpanMeasures {
   SpanMeasures(SpanPage page) {
     starts = page.starts().toArray();
     durations = page.durations().toArray();
-    errors = FailedSpans.of(page);
+    errors =
+        page.statuses()
+            .between(SpanPageBuilder.STATUS_ERROR, SpanPageBuilder.STATUS_ERROR)
+            .where(row -> !page.driverSteps().isSkipped(row));
     weights = page.samplingWeights();
   }
 

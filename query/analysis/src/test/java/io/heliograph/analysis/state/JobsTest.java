@@ -149,41 +149,6 @@ class JobsTest {
     assertThat(state()).contains("NORMAL");
   }
 
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-          1 | 0 | bool_value: true      | ''      | 0   | FAILING
-          5 | 0 | string_value: "True"  | ''      | 0   | FAILING
-          1 | 0 | string_value: "False" | ''      | 0   | NORMAL
-          1 | 0 | ''                    | Timeout | 0   | FAILING
-          1 | 1 | bool_value: true      | Timeout | 0   | NORMAL
-          2 | 0 | ''                    | 500     | 500 | FAILING
-          2 | 0 | bool_value: true      | Missing | 404 | NORMAL
-          3 | 0 | bool_value: true      | Timeout | 0   | NORMAL
-          """)
-  void run_can_fail_without_an_error_status(
-      int kind, int status, String escaped, String type, int code, String expected)
-      throws TextFormat.ParseException {
-    send("load", kind, every(HOUR, DAY + 20 * MINUTE, 5 * HOUR), false);
-    Span outcome =
-        TextFormat.parse(
-            """
-            status {code: %d}
-            events {name: 'started'}
-            events {name: 'exception' attributes {key: 'exception.escaped' value {%s}}}
-            attributes {key: 'error.type' value {string_value: '%s'}}
-            attributes {key: 'http.response.status_code' value {int_value: %d}}
-            """
-                .formatted(status, escaped, type, code),
-            Span.class);
-    details = span -> span.mergeFrom(outcome);
-    send("load", kind, every(HOUR, 4 * HOUR + 20 * MINUTE, 0), false);
-
-    assertThat(state()).contains(expected);
-  }
-
   @Test
   void failed_run_without_a_history_is_shown() {
     send("close", INTERNAL, LongStream.of(NOW - 5 * HOUR), true);

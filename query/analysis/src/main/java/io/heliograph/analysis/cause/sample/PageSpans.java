@@ -12,8 +12,6 @@ import io.heliograph.storage.attribute.AttributeColumns;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.attribute.ValueRows;
 import io.heliograph.storage.page.BytesColumn;
-import io.heliograph.storage.page.RowSet;
-import io.heliograph.tracestore.page.FailedSpans;
 import io.heliograph.tracestore.page.PagePeerAttributes;
 import io.heliograph.tracestore.page.SpanPage;
 import io.heliograph.tracestore.red.GraphNode;
@@ -30,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Converts the rows of a page to sampled spans. Confined to the thread that reads the page. */
 final class PageSpans {
+
+  /** The OTLP status code. */
+  private static final int STATUS_ERROR = 2;
 
   /** About a year. Keeps sums of times from overflowing. */
   private static final long DURATION_NANOS_MAX = 1L << 55;
@@ -49,7 +50,6 @@ final class PageSpans {
   }
 
   private final SpanPage page;
-  private final RowSet failed;
   private final BytesColumn names;
   private final @Nullable String[] nameOfEntry;
   private final IntFunction<Instance> instances;
@@ -61,7 +61,6 @@ final class PageSpans {
 
   PageSpans(SpanPage page, Shared shared) {
     this.page = page;
-    this.failed = FailedSpans.of(page);
     this.shared = shared;
     this.names = page.names();
     this.nameOfEntry = new String[names.entryCount()];
@@ -136,7 +135,7 @@ final class PageSpans {
             names.entryOf(row),
             kind,
             SpanPeer.isPossible(kind) ? peer(row, kind) : GraphNode.NONE,
-            failed.contains(row),
+            page.statuses().at(row) == STATUS_ERROR && !isSkipped,
             isSkipped ? "" : exceptions[row]);
     return new SampledSpan(
         page.spanId(row),
