@@ -28,7 +28,7 @@ final class RecentResults<T> {
   /** Guarded by its monitor, so concurrent requests wait for one evaluation. */
   private static final class Entry<T> {
     @Nullable T result;
-    long period;
+    long period = Long.MIN_VALUE;
   }
 
   private final Cache<Object, Entry<T>> entries =
@@ -59,13 +59,17 @@ final class RecentResults<T> {
     Entry<T> entry = entries.asMap().computeIfAbsent(key, _ -> new Entry<>());
     synchronized (entry) {
       // A request that started later may already have stored the next period's result.
-      if (entry.result != null && (entry.period == period || entry.period == period + 1)) {
+      if (entry.period != period && entry.period != period + 1) {
+        T result = evaluation.get();
+        entry.result = isComplete.getAsBoolean() ? result : null;
+        entry.period = period;
+        return result;
+      }
+      if (entry.result != null) {
         return entry.result;
       }
-      T result = evaluation.get();
-      entry.result = isComplete.getAsBoolean() ? result : null;
-      entry.period = period;
-      return result;
     }
+    // While results are incomplete, each request needs its own, and must not wait for the others'.
+    return evaluation.get();
   }
 }

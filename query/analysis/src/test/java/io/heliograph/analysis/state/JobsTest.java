@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.Maps;
 import com.google.protobuf.ByteString;
-import com.google.protobuf.TextFormat;
 import io.heliograph.analysis.AnalysisFixture;
 import io.heliograph.analysis.schedule.Activity;
 import io.heliograph.analysis.schedule.ActivityDocuments;
@@ -27,14 +26,12 @@ import io.heliograph.ingestlog.Signal;
 import io.heliograph.query.QueryFixture;
 import io.heliograph.query.Telemetry;
 import io.heliograph.testkit.Seeds;
-import io.opentelemetry.proto.trace.v1.Span;
 import io.opentelemetry.proto.trace.v1.Status;
 import io.opentelemetry.proto.trace.v1.TracesData;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
@@ -58,7 +55,6 @@ class JobsTest {
 
   private QueryFixture server;
   private int traces;
-  private UnaryOperator<Span.Builder> details = UnaryOperator.identity();
 
   @BeforeEach
   void open(@TempDir Path directory) {
@@ -83,8 +79,8 @@ class JobsTest {
             .setResource(Telemetry.resource("worker"))
             .addScopeSpansBuilder();
     starts.forEach(start ->
-        details
-            .apply(spans.addSpansBuilder())
+        spans
+            .addSpansBuilder()
             .setTraceId(Telemetry.traceId(++traces))
             .setSpanId(ByteString.copyFromUtf8("12345678"))
             .addAllAttributes(
