@@ -39,8 +39,8 @@ public final class Incidents {
 
   private static final Duration RETENTION = Duration.ofDays(90);
 
-  /** Half of the store's quota, which leaves room for the new ones until the next pass. */
-  private static final int INCIDENTS_MAX = 10_000;
+  /** Leaves room for 4,000 other documents while an old server limits a tenant to 10,000 in all. */
+  private static final int INCIDENTS_MAX = 6_000;
 
   private static final int EVENTS_MAX = 200;
 

@@ -56,10 +56,13 @@ public final class LoggedDocuments implements DocumentChanges {
     CompletableFuture<ChangeResult> result = documents.outcomes().await(requestId);
     try {
       long received = UnixNanos.of(clock.instant());
-      // An older server that is only stopped must still be able to read the changes of small
-      // tenants.
+      // An older server that is only stopped must still be able to read all updates, and all
+      // changes
+      // of small tenants.
+      boolean isNew =
+          documents.newest(tenant, change.key()).map(one -> one.isDeleted()).orElse(true);
       DocumentChange logged =
-          documents.needsQuotas(tenant) && mayUseQuotas.getAsBoolean()
+          isNew && documents.needsQuotas(tenant) && mayUseQuotas.getAsBoolean()
               ? change.withQuotas()
               : change;
       if (log.append(logged.toFrame(tenant, received, requestId)).get()
