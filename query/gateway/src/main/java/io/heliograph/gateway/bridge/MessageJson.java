@@ -83,7 +83,9 @@ public final class MessageJson {
     for (Object element : entries) {
       MapEntry<?, ?> entry = (MapEntry<?, ?>) element;
       out.writeFieldName(String.valueOf(entry.getKey()));
-      writeValue(out, entry.getDescriptorForType().findFieldByName("value"), entry.getValue());
+      // getValue() would return an enum as its number.
+      FieldDescriptor value = entry.getDescriptorForType().findFieldByName("value");
+      writeValue(out, value, entry.getField(value));
     }
     out.writeEndObject();
   }
