@@ -64,7 +64,7 @@ class HeartbeatTest {
             .with(new ServerDetails(true, DEMAND, ARCHIVE, PROBLEMS).withCanLead(true));
 
     assertThat(HexFormat.of().formatHex(payload(beat)))
-        .isEqualTo(OF_2AA342C + OF_080D914 + "01" + "0c" + "0102030405060708090a0b0c");
+        .isEqualTo(OF_2AA342C + OF_080D914 + "01" + "0e" + "0102030405060708090a0b0c0d0e");
     assertThat(Heartbeat.of(beat.toFrame(Instant.EPOCH))).contains(beat);
   }
 

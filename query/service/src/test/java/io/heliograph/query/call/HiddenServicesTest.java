@@ -15,6 +15,7 @@ import io.heliograph.api.v1.QueryResponse;
 import io.heliograph.api.v1.QueryStatistics;
 import io.heliograph.api.v1.SearchTracesRequest;
 import io.heliograph.api.v1.StateServiceGrpc;
+import io.heliograph.api.v1.WarningKind;
 import io.heliograph.base.tenant.ServiceScope;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import java.util.List;
@@ -108,12 +109,14 @@ class HiddenServicesTest {
         new ResponseMarker(List.of(), List.of(), List.of("pricing"), false)
             .mark(StateServiceGrpc.getListStatesMethod(), response);
 
+    String warning = "the service pricing is outside your scope, so its data is hidden";
     assertThat(marked.getStatistics())
         .isEqualTo(
             QueryStatistics.newBuilder()
                 .setComplete(true)
                 .addHiddenServices("pricing")
-                .addWarnings("the service pricing is outside your scope, so its data is hidden")
+                .addWarnings(warning)
+                .putWarningKinds(warning, WarningKind.WARNING_KIND_OUTSIDE_SCOPE)
                 .build());
   }
 }

@@ -128,7 +128,8 @@ public final class RecordedResponses {
   private static Object statistics(Map<String, Object> response) {
     return response.get("pages") instanceof List<?> pages
         ? pages.stream()
-            .map(page -> ((Map<?, ?>) without(Set.of("warning_kinds"), page)).get("statistics"))
+            .map(page ->
+                ((Map<?, ?>) without(Set.of("warning_kinds", "sampling"), page)).get("statistics"))
             .distinct()
             .toList()
         : response;
