@@ -363,7 +363,7 @@ describe.skipIf(!hasChromium)("incidents", () => {
       });
       const ranked = [json.incidents[0], ...alerts];
       const incidents = route.request().postDataJSON().byImpact ? ranked : ranked.toReversed();
-      await route.fulfill({ json: { incidents } });
+      await route.fulfill({ json: { incidents, total: incidents.length } });
     });
     await page.goto(`${server.url}/map`);
     const lines = page.getByRole("region", { name: "Open incidents" }).getByRole("link");
