@@ -15,7 +15,7 @@ export function DeployText({ deploy, omitsService }: DeployTextProps) {
       <b className="medium">{plainText(omitsService ? version : `${service} ${version}`)}</b>{" "}
       <span className="text3">
         {deploy.isRollout
-          ? "no new version"
+          ? "no new version seen"
           : `${isRollback ? "rollback from" : "after"} ${plainText(before)}`}
       </span>
     </span>
