@@ -57,12 +57,16 @@ export function HostList({ search }: { readonly search: HostsSearch }) {
   const selection = { pods, contains, orderBy: search.sort ?? "", limit };
   // The map needs all hosts, and only the table's rows need trends. In a long range, the list does not wait for those.
   const isLong = range.end - range.start > 6 * HOUR;
-  const result = useHosts({
+  const all = {
     ...selection,
     limit: pods ? limit : Math.max(limit, TILES_MAX),
-    withTrends: !isLong,
     trendsLimit: limit,
-  });
+  };
+  const first = useHosts({ ...all, withTrends: !isLong });
+  // Trends read far more points, so the list alone may still be within the query limits.
+  const haveTrendsFailed = !isLong && first.isError;
+  const plain = useHosts({ ...all, withTrends: false }, haveTrendsFailed);
+  const result = haveTrendsFailed ? plain : first;
   const later = useHosts({ ...selection, withTrends: true }, isLong);
   const trends = isLong ? later : result;
   const { data } = result;
