@@ -16,9 +16,9 @@ const node = (number: number) => ({
 const timeOf = (secondsAgo: number) => `${Date.now() - secondsAgo * 1000}000000`;
 
 /** `n0-s0` calls `n1-s0`, which calls `n2-s0`, and so on. Each namespace runs on the node with its number. */
-function spansOf(role: number, version: number) {
-  const traceId = (2 * role + version).toString().padStart(32, "a");
-  const time = timeOf(version === 1 ? 600 : 100 + 10 * role);
+function spansOf(role: number, version: number, secondsAgo: number, trace = 2 * role + version) {
+  const traceId = trace.toString().padStart(32, "a");
+  const time = timeOf(secondsAgo);
   const spanId = (number: number) => String(number).padStart(16, "b");
   return upTo(10).map((at) => ({
     resource: resource({
@@ -61,10 +61,13 @@ function metricsOf(number: number) {
 
 /** Sends 200 services in 10 namespaces, each with one deploy and one log record, and 300 nodes in three zones. */
 export async function sendWideFleet(url: string, tenant: string): Promise<void> {
-  const ofVersion = (version: number) => upTo(20).flatMap((role) => spansOf(role, version));
+  const ofVersion = (version: number) =>
+    upTo(20).flatMap((role) => spansOf(role, version, version === 1 ? 600 : 100 + 10 * role));
+  // Span metrics lack the 20 s before the newest span. A later trace brings the last deploys into them.
+  const latest = spansOf(0, 2, 60, 99);
   const logRecords = [{ timeUnixNano: timeOf(30), body: { stringValue: "started" } }];
   const requests = {
-    "/v1/traces": { resourceSpans: [1, 2].flatMap(ofVersion) },
+    "/v1/traces": { resourceSpans: [...ofVersion(1), ...ofVersion(2), ...latest] },
     "/v1/logs": {
       resourceLogs: ofVersion(2).map((one) => ({
         resource: one.resource,
