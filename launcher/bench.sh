@@ -3,7 +3,7 @@
 run_bench() {
   require_java
   # These open the UI's pages.
-  case ${1:-} in pages | services | full-load) build_ui ;; esac
+  case ${1:-} in pages | firm | full-load) build_ui ;; esac
   program_modules=$program_modules,evaluation
   stamps=$root/target/launcher/bench
   build_java

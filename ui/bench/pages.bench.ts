@@ -6,7 +6,7 @@ import { recordLoad } from "./pageRecorder";
 import { PageTour, type Stop } from "./pageTour";
 
 /*
- * The browser's part of `./heliograph bench pages`, `services` and `full-load`: it opens every page
+ * The browser's part of `./heliograph bench pages`, `firm` and `full-load`: it opens every page
  * and writes down what happened. Java's package `io.heliograph.bench.pages` starts it, and judges
  * the recording.
  */

@@ -9,12 +9,12 @@ import picocli.CommandLine.Option;
 /** Runs the benchmarks that take minutes, in sequence. Excludes growth, which takes hours. */
 @Command(
     name = "all",
-    description = "start, ingest, trace, explain, series and jmh, each with its default options.",
+    description = "start, ingest, trace, explain and jmh, each with its default options.",
     mixinStandardHelpOptions = true)
 final class AllCommand implements Callable<Integer> {
 
   private static final List<String> COMMANDS =
-      List.of("start", "ingest", "trace", "explain", "series", "jmh");
+      List.of("start", "ingest", "trace", "explain", "jmh");
 
   @Option(names = "--quick", description = "smoke test with little data and short phases")
   private boolean isQuick;

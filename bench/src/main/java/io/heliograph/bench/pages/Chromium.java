@@ -22,7 +22,7 @@ public record Chromium(Path ui, Path directory, String token) {
   }
 
   /** Returns a browser with this token, whose output goes to a subdirectory. */
-  Chromium session(String name, String userToken) {
+  public Chromium session(String name, String userToken) {
     return new Chromium(ui, directory.resolve(name.replaceAll("\\W+", "-")), userToken);
   }
 
@@ -52,7 +52,13 @@ public record Chromium(Path ui, Path directory, String token) {
 
   /** Records only the page with this path and query string. */
   RecordedPage recordOne(String url, String path) throws IOException, InterruptedException {
-    return record(url, "", List.of(new Search(path, path)), false).pages().getFirst();
+    return recordOnly(url, List.of(new Search(path, path))).getFirst();
+  }
+
+  /** Records these pages, and no others. */
+  public List<RecordedPage> recordOnly(String url, List<Search> pages)
+      throws IOException, InterruptedException {
+    return record(url, "", pages, false).pages();
   }
 
   private Recording record(String url, String search, List<Search> searches, boolean opensRoutes)

@@ -8,7 +8,7 @@ import io.heliograph.bench.server.ServerUnderTest;
 import io.heliograph.client.HeliographClient;
 import java.util.List;
 
-/** The SLOs and the dashboard that give their pages something to show . */
+/** The SLOs and the dashboard that give their pages something to show. */
 public final class Documents {
 
   private static final List<String> SLO_SERVICES = List.of("api-gateway", "web-bff", "portfolio");
@@ -33,10 +33,14 @@ public final class Documents {
 
   static void put(HeliographClient client, List<String> sloServices, String loggingService) {
     sloServices.forEach(service -> put(client, "slo", service, sloOf(service)));
-    put(client, "dashboard", "trading", DASHBOARD.replace("SERVICE", loggingService));
+    put(client, "dashboard", "trading", dashboardOf(loggingService));
   }
 
-  private static String sloOf(String service) {
+  public static String dashboardOf(String service) {
+    return DASHBOARD.replace("SERVICE", service);
+  }
+
+  public static String sloOf(String service) {
     return """
     {"title": "%1$s", "service": "%1$s", "requests": {}, "targetPercent": 99.9}
     """

@@ -6,6 +6,7 @@ import com.google.common.math.Quantiles;
 import io.heliograph.bench.pages.Problem.Kind;
 import io.heliograph.bench.result.Figure;
 import io.heliograph.bench.result.Verdict;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -59,6 +60,14 @@ public final class PageLoads {
     return pages.stream().mapToDouble(this::medianMillis).max().orElse(Double.NaN);
   }
 
+  /** The share of all loads that had no problem and took at most this time; NaN without loads. */
+  public double shareWithin(Duration bound) {
+    return loads.values().stream()
+        .mapToInt(load -> load.problems().isEmpty() && load.millis() <= bound.toMillis() ? 1 : 0)
+        .average()
+        .orElse(Double.NaN);
+  }
+
   public double slowestRequestMillis() {
     return loads.values().stream()
         .mapToDouble(PageLoad::slowestRequestMillis)
@@ -97,25 +106,26 @@ public final class PageLoads {
     List<String> notes = new ArrayList<>();
     loads
         .asMap()
-        .forEach((page, all) -> {
-          for (Kind kind : Kind.values()) {
-            List<PageLoad> affected = all.stream().filter(load -> load.has(kind)).toList();
-            if (!affected.isEmpty()) {
-              String share =
-                  all.size() == 1
-                      ? ""
-                      : " in %d of %d loads".formatted(affected.size(), all.size());
-              notes.add(
-                  "%s, %s: **%s**%s, %s"
-                      .formatted(
-                          rowOf(page),
-                          phase,
-                          kind.name().toLowerCase(Locale.ROOT),
-                          share,
-                          describe(affected.getLast(), kind)));
-            }
-          }
-        });
+        .forEach(
+            (page, all) -> {
+              for (Kind kind : Kind.values()) {
+                List<PageLoad> affected = all.stream().filter(load -> load.has(kind)).toList();
+                if (!affected.isEmpty()) {
+                  String share =
+                      all.size() == 1
+                          ? ""
+                          : " in %d of %d loads".formatted(affected.size(), all.size());
+                  notes.add(
+                      "%s, %s: **%s**%s, %s"
+                          .formatted(
+                              rowOf(page),
+                              phase,
+                              kind.name().toLowerCase(Locale.ROOT),
+                              share,
+                              describe(affected.getLast(), kind)));
+                }
+              }
+            });
     List<String> estimated =
         loads.entries().stream()
             .filter(load -> load.getValue().isEstimate())

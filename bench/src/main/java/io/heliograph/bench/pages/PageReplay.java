@@ -43,7 +43,7 @@ public final class PageReplay implements AutoCloseable {
   }
 
   /** Sends a bearer token with each request, unless it is empty. */
-  PageReplay(String url, String token) {
+  public PageReplay(String url, String token) {
     this.url = url;
     this.token = token;
   }

@@ -19,9 +19,11 @@ public final class MeasuredProcess implements AutoCloseable {
   private static final Duration IDLE_CPU = Duration.ofMillis(250);
 
   private final Process process;
+  private final List<String> command;
   private final Path output;
 
-  private MeasuredProcess(Process process, Path output) {
+  private MeasuredProcess(Process process, List<String> command, Path output) {
+    this.command = List.copyOf(command);
     this.process = process;
     this.output = output;
   }
@@ -33,7 +35,12 @@ public final class MeasuredProcess implements AutoCloseable {
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.to(output.toFile()))
             .start();
-    return new MeasuredProcess(process, output);
+    return new MeasuredProcess(process, command, output);
+  }
+
+  /** Starts the same command again. Its output goes to a file beside the first. */
+  public MeasuredProcess startAgain() throws IOException {
+    return start(command, Path.of(output + ".next"));
   }
 
   public long pid() {
@@ -129,8 +136,13 @@ public final class MeasuredProcess implements AutoCloseable {
   public void stop() throws InterruptedException {
     process.destroy();
     if (!process.waitFor(STOP_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
-      process.destroyForcibly().waitFor();
+      kill();
     }
+  }
+
+  /** Ends the process at once, as a crash does. */
+  public void kill() throws InterruptedException {
+    process.destroyForcibly().waitFor();
   }
 
   @Override

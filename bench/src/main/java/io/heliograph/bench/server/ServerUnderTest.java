@@ -48,7 +48,7 @@ public final class ServerUnderTest implements AutoCloseable {
 
   private static final Duration CATCH_UP_TIMEOUT = Duration.ofMinutes(30);
 
-  private final MeasuredProcess process;
+  private MeasuredProcess process;
   private final Path dataDirectory;
   private final int grpcPort;
   private final int httpPort;
@@ -113,6 +113,11 @@ public final class ServerUnderTest implements AutoCloseable {
       throw e;
     }
     return new ServerUnderTest(process, data, grpcPort, httpPort, queryPort);
+  }
+
+  /** Starts a stopped server on the same ports, and does not wait for it. */
+  public void startAgain() throws IOException {
+    process = process.startAgain();
   }
 
   private static String address(int port) {

@@ -1,6 +1,7 @@
 package io.heliograph.bench.shards;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.heliograph.base.time.ServerClock;
 import io.heliograph.bench.process.MeasuredProcess;
 import io.heliograph.bench.process.Ports;
 import io.heliograph.bench.process.ServerCommandLine;
@@ -13,10 +14,12 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * A server JVM that starts and stops whole servers on request. Servers that run one after another
@@ -119,14 +122,15 @@ public final class ServerHost implements AutoCloseable {
       if (order.settings().isEmpty()) {
         Optional.ofNullable(servers.remove(order.server())).orElseThrow().close();
       } else {
-        servers.put(order.server(), open(order.settings()));
+        servers.put(order.server(), open(order.settings(), Instant::now));
       }
       driver.getOutputStream().write(0);
     }
   }
 
-  /** Uses reflection, because no module depends on the server. */
-  private static AutoCloseable open(Map<String, String> keys) throws ReflectiveOperationException {
+  /** Starts a server in this JVM. Uses reflection, because no module depends on the server. */
+  public static AutoCloseable open(Map<String, String> keys, ServerClock clock)
+      throws ReflectiveOperationException {
     Class<?> settings = Class.forName("io.heliograph.server.config.Settings");
     Object resolved =
         settings
@@ -134,7 +138,8 @@ public final class ServerHost implements AutoCloseable {
             .invoke(null, Optional.empty(), Map.of(), keys);
     return (AutoCloseable)
         Class.forName("io.heliograph.server.HeliographServer")
-            .getMethod("start", settings)
-            .invoke(null, resolved);
+            .getMethod(
+                "start", settings, UnaryOperator.class, ServerClock.class, UnaryOperator.class)
+            .invoke(null, resolved, UnaryOperator.identity(), clock, UnaryOperator.identity());
   }
 }

@@ -9,7 +9,7 @@ package io.heliograph.demo.fleet;
 public record FleetShape(long seed, int services, double spansPerSecond) {
   public static final int SERVICES_MIN = 60;
   public static final int SERVICES_MAX = 600;
-  static final int SERVICES_PER_NAMESPACE = 20;
+  public static final int SERVICES_PER_NAMESPACE = 20;
 
   public FleetShape {
     if (services < SERVICES_MIN

@@ -35,6 +35,7 @@ public final class FleetExporter implements AutoCloseable {
   private final Deque<URI> endpoints;
   private final Optional<String> token;
   private long spanCount;
+  private long recordCount;
 
   /** Exports go to the first endpoint, and fail over to the next. */
   public FleetExporter(
@@ -63,6 +64,11 @@ public final class FleetExporter implements AutoCloseable {
    */
   public void exportNext(double load) throws IOException, InterruptedException {
     Thread.sleep(untilNext());
+    exportNow(load);
+  }
+
+  /** Like {@link #exportNext} without the wait, for a server whose clock is ahead. */
+  public void exportNow(double load) throws IOException, InterruptedException {
     List<FleetSpan> spans = simulation.advance(load);
     export("traces", encoder.traces(spans));
     export("logs", encoder.logs(spans));
@@ -71,6 +77,7 @@ public final class FleetExporter implements AutoCloseable {
       export("metrics", request);
     }
     spanCount += spans.size();
+    recordCount += spans.stream().filter(FleetEncoder::isLogged).count();
   }
 
   /** The number of spans that were accepted. */
@@ -78,7 +85,13 @@ public final class FleetExporter implements AutoCloseable {
     return spanCount;
   }
 
-  private void export(String signal, byte[] body) throws IOException, InterruptedException {
+  /** The number of log records that were accepted. */
+  public long recordCount() {
+    return recordCount;
+  }
+
+  /** Sends a request of "traces", "logs" or "metrics" with retries. The counts exclude it. */
+  public void export(String signal, byte[] body) throws IOException, InterruptedException {
     if (body.length == 0) {
       return;
     }

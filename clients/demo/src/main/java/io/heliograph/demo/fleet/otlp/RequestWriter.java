@@ -8,11 +8,11 @@ import io.heliograph.wire.OtlpTag;
 import io.heliograph.wire.WireWriter;
 
 /** Writes the parts that the requests of all signals share. Confined to one thread. */
-final class RequestWriter {
-  final WireWriter wire = new WireWriter();
+public final class RequestWriter {
+  public final WireWriter wire = new WireWriter();
 
   /** Writes one resource with its items. */
-  void resource(Runnable attributes, Runnable items) {
+  public void resource(Runnable attributes, Runnable items) {
     wire.begin(OtlpTag.Request.RESOURCE).begin(OtlpTag.ResourceItems.RESOURCE);
     attributes.run();
     wire.end().begin(OtlpTag.ResourceItems.SCOPE_ITEMS);
@@ -23,7 +23,7 @@ final class RequestWriter {
     wire.end().end();
   }
 
-  void describeCluster() {
+  public void describeCluster() {
     describe("k8s.cluster.name", "eu-1");
   }
 
@@ -39,7 +39,7 @@ final class RequestWriter {
     describe("k8s.pod.name", pod.name());
   }
 
-  void describeService(Pod pod) {
+  public void describeService(Pod pod) {
     describePod(pod);
     describe("service.name", pod.service().name());
     describe("service.namespace", pod.service().namespace());
@@ -48,11 +48,11 @@ final class RequestWriter {
     describe("deployment.environment.name", pod.environment().label());
   }
 
-  void describe(String key, String value) {
+  public void describe(String key, String value) {
     attribute(OtlpTag.Resource.ATTRIBUTES, key, value);
   }
 
-  void attribute(int tag, String key, String value) {
+  public void attribute(int tag, String key, String value) {
     beginValue(tag, key).string(OtlpTag.AnyValue.STRING_VALUE, value).end().end();
   }
 
@@ -70,20 +70,20 @@ final class RequestWriter {
     wire.end().end().end();
   }
 
-  WireWriter beginMetric(String name, String unit) {
+  public WireWriter beginMetric(String name, String unit) {
     return wire.begin(OtlpTag.ScopeItems.ITEMS)
         .string(OtlpTag.Metric.NAME, name)
         .string(OtlpTag.Metric.UNIT, unit);
   }
 
-  void beginPoint(long unixNanos, double value) {
+  public void beginPoint(long unixNanos, double value) {
     wire.begin(OtlpTag.MetricData.DATA_POINTS)
         .fixed64(OtlpTag.NumberPoint.TIME_UNIX_NANO, unixNanos)
         .float64(OtlpTag.NumberPoint.AS_DOUBLE, value);
   }
 
   /** Writes the attributes of an exception, for a span event or a log record. */
-  void exception(int tag, FleetSpan.Failure failure, Service service) {
+  public void exception(int tag, FleetSpan.Failure failure, Service service) {
     attribute(tag, "exception.type", failure.type());
     attribute(tag, "exception.message", failure.message());
     attribute(
@@ -94,7 +94,7 @@ final class RequestWriter {
   }
 
   /** Writes a trace ID or a span ID in big-endian order. */
-  void id(int tag, long... words) {
+  public void id(int tag, long... words) {
     wire.begin(tag);
     for (long word : words) {
       wire.fixed64Value(Long.reverseBytes(word));
@@ -103,7 +103,7 @@ final class RequestWriter {
   }
 
   /** Returns the request, and starts the next. */
-  byte[] finish() {
+  public byte[] finish() {
     byte[] request = wire.toByteArray();
     wire.reset();
     return request;

@@ -1,0 +1,86 @@
+package io.heliograph.bench.firm;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.ImmutableMultiset;
+import com.google.common.collect.Multiset;
+import com.google.common.collect.Multisets;
+import io.heliograph.bench.result.Section;
+import io.heliograph.bench.result.Verdict;
+import io.heliograph.demo.fleet.FleetSimulation;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Gives one server and a cluster the same outage at the same time, and compares the outcomes. */
+record SameOutage(Firm single, Firm sharded) {
+  Verdict run(Duration duration) throws IOException, InterruptedException {
+    Instant start = Instant.now().plus(FleetSimulation.INTERVAL);
+    single.load.outageStart = start;
+    sharded.load.outageStart = start;
+    single.report("the outage begins");
+    Thread.sleep(duration);
+    // An alert may have reached the receivers of only one of the two so far.
+    var _ =
+        single.holdsWithin(
+            Duration.ofSeconds(30), () -> notified(single, start).equals(notified(sharded, start)));
+    Verdict verdict = new Verdict();
+    compare("notified alerts", notified(single, start), notified(sharded, start), verdict);
+    compare("open incidents", incidents(single), incidents(sharded), verdict);
+    return verdict;
+  }
+
+  private static Multiset<String> notified(Firm firm, Instant start) {
+    return firm.webhooks
+        .since(start)
+        .map(
+            alert ->
+                "%s of %s, %s, to %s"
+                    .formatted(
+                        alert.name(),
+                        alert.service(),
+                        alert.isFiring() ? "firing" : "resolved",
+                        alert.receiver()))
+        .distinct()
+        .collect(ImmutableMultiset.toImmutableMultiset());
+  }
+
+  private static Multiset<String> incidents(Firm firm) throws IOException, InterruptedException {
+    return firm.api
+        .get("incidents?open=true&limit=1000")
+        .path("incidents")
+        .valueStream()
+        .map(
+            incident ->
+                incident.has("rule")
+                    ? incident.at("/rule/name").asText()
+                        + " of "
+                        + incident.path("ruleService").asText()
+                    : incident.path("origin")
+                        + " with "
+                        + incident
+                            .path("services")
+                            .valueStream()
+                            .map(JsonNode::asText)
+                            .sorted()
+                            .toList())
+        .collect(ImmutableMultiset.toImmutableMultiset());
+  }
+
+  private static void compare(
+      String subject, Multiset<String> ofOne, Multiset<String> ofShards, Verdict verdict) {
+    List<String> differences =
+        Stream.concat(
+                Multisets.difference(ofOne, ofShards).stream()
+                    .map(one -> "Only on one server: " + one),
+                Multisets.difference(ofShards, ofOne).stream()
+                    .map(one -> "Only on two shards: " + one))
+            .toList();
+    verdict.atLeast(subject + " on one server", ofOne.size(), "", 1);
+    verdict.atMost(subject + " that differ on two shards", differences.size(), "", 0);
+    if (!differences.isEmpty()) {
+      verdict.addDetails(new Section("Different " + subject, List.of(), differences));
+    }
+  }
+}
