@@ -4,6 +4,10 @@ import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.primitives.Ints;
 import io.heliograph.base.tenant.ServiceScope;
+import io.heliograph.metricstore.index.PartKind;
+import io.heliograph.metricstore.index.SeriesIndex;
+import java.util.List;
+import java.util.function.Function;
 
 /**
  * An LRU cache of the rows that match a selector in one index, at any time. Dashboards and rules
@@ -24,13 +28,26 @@ final class MatchCache {
   @SuppressWarnings("ArrayRecordComponent")
   private record Matches(int[] rows, int seriesCount) {}
 
+  /** The names that a selector matches among the first {@code metricCount} metrics. */
+  private record Names(List<String> names, int metricCount) {}
+
   private final Cache<Key, Matches> entries;
+  private final Cache<Key, Names> names;
 
   MatchCache(long limitBytes) {
+    long nameBytes = limitBytes / 4;
+    names =
+        CacheBuilder.newBuilder()
+            .concurrencyLevel(1)
+            .maximumWeight(nameBytes)
+            .weigher(
+                (Key key, Names found) ->
+                    ENTRY_BYTES * (1 + found.names.size()) + 2 * key.selector.toString().length())
+            .build();
     entries =
         CacheBuilder.newBuilder()
             .concurrencyLevel(1)
-            .maximumWeight(limitBytes)
+            .maximumWeight(limitBytes - nameBytes)
             .weigher(MatchCache::sizeBytes)
             .softValues()
             .build();
@@ -47,16 +64,38 @@ final class MatchCache {
   void find(ReadSession session, ReadSource source, KeyedSelector keyed, RowList into) {
     Key key = new Key(keyed.key(), session.scope(), IndexVersion.of(source));
     Matches known = entries.getIfPresent(key);
-    source.withIndex(index -> {
-      int first = 0;
-      if (known != null && index.seriesCount() - known.seriesCount <= NEW_SERIES_MAX) {
-        into.set(known.rows);
-        first = known.seriesCount;
+    source.withIndex(
+        index -> {
+          int first = 0;
+          if (known != null && index.seriesCount() - known.seriesCount <= NEW_SERIES_MAX) {
+            into.set(known.rows);
+            first = known.seriesCount;
+          }
+          if (first < index.seriesCount()) {
+            keyed.selector().forEachFrom(first, index, session.budget(), into);
+            entries.put(key, new Matches(into.toArray(), index.seriesCount()));
+          }
+        });
+  }
+
+  /**
+   * Searches an index for names, unless it has no new metric since the last search with that key.
+   */
+  List<String> names(
+      ReadSource source,
+      SeriesIndex index,
+      Object selector,
+      Function<SeriesIndex, List<String>> search) {
+    Key key = new Key(selector, ServiceScope.ALL, IndexVersion.of(source));
+    Names known = names.getIfPresent(key);
+    int metricCount = index.partCount(PartKind.METRIC);
+    if (known == null || known.metricCount != metricCount) {
+      known = new Names(search.apply(index), metricCount);
+      // Copies exist for one query only.
+      if (!(source instanceof CopiedSource)) {
+        names.put(key, known);
       }
-      if (first < index.seriesCount()) {
-        keyed.selector().forEachFrom(first, index, session.budget(), into);
-        entries.put(key, new Matches(into.toArray(), index.seriesCount()));
-      }
-    });
+    }
+    return known.names;
   }
 }

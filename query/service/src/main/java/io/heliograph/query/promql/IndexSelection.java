@@ -69,6 +69,10 @@ final class IndexSelection implements SeriesSelector {
   public void forEachFrom(int first, SeriesIndex index, SearchBudget budget, IntConsumer visitor) {
     try (IndexLabels labels = new IndexLabels(index, budget)) {
       MetricMatcher.InIndex names = metrics.in(labels);
+      int[] added = first == 0 ? new int[0] : namedFrom(first, index, names);
+      if (first > 0 && added.length == 0) {
+        return;
+      }
       LabelCondition[] ofSeries = resolve(onSeries, labels);
       LabelCondition[] ofNumbers = resolve(onParts, labels);
       List<RequiredParts> required = new ArrayList<>(List.of(names));
@@ -78,26 +82,33 @@ final class IndexSelection implements SeriesSelector {
         Collections.addAll(required, ofNumbers);
       }
       CandidateSeries.Found candidates =
-          first == 0 ? narrow(required, labels) : allFrom(first, index);
+          first == 0
+              ? narrow(required, labels)
+              : new CandidateSeries.Found(added.length, IntStream.of(added));
       Stream.of(ofSeries).forEach(condition -> condition.expect(candidates.count()));
       candidates
           .series()
-          .forEach(series -> {
-            labels.step();
-            MetricMatch metric = names.ofSeries(series);
-            if (metric.isWanted()
-                && matchesAll(ofSeries, series)
-                && (!metric.isOfNumbers() || matchesAll(ofNumbers, series))) {
-              visitor.accept(series);
-            }
-          });
+          .forEach(
+              series -> {
+                labels.step();
+                MetricMatch metric = names.ofSeries(series);
+                if (metric.isWanted()
+                    && matchesAll(ofSeries, series)
+                    && (!metric.isOfNumbers() || matchesAll(ofNumbers, series))) {
+                  visitor.accept(series);
+                }
+              });
     }
   }
 
-  private static CandidateSeries.Found allFrom(int first, SeriesIndex index) {
-    return new CandidateSeries.Found(
-        index.seriesCount() - first,
-        IntStream.range(first, index.seriesCount()).filter(index::isDefined));
+  /**
+   * A new pod adds hundreds of series, but few of one metric. If all counted as candidates, each
+   * rule would prepare for many tests by reading its labels of all pods.
+   */
+  private static int[] namedFrom(int first, SeriesIndex index, MetricMatcher.InIndex names) {
+    return IntStream.range(first, index.seriesCount())
+        .filter(series -> index.isDefined(series) && names.ofSeries(series).isWanted())
+        .toArray();
   }
 
   private static LabelCondition[] resolve(List<ValueMatcher> matchers, IndexLabels labels) {

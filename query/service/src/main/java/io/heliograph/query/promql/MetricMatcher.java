@@ -5,11 +5,12 @@ import io.heliograph.metricstore.index.PartKind;
 import io.heliograph.metricstore.index.PartSet;
 import io.heliograph.metricstore.index.SeriesIndex;
 import io.heliograph.metricstore.index.SeriesTerm;
-import io.heliograph.metricstore.read.SeriesScan;
 import io.heliograph.metricstore.series.Metric;
 import io.heliograph.metricstore.series.OtlpBytes;
 import io.heliograph.metricstore.series.SeriesParts;
 import io.heliograph.storage.attribute.ValueType;
+import io.heliograph.storage.budget.SearchBudget;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -67,14 +68,14 @@ final class MetricMatcher {
     return new InIndex(labels);
   }
 
-  /** Records the matching metrics as read, even if none of their series is selected. */
-  void noteRead(SeriesScan scan) {
-    IndexLabels.forEach(
-        scan,
-        (_, labels) -> {
-          InIndex metrics = in(labels);
-          metrics.forEach(ordinal -> scan.noteRead(metrics.get(ordinal).metric().name()));
-        });
+  /** The OTLP names of the matching metrics, even if the caller sees none of their series. */
+  List<String> names(SeriesIndex index, SearchBudget budget) {
+    try (IndexLabels labels = new IndexLabels(index, budget)) {
+      InIndex metrics = in(labels);
+      List<String> names = new ArrayList<>();
+      metrics.forEach(ordinal -> names.add(metrics.get(ordinal).metric().name()));
+      return names;
+    }
   }
 
   private MetricMatch match(Metric metric) {

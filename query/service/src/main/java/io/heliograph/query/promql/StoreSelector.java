@@ -103,8 +103,7 @@ final class StoreSelector {
 
   /** False only if the selector lists its metric names, and none can be a span metric. */
   boolean mayMatchSpanMetrics() {
-    return matchers.stream()
-        .filter(matcher -> matcher.name().equals(Labels.METRIC_NAME))
+    return nameMatchers().stream()
         .flatMap(matcher -> matcher.texts().stream())
         .allMatch(
             texts -> texts.stream().anyMatch(name -> name.startsWith(SpanShares.NAME_PREFIX)));
@@ -118,18 +117,23 @@ final class StoreSelector {
         scan,
         (_, labels) -> {
           MetricMatcher.InIndex metrics = matcher.in(labels);
-          metrics.forEach(ordinal -> {
-            String name = metrics.get(ordinal).metric().name();
-            if (!found.contains(name) && labels.index().hasPart(PartKind.METRIC, ordinal)) {
-              found.add(name);
-            }
-          });
+          metrics.forEach(
+              ordinal -> {
+                String name = metrics.get(ordinal).metric().name();
+                if (!found.contains(name) && labels.index().hasPart(PartKind.METRIC, ordinal)) {
+                  found.add(name);
+                }
+              });
         });
     return List.copyOf(found);
   }
 
   List<LabelMatcher> matchers() {
     return matchers;
+  }
+
+  List<LabelMatcher> nameMatchers() {
+    return matchers.stream().filter(matcher -> matcher.name().equals(Labels.METRIC_NAME)).toList();
   }
 
   /** Whether the selector names its metrics, rather than selecting by other labels alone. */

@@ -104,11 +104,12 @@ final class StoreSeries implements SeriesSource {
       read(scan, selector, range, steps, batches);
       if (selector.wantsTargetInfo()) {
         new TargetInfo(scan, selector, range)
-            .forEach(series -> {
-              SeriesBatch<StoredSeries> batch = batches.get();
-              batch.add(series);
-              batch.merge();
-            });
+            .forEach(
+                series -> {
+                  SeriesBatch<StoredSeries> batch = batches.get();
+                  batch.add(series);
+                  batch.merge();
+                });
       }
 
       warn(scan.statistics().warnings());
@@ -120,7 +121,8 @@ final class StoreSeries implements SeriesSource {
     selector.warnOfLimits(scan);
     IndexSelection selection = selector.series();
     if (selector.namesMetrics()) {
-      selection.metrics().noteRead(scan);
+      scan.noteRead(
+          selector.nameMatchers(), index -> selection.metrics().names(index, scan.budget()));
     }
     SeriesGroups groups =
         SeriesGroups.select(

@@ -62,6 +62,56 @@ class SelectionCostTest {
   }
 
   @Test
+  void newPod_costsARuleTheSameAmongFiveTimesThePods() {
+    assertThat(costOfNewPod(1_000)).isEqualTo(costOfNewPod(200));
+  }
+
+  private long costOfNewPod(int pods) {
+    try (MetricQueries cluster = cluster(pods, true, false)) {
+      for (int i = 0; i < 400; i++) {
+        cluster.send(
+            attributes("k8s.pod", "new"),
+            gauge(i == 0 ? "cpu" : "memory", point(0, 0, 1, "pool", "pool-" + i)));
+      }
+      SeriesSelector selection =
+          new StoreSelector(Parser.parseSelector("cpu{k8s_pod=~'ne.*'}").matchers()).series();
+      List<Integer> found = new ArrayList<>();
+      calls = 0;
+      try (SeriesScan scan = scan(cluster)) {
+        scan.forEachSource(
+            source ->
+                source.withIndex(
+                    index ->
+                        selection.forEachFrom(
+                            2 * pods,
+                            counting(SeriesIndex.class, index),
+                            scan.budget(),
+                            found::add)));
+      }
+      assertThat(found).hasSize(1);
+      return calls;
+    }
+  }
+
+  @Test
+  void metricNames_areSearchedAgain_onlyAfterANewMetric() {
+    try (MetricQueries cluster = cluster(1, true, false)) {
+      for (String metric : List.of("cpu", "memory", "cpu", "disk", "disk")) {
+        cluster.send(attributes("k8s.pod", "of-" + metric), gauge(metric, point(0, 0, 1)));
+        try (SeriesScan scan = scan(cluster)) {
+          scan.noteRead(
+              "a selector",
+              _ -> {
+                calls++;
+                return List.of();
+              });
+        }
+      }
+      assertThat(calls).isEqualTo(2);
+    }
+  }
+
+  @Test
   void workingMemory_isChargedAndReleased() {
     try (MetricQueries cluster = cluster(500, false, false);
         SeriesScan scan = scan(cluster)) {
@@ -107,10 +157,12 @@ class SelectionCostTest {
       SeriesScan scan, String selector, SearchBudget budget, Consumer<SeriesIndex> sink) {
     SeriesSelector selection =
         new StoreSelector(Parser.parseSelector(selector).matchers()).series();
-    scan.forEachSource(source ->
-        source.withIndex(index ->
-            selection.forEach(
-                counting(SeriesIndex.class, index), budget, _ -> sink.accept(index))));
+    scan.forEachSource(
+        source ->
+            source.withIndex(
+                index ->
+                    selection.forEach(
+                        counting(SeriesIndex.class, index), budget, _ -> sink.accept(index))));
   }
 
   private <T> T counting(Class<T> type, Object target) {
