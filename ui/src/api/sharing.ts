@@ -2,6 +2,8 @@ import type { HttpClient } from "./http";
 
 /** Allows the states that the server computes in the background. Other responses are at most one period old. */
 const MAX_AGE_SECONDS = 40;
+/** An SLO is evaluated again at once when its alert fires or resolves. */
+const SLO_MAX_AGE_SECONDS = 130;
 const PERIOD_NANOS = 10_000_000_000n;
 
 /** The request fields that follow the viewer's clock. */
@@ -16,15 +18,15 @@ interface Timed {
  * requests, so ranges are widened: viewers at 12:00:03 and 12:00:08 both request the time 12:00:10.
  */
 export function sharing(http: HttpClient): HttpClient {
-  const client = allowingAge(http);
   const call: HttpClient["call"] = (method, request, signal) =>
-    client.call(method, rounded(request as Timed) as typeof request, signal);
-  return Object.create(client, { call: { value: call } });
+    allowingAge(http, method).call(method, rounded(request as Timed) as typeof request, signal);
+  return Object.create(allowingAge(http), { call: { value: call } });
 }
 
-/** A client that accepts recent results of single services and SLOs.  */
-export function allowingAge(http: HttpClient): HttpClient {
-  return Object.create(http, { maxAgeSeconds: { value: MAX_AGE_SECONDS } });
+/** A client that accepts recent results of single services and SLOs. */
+export function allowingAge(http: HttpClient, method?: string): HttpClient {
+  const value = method === "SloService/ListSlos" ? SLO_MAX_AGE_SECONDS : MAX_AGE_SECONDS;
+  return Object.create(http, { maxAgeSeconds: { value } });
 }
 
 function rounded(request: Timed): Timed {

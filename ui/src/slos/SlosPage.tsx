@@ -36,7 +36,7 @@ export function SlosPage() {
     // The request has the time of the load, or a shared response could lack an SLO that was just saved.
     queryFn: ({ signal }) =>
       rangeText.to === "now"
-        ? listSlos(allowingAge(http), unixNanosOfMillis(Date.now()), signal)
+        ? listSlos(allowingAge(http, "SloService/ListSlos"), unixNanosOfMillis(Date.now()), signal)
         : listSlos(http, range.end, signal),
     placeholderData: keepPreviousData,
     refetchInterval: ({ state }) =>
@@ -83,6 +83,7 @@ export function SlosPage() {
       </div>
       <StatusBar keys={ROW_KEYS}>
         <span>Any sampled requests are weighted</span>
+        {rangeText.to === "now" && <span>With over 20 SLOs, results can be two minutes old</span>}
       </StatusBar>
       <Suspense>
         {search.dialog === "import" && <ImportDialog close={close} />}

@@ -22,13 +22,20 @@ final class RecentResults<T> {
    */
   private static final int ON_DEMAND_SLOS_MAX = 20;
 
-  private static final Duration AGE_MAX = Duration.ofSeconds(30);
+  /** Younger results would save too little. */
+  static final Duration AGE_MIN = Duration.ofSeconds(30);
+
+  /**
+   * A status takes about 20 queries, so a busy server may not finish 300 within {@link #AGE_MIN}.
+   */
+  private static final Duration AGE_MAX = Duration.ofMinutes(2);
+
   private static final int ENTRIES_MAX = 5_000;
 
   /** Guarded by its monitor, so concurrent requests wait for one evaluation. */
   private static final class Entry<T> {
     @Nullable T result;
-    long period = Long.MIN_VALUE;
+    long unixMillis = Long.MIN_VALUE / 2;
   }
 
   private final Cache<Object, Entry<T>> entries =
@@ -45,24 +52,30 @@ final class RecentResults<T> {
    */
   static boolean applies(Duration allowedAge, int tenantSlos, long unixMillis, long nowUnixMillis) {
     return tenantSlos > ON_DEMAND_SLOS_MAX
-        && allowedAge.compareTo(AGE_MAX) >= 0
-        && nowUnixMillis - unixMillis < AGE_MAX.toMillis();
+        && allowedAge.compareTo(AGE_MIN) >= 0
+        && nowUnixMillis - unixMillis < AGE_MIN.toMillis();
   }
 
   /**
    * @param key has all inputs except the time and the data
    * @param isComplete called after an evaluation. A result with a warning is not shared
    */
-  T get(Object key, long unixMillis, Supplier<T> evaluation, BooleanSupplier isComplete) {
+  T get(
+      Object key,
+      long unixMillis,
+      Duration allowedAge,
+      Supplier<T> evaluation,
+      BooleanSupplier isComplete) {
+    long ageMillis = Math.clamp(allowedAge.toMillis(), AGE_MIN.toMillis(), AGE_MAX.toMillis());
     long phase = Hashing.murmur3_32_fixed().hashInt(key.hashCode()).padToLong();
-    long period = (unixMillis + phase) / AGE_MAX.toMillis();
+    long periodStart = unixMillis - (unixMillis + phase) % ageMillis;
     Entry<T> entry = entries.asMap().computeIfAbsent(key, _ -> new Entry<>());
     synchronized (entry) {
       // A request that started later may already have stored the next period's result.
-      if (entry.period != period && entry.period != period + 1) {
+      if (entry.unixMillis < periodStart || entry.unixMillis >= periodStart + 2 * ageMillis) {
         T result = evaluation.get();
         entry.result = isComplete.getAsBoolean() ? result : null;
-        entry.period = period;
+        entry.unixMillis = unixMillis;
         return result;
       }
       if (entry.result != null) {

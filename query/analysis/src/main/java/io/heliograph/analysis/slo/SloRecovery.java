@@ -1,5 +1,6 @@
 package io.heliograph.analysis.slo;
 
+import com.google.common.collect.MapMaker;
 import io.grpc.StatusRuntimeException;
 import io.heliograph.analysis.slo.objective.BurnRules;
 import io.heliograph.analysis.slo.objective.Objective;
@@ -9,24 +10,33 @@ import io.heliograph.base.file.CapacityExceededException;
 import io.heliograph.promql.evaluation.EvaluationException;
 import io.heliograph.query.alert.AlertDocuments;
 import io.heliograph.query.call.Call;
-import io.heliograph.query.call.CallScope;
 import io.heliograph.query.detection.RecoveryCheck;
 import io.heliograph.query.document.MessageDocuments;
 import io.heliograph.query.feature.QueryContext;
 import io.heliograph.query.team.Teams;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 
 /** Finds the alerts of SLOs that have stopped burning their budgets. Thread-safe. */
 public final class SloRecovery implements RecoveryCheck {
+
+  private static final Map<QueryContext, SloRecovery> BY_CONTEXT =
+      new MapMaker().weakKeys().weakValues().makeMap();
 
   private final QueryContext context;
   private final Teams teams;
   private final MessageDocuments<Slo> documents;
   private final RecentResults<Boolean> recent = new RecentResults<>();
 
-  public SloRecovery(QueryContext context) {
+  /** The lists of incidents and of states share a server's results. */
+  public static SloRecovery of(QueryContext context) {
+    return BY_CONTEXT.computeIfAbsent(context, SloRecovery::new);
+  }
+
+  private SloRecovery(QueryContext context) {
     this.context = context;
     this.teams = new Teams(context.documents());
     this.documents =
@@ -43,11 +53,12 @@ public final class SloRecovery implements RecoveryCheck {
       return BurnRules.sloOf(rule)
           .map(name -> documents.all(call.tenant()).get(name))
           .filter(slo -> ScopedSlos.isVisible(slo, call.scope().services()))
-          .filter(slo ->
-              isCalm(
-                  teams.restrict(call, slo.getTeam()),
-                  Objective.of(slo),
-                  unixNanos / EventQueries.NANOS_PER_MILLI))
+          .filter(
+              slo ->
+                  isCalm(
+                      teams.restrict(call, slo.getTeam()),
+                      Objective.of(slo),
+                      unixNanos / EventQueries.NANOS_PER_MILLI))
           .isPresent();
     } catch (SearchBudgetExceededException
         | IllegalArgumentException
@@ -63,12 +74,12 @@ public final class SloRecovery implements RecoveryCheck {
     EventQueries queries = EventQueries.of(objective, context.promql(), context.traceql(), call);
     long end = Math.min(unixMillis, context.clock().millis() - objective.delay().toMillis());
     Supplier<Boolean> check = () -> CalmPeriod.before(end, queries, objective.budget()).isPresent();
+    // Each page polls the open incidents, and a recovery takes at least a minute to prove.
+    Duration age = call.mayUseCache() ? RecentResults.AGE_MIN : Duration.ZERO;
     return RecentResults.applies(
-            CallScope.maxAge(),
-            documents.all(call.tenant()).size(),
-            unixMillis,
-            context.clock().millis())
-        ? recent.get(List.of(call.scope(), objective.slo()), unixMillis, check, queries::isComplete)
+            age, documents.all(call.tenant()).size(), unixMillis, context.clock().millis())
+        ? recent.get(
+            List.of(call.scope(), objective.slo()), unixMillis, age, check, queries::isComplete)
         : check.get();
   }
 }

@@ -22,6 +22,7 @@ import io.heliograph.query.cache.CachedTraceql;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
+import io.heliograph.query.call.CallScope;
 import io.heliograph.query.detection.IncidentStates;
 import io.heliograph.query.team.Teams;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
@@ -88,6 +89,7 @@ final class SloReports {
             recent.get(
                 key,
                 end,
+                CallScope.maxAge(),
                 () -> evaluation(objective, queries, end).status(name, isFiring),
                 queries::isComplete);
         warnings.addAll(queries.warnings());

@@ -54,7 +54,7 @@ public final class StateApi implements BindableService {
             context.detection(),
             histories);
     this.detection = context.detection();
-    this.slos = new SloRecovery(context);
+    this.slos = SloRecovery.of(context);
     this.teams = new Teams(context.documents());
     this.status = context.status();
     this.calls = context.calls();
@@ -171,9 +171,10 @@ public final class StateApi implements BindableService {
             rule -> slos.isRecovering(call, rule, time),
             (rule, service) -> teams.mayAffect(call.tenant(), rule, service, names));
     incidents.stream()
-        .filter(one ->
-            environment.isEmpty()
-                || IncidentStates.environment(one).or(() -> environment).equals(environment))
+        .filter(
+            one ->
+                environment.isEmpty()
+                    || IncidentStates.environment(one).or(() -> environment).equals(environment))
         .sorted(Comparator.comparingLong(Incident::getStartUnixNano).thenComparing(Incident::getId))
         .forEach(symptoms::add);
     return symptoms;

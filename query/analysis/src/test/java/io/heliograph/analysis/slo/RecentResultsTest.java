@@ -7,12 +7,14 @@ import org.junit.jupiter.api.Test;
 
 class RecentResultsTest {
   private final RecentResults<Long> recent = new RecentResults<>();
+  private Duration allowedAge = Duration.ofSeconds(30);
   private int evaluations;
 
   private long get(int slo, long time, boolean isComplete) {
     return recent.get(
         slo,
         time,
+        allowedAge,
         () -> {
           evaluations++;
           return time;
@@ -46,5 +48,21 @@ class RecentResultsTest {
     assertThat(RecentResults.applies(age, 300, 1_000, 61_000)).isFalse();
     assertThat(RecentResults.applies(age, 20, 60_000, 61_000)).isFalse();
     assertThat(RecentResults.applies(Duration.ZERO, 300, 60_000, 61_000)).isFalse();
+  }
+
+  @Test
+  void longer_age_saves_evaluations_but_does_not_serve_a_request_for_a_shorter_one() {
+    allowedAge = Duration.ofHours(1);
+    for (long time = 0; time <= 120_000; time += 1_000) {
+      for (int slo = 0; slo < 300; slo++) {
+        var _ = get(slo, time, true);
+      }
+    }
+    assertThat(evaluations).isEqualTo(600);
+
+    allowedAge = Duration.ofSeconds(30);
+    for (int slo = 0; slo < 300; slo++) {
+      assertThat(get(slo, 120_000, true)).isGreaterThan(90_000);
+    }
   }
 }

@@ -27,6 +27,7 @@ import io.heliograph.ingestlog.Signal;
 import io.heliograph.query.QueryFixture;
 import io.heliograph.query.ShardedFixture;
 import io.heliograph.query.Telemetry;
+import io.heliograph.query.cache.ResultCacheStatistics;
 import io.heliograph.query.call.Call;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
@@ -39,6 +40,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -102,12 +104,13 @@ class StateApiTest {
         .listStates(request.build())
         .getStatesList()
         .stream()
-        .map(one ->
-            "%s %s %s"
-                .formatted(
-                    one.getNode().getName(),
-                    one.getState().name().substring("STATE_".length()),
-                    one.getIncidentIdsList()))
+        .map(
+            one ->
+                "%s %s %s"
+                    .formatted(
+                        one.getNode().getName(),
+                        one.getState().name().substring("STATE_".length()),
+                        one.getIncidentIdsList()))
         .toList();
   }
 
@@ -302,18 +305,7 @@ class StateApiTest {
     }
     cluster.send(0, Signal.METRICS, QueryFixture.TENANT, gauges.build());
     cluster.tick();
-    var _ =
-        front
-            .stub(DocumentServiceGrpc.DocumentServiceBlockingStub.class)
-            .putDocument(
-                PutDocumentRequest.newBuilder()
-                    .setKey(DocumentKey.newBuilder().setKind("slo").setName("fresh"))
-                    .setJson(
-                        """
-                        {"title": "Fresh", "targetPercent": 99, "window": {"duration": "1d"},
-                         "ratio": {"bad": "bad", "total": "total", "sampled": true}}
-                        """)
-                    .build());
+    putSlo("fresh");
     fire(
         "slo",
         FiredRule.newBuilder()
@@ -326,15 +318,41 @@ class StateApiTest {
     assertThat(slo(8).getBurnReason())
         .contains(
             "fallen to 0.2× in the last 2 min", "warning condition holds: over 75 % of the budget");
+
+    // Among many SLOs, all lists of incidents and states share one check.
+    front.server.detection.now = front.clock.instant();
+    IntStream.range(0, 20).forEach(i -> putSlo("other-" + i));
+    assertThat(states(at(0).setService("quotes"))).containsExactly("quotes NORMAL []");
+    ResultCacheStatistics lookups = front.cacheStatistics();
+    assertThat(firstIncident().getState()).isEqualTo(Incident.State.STATE_RECOVERING);
+    assertThat(front.cacheStatistics()).isEqualTo(lookups);
+  }
+
+  private void putSlo(String name) {
+    var _ =
+        front
+            .stub(DocumentServiceGrpc.DocumentServiceBlockingStub.class)
+            .putDocument(
+                PutDocumentRequest.newBuilder()
+                    .setKey(DocumentKey.newBuilder().setKind("slo").setName(name))
+                    .setJson(
+                        """
+    {"title": "Fresh", "targetPercent": 99, "window": {"duration": "1d"},
+     "ratio": {"bad": "bad", "total": "total", "sampled": true}}
+    """)
+                    .build());
+  }
+
+  private Incident firstIncident() {
+    return front
+        .stub(DetectionServiceGrpc.DetectionServiceBlockingStub.class)
+        .listIncidents(ListIncidentsRequest.getDefaultInstance())
+        .getIncidents(0);
   }
 
   private List<String> views(int minute) {
     front.server.detection.now = Instant.EPOCH.plusNanos(minute(minute));
-    Incident incident =
-        front
-            .stub(DetectionServiceGrpc.DetectionServiceBlockingStub.class)
-            .listIncidents(ListIncidentsRequest.getDefaultInstance())
-            .getIncidents(0);
+    Incident incident = firstIncident();
     return List.of(
         slo(minute).getBurn().name(),
         incident.getState().name(),
