@@ -12,11 +12,12 @@ import io.heliograph.api.v1.SubjectStateOrBuilder;
 import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.query.detection.IncidentStates;
 import io.heliograph.tracestore.red.GraphNode;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -47,7 +48,9 @@ final class IncidentSymptoms {
   private record Reported(Symptom symptom, Predicate<String> countsIn) {}
 
   private final ListMultimap<Subject, Reported> symptoms = ArrayListMultimap.create();
-  private final List<Incident> recent = new ArrayList<>();
+  private final NavigableSet<Long> alertStarts = new TreeSet<>();
+  private final NavigableSet<Long> anomalyStarts = new TreeSet<>();
+  private final NavigableSet<Long> anomalyEnds = new TreeSet<>();
   private final long time;
   private final ServiceNames names;
   private final Environments environments;
@@ -74,9 +77,12 @@ final class IncidentSymptoms {
     if (!isRecent(incident.getStartUnixNano(), IncidentStates.end(incident))) {
       return;
     }
-    recent.add(incident);
     if (incident.hasRule()) {
+      alertStarts.add(incident.getStartUnixNano());
       addAlert(incident);
+    } else {
+      anomalyStarts.add(incident.getStartUnixNano());
+      anomalyEnds.add(IncidentStates.end(incident));
     }
     incident.getFindingsList().forEach(finding -> addFinding(incident, finding));
     if (incident.getFindingsCount() > 0) {
@@ -166,10 +172,11 @@ final class IncidentSymptoms {
 
   private boolean hasFinding(Incident incident, Subject subject) {
     return incident.getFindingsList().stream()
-        .anyMatch(one ->
-            subject.node().isService()
-                ? names.selects(one.getService(), subject.node().name())
-                : callees(one).contains(subject));
+        .anyMatch(
+            one ->
+                subject.node().isService()
+                    ? names.selects(one.getService(), subject.node().name())
+                    : callees(one).contains(subject));
   }
 
   private Reported reported(Incident incident, String service, Symptom symptom) {
@@ -187,13 +194,15 @@ final class IncidentSymptoms {
    */
   long since(SubjectStateOrBuilder state) {
     long own = state.getSinceUnixNano();
-    return recent.stream()
-        .filter(one -> one.hasRule() == (state.getState() == State.STATE_ALERTING))
-        .map(one ->
-            state.getState() == State.STATE_RECOVERED
-                ? IncidentStates.end(one)
-                : one.getStartUnixNano())
-        .filter(other -> other <= time && Math.abs(other - own) <= WorkSteps.MINUTE)
+    NavigableSet<Long> moments =
+        switch (state.getState()) {
+          case STATE_ALERTING -> alertStarts;
+          case STATE_RECOVERED -> anomalyEnds.headSet(time, true);
+          default -> anomalyStarts;
+        };
+    return Stream.concat(
+            Stream.ofNullable(moments.floor(own)), Stream.ofNullable(moments.ceiling(own)))
+        .filter(other -> Math.abs(other - own) <= WorkSteps.MINUTE)
         .min(Comparator.comparingLong(other -> Math.abs(other - own)))
         .orElse(own);
   }

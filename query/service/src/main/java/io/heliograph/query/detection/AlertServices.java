@@ -1,10 +1,14 @@
 package io.heliograph.query.detection;
 
+import com.google.common.collect.ImmutableSetMultimap;
+import com.google.common.collect.MapMaker;
+import com.google.common.collect.SetMultimap;
 import io.heliograph.api.v1.FiredRule;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.base.tenant.ServiceNames;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -37,6 +41,10 @@ public final class AlertServices {
   private static final Pattern MATCHER =
       Pattern.compile("(?<![\\w.])([\\w.]++)\\s*=\\s*\"([^\"\\\\]+)\"");
 
+  /** By the identity of a query. Each list of incidents asks for several labels of each alert. */
+  private static final Map<String, SetMultimap<String, String>> SELECTED =
+      new MapMaker().weakKeys().makeMap();
+
   private AlertServices() {}
 
   /** The service of an incident's rule. A namesake that appeared after it fired does not count. */
@@ -66,14 +74,15 @@ public final class AlertServices {
   /** A sum by service of {@code service="shop/api"} has only the label {@code service="api"}. */
   private static Optional<String> namespace(FiredRule rule, String name) {
     return value(rule, NAMESPACE_LABELS)
-        .or(() ->
-            selected(rule.getExpression(), SERVICE_LABELS)
-                .or(() -> value(rule, List.of("job")))
-                .stream()
-                .flatMap(text -> ServiceId.ofQualified(text).stream())
-                .filter(id -> id.name().equals(name))
-                .map(ServiceId::namespace)
-                .findFirst());
+        .or(
+            () ->
+                selected(rule.getExpression(), SERVICE_LABELS)
+                    .or(() -> value(rule, List.of("job")))
+                    .stream()
+                    .flatMap(text -> ServiceId.ofQualified(text).stream())
+                    .filter(id -> id.name().equals(name))
+                    .map(ServiceId::namespace)
+                    .findFirst());
   }
 
   private static String ofJob(String job, ServiceNames names) {
@@ -105,14 +114,18 @@ public final class AlertServices {
   }
 
   private static Optional<String> selected(String query, List<String> names) {
+    SetMultimap<String, String> selected =
+        SELECTED.computeIfAbsent(
+            query,
+            _ ->
+                MATCHER
+                    .matcher(query)
+                    .results()
+                    .collect(
+                        ImmutableSetMultimap.toImmutableSetMultimap(
+                            match -> match.group(1), match -> match.group(2))));
     List<String> values =
-        MATCHER
-            .matcher(query)
-            .results()
-            .filter(match -> names.contains(match.group(1)))
-            .map(match -> match.group(2))
-            .distinct()
-            .toList();
+        names.stream().flatMap(name -> selected.get(name).stream()).distinct().toList();
     return values.size() == 1 ? Optional.of(values.getFirst()) : Optional.empty();
   }
 }
