@@ -14,6 +14,7 @@ import java.util.ArrayDeque;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
@@ -59,8 +60,8 @@ final class GroupAgent implements AutoCloseable {
   private final Queue<Due> queue = new ArrayDeque<>();
   private final Thread thread;
 
-  /** Whether the first evaluation runs immediately instead of at the next scheduled time. */
-  private final boolean isEager;
+  /** The time until an evaluation ahead of the schedule; empty if there is none. */
+  private final Optional<Duration> firstDelay;
 
   /** Whether the last evaluation skipped rules because a store lags. Confined to the thread. */
   private boolean isLagging;
@@ -73,13 +74,13 @@ final class GroupAgent implements AutoCloseable {
       RulePorts ports,
       RuleCounts counts,
       LimitedGroups limited,
-      boolean isEager) {
+      Optional<Duration> firstDelay) {
     this.limited = limited;
     this.evaluation = evaluation;
     this.schedule = Schedule.of(evaluation.group());
     this.ports = ports;
     this.counts = counts;
-    this.isEager = isEager;
+    this.firstDelay = firstDelay;
     this.thread =
         Thread.ofVirtual().name("rules-" + evaluation.group().name()).unstarted(this::run);
   }
@@ -88,16 +89,15 @@ final class GroupAgent implements AutoCloseable {
    * Starts the thread.
    *
    * @param limited shared by the tenant's groups
-   * @param isEager whether to run the first evaluation immediately, because a user is waiting for
-   *     it
+   * @param firstDelay the longest time until the first evaluation, if a user is waiting for it
    */
   static GroupAgent start(
       GroupEvaluation evaluation,
       RulePorts ports,
       RuleCounts counts,
       LimitedGroups limited,
-      boolean isEager) {
-    GroupAgent agent = new GroupAgent(evaluation, ports, counts, limited, isEager);
+      Optional<Duration> firstDelay) {
+    GroupAgent agent = new GroupAgent(evaluation, ports, counts, limited, firstDelay);
     agent.thread.start();
     return agent;
   }
@@ -111,8 +111,10 @@ final class GroupAgent implements AutoCloseable {
     try {
       long start = ports.clock().millis();
       accountedUnixMillis = schedule.atOrBefore(start);
-      if (isEager) {
-        evaluate(due(start));
+      long delayMillis = firstDelay.map(Duration::toMillis).orElse(Long.MAX_VALUE);
+      if (delayMillis < schedule.following(accountedUnixMillis, start) - start
+          && !closing.await(delayMillis, MILLISECONDS)) {
+        evaluate(due(start + delayMillis));
       }
       while (true) {
         while (!queue.isEmpty()) {

@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
@@ -137,7 +138,7 @@ public final class RuleService implements AutoCloseable {
   }
 
   /**
-   * Replaces the user-created rules. New and changed rules are evaluated immediately.
+   * Replaces the user-created rules. New and changed rules do not wait for their schedules.
    *
    * @param isRunning whether user-created rules were loaded before, so that no state needs
    *     restoring
@@ -164,10 +165,11 @@ public final class RuleService implements AutoCloseable {
     userRules.stream()
         .filter(UserRule::isEvaluated)
         .map(UserRule::group)
-        .forEach(group -> {
-          userRuleKeys.add(group.key());
-          groups.add(group);
-        });
+        .forEach(
+            group -> {
+              userRuleKeys.add(group.key());
+              groups.add(group);
+            });
     Map<String, GroupAgent> earlier = new TreeMap<>(agents);
     Map<String, GroupAgent> next = new TreeMap<>();
     List<GroupEvaluation> changed = new ArrayList<>();
@@ -182,6 +184,11 @@ public final class RuleService implements AutoCloseable {
     }
     close(earlier.values());
     earlier.values().forEach(agent -> limited.remove(agent.evaluation().group()));
+    Map<String, Duration> firstDelays =
+        Schedule.firstDelays(
+            changed.stream()
+                .map(GroupEvaluation::group)
+                .filter(group -> userRuleKeys.contains(group.key())));
     for (GroupEvaluation evaluation : changed) {
       String key = evaluation.group().key();
       GroupAgent replaced = earlier.remove(key);
@@ -189,7 +196,9 @@ public final class RuleService implements AutoCloseable {
         evaluation.takeOver(replaced.evaluation());
       }
       next.put(
-          key, GroupAgent.start(evaluation, ports, counts, limited, userRuleKeys.contains(key)));
+          key,
+          GroupAgent.start(
+              evaluation, ports, counts, limited, Optional.ofNullable(firstDelays.get(key))));
     }
     earlier.values().forEach(this::abandon);
     agents = next;

@@ -2,7 +2,11 @@ package io.heliograph.alerting;
 
 import io.heliograph.alerting.rulefile.RuleGroup;
 import io.heliograph.promql.series.Labels;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * A group's evaluation times. They are stable across restarts, and offset within the interval so
@@ -12,6 +16,25 @@ import java.util.Map;
  * @param offset the offset from the multiples of the interval, in milliseconds
  */
 record Schedule(long interval, long offset) {
+
+  private static final int FIRST_EVALUATIONS_PER_SECOND = 20;
+
+  /**
+   * Spreads the evaluations that new groups get ahead of their schedules, shortest interval first.
+   * A start brings thousands. If all ran at once, the urgent ones would wait behind them.
+   *
+   * @return by the key of the group
+   */
+  static Map<String, Duration> firstDelays(Stream<RuleGroup> groups) {
+    Map<String, Duration> delays = new HashMap<>();
+    groups
+        .sorted(Comparator.comparing(RuleGroup::interval))
+        .forEachOrdered(
+            group ->
+                delays.put(
+                    group.key(), Duration.ofSeconds(delays.size() / FIRST_EVALUATIONS_PER_SECOND)));
+    return delays;
+  }
 
   static Schedule of(RuleGroup group) {
     long interval = group.interval().toMillis();

@@ -2,9 +2,17 @@ package io.heliograph.alerting;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.alerting.document.RuleDraft;
+import io.heliograph.alerting.document.UserRule;
+import io.heliograph.alerting.query.Language;
+import io.heliograph.alerting.query.StoreExpression;
 import io.heliograph.alerting.rulefile.RuleGroup;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ScheduleTest {
@@ -46,5 +54,28 @@ class ScheduleTest {
   private static Schedule schedule(String name) {
     return Schedule.of(
         new RuleGroup("f", name, Duration.ofMinutes(1), Duration.ZERO, 0, List.of()));
+  }
+
+  @Test
+  void firstEvaluations_areTwentyPerSecond_andStartWithTheShortestInterval() {
+    RuleDraft draft =
+        new RuleDraft(
+            "Up",
+            new StoreExpression(Language.PROMQL, "up", Optional.empty()),
+            Duration.ZERO,
+            new TreeMap<>(),
+            new TreeMap<>());
+    List<RuleGroup> groups =
+        IntStream.range(0, 200)
+            .mapToObj(i -> new UserRule.Placement("rule-" + i, "", Duration.ofSeconds(300 - i)))
+            .map(placement -> UserRule.of(draft, placement, false).group())
+            .toList();
+
+    Map<String, Duration> delays = Schedule.firstDelays(groups.stream());
+
+    assertThat(delays.values()).filteredOn(Duration::isZero).hasSize(20);
+    assertThat(delays)
+        .containsEntry(groups.getLast().key(), Duration.ZERO)
+        .containsEntry(groups.getFirst().key(), Duration.ofSeconds(9));
   }
 }

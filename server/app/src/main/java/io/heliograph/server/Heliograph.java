@@ -48,22 +48,31 @@ public final class Heliograph implements Runnable {
 
   /** Runs the server; returns only through {@link System#exit} or a signal. */
   public static void main(String[] arguments) {
+    // Rules can keep one virtual thread per core busy, and those are not preempted. Calls,
+    // heartbeats
+    // and notifications need further carriers. This must precede the first virtual thread.
+    System.getProperties()
+        .putIfAbsent(
+            "jdk.virtualThreadScheduler.parallelism",
+            Integer.toString(2 * Runtime.getRuntime().availableProcessors()));
     // gRPC and Lucene use JDK logging; route it through SLF4J for uniform format and filtering.
     SLF4JBridgeHandler.removeHandlersForRootLogger();
     SLF4JBridgeHandler.install();
     CommandLine command = new CommandLine(new Heliograph());
-    command.setParameterExceptionHandler((error, args) -> {
-      System.err.println("heliograph: " + error.getMessage());
-      return EXIT_USAGE;
-    });
-    command.setExecutionExceptionHandler((error, line, result) -> {
-      if (error instanceof ConfigException) {
-        System.err.println("heliograph: " + error.getMessage());
-      } else {
-        log.error("the server failed", error);
-      }
-      return EXIT_FAILED;
-    });
+    command.setParameterExceptionHandler(
+        (error, args) -> {
+          System.err.println("heliograph: " + error.getMessage());
+          return EXIT_USAGE;
+        });
+    command.setExecutionExceptionHandler(
+        (error, line, result) -> {
+          if (error instanceof ConfigException) {
+            System.err.println("heliograph: " + error.getMessage());
+          } else {
+            log.error("the server failed", error);
+          }
+          return EXIT_FAILED;
+        });
     int status = command.execute(arguments);
     if (status != EXIT_OK || command.isUsageHelpRequested() || command.isVersionHelpRequested()) {
       System.exit(status);
@@ -82,13 +91,14 @@ public final class Heliograph implements Runnable {
         .addShutdownHook(
             Thread.ofPlatform()
                 .name("stop")
-                .unstarted(() -> {
-                  warmUp.close();
-                  int status = stop(server);
-                  stopped.countDown();
-                  // The JVM would report the signal that ended it; a clean stop is a success.
-                  Runtime.getRuntime().halt(status);
-                }));
+                .unstarted(
+                    () -> {
+                      warmUp.close();
+                      int status = stop(server);
+                      stopped.countDown();
+                      // The JVM would report the signal that ended it; a clean stop is a success.
+                      Runtime.getRuntime().halt(status);
+                    }));
     warmUp.start(IdleMemory.start(server.columnCache()::sizeBytes)::release);
     try {
       stopped.await();

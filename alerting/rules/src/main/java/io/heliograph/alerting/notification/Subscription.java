@@ -79,13 +79,15 @@ final class Subscription implements MessageSource, IncidentComparison.Logs {
    */
   void succeed(Subscription previous) {
     if (previous.failure().isPresent() && lead() && previous.epoch == epoch) {
-      previous.logs.forEach((key, log) ->
-          sources
-              .find(key)
-              .ifPresent(source -> {
-                log(source).adoptResolutions(log);
-                compare(source);
-              }));
+      previous.logs.forEach(
+          (key, log) ->
+              sources
+                  .find(key)
+                  .ifPresent(
+                      source -> {
+                        log(source).adoptResolutions(log);
+                        compare(source);
+                      }));
     }
   }
 
@@ -139,12 +141,15 @@ final class Subscription implements MessageSource, IncidentComparison.Logs {
   }
 
   private boolean isRelevant(AlertSource source) {
+    if (source.incident() != null || logs.containsKey(source.key())) {
+      return true;
+    }
     for (AlertSource.ObservedAlert alert : source.alerts().values()) {
       if (receiver.route(alert.labels()).isPresent()) {
         return true;
       }
     }
-    return source.incident() != null || logs.containsKey(source.key());
+    return false;
   }
 
   /** Finds the groups that became due between evaluations. */
@@ -176,8 +181,11 @@ final class Subscription implements MessageSource, IncidentComparison.Logs {
             : new IncidentComparison(source.incident(), policy, this, sources.now())
                 .compare(source, role);
     compared
-        .map(status ->
-            needsOldLabels ? ReleasedIncidents.continued(status, sources.epochStartedAt()) : status)
+        .map(
+            status ->
+                needsOldLabels
+                    ? ReleasedIncidents.continued(status, sources.epochStartedAt())
+                    : status)
         .ifPresentOrElse(
             status -> groups.put(source, fingerprint, status),
             () -> groups.remove(source.key(), fingerprint));
@@ -259,14 +267,16 @@ final class Subscription implements MessageSource, IncidentComparison.Logs {
       }
       notification
           .bySource()
-          .forEach((key, alerts) ->
-              sources
-                  .find(key)
-                  .ifPresent(source -> {
-                    outcome.accept(log(source), alerts);
-                    // An alert may have left its group during the request.
-                    alerts.keySet().forEach(fingerprint -> compare(source, fingerprint));
-                  }));
+          .forEach(
+              (key, alerts) ->
+                  sources
+                      .find(key)
+                      .ifPresent(
+                          source -> {
+                            outcome.accept(log(source), alerts);
+                            // An alert may have left its group during the request.
+                            alerts.keySet().forEach(fingerprint -> compare(source, fingerprint));
+                          }));
       refresh(groupIds);
     }
   }

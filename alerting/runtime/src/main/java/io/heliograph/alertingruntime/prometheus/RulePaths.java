@@ -36,8 +36,8 @@ public final class RulePaths {
 
   /** Adds the routes to a server. */
   public void install(ServerBuilder builder) {
-    builder.route().get(API + "/rules").build(PrometheusCalls.service(this::groups));
-    builder.route().get(API + "/alerts").build(PrometheusCalls.service(this::alerts));
+    builder.route().get(API + "/rules").build(PrometheusCalls.blockingGet(this::groups));
+    builder.route().get(API + "/alerts").build(PrometheusCalls.blockingGet(this::alerts));
     builder.route().get(API + "/alertmanagers").build(PrometheusCalls.service(this::alertmanagers));
     builder.route().post(ROOT + "/-/reload").put(ROOT + "/-/reload").build(this::reload);
     builder.route().get("/graph").build(RulePaths::graph);
@@ -54,16 +54,17 @@ public final class RulePaths {
         RuleFilter.of(parameters).select(visibleGroups(context), RuleFilter.page(parameters));
     boolean hasAlerts = !excludesAlerts(parameters);
     RuleJson json = new RuleJson(rules.silences(CallBridge.tenant(context)));
-    return PrometheusCalls.object(out -> {
-      out.writeArrayFieldStart("groups");
-      for (GroupStatus group : selection.groups()) {
-        json.write(out, group, hasAlerts);
-      }
-      out.writeEndArray();
-      if (!selection.nextToken().isEmpty()) {
-        out.writeStringField("groupNextToken", selection.nextToken());
-      }
-    });
+    return PrometheusCalls.object(
+        out -> {
+          out.writeArrayFieldStart("groups");
+          for (GroupStatus group : selection.groups()) {
+            json.write(out, group, hasAlerts);
+          }
+          out.writeEndArray();
+          if (!selection.nextToken().isEmpty()) {
+            out.writeStringField("groupNextToken", selection.nextToken());
+          }
+        });
   }
 
   private static boolean excludesAlerts(PrometheusParameters parameters) {
@@ -84,10 +85,11 @@ public final class RulePaths {
             .flatMap(group -> group.rules().stream())
             .flatMap(rule -> rule.activeAlerts().stream())
             .toList();
-    return PrometheusCalls.object(out -> {
-      out.writeFieldName("alerts");
-      new RuleJson(rules.silences(CallBridge.tenant(context))).writeAlerts(out, alerts);
-    });
+    return PrometheusCalls.object(
+        out -> {
+          out.writeFieldName("alerts");
+          new RuleJson(rules.silences(CallBridge.tenant(context))).writeAlerts(out, alerts);
+        });
   }
 
   HttpResponse alertmanagers(ServiceRequestContext context, PrometheusParameters parameters) {

@@ -26,6 +26,7 @@ import io.heliograph.gateway.bridge.GrpcErrors;
 import io.heliograph.gateway.bridge.JsonResponseWriter;
 import io.heliograph.gateway.bridge.ResponseEnvelope;
 import io.heliograph.gateway.bridge.RetryAfter;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
@@ -59,14 +60,24 @@ public final class PrometheusCalls {
             ? HttpResponse.of(
                 request
                     .aggregate()
-                    .thenApply(body ->
-                        respond(
-                            path,
-                            context,
-                            QueryParams.fromQueryString(body.contentUtf8()).toBuilder()
-                                .add(context.queryParams())
-                                .build())))
+                    .thenApply(
+                        body ->
+                            respond(
+                                path,
+                                context,
+                                QueryParams.fromQueryString(body.contentUtf8()).toBuilder()
+                                    .add(context.queryParams())
+                                    .build())))
             : respond(path, context, context.queryParams());
+  }
+
+  /** Serves a GET whose handler would hold up the event loop, such as a list of 2,000 rules. */
+  public static HttpService blockingGet(Path path) {
+    return (context, _) ->
+        HttpResponse.of(
+            CompletableFuture.supplyAsync(
+                () -> respond(path, context, context.queryParams()),
+                task -> Thread.ofVirtual().name("call-list").start(task)));
   }
 
   private static HttpResponse respond(
