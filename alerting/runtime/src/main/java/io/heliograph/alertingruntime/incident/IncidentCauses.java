@@ -63,6 +63,16 @@ public final class IncidentCauses implements AutoCloseable {
   /** An analysis that failed is repeated after this time. */
   private static final Duration FAILURE_BACKOFF = Duration.ofMinutes(2);
 
+  /**
+   * With more alerts to analyse than this, each analysis of an alert is followed by a pause of 19
+   * times its duration. They usually share a cause, and the CPU is needed for the people who
+   * investigate it.
+   */
+  private static final int BACKLOG_MIN = 20;
+
+  private static final int BACKLOG_PAUSE_FACTOR = 19;
+  private static final Duration BACKLOG_PAUSE_MAX = Duration.ofMinutes(1);
+
   private static final int REMEMBERED_MAX = 10_000;
 
   /** Runs an analysis. */
@@ -112,6 +122,9 @@ public final class IncidentCauses implements AutoCloseable {
 
   /** The open incidents that have been analysed, by the same keys. */
   private volatile Map<Object, Incident> analysed = Map.of();
+
+  /** When each tenant's backlog of alerts may continue. Confined to the thread. */
+  private final Map<String, Long> pausedUntilNanos = new HashMap<>();
 
   private volatile long busyUntilNanos;
   private volatile boolean isClosed;
@@ -224,6 +237,7 @@ public final class IncidentCauses implements AutoCloseable {
       boolean hasAnalysed = false;
       if (!due.isEmpty()) {
         Job job = due.getFirst().job;
+        long startNanos = nanoTime.getAsLong();
         hasAnalysed =
             analyse(
                 job,
@@ -232,6 +246,7 @@ public final class IncidentCauses implements AutoCloseable {
                     .filter(one -> one.job.equals(job))
                     .map(one -> one.incident.getId())
                     .toList());
+        pauseIfBacklog(due, startNanos);
       }
       publish();
       return hasAnalysed;
@@ -242,33 +257,54 @@ public final class IncidentCauses implements AutoCloseable {
     }
   }
 
+  private void pauseIfBacklog(List<Due> due, long startNanos) {
+    String tenant = due.getFirst().job.tenant;
+    if (due.getFirst().incident.hasRule()
+        && due.stream().map(Due::job).filter(job -> job.tenant.equals(tenant)).distinct().count()
+            > BACKLOG_MIN) {
+      long now = nanoTime.getAsLong();
+      pausedUntilNanos.put(
+          tenant,
+          now + Math.min(BACKLOG_PAUSE_MAX.toNanos(), BACKLOG_PAUSE_FACTOR * (now - startNanos)));
+    }
+  }
+
   /**
-   * One fault can fire 1,000 alerts, whose analyses take an hour. So anomalies have priority, then
+   * One fault can fire 1,000 alerts, whose analyses take hours. So anomalies have priority, then
    * first analyses, then the newest.
    */
   private List<Due> due(Instant now) {
+    pausedUntilNanos.values().removeIf(end -> end - nanoTime.getAsLong() <= 0);
     return tenants()
-        .flatMap(tenant ->
-            incidents.stream(tenant)
-                .flatMap(incident ->
-                    CauseRequests.due(
-                        withoutObsoleteCause(tenant, incident),
-                        () -> incidents.stream(tenant),
-                        () -> analysis.names(tenant),
-                        now)
-                        .map(request ->
-                            new Due(
-                                new Job(tenant, request, DetectedCauses.expected(incident)),
-                                incident))
-                        .stream()))
-        .filter(due ->
-            !attempted
-                .asMap()
-                .getOrDefault(Map.entry(due.job, due.incident.getId()), now)
-                .isAfter(now))
-        .filter(due ->
-            !CauseUpdates.awaitsIndexing(due.incident.getRootCause())
-                || analysis.isIndexed(due.job.request))
+        .flatMap(
+            tenant ->
+                incidents.stream(tenant)
+                    .filter(
+                        incident -> !incident.hasRule() || !pausedUntilNanos.containsKey(tenant))
+                    .flatMap(
+                        incident ->
+                            CauseRequests.due(
+                                withoutObsoleteCause(tenant, incident),
+                                () -> incidents.stream(tenant),
+                                () -> analysis.names(tenant),
+                                now)
+                                .map(
+                                    request ->
+                                        new Due(
+                                            new Job(
+                                                tenant, request, DetectedCauses.expected(incident)),
+                                            incident))
+                                .stream()))
+        .filter(
+            due ->
+                !attempted
+                    .asMap()
+                    .getOrDefault(Map.entry(due.job, due.incident.getId()), now)
+                    .isAfter(now))
+        .filter(
+            due ->
+                !CauseUpdates.awaitsIndexing(due.incident.getRootCause())
+                    || analysis.isIndexed(due.job.request))
         .sorted(
             Comparator.comparing((Due due) -> due.incident.hasRule())
                 .thenComparing(due -> due.incident.hasRootCause())

@@ -175,11 +175,12 @@ class IncidentCausesTest {
             request -> (request.getRange().getEndUnixNano() - UnixNanos.of(START)) / 1_000_000_000)
         .containsExactly(0L, 120L, 600L, 1_200L);
     assertThat(requests)
-        .allSatisfy(request -> {
-          assertThat(request.getService()).isEqualTo("shop");
-          assertThat(request.getBaseline().getEndUnixNano())
-              .isLessThan(request.getRange().getStartUnixNano());
-        });
+        .allSatisfy(
+            request -> {
+              assertThat(request.getService()).isEqualTo("shop");
+              assertThat(request.getBaseline().getEndUnixNano())
+                  .isLessThan(request.getRange().getStartUnixNano());
+            });
     assertThat(incidents.find(TENANT, "a").orElseThrow().getEventsList())
         .extracting(IncidentEvent::getText)
         .containsExactly("opened", "likely root cause: risk");
@@ -487,5 +488,27 @@ class IncidentCausesTest {
     assertThat(lookAfter(Duration.ofMinutes(3))).isTrue();
 
     assertThat(requests).map(FindRootCauseRequest::getService).containsExactly("shop", "shop");
+  }
+
+  @Test
+  void backlogOfAlerts_takesATwentiethOfTheTime_andDelaysNoAnomaly() throws Exception {
+    for (int i = 0; i < 30; i++) {
+      open(
+          "a" + i,
+          Incident.newBuilder().setRule(FiredRule.newBuilder().putLabels("service", "s" + i)));
+    }
+    result =
+        () -> {
+          clock.advance(Duration.ofSeconds(1));
+          return cause("risk", false);
+        };
+    while (clock.instant().isBefore(START.plusSeconds(60))) {
+      var _ = lookAfter(Duration.ofSeconds(1));
+    }
+    assertThat(requests).hasSize(3);
+
+    detect("anomaly");
+    assertThat(causes.analyseNext()).isTrue();
+    assertThat(requests.getLast().getService()).isEqualTo("shop");
   }
 }
