@@ -1,5 +1,6 @@
 package io.heliograph.alertingruntime.rules;
 
+import io.heliograph.base.warning.Warning;
 import io.heliograph.promql.evaluation.EvaluationSteps;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.query.alert.ValueSeries;
@@ -10,6 +11,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -24,8 +26,8 @@ final class KnownGroups {
    */
   static final Duration RETENTION = Duration.ofDays(1);
 
-  /** Equals the series limit of a LogQL query. */
-  private static final int GROUPS_MAX = 10_000;
+  /** A day of deploys among 5,000 pods gives about 20,000 pod names. */
+  private static final int GROUPS_MAX = 100_000;
 
   private static final long NEVER = Long.MIN_VALUE;
 
@@ -49,6 +51,17 @@ final class KnownGroups {
         lastValueAt.put(series.labels(), series.unixMillis()[series.unixMillis().length - 1]);
       }
     }
+  }
+
+  /** Says that new groups are not remembered, and so cannot alert. */
+  Optional<Warning> warning() {
+    return lastValueAt.size() < GROUPS_MAX
+        ? Optional.empty()
+        : Optional.of(
+            Warning.other(
+                "the rule has had "
+                    + GROUPS_MAX
+                    + " groups in a day, and does not notice when a further one stops; group by fewer labels"));
   }
 
   /** Adds groups whose last value was at about the given times, unless they are known. */
