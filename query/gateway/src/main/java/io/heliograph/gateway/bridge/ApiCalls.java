@@ -15,12 +15,18 @@ import io.grpc.stub.MetadataUtils;
 import io.heliograph.api.text.ReleasedWarnings;
 import io.heliograph.api.text.TruncatedResult;
 import io.heliograph.api.v1.Accuracy;
+import io.heliograph.api.v1.AttributeValue;
 import io.heliograph.api.v1.GetTraceResponse;
+import io.heliograph.api.v1.ListAttributeValuesRequest;
+import io.heliograph.api.v1.ListAttributeValuesResponse;
 import io.heliograph.api.v1.QueryStatistics;
+import io.heliograph.api.v1.TraceServiceGrpc;
 import io.heliograph.api.v1.WarningKind;
+import io.opentelemetry.proto.common.v1.AnyValue;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
@@ -33,6 +39,9 @@ import java.util.function.Function;
  * hides warnings}. Confined to that thread.
  */
 public final class ApiCalls {
+
+  /** The longest list of values or traces that the API returns. */
+  public static final int VALUES_MAX = 1_000;
 
   private static final ThreadFactory THREADS = Thread.ofVirtual().name("gateway-", 0).factory();
 
@@ -150,6 +159,21 @@ public final class ApiCalls {
     return accuracy(hasHint && !hidesWarnings);
   }
 
+  /** Lists as many values as the API allows. A full list may lack some, so it gets a warning. */
+  public List<AnyValue> attributeValues(ListAttributeValuesRequest.Builder request) {
+    List<AttributeValue> values =
+        unary(
+                TraceServiceGrpc.getListAttributeValuesMethod(),
+                request.setLimit(VALUES_MAX).build(),
+                ListAttributeValuesResponse::getStatistics)
+            .getValuesList();
+    if (values.size() == VALUES_MAX) {
+      warnings.add(
+          "only the " + VALUES_MAX + " most frequent values are listed; narrow the request");
+    }
+    return values.stream().map(AttributeValue::getValue).toList();
+  }
+
   /** Records the warnings of a response. */
   public void note(QueryStatistics statistics) {
     warnings.addAll(TruncatedResult.warnings(statistics));
@@ -157,9 +181,10 @@ public final class ApiCalls {
     isMissingData |=
         ReleasedWarnings.kinds(statistics.getWarningsList(), statistics.getWarningKindsMap())
             .stream()
-            .anyMatch(kind ->
-                kind != WarningKind.WARNING_KIND_THINNED
-                    && kind != WarningKind.WARNING_KIND_OUTSIDE_SCOPE);
+            .anyMatch(
+                kind ->
+                    kind != WarningKind.WARNING_KIND_THINNED
+                        && kind != WarningKind.WARNING_KIND_OUTSIDE_SCOPE);
   }
 
   /** Why the results so far may be incomplete; empty if they are complete. */

@@ -1,9 +1,7 @@
 package io.heliograph.gateway.tempo;
 
 import io.heliograph.api.v1.AttributeLevel;
-import io.heliograph.api.v1.AttributeValue;
 import io.heliograph.api.v1.ListAttributeValuesRequest;
-import io.heliograph.api.v1.ListAttributeValuesResponse;
 import io.heliograph.api.v1.SearchTracesRequest;
 import io.heliograph.api.v1.SearchTracesResponse;
 import io.heliograph.api.v1.TimeRange;
@@ -29,9 +27,6 @@ import java.util.stream.Stream;
 
 /** Lists the values that a tag has, the most frequent first. Confined to the request's thread. */
 final class TagValues {
-
-  /** The API's maximum. */
-  private static final int VALUES_MAX = 1_000;
 
   private final ApiCalls calls;
   private final Instant now;
@@ -71,16 +66,19 @@ final class TagValues {
           case FieldExpr.Intrinsic intrinsic -> intrinsic(intrinsic.field(), request);
           case FieldExpr.OfPoint _ -> Stream.empty();
         };
-    return values.distinct().limit(max <= 0 ? VALUES_MAX : max);
+    return values.distinct().limit(max <= 0 ? Long.MAX_VALUE : max);
   }
 
   private Stream<TagValue> attribute(
       FieldExpr.Attribute attribute, SearchTagValuesRequest request) {
     return levels(attribute.scope()).stream()
-        .flatMap(level ->
-            values(
-                request,
-                ListAttributeValuesRequest.newBuilder().setKey(attribute.name()).setLevel(level)));
+        .flatMap(
+            level ->
+                values(
+                    request,
+                    ListAttributeValuesRequest.newBuilder()
+                        .setKey(attribute.name())
+                        .setLevel(level)));
   }
 
   /** The levels to search. The API's unspecified level would also include events and links. */
@@ -128,17 +126,8 @@ final class TagValues {
   private Stream<TagValue> values(
       SearchTagValuesRequest request, ListAttributeValuesRequest.Builder builder) {
     return calls
-        .unary(
-            TraceServiceGrpc.getListAttributeValuesMethod(),
-            builder
-                .setRange(range(request))
-                .setQuery(request.getQuery())
-                .setLimit(VALUES_MAX)
-                .build(),
-            ListAttributeValuesResponse::getStatistics)
-        .getValuesList()
+        .attributeValues(builder.setRange(range(request)).setQuery(request.getQuery()))
         .stream()
-        .map(AttributeValue::getValue)
         .flatMap(TagValues::value);
   }
 
@@ -152,7 +141,10 @@ final class TagValues {
     return calls
         .unary(
             TraceServiceGrpc.getSearchTracesMethod(),
-            SearchTracesRequest.newBuilder().setRange(range(request)).setLimit(VALUES_MAX).build(),
+            SearchTracesRequest.newBuilder()
+                .setRange(range(request))
+                .setLimit(ApiCalls.VALUES_MAX)
+                .build(),
             SearchTracesResponse::getStatistics)
         .getTracesList()
         .stream()

@@ -6,12 +6,10 @@ import static io.heliograph.api.v1.Comparison.COMPARISON_EQUAL;
 
 import io.heliograph.api.v1.AttributeKey;
 import io.heliograph.api.v1.AttributeLevel;
-import io.heliograph.api.v1.AttributeValue;
 import io.heliograph.api.v1.Filter;
 import io.heliograph.api.v1.ListAttributeKeysRequest;
 import io.heliograph.api.v1.ListAttributeKeysResponse;
 import io.heliograph.api.v1.ListAttributeValuesRequest;
-import io.heliograph.api.v1.ListAttributeValuesResponse;
 import io.heliograph.api.v1.ListOperationsRequest;
 import io.heliograph.api.v1.ListOperationsResponse;
 import io.heliograph.api.v1.ListServicesRequest;
@@ -40,9 +38,6 @@ final class NameLists {
 
   /** The API's name for a service that has none. */
   private static final String UNKNOWN_SERVICE = "unknown_service";
-
-  /** The API's maximum. */
-  private static final int VALUES_MAX = 1_000;
 
   private final ApiCalls calls;
   private final TimeRange range;
@@ -114,12 +109,14 @@ final class NameLists {
     return spellings.isEmpty()
         ? Stream.of()
         : IntStream.range(0, RemoteName.KEYS.size())
-            .mapToObj(rank ->
-                values(
-                    RemoteName.KEYS.get(rank),
-                    ATTRIBUTE_LEVEL_ITEM,
-                    SpanFilters.allOf(
-                        List.of(TraceFilter.ofServices(spellings), RemoteName.decidedBy(rank)))))
+            .mapToObj(
+                rank ->
+                    values(
+                        RemoteName.KEYS.get(rank),
+                        ATTRIBUTE_LEVEL_ITEM,
+                        SpanFilters.allOf(
+                            List.of(
+                                TraceFilter.ofServices(spellings), RemoteName.decidedBy(rank)))))
             .flatMap(List::stream)
             .map(value -> lowerCase(value.getStringValue()));
   }
@@ -131,8 +128,10 @@ final class NameLists {
             ListAttributeKeysRequest.newBuilder().setRange(range).build(),
             ListAttributeKeysResponse::getStatistics);
     return response.getKeysList().stream()
-        .filter(key ->
-            key.getLevel() == ATTRIBUTE_LEVEL_ITEM || key.getLevel() == ATTRIBUTE_LEVEL_RESOURCE)
+        .filter(
+            key ->
+                key.getLevel() == ATTRIBUTE_LEVEL_ITEM
+                    || key.getLevel() == ATTRIBUTE_LEVEL_RESOURCE)
         .map(AttributeKey::getKey)
         .filter(key -> !key.equals(ZipkinKeys.SERVICE) && !key.startsWith(ZipkinKeys.OWN));
   }
@@ -147,17 +146,11 @@ final class NameLists {
   }
 
   private List<AnyValue> values(String key, AttributeLevel level, Filter filter) {
-    ListAttributeValuesResponse response =
-        calls.unary(
-            TraceServiceGrpc.getListAttributeValuesMethod(),
-            ListAttributeValuesRequest.newBuilder()
-                .setKey(key)
-                .setLevel(level)
-                .setRange(range)
-                .setFilter(filter)
-                .setLimit(VALUES_MAX)
-                .build(),
-            ListAttributeValuesResponse::getStatistics);
-    return response.getValuesList().stream().map(AttributeValue::getValue).toList();
+    return calls.attributeValues(
+        ListAttributeValuesRequest.newBuilder()
+            .setKey(key)
+            .setLevel(level)
+            .setRange(range)
+            .setFilter(filter));
   }
 }

@@ -3,10 +3,14 @@ package io.heliograph.gateway.tempo;
 import static io.heliograph.gateway.tempo.TempoFixture.START;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.heliograph.gateway.tempo.tempopb.SearchTagValuesResponse;
 import io.heliograph.gateway.tempo.tempopb.SearchTagValuesV2Response;
 import io.heliograph.gateway.tempo.tempopb.SearchTagsResponse;
 import io.heliograph.gateway.tempo.tempopb.SearchTagsV2Response;
+import io.heliograph.ingestlog.Signal;
+import io.heliograph.query.Telemetry;
+import io.opentelemetry.proto.trace.v1.TracesData;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -120,5 +124,27 @@ class TempoTagsTest {
         tempo.read("/api/search/tag/" + tag + "/values", SearchTagValuesResponse.newBuilder());
 
     assertThat(String.join(" ", found.getTagValuesList())).isEqualTo(values);
+  }
+
+  @Test
+  void shortenedListOfValues_isMarkedIncomplete() throws Exception {
+    TracesData.Builder traces = TracesData.newBuilder();
+    var spans = traces.addResourceSpansBuilder().addScopeSpansBuilder();
+    for (int i = 1; i <= 1_001; i++) {
+      spans
+          .addSpansBuilder()
+          .setTraceId(ByteString.copyFromUtf8("%16d".formatted(i)))
+          .setSpanId(ByteString.copyFromUtf8("%8d".formatted(i)))
+          .setName("operation " + i)
+          .setStartTimeUnixNano(Telemetry.START_UNIX_NANOS)
+          .setEndTimeUnixNano(Telemetry.START_UNIX_NANOS + 1);
+    }
+    tempo.send(Signal.TRACES, "wide", traces.build());
+    tempo.tick();
+
+    String path = "/api/v2/search/tag/name/values";
+    assertThat(tempo.get(path, "x-scope-orgid", "wide").headers().map())
+        .containsKey("x-heliograph-incomplete");
+    assertThat(tempo.get(path).headers().map()).doesNotContainKey("x-heliograph-incomplete");
   }
 }
