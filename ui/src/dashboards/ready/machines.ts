@@ -10,7 +10,7 @@ import {
   rate,
   share,
 } from "./measures";
-import { chart, type Template } from "./template";
+import { chart, topChart, type Template } from "./template";
 
 const DEVICE = anyKey(keys.DEVICE);
 const DISK_DIRECTION = anyKey(keys.DISK_DIRECTION);
@@ -166,13 +166,13 @@ const KUBERNETES: Template = {
       pending: inPhase("Pending", 1),
       failed: inPhase("Failed", 4),
     }),
-    chart(
+    topChart(
       "Container restarts",
       "",
       POD,
       level("k8s_container_restart_count", "k8s_container_restarts"),
     ),
-    chart(
+    topChart(
       "Unavailable pods by workload",
       "",
       "k8s_namespace_name k8s_deployment_name k8s_statefulset_name k8s_daemonset_name",
@@ -195,14 +195,14 @@ const KUBERNETES: Template = {
         ),
       },
     ),
-    chart("Pod CPU cores", "", POD, rate("k8s_pod_cpu_time_seconds_total")),
-    chart(
+    topChart("Pod CPU cores", "", POD, rate("k8s_pod_cpu_time_seconds_total")),
+    topChart(
       "Pod memory",
       "By",
       POD,
       level("k8s_pod_memory_working_set_bytes", "k8s_pod_memory_usage_bytes"),
     ),
-    chart(
+    topChart(
       "Pod network traffic",
       "By/s",
       `${POD} ${NETWORK_DIRECTION}`,

@@ -20,6 +20,8 @@ export interface Chart {
    * name from older ones.
    */
   readonly by: string;
+  /** If set, each step has only this many lines, those with the highest values. */
+  readonly top?: number;
   /** Keyed by legend suffix. */
   readonly measures: Readonly<Record<string, Measure>>;
   /** Whether the dashboard's variables are no labels of its metrics. */
@@ -40,6 +42,13 @@ export function chart(
     by,
     measures: typeof measures === "function" ? { "": measures } : measures,
   };
+}
+
+const LINES_MAX = 50;
+
+/** A chart by something that a cluster has thousands of. */
+export function topChart(...[title, ...rest]: Parameters<typeof chart>): Chart {
+  return { ...chart(`${title} (top ${LINES_MAX})`, ...rest), top: LINES_MAX };
 }
 
 const ACROSS = 3;
@@ -102,12 +111,13 @@ function matchers(labels: readonly string[]): string[] {
 }
 
 function queryOf(
-  { by, isOfAllServices }: Chart,
+  { by, isOfAllServices, top }: Chart,
   end: string,
   spellings: readonly Spelling[],
 ): PanelQuery {
   const labels = currentNames(by);
-  const text = spellings.map((one) => one.text).join(" or ");
+  const all = spellings.map((one) => one.text).join(" or ");
+  const text = top ? `topk(${top}, ${all})` : all;
   return {
     language: "promql",
     text: isOfAllServices ? aggregated("sum", labels.join(" "), text) : text,
