@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 
 /**
  * The people who have a page open in an outage. A third watch Home, half of them as members of a
- * team. A third watch the incident, once there is one. The others open one page after another.
+ * team. A third reload the incident, once there is one. The others open one page after another.
  * Thread-safe.
  */
 final class Audience implements AutoCloseable {
@@ -46,7 +46,7 @@ final class Audience implements AutoCloseable {
       switch (i % 6) {
         case 0 -> add(api.token(), REFRESH, phase, pages::getFirst);
         case 3 -> add(member, REFRESH, phase, () -> memberHome);
-        case 1, 4 -> add(api.token(), REFRESH, phase, () -> watched);
+        case 1, 4 -> add(api.token(), READING_TIME, phase, () -> watched);
         default ->
             add(
                 api.token(),
