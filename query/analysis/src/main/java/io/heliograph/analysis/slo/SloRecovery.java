@@ -77,7 +77,10 @@ public final class SloRecovery implements RecoveryCheck {
     // Each page polls the open incidents, and a recovery takes at least a minute to prove.
     Duration age = call.mayUseCache() ? RecentResults.AGE_MIN : Duration.ZERO;
     return RecentResults.applies(
-            age, documents.all(call.tenant()).size(), unixMillis, context.clock().millis())
+            age,
+            documents.all(call.tenant()).size(),
+            unixMillis,
+            context.detection().now().toEpochMilli())
         ? recent.get(
             List.of(call.scope(), objective.slo()), unixMillis, age, check, queries::isComplete)
         : check.get();

@@ -320,7 +320,7 @@ class StateApiTest {
             "fallen to 0.2× in the last 2 min", "warning condition holds: over 75 % of the budget");
 
     // Among many SLOs, all lists of incidents and states share one check.
-    front.server.detection.now = front.clock.instant();
+
     IntStream.range(0, 20).forEach(i -> putSlo("other-" + i));
     assertThat(states(at(0).setService("quotes"))).containsExactly("quotes NORMAL []");
     ResultCacheStatistics lookups = front.cacheStatistics();
