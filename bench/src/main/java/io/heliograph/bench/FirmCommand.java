@@ -99,7 +99,12 @@ final class FirmCommand implements Callable<Integer> {
     checkArgument(
         outageSeconds > 0 && viewers > 0 && (days == null || days > 0),
         "--seconds, --viewers and --age must be at least 1");
-    if (scale != null || release != null || (grown != null && !grown.isEmpty())) {
+    if (scale != null
+        || seconds != null
+        || viewers < 30
+        || (days != null && days < 35)
+        || release != null
+        || (grown != null && !grown.isEmpty())) {
       options.markPartial();
     }
     FirmBench bench =

@@ -165,11 +165,10 @@ public final class RuleService implements AutoCloseable {
     userRules.stream()
         .filter(UserRule::isEvaluated)
         .map(UserRule::group)
-        .forEach(
-            group -> {
-              userRuleKeys.add(group.key());
-              groups.add(group);
-            });
+        .forEach(group -> {
+          userRuleKeys.add(group.key());
+          groups.add(group);
+        });
     Map<String, GroupAgent> earlier = new TreeMap<>(agents);
     Map<String, GroupAgent> next = new TreeMap<>();
     List<GroupEvaluation> changed = new ArrayList<>();

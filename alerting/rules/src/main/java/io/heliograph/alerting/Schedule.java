@@ -29,10 +29,9 @@ record Schedule(long interval, long offset) {
     Map<String, Duration> delays = new HashMap<>();
     groups
         .sorted(Comparator.comparing(RuleGroup::interval))
-        .forEachOrdered(
-            group ->
-                delays.put(
-                    group.key(), Duration.ofSeconds(delays.size() / FIRST_EVALUATIONS_PER_SECOND)));
+        .forEachOrdered(group ->
+            delays.put(
+                group.key(), Duration.ofSeconds(delays.size() / FIRST_EVALUATIONS_PER_SECOND)));
     return delays;
   }
 

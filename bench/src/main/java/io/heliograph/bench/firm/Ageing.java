@@ -32,7 +32,7 @@ final class Ageing {
   /** Metrics expire after 30 days, so nothing should grow from this day on. */
   private static final int LEVEL_DAY = 31;
 
-  private static final int GROWTH_PERCENT_MAX = 10;
+  private static final int GROWTH_PERCENT_MAX = 5;
   private static final List<String> PAGES =
       List.of(
           "/",
@@ -83,7 +83,7 @@ final class Ageing {
       }
     }
     Streams.forEachPair(
-        resources.getOrDefault(LEVEL_DAY, List.of()).stream(),
+        resources.getOrDefault(LEVEL_DAY, List.of()).stream().filter(_ -> days > LEVEL_DAY),
         resources.getOrDefault(days, List.of()).stream(),
         (level, last) ->
             verdict.atMost(

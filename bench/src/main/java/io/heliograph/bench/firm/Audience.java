@@ -59,21 +59,20 @@ final class Audience implements AutoCloseable {
 
   private void add(String token, Duration interval, double phase, Supplier<RecordedPage> pages) {
     people.add(
-        threads.submit(
-            () -> {
-              try (PageReplay replay = new PageReplay(api.url(), token)) {
-                long pauseMillis = (long) (phase * (double) interval.toMillis());
-                while (!closing.await(pauseMillis, TimeUnit.MILLISECONDS)) {
-                  RecordedPage page = pages.get();
-                  PageLoad load = replay.loadAt(page, Instant.now());
-                  synchronized (loads) {
-                    loads.add(page.name(), load);
-                  }
-                  pauseMillis = interval.toMillis() - load.millis();
-                }
+        threads.submit(() -> {
+          try (PageReplay replay = new PageReplay(api.url(), token)) {
+            long pauseMillis = (long) (phase * (double) interval.toMillis());
+            while (!closing.await(pauseMillis, TimeUnit.MILLISECONDS)) {
+              RecordedPage page = pages.get();
+              PageLoad load = replay.loadAt(page, Instant.now());
+              synchronized (loads) {
+                loads.add(page.name(), load);
               }
-              return "left";
-            }));
+              pauseMillis = interval.toMillis() - load.millis();
+            }
+          }
+          return "left";
+        }));
   }
 
   void watch(RecordedPage incident) {

@@ -91,13 +91,12 @@ final class Firm implements AutoCloseable {
       load.send(FirmLoad.TURNS, load.time().isAfter(seriesStart));
     }
     sending =
-        sender.submit(
-            () -> {
-              while (!isStopped) {
-                load.sendWhenDue();
-              }
-              return "stopped";
-            });
+        sender.submit(() -> {
+          while (!isStopped) {
+            load.sendWhenDue();
+          }
+          return "stopped";
+        });
     awaitCaughtUp();
     FirmDocuments documents = new FirmDocuments(api, fleet, size, webhooks);
     if (size.count(Dimension.INCIDENTS) > 1) {

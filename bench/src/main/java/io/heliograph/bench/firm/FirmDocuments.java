@@ -18,6 +18,9 @@ record FirmDocuments(FirmApi api, Fleet fleet, FirmSize size, Webhooks webhooks)
   /** The receiver without routes. */
   static final String ALL = "all";
 
+  /** Begins the name of a receiver that a team owns. */
+  static final String OF_TEAM = "team-";
+
   private record Rule(String language, String expression, double threshold) {}
 
   private static final List<Rule> METRIC_RULES =
@@ -25,8 +28,9 @@ record FirmDocuments(FirmApi api, Fleet fleet, FirmSize size, Webhooks webhooks)
           new Rule(
               "promql",
               """
-          sum by (service) (rate(traces_spanmetrics_calls_total{service=`NAME`, status_code=`STATUS_CODE_ERROR`}[5m])) \
-          / sum by (service) (rate(traces_spanmetrics_calls_total{service=`NAME`}[5m]))""",
+              sum by (service) (rate(traces_spanmetrics_calls_total{service=`NAME`, status_code=`STATUS_CODE_ERROR`}[5m])) \
+              / sum by (service) (rate(traces_spanmetrics_calls_total{service=`NAME`}[5m]))\
+              """,
               0.1),
           new Rule(
               "promql",
@@ -47,7 +51,8 @@ record FirmDocuments(FirmApi api, Fleet fleet, FirmSize size, Webhooks webhooks)
         "alert-rule",
         "past",
         """
-        {"title": "BatchFailed", "expression": "max by (item) (app_batch_failed > 0)"}""");
+        {"title": "BatchFailed", "expression": "max by (item) (app_batch_failed > 0)"}\
+        """);
   }
 
   /** Returns the token of a member of each team. */
@@ -62,7 +67,8 @@ record FirmDocuments(FirmApi api, Fleet fleet, FirmSize size, Webhooks webhooks)
         "job-schedule",
         i ->
             """
-        {"service": "%s", "operation": "%s", "cron": "%d * * * *"}"""
+            {"service": "%s", "operation": "%s", "cron": "%d * * * *"}\
+            """
                 .formatted(service(i).name(), FirmEvents.jobName(i), i % 60));
     create(Dimension.SLOS, "slo", i -> Documents.sloOf(service(i).name()));
     create(Dimension.RULES, "alert-rule", this::rule);
@@ -70,19 +76,22 @@ record FirmDocuments(FirmApi api, Fleet fleet, FirmSize size, Webhooks webhooks)
         "alert-receiver",
         ALL,
         """
-        {"title": "All", "type": "TYPE_WEBHOOK", "url": "%s"}"""
+        {"title": "All", "type": "TYPE_WEBHOOK", "url": "%s"}\
+        """
             .formatted(webhooks.urlOf(ALL)));
     api.create(
         "alert-rule",
         "outage",
         """
-        {"title": "%s", "expression": "max by (service, item) (app_connection_down > 0)"}"""
+        {"title": "%s", "expression": "max by (service, item) (app_connection_down > 0)"}\
+        """
             .formatted(OUTAGE_ALERT));
     api.create(
         "alert-rule",
         "probe",
         """
-        {"title": "%s", "expression": "max(app_probe > 0)"}"""
+        {"title": "%s", "expression": "max(app_probe > 0)"}\
+        """
             .formatted(PROBE_ALERT));
     return createTokens();
   }
@@ -92,7 +101,8 @@ record FirmDocuments(FirmApi api, Fleet fleet, FirmSize size, Webhooks webhooks)
     for (int i = 0; i < size.count(Dimension.TOKENS); i++) {
       String request =
           """
-          {"name": "member-%d", "grant": {"rights": ["RIGHT_READ"], "teams": ["%s"], "teamTenant": "default"}}"""
+          {"name": "member-%d", "grant": {"rights": ["RIGHT_READ"], "teams": ["%s"], "teamTenant": "default"}}\
+          """
               .formatted(i, team(i));
       tokens.add(api.call("AccessService/CreateToken", request).path("secret").asText());
     }
@@ -121,30 +131,35 @@ record FirmDocuments(FirmApi api, Fleet fleet, FirmSize size, Webhooks webhooks)
             .replace("NAME", service.name())
             .replace("JOB", service.namespace() + "/" + service.name());
     return """
-        {"title": "Rule%d", "folder": "%s", "language": "%s", "expression": "%s",
-         "threshold": {"side": "SIDE_ABOVE", "value": %s}, "intervalNanos": "60000000000"}"""
+    {"title": "Rule%d", "folder": "%s", "language": "%s", "expression": "%s",
+     "threshold": {"side": "SIDE_ABOVE", "value": %s}, "intervalNanos": "60000000000"}\
+    """
         .formatted(index, service.namespace(), rule.language, expression, rule.threshold);
   }
 
   /** Each team owns a receiver. The others select a namespace's services by a route. */
   private String receiver(int index) {
+    boolean isOwned = index < size.count(Dimension.TEAMS);
     String selection =
-        index < size.count(Dimension.TEAMS)
+        isOwned
             ? "\"team\": \"%s\"".formatted(team(index))
             : """
-          "routes": [{"groupBy": ["service"], "matchers": [
-            {"name": "service", "comparison": "COMPARISON_MATCHES", "value": "%s-.*"}]}]"""
+            "routes": [{"groupBy": ["service"], "matchers": [
+              {"name": "service", "comparison": "COMPARISON_MATCHES", "value": "%s-.*"}]}]\
+            """
                 .formatted(namespace(index));
     return """
-        {"title": "Receiver %d", "type": "TYPE_WEBHOOK", "url": "%s", %s}"""
-        .formatted(index, webhooks.urlOf("receiver-" + index), selection);
+    {"title": "Receiver %d", "type": "TYPE_WEBHOOK", "url": "%s", %s}\
+    """
+        .formatted(index, webhooks.urlOf((isOwned ? OF_TEAM : "route-") + index), selection);
   }
 
   /** Each silences one alert of the outage. */
   private String silence(int index) {
     return """
-        {"title": "Known %1$d", "endUnixNano": "%2$d000000000", "matchers": [
-          {"name": "item", "comparison": "COMPARISON_EQUAL", "value": "%1$d"}]}"""
+    {"title": "Known %1$d", "endUnixNano": "%2$d000000000", "matchers": [
+      {"name": "item", "comparison": "COMPARISON_EQUAL", "value": "%1$d"}]}\
+    """
         .formatted(index, Instant.now().plus(Duration.ofDays(1)).getEpochSecond());
   }
 

@@ -54,21 +54,19 @@ final class FirmEvents {
         .forEach(
             i -> writeRecord(pods.get(i % pods.size()), i / pods.size(), "checkpoint written", ""));
     turn.of(size.count(Dimension.LOG_PATTERNS))
-        .forEach(
-            i ->
-                writeRecord(
-                    pods.get(i % pods.size()),
-                    0,
-                    "%1$s %1$sed %1$sing took %2$d ms".formatted(word(i), random.nextInt(500)),
-                    ""));
+        .forEach(i ->
+            writeRecord(
+                pods.get(i % pods.size()),
+                0,
+                "%1$s %1$sed %1$sing took %2$d ms".formatted(word(i), random.nextInt(500)),
+                ""));
     turn.of(size.count(Dimension.ERROR_GROUPS))
-        .forEach(
-            i ->
-                writeRecord(
-                    pods.get(i * 7 % pods.size()),
-                    0,
-                    "retrying",
-                    "com.example.No" + word(i) + "Exception"));
+        .forEach(i ->
+            writeRecord(
+                pods.get(i * 7 % pods.size()),
+                0,
+                "retrying",
+                "com.example.No" + word(i) + "Exception"));
     for (int i = largeCount(); i > 0; i--) {
       writeRecord(pods.getFirst(), 0, "payload " + largeText(), "");
     }

@@ -30,17 +30,16 @@ final class FirmMetrics {
     int names = size.count(Dimension.METRIC_NAMES);
     int gauges = Math.max(Math.ceilDiv(half, SERIES_PER_GAUGE), Math.ceilDiv(names, pods.size()));
     turn.of(pods.size())
-        .forEach(
-            index ->
-                out.resource(
-                    () -> out.describeService(pods.get(index)),
-                    () -> {
-                      writeRequests(pods.get(index), half);
-                      int count = Math.ceilDiv(half, gauges);
-                      for (int i = 0; i < gauges; i++) {
-                        writeGauge("app.gauge." + (index * gauges + i) % names, i * count, count);
-                      }
-                    }));
+        .forEach(index ->
+            out.resource(
+                () -> out.describeService(pods.get(index)),
+                () -> {
+                  writeRequests(pods.get(index), half);
+                  int count = Math.ceilDiv(half, gauges);
+                  for (int i = 0; i < gauges; i++) {
+                    writeGauge("app.gauge." + (index * gauges + i) % names, i * count, count);
+                  }
+                }));
     return out.finish();
   }
 

@@ -64,6 +64,16 @@ final class Growth {
   Verdict verdict() {
     Verdict verdict = new Verdict();
     verdict.atMost("failed runs", failures.size(), "", 0);
+    verdict.atMost(
+        "largest growth for ten times the size",
+        tables.asMap().values().stream()
+            .flatMap(figures ->
+                Multimaps.asMap(Multimaps.index(figures, Figure::measure)).values().stream())
+            .mapToDouble(sizes -> sizes.getLast().value() / sizes.getFirst().value())
+            .max()
+            .orElse(Double.NaN),
+        "times",
+        10);
     Multimaps.asMap(tables)
         .forEach((title, figures) -> verdict.addDetails(new Section(title, figures, List.of())));
     if (!failures.isEmpty()) {

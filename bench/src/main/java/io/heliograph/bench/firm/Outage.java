@@ -29,6 +29,7 @@ record Outage(Firm firm, Chromium chromium, Verdict verdict) {
         chromium.session("all", firm.api.token()).recordPresent(firm.api.url(), List.of());
     RecordedPage memberHome = record("a member's Home", firm.memberTokens().getFirst(), "/");
     PageLoads first = PageLoads.of(recording, new Truth(0, 0));
+    first.addCounts("in Chromium", verdict);
     verdict.addDetails(
         new Section(
             "First load in Chromium, before the outage",
@@ -39,6 +40,7 @@ record Outage(Firm firm, Chromium chromium, Verdict verdict) {
     firm.report("the outage begins");
     double missed = firm.api.metric("rules_missed_total");
     double failed = firm.api.metric("rules_failures_total");
+    double evaluated = firm.api.metric("rules_evaluations_total");
     double cpuSeconds = firm.cpuSeconds();
     Instant start = Instant.now();
     firm.load.outageStart = start;
@@ -59,6 +61,11 @@ record Outage(Firm firm, Chromium chromium, Verdict verdict) {
         "missed rule evaluations", firm.api.metric("rules_missed_total") - missed, "", 0);
     verdict.atMost(
         "failed rule evaluations", firm.api.metric("rules_failures_total") - failed, "", 0);
+    verdict.atLeast(
+        "rule evaluations",
+        firm.api.metric("rules_evaluations_total") - evaluated,
+        "",
+        firm.size.count(Dimension.RULES) * duration.toMinutes());
     reportAlerts(start);
     reportLimits();
     verdict.add("live heap", firm.liveHeapMegabytes("outage"), "MB");
@@ -107,12 +114,23 @@ record Outage(Firm firm, Chromium chromium, Verdict verdict) {
         90);
     verdict.atMost(
         "first notification that names the failing service", incidentSeconds(start), "s", 90);
+    verdict.atLeast("active alerts", activeAlerts(), "", firm.size.count(Dimension.ALERTS));
     verdict.atLeast(
-        "active alerts",
-        firm.api.get(Dimension.ALERTS.listPath).at("/data/alerts").size(),
+        "receivers of teams that were notified",
+        (double)
+            firm.webhooks
+                .since(start)
+                .map(Webhooks.Alert::receiver)
+                .filter(name -> name.startsWith(FirmDocuments.OF_TEAM))
+                .distinct()
+                .count(),
         "",
-        firm.size.count(Dimension.ALERTS));
+        1);
     verdict.add("open incidents of anomaly detection", firm.detectedIncidents().size(), "");
+  }
+
+  private int activeAlerts() throws IOException, InterruptedException {
+    return firm.api.get(Dimension.ALERTS.listPath).at("/data/alerts").size();
   }
 
   private void reportLimits() throws IOException, InterruptedException {
@@ -121,13 +139,12 @@ record Outage(Firm firm, Chromium chromium, Verdict verdict) {
             .get("limits")
             .path("limits")
             .valueStream()
-            .map(
-                limit ->
-                    Figure.of(
-                        "used",
-                        limit.path("title").asText(),
-                        100 * limit.path("used").asDouble() / limit.path("max").asDouble(),
-                        "%"))
+            .map(limit ->
+                Figure.of(
+                    "used",
+                    limit.path("title").asText(),
+                    100 * limit.path("used").asDouble() / limit.path("max").asDouble(),
+                    "%"))
             .sorted(Comparator.comparingDouble(Figure::value).reversed())
             .limit(10)
             .toList();
@@ -151,6 +168,10 @@ record Outage(Firm firm, Chromium chromium, Verdict verdict) {
     var _ = firm.holdsWithin(RESTART_TIMEOUT, () -> seconds.getAsDouble() >= 0);
     verdict.atMost(
         "from the kill to the notification of a new alert", seconds.getAsDouble(), "s", 60);
+    // Each rule gets the time to restore its alerts.
+    Thread.sleep(Duration.ofMinutes(1));
+    verdict.atLeast(
+        "active alerts a minute later", activeAlerts(), "", firm.size.count(Dimension.ALERTS));
     firm.stopLoad();
     firm.awaitCaughtUp();
     verdict.atMost(
@@ -167,13 +188,19 @@ record Outage(Firm firm, Chromium chromium, Verdict verdict) {
 
   private void countStored() throws IOException, InterruptedException {
     firm.await("the stores", () -> firm.api.metric("store_lag") == 0);
+    verdict.atLeast(
+        "active series of the largest metric",
+        firm.api.value("prometheus", "count(app_requests_total)"),
+        "",
+        firm.size.count(Dimension.SERIES) / 2);
     long now = Instant.now().getEpochSecond();
     JsonNode spans =
         firm.api.call(
             "TraceService/QueryTraceMetrics",
             """
-        {"query": "{ resource.k8s.cluster.name != nil } | count_over_time()", "exact": true,
-         "range": {"startUnixNano": "%d000000000", "endUnixNano": "%d000000000"}}"""
+            {"query": "{ resource.k8s.cluster.name != nil } | count_over_time()", "exact": true,
+             "range": {"startUnixNano": "%d000000000", "endUnixNano": "%d000000000"}}\
+            """
                 .formatted(now - Duration.ofHours(3).toSeconds(), now + 1));
     compare("spans", firm.load.spanCount(), spans.at("/series/0/values/0").asDouble(Double.NaN));
     compare(

@@ -28,21 +28,20 @@ record SameOutage(Firm single, Firm sharded) {
     Verdict verdict = new Verdict();
     compare("notified alerts", notified(single, start), notified(sharded, start), verdict);
     compare("open incidents", incidents(single), incidents(sharded), verdict);
+    verdict.atLeast("incidents of anomaly detection", sharded.detectedIncidents().size(), "", 1);
     return verdict;
   }
 
   private static Multiset<String> notified(Firm firm, Instant start) {
     return firm.webhooks
         .since(start)
-        .map(
-            alert ->
-                "%s of %s, %s, to %s"
-                    .formatted(
-                        alert.name(),
-                        alert.service(),
-                        alert.isFiring() ? "firing" : "resolved",
-                        alert.receiver()))
-        .distinct()
+        .map(alert ->
+            "%s of %s, %s, to %s"
+                .formatted(
+                    alert.name(),
+                    alert.service(),
+                    alert.isFiring() ? "firing" : "resolved",
+                    alert.receiver()))
         .collect(ImmutableMultiset.toImmutableMultiset());
   }
 
@@ -51,20 +50,19 @@ record SameOutage(Firm single, Firm sharded) {
         .get("incidents?open=true&limit=1000")
         .path("incidents")
         .valueStream()
-        .map(
-            incident ->
-                incident.has("rule")
-                    ? incident.at("/rule/name").asText()
-                        + " of "
-                        + incident.path("ruleService").asText()
-                    : incident.path("origin")
-                        + " with "
-                        + incident
-                            .path("services")
-                            .valueStream()
-                            .map(JsonNode::asText)
-                            .sorted()
-                            .toList())
+        .map(incident ->
+            incident.has("rule")
+                ? incident.at("/rule/name").asText()
+                    + " of "
+                    + incident.path("ruleService").asText()
+                : incident.path("origin")
+                    + " with "
+                    + incident
+                        .path("services")
+                        .valueStream()
+                        .map(JsonNode::asText)
+                        .sorted()
+                        .toList())
         .collect(ImmutableMultiset.toImmutableMultiset());
   }
 

@@ -106,26 +106,25 @@ public final class PageLoads {
     List<String> notes = new ArrayList<>();
     loads
         .asMap()
-        .forEach(
-            (page, all) -> {
-              for (Kind kind : Kind.values()) {
-                List<PageLoad> affected = all.stream().filter(load -> load.has(kind)).toList();
-                if (!affected.isEmpty()) {
-                  String share =
-                      all.size() == 1
-                          ? ""
-                          : " in %d of %d loads".formatted(affected.size(), all.size());
-                  notes.add(
-                      "%s, %s: **%s**%s, %s"
-                          .formatted(
-                              rowOf(page),
-                              phase,
-                              kind.name().toLowerCase(Locale.ROOT),
-                              share,
-                              describe(affected.getLast(), kind)));
-                }
-              }
-            });
+        .forEach((page, all) -> {
+          for (Kind kind : Kind.values()) {
+            List<PageLoad> affected = all.stream().filter(load -> load.has(kind)).toList();
+            if (!affected.isEmpty()) {
+              String share =
+                  all.size() == 1
+                      ? ""
+                      : " in %d of %d loads".formatted(affected.size(), all.size());
+              notes.add(
+                  "%s, %s: **%s**%s, %s"
+                      .formatted(
+                          rowOf(page),
+                          phase,
+                          kind.name().toLowerCase(Locale.ROOT),
+                          share,
+                          describe(affected.getLast(), kind)));
+            }
+          }
+        });
     List<String> estimated =
         loads.entries().stream()
             .filter(load -> load.getValue().isEstimate())

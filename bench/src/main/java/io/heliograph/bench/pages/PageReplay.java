@@ -48,11 +48,6 @@ public final class PageReplay implements AutoCloseable {
     this.token = token;
   }
 
-  /** Loads the page over the time range of the recording. */
-  public PageLoad load(RecordedPage page) throws InterruptedException {
-    return load(page, Duration.ZERO);
-  }
-
   /** Loads a page with a relative time range as if it were opened at {@code now}. */
   public PageLoad loadAt(RecordedPage page, Instant now) throws InterruptedException {
     Duration age = Duration.ofMillis(now.toEpochMilli() - page.openedUnixMillis());

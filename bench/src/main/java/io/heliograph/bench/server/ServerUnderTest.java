@@ -253,7 +253,7 @@ public final class ServerUnderTest implements AutoCloseable {
   }
 
   /** Returns the disk usage of the trace store's rollups, which are outside its directory. */
-  public long rollupBytes() throws IOException {
+  private long rollupBytes() throws IOException {
     Path rollups = dataDirectory.resolve("traces-rollups");
     return Files.exists(rollups) ? DirectoryTree.sizeBytes(rollups) : 0;
   }

@@ -40,9 +40,8 @@ final class MatchCache {
         CacheBuilder.newBuilder()
             .concurrencyLevel(1)
             .maximumWeight(nameBytes)
-            .weigher(
-                (Key key, Names found) ->
-                    ENTRY_BYTES * (1 + found.names.size()) + 2 * key.selector.toString().length())
+            .weigher((Key key, Names found) ->
+                ENTRY_BYTES * (1 + found.names.size()) + 2 * key.selector.toString().length())
             .build();
     entries =
         CacheBuilder.newBuilder()
@@ -64,18 +63,17 @@ final class MatchCache {
   void find(ReadSession session, ReadSource source, KeyedSelector keyed, RowList into) {
     Key key = new Key(keyed.key(), session.scope(), IndexVersion.of(source));
     Matches known = entries.getIfPresent(key);
-    source.withIndex(
-        index -> {
-          int first = 0;
-          if (known != null && index.seriesCount() - known.seriesCount <= NEW_SERIES_MAX) {
-            into.set(known.rows);
-            first = known.seriesCount;
-          }
-          if (first < index.seriesCount()) {
-            keyed.selector().forEachFrom(first, index, session.budget(), into);
-            entries.put(key, new Matches(into.toArray(), index.seriesCount()));
-          }
-        });
+    source.withIndex(index -> {
+      int first = 0;
+      if (known != null && index.seriesCount() - known.seriesCount <= NEW_SERIES_MAX) {
+        into.set(known.rows);
+        first = known.seriesCount;
+      }
+      if (first < index.seriesCount()) {
+        keyed.selector().forEachFrom(first, index, session.budget(), into);
+        entries.put(key, new Matches(into.toArray(), index.seriesCount()));
+      }
+    });
   }
 
   /**

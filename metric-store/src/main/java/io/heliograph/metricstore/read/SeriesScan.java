@@ -61,11 +61,10 @@ public final class SeriesScan implements AutoCloseable {
             limits.stream()
                 .filter(one -> one.metric().map(isWanted::test).orElse(true))
                 // The metric may be that of a hidden service.
-                .map(
-                    one ->
-                        session.scope().isAll()
-                            ? one
-                            : new LimitEffect(Optional.empty(), one.isOverflow()))
+                .map(one ->
+                    session.scope().isAll()
+                        ? one
+                        : new LimitEffect(Optional.empty(), one.isOverflow()))
                 .toList())
         .forEach(session::warn);
   }
@@ -78,9 +77,8 @@ public final class SeriesScan implements AutoCloseable {
   /** The metrics that have series in the blocks and heads that overlap the range. */
   public List<Metric> metrics() {
     Map<byte[], Metric> metrics = new TreeMap<>(Arrays::compareUnsigned);
-    session.untilBudgetEnds(
-        () ->
-            session.forEachSource(source -> source.withIndex(index -> addMetrics(index, metrics))));
+    session.untilBudgetEnds(() ->
+        session.forEachSource(source -> source.withIndex(index -> addMetrics(index, metrics))));
     return List.copyOf(metrics.values());
   }
 
@@ -109,17 +107,12 @@ public final class SeriesScan implements AutoCloseable {
 
   private <T> List<T> partsInRange(PartKind kind, Function<byte[], T> decoder) {
     Map<byte[], T> parts = new TreeMap<>(Arrays::compareUnsigned);
-    session.untilBudgetEnds(
-        () ->
-            session.forEachSource(
-                source ->
-                    source.withIndex(
-                        index ->
-                            ordinalsInRange(source, index, kind).stream()
-                                .forEach(
-                                    ordinal ->
-                                        parts.computeIfAbsent(
-                                            index.part(kind, ordinal), decoder)))));
+    session.untilBudgetEnds(() ->
+        session.forEachSource(source ->
+            source.withIndex(index ->
+                ordinalsInRange(source, index, kind).stream()
+                    .forEach(
+                        ordinal -> parts.computeIfAbsent(index.part(kind, ordinal), decoder)))));
     return List.copyOf(parts.values());
   }
 
@@ -185,16 +178,14 @@ public final class SeriesScan implements AutoCloseable {
    */
   public List<SelectedSeries> sample(Filter filter, ToDoubleFunction<String> ratioOfMetric) {
     ByPart<Double> ratios = ByPart.ofMetricName(ratioOfMetric::applyAsDouble);
-    return select(
-        (index, _, visitor) ->
-            SeriesFilter.of(filter, index)
-                .forEach(
-                    series -> {
-                      if ((DistinctSeries.hash(index, series) >>> 11) * 0x1p-53
-                          < ratios.of(index, series)) {
-                        visitor.accept(series);
-                      }
-                    }));
+    return select((index, _, visitor) ->
+        SeriesFilter.of(filter, index)
+            .forEach(series -> {
+              if ((DistinctSeries.hash(index, series) >>> 11) * 0x1p-53
+                  < ratios.of(index, series)) {
+                visitor.accept(series);
+              }
+            }));
   }
 
   /** As {@link #select}, for each of several filters that apply only to resources. */
@@ -251,10 +242,8 @@ public final class SeriesScan implements AutoCloseable {
    */
   public void noteRead(Object key, Function<SeriesIndex, List<String>> search) {
     MatchCache cache = session.selections().matches();
-    forEachSource(
-        source ->
-            source.withIndex(
-                index -> cache.names(source, index, key, search).forEach(session::note)));
+    forEachSource(source ->
+        source.withIndex(index -> cache.names(source, index, key, search).forEach(session::note)));
   }
 
   /** Runs part of the scan. If the budget runs out, the scan gets a warning instead of failing. */

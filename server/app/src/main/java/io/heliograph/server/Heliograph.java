@@ -1,5 +1,6 @@
 package io.heliograph.server;
 
+import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.server.config.ConfigException;
 import io.heliograph.server.config.ConfigKey;
 import io.heliograph.server.config.Settings;
@@ -54,25 +55,25 @@ public final class Heliograph implements Runnable {
     System.getProperties()
         .putIfAbsent(
             "jdk.virtualThreadScheduler.parallelism",
-            Integer.toString(2 * Runtime.getRuntime().availableProcessors()));
+            Integer.toString(
+                ProcessBudget.OF_THIS_PROCESS.processors()
+                    + ProcessBudget.OF_THIS_PROCESS.threads()));
     // gRPC and Lucene use JDK logging; route it through SLF4J for uniform format and filtering.
     SLF4JBridgeHandler.removeHandlersForRootLogger();
     SLF4JBridgeHandler.install();
     CommandLine command = new CommandLine(new Heliograph());
-    command.setParameterExceptionHandler(
-        (error, args) -> {
-          System.err.println("heliograph: " + error.getMessage());
-          return EXIT_USAGE;
-        });
-    command.setExecutionExceptionHandler(
-        (error, line, result) -> {
-          if (error instanceof ConfigException) {
-            System.err.println("heliograph: " + error.getMessage());
-          } else {
-            log.error("the server failed", error);
-          }
-          return EXIT_FAILED;
-        });
+    command.setParameterExceptionHandler((error, args) -> {
+      System.err.println("heliograph: " + error.getMessage());
+      return EXIT_USAGE;
+    });
+    command.setExecutionExceptionHandler((error, line, result) -> {
+      if (error instanceof ConfigException) {
+        System.err.println("heliograph: " + error.getMessage());
+      } else {
+        log.error("the server failed", error);
+      }
+      return EXIT_FAILED;
+    });
     int status = command.execute(arguments);
     if (status != EXIT_OK || command.isUsageHelpRequested() || command.isVersionHelpRequested()) {
       System.exit(status);
@@ -91,14 +92,13 @@ public final class Heliograph implements Runnable {
         .addShutdownHook(
             Thread.ofPlatform()
                 .name("stop")
-                .unstarted(
-                    () -> {
-                      warmUp.close();
-                      int status = stop(server);
-                      stopped.countDown();
-                      // The JVM would report the signal that ended it; a clean stop is a success.
-                      Runtime.getRuntime().halt(status);
-                    }));
+                .unstarted(() -> {
+                  warmUp.close();
+                  int status = stop(server);
+                  stopped.countDown();
+                  // The JVM would report the signal that ended it; a clean stop is a success.
+                  Runtime.getRuntime().halt(status);
+                }));
     warmUp.start(IdleMemory.start(server.columnCache()::sizeBytes)::release);
     try {
       stopped.await();

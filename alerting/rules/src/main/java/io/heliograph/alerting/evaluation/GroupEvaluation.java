@@ -76,6 +76,9 @@ public final class GroupEvaluation {
     long now = ports.clock().millis();
     unmatched.forEach(rule -> rule.end(now, ports.alerts()));
     evaluationsToRestoration = earlier.evaluationsToRestoration;
+    // The alerts stay listed until the first evaluation.
+    status =
+        new GroupStatus(group, status.lastRun(), rules.stream().map(RunningRule::status).toList());
   }
 
   private static boolean isSame(Rule rule, Rule other) {

@@ -79,15 +79,13 @@ final class Subscription implements MessageSource, IncidentComparison.Logs {
    */
   void succeed(Subscription previous) {
     if (previous.failure().isPresent() && lead() && previous.epoch == epoch) {
-      previous.logs.forEach(
-          (key, log) ->
-              sources
-                  .find(key)
-                  .ifPresent(
-                      source -> {
-                        log(source).adoptResolutions(log);
-                        compare(source);
-                      }));
+      previous.logs.forEach((key, log) ->
+          sources
+              .find(key)
+              .ifPresent(source -> {
+                log(source).adoptResolutions(log);
+                compare(source);
+              }));
     }
   }
 
@@ -181,11 +179,8 @@ final class Subscription implements MessageSource, IncidentComparison.Logs {
             : new IncidentComparison(source.incident(), policy, this, sources.now())
                 .compare(source, role);
     compared
-        .map(
-            status ->
-                needsOldLabels
-                    ? ReleasedIncidents.continued(status, sources.epochStartedAt())
-                    : status)
+        .map(status ->
+            needsOldLabels ? ReleasedIncidents.continued(status, sources.epochStartedAt()) : status)
         .ifPresentOrElse(
             status -> groups.put(source, fingerprint, status),
             () -> groups.remove(source.key(), fingerprint));
@@ -267,16 +262,14 @@ final class Subscription implements MessageSource, IncidentComparison.Logs {
       }
       notification
           .bySource()
-          .forEach(
-              (key, alerts) ->
-                  sources
-                      .find(key)
-                      .ifPresent(
-                          source -> {
-                            outcome.accept(log(source), alerts);
-                            // An alert may have left its group during the request.
-                            alerts.keySet().forEach(fingerprint -> compare(source, fingerprint));
-                          }));
+          .forEach((key, alerts) ->
+              sources
+                  .find(key)
+                  .ifPresent(source -> {
+                    outcome.accept(log(source), alerts);
+                    // An alert may have left its group during the request.
+                    alerts.keySet().forEach(fingerprint -> compare(source, fingerprint));
+                  }));
       refresh(groupIds);
     }
   }

@@ -23,6 +23,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -123,8 +124,8 @@ public final class IncidentCauses implements AutoCloseable {
   /** The open incidents that have been analysed, by the same keys. */
   private volatile Map<Object, Incident> analysed = Map.of();
 
-  /** When each tenant's backlog of alerts may continue. Confined to the thread. */
-  private final Map<String, Long> pausedUntilNanos = new HashMap<>();
+  /** When each tenant's backlog of alerts may continue. */
+  private final Map<String, Long> pausedUntilNanos = new ConcurrentHashMap<>();
 
   private volatile long busyUntilNanos;
   private volatile boolean isClosed;
@@ -190,6 +191,9 @@ public final class IncidentCauses implements AutoCloseable {
       return new Cause(
           false,
           summary(scope.isAll() ? incident : ScopedIncidentCauses.of(incident, scope.services())));
+    }
+    if (subject instanceof AlertKey && pausedUntilNanos.containsKey(scope.tenant())) {
+      return new Cause(false, "");
     }
     long deadline = deadlines.asMap().computeIfAbsent(episode, _ -> beginWait());
     return new Cause(
@@ -276,35 +280,28 @@ public final class IncidentCauses implements AutoCloseable {
   private List<Due> due(Instant now) {
     pausedUntilNanos.values().removeIf(end -> end - nanoTime.getAsLong() <= 0);
     return tenants()
-        .flatMap(
-            tenant ->
-                incidents.stream(tenant)
-                    .filter(
-                        incident -> !incident.hasRule() || !pausedUntilNanos.containsKey(tenant))
-                    .flatMap(
-                        incident ->
-                            CauseRequests.due(
-                                withoutObsoleteCause(tenant, incident),
-                                () -> incidents.stream(tenant),
-                                () -> analysis.names(tenant),
-                                now)
-                                .map(
-                                    request ->
-                                        new Due(
-                                            new Job(
-                                                tenant, request, DetectedCauses.expected(incident)),
-                                            incident))
-                                .stream()))
-        .filter(
-            due ->
-                !attempted
-                    .asMap()
-                    .getOrDefault(Map.entry(due.job, due.incident.getId()), now)
-                    .isAfter(now))
-        .filter(
-            due ->
-                !CauseUpdates.awaitsIndexing(due.incident.getRootCause())
-                    || analysis.isIndexed(due.job.request))
+        .flatMap(tenant ->
+            incidents.stream(tenant)
+                .filter(incident -> !incident.hasRule() || !pausedUntilNanos.containsKey(tenant))
+                .flatMap(incident ->
+                    CauseRequests.due(
+                        withoutObsoleteCause(tenant, incident),
+                        () -> incidents.stream(tenant),
+                        () -> analysis.names(tenant),
+                        now)
+                        .map(request ->
+                            new Due(
+                                new Job(tenant, request, DetectedCauses.expected(incident)),
+                                incident))
+                        .stream()))
+        .filter(due ->
+            !attempted
+                .asMap()
+                .getOrDefault(Map.entry(due.job, due.incident.getId()), now)
+                .isAfter(now))
+        .filter(due ->
+            !CauseUpdates.awaitsIndexing(due.incident.getRootCause())
+                || analysis.isIndexed(due.job.request))
         .sorted(
             Comparator.comparing((Due due) -> due.incident.hasRule())
                 .thenComparing(due -> due.incident.hasRootCause())

@@ -54,17 +54,16 @@ public final class RulePaths {
         RuleFilter.of(parameters).select(visibleGroups(context), RuleFilter.page(parameters));
     boolean hasAlerts = !excludesAlerts(parameters);
     RuleJson json = new RuleJson(rules.silences(CallBridge.tenant(context)));
-    return PrometheusCalls.object(
-        out -> {
-          out.writeArrayFieldStart("groups");
-          for (GroupStatus group : selection.groups()) {
-            json.write(out, group, hasAlerts);
-          }
-          out.writeEndArray();
-          if (!selection.nextToken().isEmpty()) {
-            out.writeStringField("groupNextToken", selection.nextToken());
-          }
-        });
+    return PrometheusCalls.object(out -> {
+      out.writeArrayFieldStart("groups");
+      for (GroupStatus group : selection.groups()) {
+        json.write(out, group, hasAlerts);
+      }
+      out.writeEndArray();
+      if (!selection.nextToken().isEmpty()) {
+        out.writeStringField("groupNextToken", selection.nextToken());
+      }
+    });
   }
 
   private static boolean excludesAlerts(PrometheusParameters parameters) {
@@ -85,11 +84,10 @@ public final class RulePaths {
             .flatMap(group -> group.rules().stream())
             .flatMap(rule -> rule.activeAlerts().stream())
             .toList();
-    return PrometheusCalls.object(
-        out -> {
-          out.writeFieldName("alerts");
-          new RuleJson(rules.silences(CallBridge.tenant(context))).writeAlerts(out, alerts);
-        });
+    return PrometheusCalls.object(out -> {
+      out.writeFieldName("alerts");
+      new RuleJson(rules.silences(CallBridge.tenant(context))).writeAlerts(out, alerts);
+    });
   }
 
   HttpResponse alertmanagers(ServiceRequestContext context, PrometheusParameters parameters) {

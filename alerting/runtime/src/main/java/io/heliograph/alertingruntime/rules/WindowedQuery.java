@@ -160,11 +160,10 @@ final class WindowedQuery {
     groups.warning().ifPresent(warnings::add);
     return alerts.stream()
         .map(one -> at(evaluations, delay, one))
-        .map(
-            one -> {
-              long[] confirmed = newest.getOrDefault(one.labels(), new long[0]);
-              return one.where(i -> Arrays.binarySearch(confirmed, one.unixMillis()[i]) >= 0);
-            })
+        .map(one -> {
+          long[] confirmed = newest.getOrDefault(one.labels(), new long[0]);
+          return one.where(i -> Arrays.binarySearch(confirmed, one.unixMillis()[i]) >= 0);
+        })
         .filter(one -> one.values().length > 0)
         .toList();
   }

@@ -175,12 +175,11 @@ class IncidentCausesTest {
             request -> (request.getRange().getEndUnixNano() - UnixNanos.of(START)) / 1_000_000_000)
         .containsExactly(0L, 120L, 600L, 1_200L);
     assertThat(requests)
-        .allSatisfy(
-            request -> {
-              assertThat(request.getService()).isEqualTo("shop");
-              assertThat(request.getBaseline().getEndUnixNano())
-                  .isLessThan(request.getRange().getStartUnixNano());
-            });
+        .allSatisfy(request -> {
+          assertThat(request.getService()).isEqualTo("shop");
+          assertThat(request.getBaseline().getEndUnixNano())
+              .isLessThan(request.getRange().getStartUnixNano());
+        });
     assertThat(incidents.find(TENANT, "a").orElseThrow().getEventsList())
         .extracting(IncidentEvent::getText)
         .containsExactly("opened", "likely root cause: risk");
@@ -506,6 +505,9 @@ class IncidentCausesTest {
       var _ = lookAfter(Duration.ofSeconds(1));
     }
     assertThat(requests).hasSize(3);
+    assertThat(
+            causes.ofAlert(TenantScope.all(TENANT), FiredRule.getDefaultInstance(), 1).isPending())
+        .isFalse();
 
     detect("anomaly");
     assertThat(causes.analyseNext()).isTrue();

@@ -14,10 +14,9 @@ class KnownGroupsTest {
   private void remember(int pods, long unixMillis) {
     groups.remember(
         IntStream.range(0, pods)
-            .mapToObj(
-                pod ->
-                    new ValueSeries(
-                        Labels.of("pod", "pod-" + pod), new long[] {unixMillis}, new double[] {1}))
+            .mapToObj(pod ->
+                new ValueSeries(
+                    Labels.of("pod", "pod-" + pod), new long[] {unixMillis}, new double[] {1}))
             .toList(),
         EvaluationSteps.at(unixMillis));
   }

@@ -110,12 +110,11 @@ public final class SloApi implements BindableService {
     ListSlosResponse.Builder response = ListSlosResponse.newBuilder();
     ServiceScope scope = call.scope().services();
     new TreeMap<>(all)
-        .forEach(
-            (name, slo) -> {
-              if (isSelected(slo, request, scope) && ScopedSlos.isVisible(slo, scope)) {
-                response.addSlos(reports.status(name, slo, range, results));
-              }
-            });
+        .forEach((name, slo) -> {
+          if (isSelected(slo, request, scope) && ScopedSlos.isVisible(slo, scope)) {
+            response.addSlos(reports.status(name, slo, range, results));
+          }
+        });
     return response.setStatistics(reports.statistics()).build();
   }
 
@@ -205,11 +204,10 @@ public final class SloApi implements BindableService {
 
   private static ImportedSlo.Change change(Optional<Slo> saved, Slo imported) {
     return saved
-        .map(
-            slo ->
-                slo.equals(imported)
-                    ? ImportedSlo.Change.CHANGE_NONE
-                    : ImportedSlo.Change.CHANGE_REPLACED)
+        .map(slo ->
+            slo.equals(imported)
+                ? ImportedSlo.Change.CHANGE_NONE
+                : ImportedSlo.Change.CHANGE_REPLACED)
         .orElse(ImportedSlo.Change.CHANGE_CREATED);
   }
 }

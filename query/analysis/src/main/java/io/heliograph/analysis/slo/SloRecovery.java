@@ -10,6 +10,7 @@ import io.heliograph.base.file.CapacityExceededException;
 import io.heliograph.promql.evaluation.EvaluationException;
 import io.heliograph.query.alert.AlertDocuments;
 import io.heliograph.query.call.Call;
+import io.heliograph.query.call.CallScope;
 import io.heliograph.query.detection.RecoveryCheck;
 import io.heliograph.query.document.MessageDocuments;
 import io.heliograph.query.feature.QueryContext;
@@ -53,12 +54,11 @@ public final class SloRecovery implements RecoveryCheck {
       return BurnRules.sloOf(rule)
           .map(name -> documents.all(call.tenant()).get(name))
           .filter(slo -> ScopedSlos.isVisible(slo, call.scope().services()))
-          .filter(
-              slo ->
-                  isCalm(
-                      teams.restrict(call, slo.getTeam()),
-                      Objective.of(slo),
-                      unixNanos / EventQueries.NANOS_PER_MILLI))
+          .filter(slo ->
+              isCalm(
+                  teams.restrict(call, slo.getTeam()),
+                  Objective.of(slo),
+                  unixNanos / EventQueries.NANOS_PER_MILLI))
           .isPresent();
     } catch (SearchBudgetExceededException
         | IllegalArgumentException
@@ -75,7 +75,7 @@ public final class SloRecovery implements RecoveryCheck {
     long end = Math.min(unixMillis, context.clock().millis() - objective.delay().toMillis());
     Supplier<Boolean> check = () -> CalmPeriod.before(end, queries, objective.budget()).isPresent();
     // Each page polls the open incidents, and a recovery takes at least a minute to prove.
-    Duration age = call.mayUseCache() ? RecentResults.AGE_MIN : Duration.ZERO;
+    Duration age = CallScope.needsNewest() ? Duration.ZERO : RecentResults.AGE_MIN;
     return RecentResults.applies(
             age,
             documents.all(call.tenant()).size(),

@@ -172,11 +172,10 @@ final class IncidentSymptoms {
 
   private boolean hasFinding(Incident incident, Subject subject) {
     return incident.getFindingsList().stream()
-        .anyMatch(
-            one ->
-                subject.node().isService()
-                    ? names.selects(one.getService(), subject.node().name())
-                    : callees(one).contains(subject));
+        .anyMatch(one ->
+            subject.node().isService()
+                ? names.selects(one.getService(), subject.node().name())
+                : callees(one).contains(subject));
   }
 
   private Reported reported(Incident incident, String service, Symptom symptom) {

@@ -171,10 +171,9 @@ public final class StateApi implements BindableService {
             rule -> slos.isRecovering(call, rule, time),
             (rule, service) -> teams.mayAffect(call.tenant(), rule, service, names));
     incidents.stream()
-        .filter(
-            one ->
-                environment.isEmpty()
-                    || IncidentStates.environment(one).or(() -> environment).equals(environment))
+        .filter(one ->
+            environment.isEmpty()
+                || IncidentStates.environment(one).or(() -> environment).equals(environment))
         .sorted(Comparator.comparingLong(Incident::getStartUnixNano).thenComparing(Incident::getId))
         .forEach(symptoms::add);
     return symptoms;

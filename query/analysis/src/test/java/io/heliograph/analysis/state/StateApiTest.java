@@ -104,13 +104,12 @@ class StateApiTest {
         .listStates(request.build())
         .getStatesList()
         .stream()
-        .map(
-            one ->
-                "%s %s %s"
-                    .formatted(
-                        one.getNode().getName(),
-                        one.getState().name().substring("STATE_".length()),
-                        one.getIncidentIdsList()))
+        .map(one ->
+            "%s %s %s"
+                .formatted(
+                    one.getNode().getName(),
+                    one.getState().name().substring("STATE_".length()),
+                    one.getIncidentIdsList()))
         .toList();
   }
 
@@ -337,9 +336,9 @@ class StateApiTest {
                     .setKey(DocumentKey.newBuilder().setKind("slo").setName(name))
                     .setJson(
                         """
-    {"title": "Fresh", "targetPercent": 99, "window": {"duration": "1d"},
-     "ratio": {"bad": "bad", "total": "total", "sampled": true}}
-    """)
+                        {"title": "Fresh", "targetPercent": 99, "window": {"duration": "1d"},
+                         "ratio": {"bad": "bad", "total": "total", "sampled": true}}
+                        """)
                     .build());
   }
 

@@ -181,10 +181,9 @@ public final class ApiCalls {
     isMissingData |=
         ReleasedWarnings.kinds(statistics.getWarningsList(), statistics.getWarningKindsMap())
             .stream()
-            .anyMatch(
-                kind ->
-                    kind != WarningKind.WARNING_KIND_THINNED
-                        && kind != WarningKind.WARNING_KIND_OUTSIDE_SCOPE);
+            .anyMatch(kind ->
+                kind != WarningKind.WARNING_KIND_THINNED
+                    && kind != WarningKind.WARNING_KIND_OUTSIDE_SCOPE);
   }
 
   /** Why the results so far may be incomplete; empty if they are complete. */

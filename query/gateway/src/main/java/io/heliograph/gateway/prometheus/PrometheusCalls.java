@@ -60,14 +60,13 @@ public final class PrometheusCalls {
             ? HttpResponse.of(
                 request
                     .aggregate()
-                    .thenApply(
-                        body ->
-                            respond(
-                                path,
-                                context,
-                                QueryParams.fromQueryString(body.contentUtf8()).toBuilder()
-                                    .add(context.queryParams())
-                                    .build())))
+                    .thenApply(body ->
+                        respond(
+                            path,
+                            context,
+                            QueryParams.fromQueryString(body.contentUtf8()).toBuilder()
+                                .add(context.queryParams())
+                                .build())))
             : respond(path, context, context.queryParams());
   }
 

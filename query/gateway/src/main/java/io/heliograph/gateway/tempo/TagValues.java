@@ -72,13 +72,10 @@ final class TagValues {
   private Stream<TagValue> attribute(
       FieldExpr.Attribute attribute, SearchTagValuesRequest request) {
     return levels(attribute.scope()).stream()
-        .flatMap(
-            level ->
-                values(
-                    request,
-                    ListAttributeValuesRequest.newBuilder()
-                        .setKey(attribute.name())
-                        .setLevel(level)));
+        .flatMap(level ->
+            values(
+                request,
+                ListAttributeValuesRequest.newBuilder().setKey(attribute.name()).setLevel(level)));
   }
 
   /** The levels to search. The API's unspecified level would also include events and links. */

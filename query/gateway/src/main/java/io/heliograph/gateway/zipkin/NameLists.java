@@ -109,14 +109,12 @@ final class NameLists {
     return spellings.isEmpty()
         ? Stream.of()
         : IntStream.range(0, RemoteName.KEYS.size())
-            .mapToObj(
-                rank ->
-                    values(
-                        RemoteName.KEYS.get(rank),
-                        ATTRIBUTE_LEVEL_ITEM,
-                        SpanFilters.allOf(
-                            List.of(
-                                TraceFilter.ofServices(spellings), RemoteName.decidedBy(rank)))))
+            .mapToObj(rank ->
+                values(
+                    RemoteName.KEYS.get(rank),
+                    ATTRIBUTE_LEVEL_ITEM,
+                    SpanFilters.allOf(
+                        List.of(TraceFilter.ofServices(spellings), RemoteName.decidedBy(rank)))))
             .flatMap(List::stream)
             .map(value -> lowerCase(value.getStringValue()));
   }
@@ -128,10 +126,8 @@ final class NameLists {
             ListAttributeKeysRequest.newBuilder().setRange(range).build(),
             ListAttributeKeysResponse::getStatistics);
     return response.getKeysList().stream()
-        .filter(
-            key ->
-                key.getLevel() == ATTRIBUTE_LEVEL_ITEM
-                    || key.getLevel() == ATTRIBUTE_LEVEL_RESOURCE)
+        .filter(key ->
+            key.getLevel() == ATTRIBUTE_LEVEL_ITEM || key.getLevel() == ATTRIBUTE_LEVEL_RESOURCE)
         .map(AttributeKey::getKey)
         .filter(key -> !key.equals(ZipkinKeys.SERVICE) && !key.startsWith(ZipkinKeys.OWN));
   }

@@ -27,4 +27,9 @@ public final class CallScope {
   public static ServiceScope filter() {
     return CallContext.current().filter().services();
   }
+
+  /** Whether the call is a strong read, or bypasses caches. */
+  public static boolean needsNewest() {
+    return CallContext.current().strong() || !CallContext.current().mayUseCache();
+  }
 }

@@ -74,15 +74,14 @@ public final class AlertServices {
   /** A sum by service of {@code service="shop/api"} has only the label {@code service="api"}. */
   private static Optional<String> namespace(FiredRule rule, String name) {
     return value(rule, NAMESPACE_LABELS)
-        .or(
-            () ->
-                selected(rule.getExpression(), SERVICE_LABELS)
-                    .or(() -> value(rule, List.of("job")))
-                    .stream()
-                    .flatMap(text -> ServiceId.ofQualified(text).stream())
-                    .filter(id -> id.name().equals(name))
-                    .map(ServiceId::namespace)
-                    .findFirst());
+        .or(() ->
+            selected(rule.getExpression(), SERVICE_LABELS)
+                .or(() -> value(rule, List.of("job")))
+                .stream()
+                .flatMap(text -> ServiceId.ofQualified(text).stream())
+                .filter(id -> id.name().equals(name))
+                .map(ServiceId::namespace)
+                .findFirst());
   }
 
   private static String ofJob(String job, ServiceNames names) {

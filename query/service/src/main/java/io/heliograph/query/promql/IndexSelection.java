@@ -88,16 +88,15 @@ final class IndexSelection implements SeriesSelector {
       Stream.of(ofSeries).forEach(condition -> condition.expect(candidates.count()));
       candidates
           .series()
-          .forEach(
-              series -> {
-                labels.step();
-                MetricMatch metric = names.ofSeries(series);
-                if (metric.isWanted()
-                    && matchesAll(ofSeries, series)
-                    && (!metric.isOfNumbers() || matchesAll(ofNumbers, series))) {
-                  visitor.accept(series);
-                }
-              });
+          .forEach(series -> {
+            labels.step();
+            MetricMatch metric = names.ofSeries(series);
+            if (metric.isWanted()
+                && matchesAll(ofSeries, series)
+                && (!metric.isOfNumbers() || matchesAll(ofNumbers, series))) {
+              visitor.accept(series);
+            }
+          });
     }
   }
 

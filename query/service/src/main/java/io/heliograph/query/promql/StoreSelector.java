@@ -117,13 +117,12 @@ final class StoreSelector {
         scan,
         (_, labels) -> {
           MetricMatcher.InIndex metrics = matcher.in(labels);
-          metrics.forEach(
-              ordinal -> {
-                String name = metrics.get(ordinal).metric().name();
-                if (!found.contains(name) && labels.index().hasPart(PartKind.METRIC, ordinal)) {
-                  found.add(name);
-                }
-              });
+          metrics.forEach(ordinal -> {
+            String name = metrics.get(ordinal).metric().name();
+            if (!found.contains(name) && labels.index().hasPart(PartKind.METRIC, ordinal)) {
+              found.add(name);
+            }
+          });
         });
     return List.copyOf(found);
   }

@@ -104,12 +104,11 @@ final class StoreSeries implements SeriesSource {
       read(scan, selector, range, steps, batches);
       if (selector.wantsTargetInfo()) {
         new TargetInfo(scan, selector, range)
-            .forEach(
-                series -> {
-                  SeriesBatch<StoredSeries> batch = batches.get();
-                  batch.add(series);
-                  batch.merge();
-                });
+            .forEach(series -> {
+              SeriesBatch<StoredSeries> batch = batches.get();
+              batch.add(series);
+              batch.merge();
+            });
       }
 
       warn(scan.statistics().warnings());

@@ -78,15 +78,10 @@ class SelectionCostTest {
       List<Integer> found = new ArrayList<>();
       calls = 0;
       try (SeriesScan scan = scan(cluster)) {
-        scan.forEachSource(
-            source ->
-                source.withIndex(
-                    index ->
-                        selection.forEachFrom(
-                            2 * pods,
-                            counting(SeriesIndex.class, index),
-                            scan.budget(),
-                            found::add)));
+        scan.forEachSource(source ->
+            source.withIndex(index ->
+                selection.forEachFrom(
+                    2 * pods, counting(SeriesIndex.class, index), scan.budget(), found::add)));
       }
       assertThat(found).hasSize(1);
       return calls;
@@ -157,12 +152,10 @@ class SelectionCostTest {
       SeriesScan scan, String selector, SearchBudget budget, Consumer<SeriesIndex> sink) {
     SeriesSelector selection =
         new StoreSelector(Parser.parseSelector(selector).matchers()).series();
-    scan.forEachSource(
-        source ->
-            source.withIndex(
-                index ->
-                    selection.forEach(
-                        counting(SeriesIndex.class, index), budget, _ -> sink.accept(index))));
+    scan.forEachSource(source ->
+        source.withIndex(index ->
+            selection.forEach(
+                counting(SeriesIndex.class, index), budget, _ -> sink.accept(index))));
   }
 
   private <T> T counting(Class<T> type, Object target) {
