@@ -8,7 +8,7 @@ public enum Dimension {
   SERVICES(600, "states"),
   SERIES(2_000_000, "/prometheus/api/v1/query?query=count(app_requests_total)"),
   METRIC_NAMES(5_000, "/prometheus/api/v1/label/__name__/values"),
-  LOG_STREAMS(15_000, "logs/facets?fields=k8s.container.name"),
+  LOG_STREAMS(15_000, "logs/facets?field=k8s.container.name"),
   LOG_PATTERNS(20_000, "logs/patterns"),
   ERROR_GROUPS(3_000, "errors"),
   /** Spans and log records of 64 kB, per million spans. */

@@ -8,11 +8,12 @@ import io.heliograph.bench.server.ServerUnderTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.HexFormat;
 import java.util.List;
-import java.util.UUID;
 
 /**
  * Starts the servers for each kind of run. Confined to one thread.
@@ -71,7 +72,11 @@ public record FirmBench(
   public Verdict compareShards(double scale) throws IOException, InterruptedException {
     Instant start = historyStart();
     FirmSize size = FirmSize.of(scale);
-    Files.writeString(directory.resolve("cluster.token"), UUID.randomUUID().toString());
+    Files.createDirectories(directory.resolve("shard-0"));
+    for (String file : List.of("cluster.token", "shard-0/admin.token")) {
+      Files.writeString(
+          directory.resolve(file), HexFormat.of().formatHex(SecureRandom.getSeed(32)));
+    }
     try (Brokers brokers = Brokers.start(Files.createDirectories(directory.resolve("kafka")));
         Firm single = new Firm(command, directory.resolve("single"), List.of(), size, seed, start);
         Firm sharded =

@@ -21,10 +21,13 @@ record SameOutage(Firm single, Firm sharded) {
     sharded.load.outageStart = start;
     single.report("the outage begins");
     Thread.sleep(duration);
-    // An alert may have reached the receivers of only one of the two so far.
+    // The two do not notify, or update their incidents, in the same second.
     var _ =
         single.holdsWithin(
-            Duration.ofSeconds(30), () -> notified(single, start).equals(notified(sharded, start)));
+            Duration.ofSeconds(90),
+            () ->
+                notified(single, start).equals(notified(sharded, start))
+                    && incidents(single).equals(incidents(sharded)));
     Verdict verdict = new Verdict();
     compare("notified alerts", notified(single, start), notified(sharded, start), verdict);
     compare("open incidents", incidents(single), incidents(sharded), verdict);
