@@ -23,6 +23,11 @@ public record ProcessBudget(long heapBytes, int processors) {
 
   private static final int THREADS_MIN = 2;
 
+  /** The heap for each query slot, if that gives more slots than the threads do. */
+  private static final long HEAP_BYTES_PER_SPARE_SLOT = 768L << 20;
+
+  private static final int SPARE_SLOTS_MAX = 16;
+
   /** With more lanes, routing spans takes longer than indexing them. */
   private static final int LANES_MAX = 8;
 
@@ -34,6 +39,15 @@ public record ProcessBudget(long heapBytes, int processors) {
 
   private static final long HEAP_BYTES_PER_OPEN_PARTITION = 15 << 10;
   private static final int MAPPINGS_PER_OPEN_PARTITION = 6;
+
+  /**
+   * The number of concurrent queries. Two per thread use all CPU. But on two cores, three slow
+   * queries would then make all others of their tenant wait, so a large heap has more slots.
+   */
+  public int querySlots() {
+    return Math.max(
+        2 * threads(), Math.clamp(heapBytes / HEAP_BYTES_PER_SPARE_SLOT, 0, SPARE_SLOTS_MAX));
+  }
 
   /** The number of threads in each pool that does CPU work. */
   public int threads() {

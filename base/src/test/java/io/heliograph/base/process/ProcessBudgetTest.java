@@ -31,4 +31,10 @@ class ProcessBudgetTest {
     assertThat(new ProcessBudget(heapMib << 20, 2).openPartitions(mappingsMax))
         .isEqualTo(partitions);
   }
+
+  @ParameterizedTest
+  @CsvSource({"990, 2, 4", "990, 64, 16", "8192, 2, 10", "28672, 2, 16", "8192, 16, 32"})
+  void querySlots_followTheThreads_orALargeHeap(long heapMib, int processors, int slots) {
+    assertThat(new ProcessBudget(heapMib << 20, processors).querySlots()).isEqualTo(slots);
+  }
 }

@@ -7,6 +7,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
 import java.time.Duration;
@@ -72,7 +73,9 @@ public final class CallRunner implements AutoCloseable {
     this.budgets = budgets;
     this.workers = workers;
     this.listener = listener;
-    this.slots = new QuerySlots("queries", workers.callsAtOnce(), WAITING_MAX, budgets.memory());
+    this.slots =
+        new QuerySlots(
+            "queries", ProcessBudget.OF_THIS_PROCESS.querySlots(), WAITING_MAX, budgets.memory());
     this.subscriptions = new QuerySlots("subscriptions", SUBSCRIPTIONS_MAX, 0, budgets.memory());
     this.storeWaits =
         new QuerySlots("reads waiting for indexing", STORE_WAITS_MAX, 0, budgets.memory());

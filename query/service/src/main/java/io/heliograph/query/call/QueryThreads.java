@@ -24,12 +24,8 @@ import java.util.function.LongSupplier;
  */
 public final class QueryThreads implements AutoCloseable {
 
-  /** More concurrency would only use more memory, mainly at the expense of recent spans. */
-  private static final int CALLS_PER_CORE = 2;
-
   private static final Duration START_BACKOFF = Duration.ofSeconds(1);
 
-  private final int callsAtOnce;
   private final QueryCredit credit;
   private final ThreadPoolExecutor starter =
       new ThreadPoolExecutor(
@@ -70,7 +66,7 @@ public final class QueryThreads implements AutoCloseable {
   }
 
   QueryThreads(int cores, LongSupplier nanoTime, LongSupplier threadCpuNanos) {
-    this.callsAtOnce = CALLS_PER_CORE * cores;
+
     this.credit = new QueryCredit(cores, nanoTime, threadCpuNanos);
     this.calls = new Pools("query-", Integer.MAX_VALUE);
     this.parts = new Pools("query-part-", cores);
@@ -86,11 +82,6 @@ public final class QueryThreads implements AutoCloseable {
         ProcessBudget.OF_THIS_PROCESS.threads(),
         System::nanoTime,
         () -> ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime());
-  }
-
-  /** How many queries may run at a time; the caller enforces it. */
-  int callsAtOnce() {
-    return callsAtOnce;
   }
 
   /** A call's work. */
