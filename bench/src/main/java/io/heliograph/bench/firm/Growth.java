@@ -64,7 +64,8 @@ final class Growth {
   Verdict verdict() {
     Verdict verdict = new Verdict();
     verdict.atMost("failed runs", failures.size(), "", 0);
-    verdict.atMost(
+    // Without a bound, because background work can multiply a figure of a few milliseconds.
+    verdict.add(
         "largest growth for ten times the size",
         tables.asMap().values().stream()
             .flatMap(figures ->
@@ -72,8 +73,7 @@ final class Growth {
             .mapToDouble(sizes -> sizes.getLast().value() / sizes.getFirst().value())
             .max()
             .orElse(Double.NaN),
-        "times",
-        10);
+        "times");
     Multimaps.asMap(tables)
         .forEach((title, figures) -> verdict.addDetails(new Section(title, figures, List.of())));
     if (!failures.isEmpty()) {

@@ -103,7 +103,7 @@ public final class DetectionApi implements BindableService {
     IncidentFilter incidentFilter = IncidentFilter.of(request);
     ServiceNames names = CallScope.current().services().visibleNames();
     Comparator<Incident> order =
-        request.getByImpact() ? IncidentOrder.BY_IMPACT : IncidentOrder.NEWEST_FIRST;
+        request.getByImpact() ? IncidentOrder.byImpact() : IncidentOrder.NEWEST_FIRST;
     List<Incident> found =
         detection.incidentsSince(CallScope.current(), incidentFilter.earliestResolution()).stream()
             .map(GetIncidentResponse::getIncident)

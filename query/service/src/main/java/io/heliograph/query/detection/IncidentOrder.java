@@ -2,6 +2,7 @@ package io.heliograph.query.detection;
 
 import io.heliograph.api.v1.Incident;
 import java.util.Comparator;
+import java.util.IdentityHashMap;
 
 /** Orders lists of incidents. The UI, the CLI and MCP all use this ranking. */
 final class IncidentOrder {
@@ -11,29 +12,38 @@ final class IncidentOrder {
           .reversed()
           .thenComparing(Incident::getId);
 
+  private IncidentOrder() {}
+
   /**
    * Anomalies precede alerts, which often only follow from them. Entry requests count in whole
    * percent, so that 0.2 % in one service does not outrank 80 consumers that have no entry
    * requests.
    */
-  private static final Comparator<Incident> MOST_URGENT_FIRST =
-      Comparator.comparing(IncidentOrder::needsAttention)
-          .thenComparing(
-              one -> IncidentStates.environment(one).map(Production::includes).orElse(true))
-          .thenComparing(one -> !one.hasRule())
-          .thenComparingInt(one -> (int) (100 * one.getEntryRequestRatio()))
-          .thenComparingInt(one -> one.hasRule() ? 0 : Math.max(1, one.getServicesCount()))
-          .thenComparing(one ->
-              one.getRule().getLabelsOrDefault("severity", one.getSeverity()).equals("critical"))
-          .reversed();
+  private static Comparator<Incident> mostUrgentFirst() {
+    IdentityHashMap<Incident, Boolean> inProduction = new IdentityHashMap<>();
+    return Comparator.comparing(IncidentOrder::needsAttention)
+        .thenComparing(one -> inProduction.computeIfAbsent(one, IncidentOrder::isInProduction))
+        .thenComparing(one -> !one.hasRule())
+        .thenComparingInt(one -> (int) (100 * one.getEntryRequestRatio()))
+        .thenComparingInt(one -> one.hasRule() ? 0 : Math.max(1, one.getServicesCount()))
+        .thenComparing(one ->
+            one.getRule().getLabelsOrDefault("severity", one.getSeverity()).equals("critical"))
+        .reversed();
+  }
 
-  /** The open incidents by their impact, and then the resolved ones, newest first. */
-  static final Comparator<Incident> BY_IMPACT =
-      Comparator.comparing(IncidentOrder::isClosed)
-          .thenComparing((one, other) -> isClosed(one) ? 0 : MOST_URGENT_FIRST.compare(one, other))
-          .thenComparing(NEWEST_FIRST);
+  /**
+   * The open incidents by their impact, and then the resolved ones, newest first. For one thread.
+   */
+  static Comparator<Incident> byImpact() {
+    Comparator<Incident> urgency = mostUrgentFirst();
+    return Comparator.comparing(IncidentOrder::isClosed)
+        .thenComparing((one, other) -> isClosed(one) ? 0 : urgency.compare(one, other))
+        .thenComparing(NEWEST_FIRST);
+  }
 
-  private IncidentOrder() {}
+  private static boolean isInProduction(Incident incident) {
+    return IncidentStates.environment(incident).map(Production::includes).orElse(true);
+  }
 
   private static boolean isClosed(Incident incident) {
     return incident.getClosedUnixNano() != 0;

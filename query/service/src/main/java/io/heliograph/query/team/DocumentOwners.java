@@ -95,22 +95,23 @@ public final class DocumentOwners {
 
   /** Why a version has no usable owner; empty if its team exists, or it names none. */
   public Optional<String> problem(String tenant, DocumentVersion version) {
-    return hasMissingTeam(tenant, version)
+    return hasMissingTeam(tenant, version, teams.areUsedBy(tenant))
         ? Optional.of("team: " + teams.missing(tenant, named(tenant, version), List.of()))
         : Optional.empty();
   }
 
-  private boolean hasMissingTeam(String tenant, DocumentVersion version) {
+  private boolean hasMissingTeam(String tenant, DocumentVersion version, boolean hasTeams) {
     return !version.isDeleted()
-        && namesOwner(version.key(), teams.areUsedBy(tenant))
+        && namesOwner(version.key(), hasTeams)
         && !Set.of("", UNKNOWN).contains(named(tenant, version))
         && teams.find(tenant, named(tenant, version)).isEmpty();
   }
 
   /** A warning about the documents that have a {@link #problem}, if there are any. */
   public Optional<String> warning(String tenant) {
+    boolean hasTeams = teams.areUsedBy(tenant);
     List<DocumentVersion> found =
-        store.all(tenant).filter(version -> hasMissingTeam(tenant, version)).toList();
+        store.all(tenant).filter(version -> hasMissingTeam(tenant, version, hasTeams)).toList();
     return found.stream()
         .findFirst()
         .map(first ->
