@@ -15,11 +15,13 @@ const LISTED_MAX = 50;
 interface IncidentCardsProps {
   /** The most urgent first. A change of their number reloads the resolved incidents. */
   readonly open: readonly Incident[];
+  /** Includes those that the list omits. */
+  readonly openCount: number;
   readonly shared: SharedSearch;
 }
 
 /** The open incidents, then those that were resolved in the time range. */
-export function IncidentCards({ open, shared }: IncidentCardsProps) {
+export function IncidentCards({ open, openCount, shared }: IncidentCardsProps) {
   const { http, range, key } = useSession();
   const { data: inRange = [] } = useQuery({
     // An incident that has just closed must move here at once.
@@ -43,7 +45,9 @@ export function IncidentCards({ open, shared }: IncidentCardsProps) {
         ))}
         {all.length > shown && (
           <Link to="/incidents" search={shared} className="accentText">
-            {all.length - shown} more {all === open ? "open" : "resolved"}
+            {all === open
+              ? `${openCount - shown} more open`
+              : `${inRange.length === LISTED_MAX ? "At least " : ""}${all.length - shown} more resolved`}
           </Link>
         )}
       </section>

@@ -47,11 +47,13 @@ export function Overview({ status, fetchedMillis }: OverviewProps) {
   const [health, incidents, slos] = [useHealth("services"), useOpenIncidents(), useSlos()];
   const versions = useVersions();
   const open = incidents.data?.incidents ?? [];
+  const openCount = Math.max(open.length, incidents.data?.total ?? 0);
   const isLoading = [health, incidents, slos].some((one) => !one.data && !one.error);
   const summary = summaryOf({
     services: health.error ? undefined : health.data,
     isPartial: health.statistics?.complete === false,
     incidents: incidents.error ? undefined : open,
+    openCount: incidents.error ? 0 : openCount,
     slos: slos.data ?? [],
   });
   const hasRequests = [...(health.data?.values() ?? [])].some(
@@ -80,7 +82,9 @@ export function Overview({ status, fetchedMillis }: OverviewProps) {
       <div className={css.page}>
         {/* A problem is reported as soon as it is known; health only after all queries. */}
         <StateLine summary={isLoading && summary.tone !== "error" ? undefined : summary} />
-        {!incidents.isPending && <IncidentCards open={open} shared={shared} />}
+        {!incidents.isPending && (
+          <IncidentCards open={open} openCount={openCount} shared={shared} />
+        )}
         {(isLosingData || (health.data && !hasRequests)) && (
           <StatusLights
             status={status}

@@ -36,6 +36,7 @@ test.each<[string, string, Partial<Observed>]>([
   ["error", "s0 and s2 failing since 00:07", { services: services("failing", "slow", "failing") }],
   ["error", "4 services failing since 00:06", { services: services(...Array(4).fill("failing")) }],
   ["error", "1 ongoing incident", { incidents: incidents("ongoing"), services: undefined }],
+  ["error", "130 open incidents", { incidents: incidents("ongoing"), openCount: 130 }],
   ["error", "s1 alerting since 00:08", { services: services("silent", "alerting") }],
   [
     "error",

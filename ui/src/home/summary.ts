@@ -21,6 +21,8 @@ export interface Observed {
   readonly isPartial: boolean;
   /** The open incidents, ranked by impact; undefined if they could not be loaded. */
   readonly incidents: readonly OpenIncident[] | undefined;
+  /** The number of open incidents, of which the list may have only the first. */
+  readonly openCount?: number;
   readonly slos: readonly Pick<SloStatus, "state" | "burn">[];
 }
 
@@ -57,7 +59,13 @@ function causeStatement(first: OpenIncident | undefined): Statement[] {
 }
 
 /** Names the worst current problem. Reports health only if everything could be checked. */
-export function summaryOf({ services, isPartial, incidents, slos }: Observed): Summary {
+export function summaryOf({
+  services,
+  isPartial,
+  incidents,
+  openCount = 0,
+  slos,
+}: Observed): Summary {
   const all = [...(services?.values() ?? [])];
   const inState = (state: HealthState) => all.filter((one) => one.state === state);
   const named = (state: HealthState) => stateStatement(inState(state));
@@ -67,6 +75,8 @@ export function summaryOf({ services, isPartial, incidents, slos }: Observed): S
   const [ongoing, silenced, recovering] = ["ongoing", "silenced", "recovering"].map(
     (state) => open.filter((one) => one === state).length,
   );
+  // The states of unlisted incidents are unknown, so only their total can be given.
+  const isListed = openCount <= open.length;
   const burning = slos.filter((one) => one.burn === "burning").length;
   const breached = slos.filter((one) => one.state === "breached").length;
   const normal = inState("normal").length + inState("recovered").length;
@@ -77,10 +87,11 @@ export function summaryOf({ services, isPartial, incidents, slos }: Observed): S
   const statements: readonly Statement[] = [
     ...causeStatement(incidents?.[0]),
     ...abnormal.filter(([, tone]) => tone === "error"),
-    [ongoing > 0, "error", counted(ongoing, "ongoing incident")],
+    [!isListed, "error", counted(openCount, "open incident")],
+    [isListed && ongoing > 0, "error", counted(ongoing, "ongoing incident")],
     ...abnormal.filter(([, tone]) => tone === "warn"),
     [burning > 0, "warn", `${counted(burning, "SLO")} burning error budget`],
-    [silenced > 0, "warn", counted(silenced, "silenced incident")],
+    [isListed && silenced > 0, "warn", counted(silenced, "silenced incident")],
     [services === undefined || isPartial, "unknown", "The state of services is unknown"],
     [incidents === undefined, "unknown", "The state of incidents is unknown"],
     [normal > 0, "ok", normal > 1 && normal === all.length ? `All ${normalText}` : normalText],
@@ -92,7 +103,7 @@ export function summaryOf({ services, isPartial, incidents, slos }: Observed): S
     ],
     [services?.size === idle && !isPartial, "unknown", "No recent requests"],
     [idle > 0 && idle < all.length && !isPartial, "unknown", `${counted(idle, "service")} idle`],
-    [recovering > 0, "unknown", `${counted(recovering, "incident")} recovering`],
+    [isListed && recovering > 0, "unknown", `${counted(recovering, "incident")} recovering`],
     [incidents?.length === 0, "unknown", "No open incidents"],
     [breached > 0 && burning === 0, "unknown", `${counted(breached, "SLO")} breached earlier`],
   ];
