@@ -133,7 +133,12 @@ class SeriesUsageTest {
         harness
             .store()
             .scanSeries(TenantScope.all(TENANT), 0, Long.MAX_VALUE, StoreHarness.budget())) {
-      IntStream.rangeClosed(0, ReadMetricNames.NAMES_MAX).forEach(i -> scan.noteRead("metric" + i));
+      scan.noteRead(
+          "all",
+          _ ->
+              IntStream.rangeClosed(0, ReadMetricNames.NAMES_MAX)
+                  .mapToObj(i -> "metric" + i)
+                  .toList());
     }
 
     assertThat(usage(TENANT).unread()).isEmpty();

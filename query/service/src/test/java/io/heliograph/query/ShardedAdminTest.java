@@ -144,7 +144,7 @@ class ShardedAdminTest {
                 0,
                 Long.MAX_VALUE,
                 SearchBudget.unlimited(new MemoryBudget(1 << 24), () -> 0))) {
-      scan.noteRead("read");
+      scan.noteRead("read", _ -> List.of("read"));
     }
     sendGauge(2, "b", "unread");
 
