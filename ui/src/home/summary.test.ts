@@ -37,6 +37,8 @@ test.each<[string, string, Partial<Observed>]>([
   ["error", "4 services failing since 00:06", { services: services(...Array(4).fill("failing")) }],
   ["error", "1 ongoing incident", { incidents: incidents("ongoing"), services: undefined }],
   ["error", "130 open incidents", { incidents: incidents("ongoing"), openCount: 130 }],
+  ["warn", "130 open incidents", { incidents: incidents("ongoing", "deploy"), openCount: 130 }],
+  ["warn", "130 open incidents", { incidents: incidents("recovering"), openCount: 130 }],
   ["error", "s1 alerting since 00:08", { services: services("silent", "alerting") }],
   [
     "error",

@@ -75,8 +75,10 @@ export function summaryOf({
   const [ongoing, silenced, recovering] = ["ongoing", "silenced", "recovering"].map(
     (state) => open.filter((one) => one === state).length,
   );
-  // The states of unlisted incidents are unknown, so only their total can be given.
+  // The states of unlisted incidents are unknown, so only their total can be given. The server
+  // lists silenced incidents last, so the listed ones decide the tone.
   const isListed = openCount <= open.length;
+  const totalText = counted(openCount, "open incident");
   const burning = slos.filter((one) => one.burn === "burning").length;
   const breached = slos.filter((one) => one.state === "breached").length;
   const normal = inState("normal").length + inState("recovered").length;
@@ -87,10 +89,10 @@ export function summaryOf({
   const statements: readonly Statement[] = [
     ...causeStatement(incidents?.[0]),
     ...abnormal.filter(([, tone]) => tone === "error"),
-    [!isListed, "error", counted(openCount, "open incident")],
-    [isListed && ongoing > 0, "error", counted(ongoing, "ongoing incident")],
+    [ongoing > 0, "error", isListed ? counted(ongoing, "ongoing incident") : totalText],
     ...abnormal.filter(([, tone]) => tone === "warn"),
     [burning > 0, "warn", `${counted(burning, "SLO")} burning error budget`],
+    [!isListed && ongoing === 0, "warn", totalText],
     [isListed && silenced > 0, "warn", counted(silenced, "silenced incident")],
     [services === undefined || isPartial, "unknown", "The state of services is unknown"],
     [incidents === undefined, "unknown", "The state of incidents is unknown"],
