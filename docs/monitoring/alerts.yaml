@@ -34,7 +34,7 @@ groups:
 
       # The three excluded limits have alerts of their own.
       - alert: HeliographNearLimit
-        expr: heliograph_limit_used_ratio{limit!~"total_series|store_bytes|ha_series"} > 0.8
+        expr: heliograph_limit_used_ratio{limit!~"total_series|store_bytes|ha_series|notes"} > 0.8
         for: 10m
         labels:
           severity: warning

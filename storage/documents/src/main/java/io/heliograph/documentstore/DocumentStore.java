@@ -155,6 +155,17 @@ public final class DocumentStore implements AutoCloseable {
         .filter(version -> !version.isDeleted());
   }
 
+  /**
+   * A warning if notes from this time onwards may have been evicted. For example, 80 notes per hour
+   * reach the limit in five days, so a range that starts a week ago gets the warning.
+   */
+  public Optional<String> evictedNotes(String tenant, long startUnixNanos) {
+    return consumer
+        .documents()
+        .of(tenant)
+        .flatMap(documents -> documents.evictedNotes(startUnixNanos));
+  }
+
   /** Names of the tenants that have documents, or had some. */
   public Set<String> tenants() {
     return consumer.documents().tenants();

@@ -1,12 +1,15 @@
 package io.heliograph.documentstore;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ConcurrentHashMultiset;
 import com.google.common.collect.Multiset;
+import io.heliograph.base.limit.Limit;
 import io.heliograph.base.limit.LimitUse;
 import io.heliograph.documentstore.Rejections.RejectedChange;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -35,8 +38,17 @@ final class TenantDocuments {
    */
   static final int DOCUMENTS_MAX = 10_000;
 
-  /** The maximum number of notes, including deleted ones. They do not count as documents. */
+  /**
+   * The maximum number of notes, including deleted ones. They do not count as documents. Replicas
+   * must purge the same notes, so the number is a part of the log's format.
+   */
   static final int NOTES_MAX = 10_000;
+
+  private static final Limit NOTES =
+      new Limit(
+          "notes",
+          "Notes",
+          "Each new note evicts the least recently changed one, which disappears from charts, lists of changes and root-cause analyses. To keep notes for longer, create fewer, such as one per release instead of one per pod.");
 
   private static final Comparator<DocumentVersion> BY_CHANGE =
       Comparator.comparingLong(DocumentVersion::changedUnixNanos)
@@ -114,9 +126,25 @@ final class TenantDocuments {
   }
 
   Stream<LimitUse> limitUses() {
-    return Stream.of(DocumentQuota.values())
-        .map(quota -> quota.use(tenant, liveCounts.count(quota)))
+    return Stream.concat(
+            Stream.of(DocumentQuota.values())
+                .map(quota -> quota.use(tenant, liveCounts.count(quota))),
+            Stream.of(NOTES.ofTenant(tenant, notes.size(), NOTES_MAX)))
         .filter(use -> use.used() > 0);
+  }
+
+  /** As {@link DocumentStore#evictedNotes}. */
+  Optional<String> evictedNotes(long startUnixNanos) {
+    if (notes.size() < NOTES_MAX) {
+      return Optional.empty();
+    }
+    return newestNotes()
+        .min(BY_CHANGE)
+        .map(DocumentVersion::changedUnixNanos)
+        .filter(oldest -> Long.compareUnsigned(startUnixNanos, oldest) <= 0)
+        .map(oldest ->
+            "Notes from before %s may be missing, because a tenant keeps only its %d most recently changed notes."
+                .formatted(Instant.ofEpochSecond(NANOSECONDS.toSeconds(oldest) + 1), NOTES_MAX));
   }
 
   /** The newest version of each note, in no particular order. */

@@ -157,6 +157,10 @@ class DocumentStoreTest {
       assertThat(fed.versions(DocumentKey.ofNote("n1"))).isEmpty();
       assertThat(fed.store.notes(TENANT)).hasSize(most);
       assertThat(fed.store.all(TENANT)).hasSize(1);
+      assertThat(fed.store.limitUses())
+          .filteredOn(use -> use.ratio() >= 1)
+          .map(use -> use.limit().name())
+          .containsExactly("notes");
       reopen();
     }
   }

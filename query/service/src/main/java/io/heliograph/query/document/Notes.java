@@ -51,6 +51,7 @@ public final class Notes {
         ListNotesResponse.newBuilder()
             .setTotal(found.size())
             .addAllWarnings(store.warnings(range.getStartUnixNano(), end));
+    store.evictedNotes(scope.tenant(), range.getStartUnixNano()).ifPresent(result::addWarnings);
     for (StoredNote note : found.subList(0, Math.min(limit, found.size()))) {
       try {
         read(scope, note).ifPresent(result::addNotes);
