@@ -20,7 +20,11 @@ import io.heliograph.api.v1.GetTraceResponse;
 import io.heliograph.api.v1.ListAttributeValuesRequest;
 import io.heliograph.api.v1.ListAttributeValuesResponse;
 import io.heliograph.api.v1.QueryStatistics;
+import io.heliograph.api.v1.SearchTracesRequest;
+import io.heliograph.api.v1.SearchTracesResponse;
+import io.heliograph.api.v1.TimeRange;
 import io.heliograph.api.v1.TraceServiceGrpc;
+import io.heliograph.api.v1.TraceSummary;
 import io.heliograph.api.v1.WarningKind;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import java.util.Collection;
@@ -172,6 +176,22 @@ public final class ApiCalls {
           "only the " + VALUES_MAX + " most frequent values are listed; narrow the request");
     }
     return values.stream().map(AttributeValue::getValue).toList();
+  }
+
+  /** Lists the newest traces as a source of values, with a warning if the range has more. */
+  public List<TraceSummary> newestTraces(TimeRange range) {
+    SearchTracesResponse response =
+        unary(
+            TraceServiceGrpc.getSearchTracesMethod(),
+            SearchTracesRequest.newBuilder().setRange(range).setLimit(VALUES_MAX).build(),
+            SearchTracesResponse::getStatistics);
+    if (response.getTracesCount() == VALUES_MAX) {
+      warnings.add(
+          "only the values of the "
+              + VALUES_MAX
+              + " newest traces are listed; narrow the time range");
+    }
+    return response.getTracesList();
   }
 
   /** Records the warnings of a response. */

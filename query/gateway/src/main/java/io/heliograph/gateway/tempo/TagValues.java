@@ -2,10 +2,7 @@ package io.heliograph.gateway.tempo;
 
 import io.heliograph.api.v1.AttributeLevel;
 import io.heliograph.api.v1.ListAttributeValuesRequest;
-import io.heliograph.api.v1.SearchTracesRequest;
-import io.heliograph.api.v1.SearchTracesResponse;
 import io.heliograph.api.v1.TimeRange;
-import io.heliograph.api.v1.TraceServiceGrpc;
 import io.heliograph.api.v1.TraceSummary;
 import io.heliograph.gateway.bridge.ApiCalls;
 import io.heliograph.gateway.tempo.tempopb.SearchTagValuesRequest;
@@ -135,16 +132,7 @@ final class TagValues {
   /** The values of the newest traces' root spans, ignoring the query's conditions. */
   private Stream<TagValue> rootSpanValues(
       Function<TraceSummary, String> text, SearchTagValuesRequest request) {
-    return calls
-        .unary(
-            TraceServiceGrpc.getSearchTracesMethod(),
-            SearchTracesRequest.newBuilder()
-                .setRange(range(request))
-                .setLimit(ApiCalls.VALUES_MAX)
-                .build(),
-            SearchTracesResponse::getStatistics)
-        .getTracesList()
-        .stream()
+    return calls.newestTraces(range(request)).stream()
         .filter(TraceSummary::getHasRoot)
         .map(trace -> value("string", text.apply(trace)));
   }

@@ -142,9 +142,11 @@ class TempoTagsTest {
     tempo.send(Signal.TRACES, "wide", traces.build());
     tempo.tick();
 
-    String path = "/api/v2/search/tag/name/values";
-    assertThat(tempo.get(path, "x-scope-orgid", "wide").headers().map())
-        .containsKey("x-heliograph-incomplete");
-    assertThat(tempo.get(path).headers().map()).doesNotContainKey("x-heliograph-incomplete");
+    for (String tag : List.of("name", "rootName", "rootServiceName")) {
+      String path = "/api/v2/search/tag/" + tag + "/values";
+      assertThat(tempo.get(path, "x-scope-orgid", "wide").headers().map())
+          .containsKey("x-heliograph-incomplete");
+      assertThat(tempo.get(path).headers().map()).doesNotContainKey("x-heliograph-incomplete");
+    }
   }
 }
