@@ -40,6 +40,9 @@ final class RuleInput {
   /** The warnings of the last query. */
   private Set<String> warnings = Set.of();
 
+  /** The notices of the last query. */
+  private Set<String> notices = Set.of();
+
   /** The time of the last query; 0 before the first. */
   private long queriedAt;
 
@@ -68,6 +71,7 @@ final class RuleInput {
     QueryResult result = run(queries, unixMillis, alerts);
     long previous = queriedAt == 0 ? unixMillis - interval.toMillis() : queriedAt;
     warnings = result.warnings();
+    notices = result.notices();
     queriedAt = unixMillis;
     if (rule instanceof Rule.Recording || rule.expression().language() != Language.PROMQL) {
       return result.samples();
@@ -101,11 +105,13 @@ final class RuleInput {
             Collectors.toMap(alert -> alert.labels().without(added), Alert::activeAt, Math::max));
   }
 
-  /** The rule's error if the data of the last query was incomplete. */
-  Optional<String> incompleteness() {
-    return warnings.isEmpty()
-        ? Optional.empty()
-        : Optional.of("incomplete data: " + String.join("; ", new TreeSet<>(warnings)));
+  /** The rule's error if the last query had warnings or notices. */
+  Optional<String> problem() {
+    List<String> parts = new ArrayList<>(new TreeSet<>(notices));
+    if (!warnings.isEmpty()) {
+      parts.addFirst("incomplete data: " + String.join("; ", new TreeSet<>(warnings)));
+    }
+    return parts.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", parts));
   }
 
   /**

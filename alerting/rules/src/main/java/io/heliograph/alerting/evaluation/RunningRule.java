@@ -230,7 +230,7 @@ final class RunningRule {
 
   private List<RuleSample> results(EvaluationTime time, InstantQueries queries) {
     List<VectorSample> vector = input.query(queries, time.queryMillis(), alerts.all());
-    input.incompleteness().ifPresent(this::fail);
+    input.problem().ifPresent(this::fail);
     return switch (rule) {
       case Rule.Recording recording -> recorded(recording, vector, time, teams(queries, time));
       case Rule.Alerting alerting -> {

@@ -49,7 +49,7 @@ public final class InstantQueries {
               settings,
               reading.budget());
       List<VectorSample> samples = samples(QueryEvaluation.evaluate(query).value());
-      return new QueryResult(samples, reading.warnings());
+      return new QueryResult(samples, reading.warnings(), Set.of());
     }
   }
 

@@ -1,6 +1,5 @@
 package io.heliograph.alertingruntime.rules;
 
-import io.heliograph.base.warning.Warning;
 import io.heliograph.promql.evaluation.EvaluationSteps;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.query.alert.ValueSeries;
@@ -11,7 +10,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -27,41 +26,45 @@ final class KnownGroups {
   static final Duration RETENTION = Duration.ofDays(1);
 
   /** A day of deploys among 5,000 pods gives about 20,000 pod names. */
-  private static final int GROUPS_MAX = 100_000;
+  static final int GROUPS_MAX = 100_000;
 
   private static final long NEVER = Long.MIN_VALUE;
 
   private final boolean isGrouped;
+  private final int groupsMax;
   private final Map<Labels, Long> lastValueAt = new HashMap<>();
 
   /**
    * @param isGrouped whether the query has a {@code by} clause. Without one, it counts zero even if
    *     no series is known
    */
-  KnownGroups(boolean isGrouped) {
+  KnownGroups(boolean isGrouped, int groupsMax) {
     this.isGrouped = isGrouped;
+    this.groupsMax = groupsMax;
   }
 
   /** Remembers the groups of a result, and forgets those that have expired at its last step. */
   void remember(List<ValueSeries> result, EvaluationSteps steps) {
     lastValueAt.values().removeIf(last -> !isExpected(last, steps.end()));
     for (ValueSeries series : result) {
-      boolean hasRoom = lastValueAt.size() < GROUPS_MAX || lastValueAt.containsKey(series.labels());
+      boolean hasRoom = lastValueAt.size() < groupsMax || lastValueAt.containsKey(series.labels());
       if (hasRoom && series.unixMillis().length > 0) {
         lastValueAt.put(series.labels(), series.unixMillis()[series.unixMillis().length - 1]);
       }
     }
   }
 
-  /** Says that new groups are not remembered, and so cannot alert. */
-  Optional<Warning> warning() {
-    return lastValueAt.size() < GROUPS_MAX
-        ? Optional.empty()
-        : Optional.of(
-            Warning.other(
-                "the rule has had "
-                    + GROUPS_MAX
-                    + " groups in a day, and does not notice when a further one stops; group by fewer labels"));
+  /**
+   * Says that new groups are not remembered, and so cannot alert. This is not a warning about
+   * incomplete data, which would keep the alerts of known groups from resolving for up to a day.
+   */
+  Set<String> notices() {
+    return lastValueAt.size() < groupsMax
+        ? Set.of()
+        : Set.of(
+            "the rule has had "
+                + groupsMax
+                + " groups in a day, and does not notice when a further one stops; group by fewer labels");
   }
 
   /** Adds groups whose last value was at about the given times, unless they are known. */

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Evaluates a live rule on log records or spans over the time since its last successful evaluation.
@@ -67,5 +68,10 @@ final class LiveWindows implements RuleSeries.AlertSearch {
   @Override
   public void resume(Map<Labels, Long> activeAt) {
     query.resume(activeAt);
+  }
+
+  @Override
+  public Set<String> notices() {
+    return query.notices();
   }
 }

@@ -95,10 +95,16 @@ final class RulePreviews {
       Set<Warning> warnings) {
     return switch (expression) {
       case PromqlExpression promql -> queries.promql(call, promql.text(), steps, warnings);
-      case StoreExpression other ->
-          other.condition().orElse(null) instanceof AnomalyCondition anomaly
-              ? AnomalousValues.find(queries, call, other.text(), anomaly, steps, warnings)
-              : new WindowedQuery(queries, clocks, other, interval).alerts(call, steps, warnings);
+      case StoreExpression other
+          when other.condition().orElse(null) instanceof AnomalyCondition anomaly ->
+          AnomalousValues.find(queries, call, other.text(), anomaly, steps, warnings);
+      case StoreExpression other -> {
+        WindowedQuery query =
+            new WindowedQuery(queries, clocks, other, interval, KnownGroups.GROUPS_MAX);
+        List<ValueSeries> alerts = query.alerts(call, steps, warnings);
+        query.notices().forEach(text -> warnings.add(Warning.other(text)));
+        yield alerts;
+      }
     };
   }
 

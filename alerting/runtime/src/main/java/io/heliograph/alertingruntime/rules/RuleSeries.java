@@ -46,11 +46,13 @@ final class RuleSeries implements SeriesAccess {
   private final Function<String, TenantScope> scopes;
   private final Budgets budgets;
   private final Semaphore slots;
+  private final int groupsMax;
 
   /**
    * @param queries reads the data of all shards
    * @param scopes returns the current scope of a team, and for the empty name that of these series
    * @param slots the query slots shared by the rules of all tenants
+   * @param groupsMax the limit on the {@link KnownGroups} of each rule
    */
   RuleSeries(
       AlertQueries queries,
@@ -58,13 +60,15 @@ final class RuleSeries implements SeriesAccess {
       Shards shards,
       Function<String, TenantScope> scopes,
       Budgets budgets,
-      Semaphore slots) {
+      Semaphore slots,
+      int groupsMax) {
     this.shards = shards;
     this.queries = queries;
     this.clocks = clocks;
     this.scopes = scopes;
     this.budgets = budgets;
     this.slots = slots;
+    this.groupsMax = groupsMax;
   }
 
   @Override
@@ -74,7 +78,8 @@ final class RuleSeries implements SeriesAccess {
 
   @Override
   public SeriesAccess ofTeam(String team) {
-    return new RuleSeries(queries, clocks, shards, _ -> scopes.apply(team), budgets, slots);
+    return new RuleSeries(
+        queries, clocks, shards, _ -> scopes.apply(team), budgets, slots, groupsMax);
   }
 
   private BudgetedReading read(Signal signal) {
@@ -101,6 +106,11 @@ final class RuleSeries implements SeriesAccess {
 
     /** As {@link StoreQuery#resume}. */
     default void resume(Map<Labels, Long> activeAt) {}
+
+    /** The {@link QueryResult#notices} of the last evaluation. */
+    default Set<String> notices() {
+      return Set.of();
+    }
   }
 
   @Override
@@ -116,7 +126,8 @@ final class RuleSeries implements SeriesAccess {
                       queries.logql(
                           call, expression.text(), EvaluationSteps.at(unixMillis), warnings)
                   : new LiveWindows(
-                      new WindowedQuery(queries, clocks, expression, interval), interval);
+                      new WindowedQuery(queries, clocks, expression, interval, groupsMax),
+                      interval);
         };
     return new StoreQuery() {
       @Override
@@ -133,7 +144,7 @@ final class RuleSeries implements SeriesAccess {
           List<VectorSample> samples =
               alerts.stream().map(one -> VectorSample.of(one.labels(), one.values()[0])).toList();
           warnings.addAll(reading.call.shards().warnings());
-          return new QueryResult(samples, Set.copyOf(Warning.texts(warnings)));
+          return new QueryResult(samples, Set.copyOf(Warning.texts(warnings)), search.notices());
         }
       }
     };

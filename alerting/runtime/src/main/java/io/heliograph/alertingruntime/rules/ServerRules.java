@@ -177,7 +177,8 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
             dependencies.stores.shards(),
             team -> scopeOfRules(tenant, team),
             budgets,
-            slots);
+            slots,
+            KnownGroups.GROUPS_MAX);
     RuleResults results = new RuleResults(dependencies.log, tenant, teams, dependencies.clock);
     RuleSettings common = RuleSettings.of(config.externalLabels(), config.externalUrl());
     UiLinks pages = pages(config, tenant);

@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -65,10 +66,15 @@ final class WindowedQuery {
 
   /**
    * @param interval the evaluation interval of the rule
+   * @param groupsMax the limit on {@link KnownGroups}
    * @throws io.grpc.StatusRuntimeException INVALID_ARGUMENT if the query is invalid
    */
   WindowedQuery(
-      AlertQueries queries, ClockOffsets clocks, StoreExpression expression, Duration interval) {
+      AlertQueries queries,
+      ClockOffsets clocks,
+      StoreExpression expression,
+      Duration interval,
+      int groupsMax) {
     this.queries = queries;
     this.clocks = clocks;
     this.expression = expression;
@@ -82,7 +88,7 @@ final class WindowedQuery {
                   Math.max(CLOCK_WINDOW_MIN_MILLIS, interval.toMillis()), QueryShape.Kind.OTHER);
           case LOGQL, PROMQL -> QueryShape.ofLogql(expression.text());
         };
-    this.groups = new KnownGroups(shape.kind() == QueryShape.Kind.GROUPED_COUNT);
+    this.groups = new KnownGroups(shape.kind() == QueryShape.Kind.GROUPED_COUNT, groupsMax);
   }
 
   /** As {@link io.heliograph.alerting.query.StoreQuery#resume}. */
@@ -93,6 +99,11 @@ final class WindowedQuery {
   /** After skipped windows, their spans must not count as late ones in the next window. */
   void skipLateSpans() {
     seenFrames = Optional.empty();
+  }
+
+  /** As {@link KnownGroups#notices}, after the last call. */
+  Set<String> notices() {
+    return groups.notices();
   }
 
   private boolean isTraceql() {
@@ -157,7 +168,6 @@ final class WindowedQuery {
           .forEach(one -> newest.put(one.labels(), one.unixMillis()));
     }
     groups.remember(values, delayed);
-    groups.warning().ifPresent(warnings::add);
     return alerts.stream()
         .map(one -> at(evaluations, delay, one))
         .map(one -> {

@@ -5,11 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.heliograph.promql.evaluation.EvaluationSteps;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.query.alert.ValueSeries;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class KnownGroupsTest {
-  private final KnownGroups groups = new KnownGroups(true);
+  private final KnownGroups groups = new KnownGroups(true, KnownGroups.GROUPS_MAX);
 
   private void remember(int pods, long unixMillis) {
     groups.remember(
@@ -24,10 +28,29 @@ class KnownGroupsTest {
   @Test
   void limit_isAboveADayOfDeploys_andIsReportedUntilGroupsExpire() {
     remember(20_000, 1);
-    assertThat(groups.warning()).isEmpty();
+    assertThat(groups.notices()).isEmpty();
     remember(100_001, 2);
-    assertThat(groups.warning()).isPresent();
+    assertThat(groups.notices()).isNotEmpty();
     remember(1, 2 + KnownGroups.RETENTION.toMillis());
-    assertThat(groups.warning()).isEmpty();
+    assertThat(groups.notices()).isEmpty();
+  }
+
+  @Test
+  void ruleAtTheLimit_reportsIt_andItsAlertsStillFireAndResolve(@TempDir Path directory)
+      throws IOException {
+    try (RuleFixture server = new RuleFixture(directory)) {
+      server.limitGroups(2);
+      String query = "sum by (service_name) (count_over_time({service_name=~\".+\"} [1m]))";
+      RuleFixture.Live rule = server.start(RuleFixture.below("logql", query, 2, 60));
+      server.line("cart", 30);
+      server.at(60);
+      assertThat(rule.evaluate()).containsExactly("firing service_name=cart 1.0");
+
+      Stream.of("cart", "cart", "shop").forEach(service -> server.line(service, 90));
+      server.at(120);
+
+      assertThat(rule.evaluate()).containsExactly("firing service_name=shop 1.0");
+      assertThat(rule.error()).startsWith("the rule has had 2 groups");
+    }
   }
 }

@@ -79,6 +79,7 @@ final class RuleFixture implements ResultWriter, AutoCloseable {
   private final AlertQueries queries;
   private final ClockOffsets clocks;
   private long frames;
+  private int groupsMax = KnownGroups.GROUPS_MAX;
 
   RuleFixture(Path directory) throws IOException {
     this(directory, Long.MAX_VALUE);
@@ -123,6 +124,11 @@ final class RuleFixture implements ResultWriter, AutoCloseable {
     AlertRule.Builder rule = above(language, query, value, intervalSeconds);
     rule.getThresholdBuilder().setSide(AlertThreshold.Side.SIDE_BELOW);
     return rule;
+  }
+
+  /** Sets the limit on known groups for the rules that start afterwards. */
+  void limitGroups(int max) {
+    groupsMax = max;
   }
 
   /** A live rule. */
@@ -181,7 +187,13 @@ final class RuleFixture implements ResultWriter, AutoCloseable {
   Live start(RuleGroup group, AlertListener listener) {
     RuleSeries series =
         new RuleSeries(
-            queries, clocks, shards, _ -> TenantScope.all(TENANT), budgets, new Semaphore(1));
+            queries,
+            clocks,
+            shards,
+            _ -> TenantScope.all(TENANT),
+            budgets,
+            new Semaphore(1),
+            groupsMax);
     return new Live(
         new GroupEvaluation(
             group,
