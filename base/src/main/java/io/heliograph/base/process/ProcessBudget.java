@@ -129,6 +129,11 @@ public record ProcessBudget(long heapBytes, int processors) {
     return heapBytes / 5;
   }
 
+  /** The baselines of one anomaly rule. */
+  public long ruleBaselineBytes() {
+    return heapBytes / 64;
+  }
+
   /** The default memory of all running queries: a quarter of the heap, or more of a small one. */
   public long queryBytes() {
     return Math.max(heapBytes / 4, Math.min(128L << 20, heapBytes / 3));

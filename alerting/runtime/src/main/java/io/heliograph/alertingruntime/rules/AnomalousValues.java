@@ -1,6 +1,7 @@
 package io.heliograph.alertingruntime.rules;
 
 import io.heliograph.alerting.query.AnomalyCondition;
+import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.base.warning.Warning;
 import io.heliograph.promql.evaluation.EvaluationSteps;
 import io.heliograph.promql.series.Labels;
@@ -20,10 +21,17 @@ import java.util.stream.Collectors;
 /** Finds the values of a rule's expression that are outside their series' baseline range. */
 final class AnomalousValues {
 
-  /** The model of each series takes 20 kB. */
-  private static final int SERIES_MAX = 100;
+  /** The memory of one series' model. */
+  private static final int MODEL_BYTES = 20_000;
+
+  private static final int SERIES_MAX = seriesMax(ProcessBudget.OF_THIS_PROCESS);
 
   private AnomalousValues() {}
+
+  /** For example, a heap of 990 MiB allows 811 series, and one of 2.4 GiB allows 2,000. */
+  static int seriesMax(ProcessBudget budget) {
+    return Math.clamp(budget.ruleBaselineBytes() / MODEL_BYTES, 100, 2_000);
+  }
 
   /** Finds the anomalous values at many steps, using baselines trained for this call only. */
   static List<ValueSeries> find(
@@ -58,7 +66,7 @@ final class AnomalousValues {
     if (series.size() > SERIES_MAX) {
       throw ApiErrors.invalid(
           "expression",
-          "returns too many series: %d (expected: at most %d for baselines)"
+          "returns too many series for baselines: %d (expected: at most %d on this server's heap); aggregate by fewer labels, as in sum by (service) (...), select fewer series, or use a threshold"
               .formatted(series.size(), SERIES_MAX));
     }
     return series;

@@ -18,15 +18,23 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The baselines of the series of a rule's expression. They are trained on stored data at the first
  * evaluation, and updated incrementally afterwards. Confined to one thread at a time.
+ *
+ * <p>Two weeks of 600 services can exceed the limits of one evaluation, so training reads a day at
+ * a time. If an evaluation reaches a limit on the fifth day, it fails, and the next one continues
+ * with that day.
  */
 final class LiveBaselines {
 
   /** A series is dropped after this long without a value. */
   private static final long IDLE_MILLIS_MAX = Duration.ofDays(1).toMillis();
+
+  private static final long TRAINING_QUERY_MILLIS = Duration.ofDays(1).toMillis();
 
   private final AlertQueries queries;
   private final String text;
@@ -56,17 +64,7 @@ final class LiveBaselines {
     List<ValueSeries> seen =
         AnomalousValues.checked(
             queries.promql(call, text, EvaluationSteps.at(unixMillis), warnings));
-    Optional<EvaluationSteps> due =
-        learnedUnixMillis == 0
-            ? Optional.of(BaselineTraining.history(unixMillis, unixMillis))
-            : BaselineTraining.next(learnedUnixMillis, unixMillis);
-    if (due.isPresent()) {
-      // A gap in two weeks of history must not disable the rule; the baseline uses quantiles.
-      List<Warning> gaps = new ArrayList<>();
-      List<ValueSeries> history = queries.promql(call, text, due.get(), gaps);
-      QueryLimits.check(call, gaps);
-      learn(history, unixMillis);
-    }
+    train(call, unixMillis, seen);
     return seen.stream()
         .filter(one ->
             AnomalousValues.isAlert(condition, baseline(one.labels(), unixMillis), one.values()[0]))
@@ -92,22 +90,38 @@ final class LiveBaselines {
                 .findFirst());
   }
 
+  /** Whether the labels are those of the part, and at least one more. */
   private static boolean contains(Labels labels, Labels part) {
-    return labels.only(part.toMap().keySet()).equals(part);
+    return labels.size() > part.size() && labels.only(part.toMap().keySet()).equals(part);
   }
 
-  private void learn(List<ValueSeries> values, long unixMillis) {
-    for (ValueSeries one : values) {
-      long last = one.unixMillis()[one.unixMillis().length - 1];
-      if (last > unixMillis - IDLE_MILLIS_MAX) {
-        TrackedSeries tracked = series.computeIfAbsent(one.labels(), labels -> new TrackedSeries());
-        for (int i = 0; i < one.values().length; i++) {
-          tracked.model.learn(one.unixMillis()[i] / 1_000, one.values()[i]);
-        }
-        tracked.lastUnixMillis = last;
-      }
+  private void train(Call call, long unixMillis, List<ValueSeries> seen) {
+    if (learnedUnixMillis == 0) {
+      learnedUnixMillis = BaselineTraining.history(unixMillis, unixMillis).start() - 1;
     }
-    series.values().removeIf(one -> one.lastUnixMillis <= unixMillis - IDLE_MILLIS_MAX);
-    learnedUnixMillis = unixMillis - 1;
+    Set<Labels> current = seen.stream().map(ValueSeries::labels).collect(Collectors.toSet());
+    while (BaselineTraining.next(learnedUnixMillis, unixMillis).isPresent()) {
+      long end = Math.min(unixMillis, learnedUnixMillis + TRAINING_QUERY_MILLIS);
+      EvaluationSteps steps = BaselineTraining.next(learnedUnixMillis, end).orElseThrow();
+      // A gap in two weeks of history must not disable the rule; the baseline uses quantiles.
+      List<Warning> gaps = new ArrayList<>();
+      List<ValueSeries> history = queries.promql(call, text, steps, gaps);
+      QueryLimits.check(call, gaps);
+      history.forEach(this::learn);
+      series
+          .entrySet()
+          .removeIf(one ->
+              one.getValue().lastUnixMillis <= end - IDLE_MILLIS_MAX
+                  && !current.contains(one.getKey()));
+      learnedUnixMillis = end - 1;
+    }
+  }
+
+  private void learn(ValueSeries values) {
+    TrackedSeries tracked = series.computeIfAbsent(values.labels(), _ -> new TrackedSeries());
+    for (int i = 0; i < values.values().length; i++) {
+      tracked.model.learn(values.unixMillis()[i] / 1_000, values.values()[i]);
+      tracked.lastUnixMillis = values.unixMillis()[i];
+    }
   }
 }
