@@ -46,7 +46,11 @@ export function chart(
 
 const LINES_MAX = 50;
 
-/** A chart by something that a cluster has thousands of. */
+/**
+ * A chart by something that a cluster has thousands of. Its lines are chosen for each step, which
+ * leaves gaps. `@ end()` would choose them once, but the result cache cannot extend such a query:
+ * a refresh after a minute would read the whole hour of all pods, instead of that minute.
+ */
 export function topChart(...[title, ...rest]: Parameters<typeof chart>): Chart {
   return { ...chart(`${title} (top ${LINES_MAX})`, ...rest), top: LINES_MAX };
 }
