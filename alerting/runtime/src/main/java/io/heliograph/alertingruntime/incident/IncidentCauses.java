@@ -56,23 +56,23 @@ public final class IncidentCauses implements AutoCloseable {
   private static final Duration RETRY_INTERVAL = Duration.ofHours(1);
 
   /**
-   * After an analysis, the thread pauses for this many times its duration unless a notification
-   * waits. The idle interval limits the pause, since that duration includes the wait for indexing.
+   * A pause of this many times its duration follows each analysis, because the CPU is needed for
+   * the people who investigate the incident. Only a backlog of alerts waits for the whole pause.
+   * Other incidents wait at most for the polling interval. For example, an analysis of 2 s delays a
+   * backlog by 38 s, an anomaly by 5 s, and an anomaly whose notification waits by 200 ms.
    */
-  private static final int PAUSE_FACTOR = 4;
+  private static final int PAUSE_FACTOR = 19;
+
+  /** The duration of an analysis includes its wait for indexing. */
+  private static final Duration PAUSE_MAX = Duration.ofMinutes(1);
 
   /** An analysis that failed is repeated after this time. */
   private static final Duration FAILURE_BACKOFF = Duration.ofMinutes(2);
 
   /**
-   * With more alerts to analyse than this, each analysis of an alert is followed by a pause of 19
-   * times its duration. They usually share a cause, and the CPU is needed for the people who
-   * investigate it.
+   * A tenant with more analyses to run than this has a backlog. Its alerts usually share a cause.
    */
   private static final int BACKLOG_MIN = 20;
-
-  private static final int BACKLOG_PAUSE_FACTOR = 19;
-  private static final Duration BACKLOG_PAUSE_MAX = Duration.ofMinutes(1);
 
   private static final int REMEMBERED_MAX = 10_000;
 
@@ -220,10 +220,7 @@ public final class IncidentCauses implements AutoCloseable {
                 TimeUnit.NANOSECONDS);
         wake.drainPermits();
         long start = nanoTime.getAsLong();
-        pauseNanos =
-            !isClosed && analyseNext()
-                ? PAUSE_FACTOR * (nanoTime.getAsLong() - start)
-                : IDLE_POLL_INTERVAL.toNanos();
+        pauseNanos = !isClosed && analyseNext() ? pauseNanos(start) : IDLE_POLL_INTERVAL.toNanos();
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -266,11 +263,13 @@ public final class IncidentCauses implements AutoCloseable {
     if (due.getFirst().incident.hasRule()
         && due.stream().map(Due::job).filter(job -> job.tenant.equals(tenant)).distinct().count()
             > BACKLOG_MIN) {
-      long now = nanoTime.getAsLong();
-      pausedUntilNanos.put(
-          tenant,
-          now + Math.min(BACKLOG_PAUSE_MAX.toNanos(), BACKLOG_PAUSE_FACTOR * (now - startNanos)));
+      pausedUntilNanos.put(tenant, nanoTime.getAsLong() + pauseNanos(startNanos));
     }
+  }
+
+  /** The pause after an analysis that has just ended. */
+  private long pauseNanos(long startNanos) {
+    return Math.min(PAUSE_MAX.toNanos(), PAUSE_FACTOR * (nanoTime.getAsLong() - startNanos));
   }
 
   /**
