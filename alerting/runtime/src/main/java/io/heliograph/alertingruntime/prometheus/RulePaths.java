@@ -23,7 +23,6 @@ import io.heliograph.query.call.ApiErrors;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 
 /** The routes of the Prometheus API for rules, alerts and Alertmanagers. Thread-safe. */
 public final class RulePaths {
@@ -36,10 +35,14 @@ public final class RulePaths {
 
   /** Adds the routes to a server. */
   public void install(ServerBuilder builder) {
-    builder.route().get(API + "/rules").build(PrometheusCalls.blockingGet(this::groups));
-    builder.route().get(API + "/alerts").build(PrometheusCalls.blockingGet(this::alerts));
+    builder.route().get(API + "/rules").build(PrometheusCalls.blocking(this::groups));
+    builder.route().get(API + "/alerts").build(PrometheusCalls.blocking(this::alerts));
     builder.route().get(API + "/alertmanagers").build(PrometheusCalls.service(this::alertmanagers));
-    builder.route().post(ROOT + "/-/reload").put(ROOT + "/-/reload").build(this::reload);
+    builder
+        .route()
+        .post(ROOT + "/-/reload")
+        .put(ROOT + "/-/reload")
+        .build(PrometheusCalls.blocking((_, _) -> reload()));
     builder.route().get("/graph").build(RulePaths::graph);
   }
 
@@ -96,13 +99,7 @@ public final class RulePaths {
         Map.of("activeAlertmanagers", active, "droppedAlertmanagers", List.of()));
   }
 
-  private HttpResponse reload(ServiceRequestContext context, HttpRequest request) {
-    return HttpResponse.of(
-        CompletableFuture.supplyAsync(
-            this::reloadBlocking, task -> Thread.ofVirtual().name("rules-reload").start(task)));
-  }
-
-  private HttpResponse reloadBlocking() {
+  private HttpResponse reload() {
     try {
       rules.reload();
       return HttpResponse.of(HttpStatus.OK);

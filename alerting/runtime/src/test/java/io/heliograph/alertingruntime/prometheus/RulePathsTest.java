@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.linecorp.armeria.common.AggregatedHttpResponse;
 import com.linecorp.armeria.common.HttpMethod;
 import com.linecorp.armeria.common.HttpRequest;
+import com.linecorp.armeria.common.HttpResponse;
 import com.linecorp.armeria.common.QueryParams;
 import com.linecorp.armeria.common.QueryParamsBuilder;
 import com.linecorp.armeria.common.RequestHeaders;
@@ -93,6 +94,17 @@ class RulePathsTest {
     } catch (Exception e) {
       throw new AssertionError(e);
     }
+  }
+
+  @Test
+  void blockingRoute_doesNotRunOnTheCallersThread() throws Exception {
+    HttpRequest request = HttpRequest.of(HttpMethod.GET, "/");
+
+    HttpResponse response =
+        PrometheusCalls.blocking((_, _) -> HttpResponse.of(Thread.currentThread().getName()))
+            .serve(ServiceRequestContext.of(request), request);
+
+    assertThat(response.aggregate().join().contentUtf8()).isEqualTo("call-blocking");
   }
 
   @Test

@@ -70,13 +70,16 @@ public final class PrometheusCalls {
             : respond(path, context, context.queryParams());
   }
 
-  /** Serves a GET whose handler would hold up the event loop, such as a list of 2,000 rules. */
-  public static HttpService blockingGet(Path path) {
+  /**
+   * Serves a route whose handler would hold up the event loop, such as a list of 2,000 rules. Reads
+   * parameters only from the URL.
+   */
+  public static HttpService blocking(Path path) {
     return (context, _) ->
         HttpResponse.of(
             CompletableFuture.supplyAsync(
                 () -> respond(path, context, context.queryParams()),
-                task -> Thread.ofVirtual().name("call-list").start(task)));
+                task -> Thread.ofVirtual().name("call-blocking").start(task)));
   }
 
   private static HttpResponse respond(
