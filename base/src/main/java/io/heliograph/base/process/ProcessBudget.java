@@ -54,6 +54,14 @@ public record ProcessBudget(long heapBytes, int processors) {
     return (int) Math.min(processors, Math.max(THREADS_MIN, heapBytes / HEAP_BYTES_PER_THREAD));
   }
 
+  /**
+   * The number of carriers of virtual threads. Rules can keep {@link #threads} of them busy, and
+   * are not preempted. Calls, heartbeats and notifications get one more per processor.
+   */
+  public int carrierThreads() {
+    return threads() + processors;
+  }
+
   /** The default number of lanes. The other half of the threads is for receiving and queries. */
   public int lanes() {
     return Math.clamp(threads() / 2, 1, LANES_MAX);

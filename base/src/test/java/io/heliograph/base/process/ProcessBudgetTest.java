@@ -37,4 +37,12 @@ class ProcessBudgetTest {
   void querySlots_followTheThreads_orALargeHeap(long heapMib, int processors, int slots) {
     assertThat(new ProcessBudget(heapMib << 20, processors).querySlots()).isEqualTo(slots);
   }
+
+  @ParameterizedTest
+  @CsvSource({"990, 1, 1", "990, 2, 2", "990, 64, 64", "8192, 16, 16"})
+  void busyRules_leaveACarrierPerProcessor(long heapMib, int processors, int free) {
+    ProcessBudget budget = new ProcessBudget(heapMib << 20, processors);
+
+    assertThat(budget.carrierThreads() - budget.threads()).isEqualTo(free);
+  }
 }

@@ -49,15 +49,11 @@ public final class Heliograph implements Runnable {
 
   /** Runs the server; returns only through {@link System#exit} or a signal. */
   public static void main(String[] arguments) {
-    // Rules can keep one virtual thread per core busy, and those are not preempted. Calls,
-    // heartbeats
-    // and notifications need further carriers. This must precede the first virtual thread.
+    // The JDK reads this property when it creates the first virtual thread.
     System.getProperties()
         .putIfAbsent(
             "jdk.virtualThreadScheduler.parallelism",
-            Integer.toString(
-                ProcessBudget.OF_THIS_PROCESS.processors()
-                    + ProcessBudget.OF_THIS_PROCESS.threads()));
+            Integer.toString(ProcessBudget.OF_THIS_PROCESS.carrierThreads()));
     // gRPC and Lucene use JDK logging; route it through SLF4J for uniform format and filtering.
     SLF4JBridgeHandler.removeHandlersForRootLogger();
     SLF4JBridgeHandler.install();
