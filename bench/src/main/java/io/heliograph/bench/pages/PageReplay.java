@@ -102,7 +102,7 @@ public final class PageReplay implements AutoCloseable {
       throws IOException, InterruptedException {
     var response = http.send(request, HttpResponse.BodyHandlers.ofByteArray());
     boolean hasNoSlot =
-        response.statusCode() == 429 && new String(response.body(), UTF_8).contains("no free slot");
+        response.headers().allValues("x-heliograph-error-kind").contains("NO_FREE_SLOT");
     return hasNoSlot && retries > 0 ? send(request, retries - 1) : response;
   }
 

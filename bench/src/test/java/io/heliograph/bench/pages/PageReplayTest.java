@@ -109,10 +109,11 @@ final class PageReplayTest {
       String response = body.isEmpty() ? "HSK" : "{\"statistics\":{\"warnings\":[\"limit\"]}}";
       exchange.getResponseHeaders().add("content-type", type);
       boolean isBusy = busyResponses.getAndDecrement() > 0;
+      if (isBusy) {
+        exchange.getResponseHeaders().add("x-heliograph-error-kind", "NO_FREE_SLOT");
+      }
       exchange.sendResponseHeaders(isBusy ? 429 : 200, 0);
-      exchange
-          .getResponseBody()
-          .write((isBusy ? "no free slot within 10s" : response).getBytes(UTF_8));
+      exchange.getResponseBody().write((isBusy ? "server busy" : response).getBytes(UTF_8));
     }
   }
 
