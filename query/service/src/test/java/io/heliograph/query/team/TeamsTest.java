@@ -9,6 +9,7 @@ import io.heliograph.documentstore.DocumentChange;
 import io.heliograph.documentstore.DocumentKey;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.documentstore.DocumentVersion;
+import io.heliograph.query.AllocatedBytes;
 import io.heliograph.query.admin.ServerStatus;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -56,6 +57,23 @@ class TeamsTest {
       put(store, SHOP, "{\"services\": [\"*\"], \"except\": [\"ledger\"]}");
 
       assertThatThrownBy(() -> teams.scope(TENANT, "shop")).hasMessageContaining("unreadable");
+    }
+  }
+
+  @Test
+  void status_does_not_look_up_teams_for_each_document() {
+    try (DocumentStore store = open()) {
+      put(store, SHOP, ALL);
+      for (int i = 0; i < 1_000; i++) {
+        put(store, new DocumentKey("incident", "i" + i, ""), "{}");
+      }
+      DocumentOwners owners = new DocumentOwners(store);
+      Teams teams = new Teams(store);
+
+      long status = AllocatedBytes.ofSecondRun(() -> owners.warning(TENANT));
+      long lookup = AllocatedBytes.ofSecondRun(() -> teams.areUsedBy(TENANT));
+
+      assertThat(status).isLessThan(100 * lookup);
     }
   }
 

@@ -1,0 +1,53 @@
+package io.heliograph.analysis.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.heliograph.api.v1.FiredRule;
+import io.heliograph.api.v1.Incident;
+import io.heliograph.api.v1.SubjectState;
+import io.heliograph.api.v1.SubjectStateOrBuilder;
+import io.heliograph.base.tenant.ServiceNames;
+import java.lang.reflect.Proxy;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+class IncidentSymptomsTest {
+  private static final long SECOND = 1_000_000_000;
+
+  @Test
+  void since_findsTheNearestAlert_withoutComparingTheStateWithEach() {
+    IncidentSymptoms symptoms =
+        new IncidentSymptoms(
+            20_000 * SECOND,
+            ServiceNames.NONE,
+            new Environments(),
+            one -> one,
+            _ -> false,
+            (_, _) -> true);
+    for (int i = 1; i <= 1_000; i++) {
+      symptoms.add(
+          Incident.newBuilder()
+              .setRule(FiredRule.getDefaultInstance())
+              .setStartUnixNano(10 * SECOND * i)
+              .build());
+    }
+    SubjectState state =
+        SubjectState.newBuilder()
+            .setState(SubjectState.State.STATE_ALERTING)
+            .setSinceUnixNano(5_007 * SECOND)
+            .build();
+    AtomicInteger reads = new AtomicInteger();
+    var counting =
+        (SubjectStateOrBuilder)
+            Proxy.newProxyInstance(
+                SubjectStateOrBuilder.class.getClassLoader(),
+                new Class<?>[] {SubjectStateOrBuilder.class},
+                (_, method, arguments) -> {
+                  reads.incrementAndGet();
+                  return method.invoke(state, arguments);
+                });
+
+    assertThat(symptoms.since(counting)).isEqualTo(5_010 * SECOND);
+    assertThat(reads).hasValueLessThan(10);
+  }
+}
