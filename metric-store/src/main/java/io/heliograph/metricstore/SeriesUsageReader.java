@@ -1,53 +1,62 @@
 package io.heliograph.metricstore;
 
 import com.google.common.collect.Maps;
-import io.heliograph.metricstore.block.BlockIndex;
-import io.heliograph.metricstore.block.PointScan;
-import io.heliograph.metricstore.block.RowSizes;
 import io.heliograph.metricstore.index.PartKind;
 import io.heliograph.metricstore.index.SeriesIndex;
 import io.heliograph.metricstore.read.DistinctSeries;
 import io.heliograph.metricstore.read.ReadMetricNames;
 import io.heliograph.metricstore.read.ReadSession;
 import io.heliograph.metricstore.read.ReadSource;
+import io.heliograph.metricstore.read.UsageSink;
 import io.heliograph.metricstore.series.Metric;
 import io.heliograph.metricstore.series.MetricType;
 import io.heliograph.metricstore.series.OtlpBytes;
 import io.heliograph.metricstore.series.SeriesParts;
-import io.heliograph.metricstore.series.SeriesPoints;
+import io.heliograph.storage.budget.Reservation;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Sums storage usage by service and by metric. Confined to the query thread. */
-final class SeriesUsageReader implements ReadSource.Places {
+/**
+ * Sums storage usage by service and by metric. Confined to the query thread.
+ *
+ * <p>A generation of two million series has tens of millions of rows in its increments. Looking
+ * them up by series would read the pages of all increments in random order. So the reader first
+ * notes the service and metric of each series, and then reads each block's rows in order.
+ */
+final class SeriesUsageReader {
 
   /** Memory per service or metric, excluding its name. */
   private static final long SUM_BYTES = 150;
 
-  /** Memory per series, and per row, of the current source. */
-  private static final long SERIES_BYTES = 32;
+  /** Memory per group of the current source. */
+  private static final long GROUP_BYTES = 16;
 
-  private static final int SERIES_BETWEEN_CHECKS = 4_096;
+  /** Memory of a resource or metric in a map. */
+  private static final long PART_BYTES = 56;
 
   private static final class Sum {
     long series;
     double points;
     double sizeBytes;
 
+    void add(double morePoints, double moreBytes) {
+      points += morePoints;
+      sizeBytes += moreBytes;
+    }
+
     SeriesUsage.Amount amount() {
       return new SeriesUsage.Amount(series, Math.round(points), Math.round(sizeBytes));
     }
   }
-
-  private record Counted(int series, Sum service, Sum metric) {}
 
   private final ReadSession session;
   private final Filter filter;
@@ -58,15 +67,9 @@ final class SeriesUsageReader implements ReadSource.Places {
   private final Map<String, Sum> metrics = new HashMap<>();
   private final Set<String> composite = new HashSet<>();
 
-  /** The row sizes of the current source's blocks. */
-  private final IdentityHashMap<PointScan, double[]> rowSizes = new IdentityHashMap<>();
+  /** The sums of {@link #services}, so that a resource is decoded once for all sources. */
+  private final Map<Long, Sum> byResourceHash = new HashMap<>();
 
-  private long sourceBytes;
-
-  /** The totals of the current series. */
-  private double points;
-
-  private double sizeBytes;
   private boolean hasPartialOverlap;
 
   SeriesUsageReader(
@@ -101,59 +104,114 @@ final class SeriesUsageReader implements ReadSource.Places {
   }
 
   private void add(ReadSource source) {
-    List<Counted> found = new ArrayList<>();
-    source.withIndex(index -> count(source, index, found));
-    for (int i = 0; i < found.size(); i++) {
-      if (i % SERIES_BETWEEN_CHECKS == 0) {
-        budget.checkTime();
+    try (SearchBudget memory = budget.branch()) {
+      BitSet selected = source.select(filter, memory);
+      if (!selected.isEmpty()) {
+        SourceSums sums = new SourceSums(selected, memory);
+        source.inSlices(selected.length(), sums::count);
+        source.usage(sums);
       }
-      Counted counted = found.get(i);
-      points = 0;
-      sizeBytes = 0;
-      source.places(counted.series(), this);
-      add(counted.service());
-      add(counted.metric());
     }
-    rowSizes.clear();
-    budget.release(sourceBytes);
-    sourceBytes = 0;
   }
 
-  private void add(Sum sum) {
-    sum.points += points;
-    sum.sizeBytes += sizeBytes;
-  }
+  /** Adds the series and rows of one source to their sums. */
+  private final class SourceSums implements UsageSink {
 
-  private void reserveRows(int rows) {
-    budget.reserve(SERIES_BYTES * rows);
-    sourceBytes += SERIES_BYTES * rows;
-  }
+    private final BitSet selected;
+    private final Reservation groupMemory;
 
-  private void count(ReadSource source, SeriesIndex index, List<Counted> found) {
-    reserveRows(index.seriesCount());
-    Map<Integer, Sum> ofResources = new HashMap<>();
-    Map<Integer, Sum> ofMetrics = new HashMap<>();
-    source.forEachSeries(
-        filter,
-        index,
-        series -> {
-          Sum service =
-              ofResources.computeIfAbsent(
-                  index.ordinal(PartKind.RESOURCE, series), part -> service(index, part));
-          Sum metric =
-              ofMetrics.computeIfAbsent(
-                  index.ordinal(PartKind.METRIC, series), part -> metric(index, part));
-          if (distinct.add(index, series)) {
-            service.series++;
-            metric.series++;
-          }
-          found.add(new Counted(series, service, metric));
-        });
+    /** By series: its group plus 1. A group is a run of series that differ only in attributes. */
+    private final int[] groups;
+
+    /** By kind: the parts of the current slice, starting with the series {@code offset}. */
+    private final int[][] ordinals = new int[PartKind.COUNT][ReadSource.SliceAction.LENGTH];
+
+    private int offset;
+
+    private final List<Sum> serviceOfGroup = new ArrayList<>();
+    private final List<Sum> metricOfGroup = new ArrayList<>();
+    private final Map<Integer, Sum> ofResources = new HashMap<>();
+    private final Map<Integer, Sum> ofMetrics = new HashMap<>();
+
+    SourceSums(BitSet selected, SearchBudget memory) {
+      this.selected = selected;
+      memory.reserve((long) Integer.BYTES * selected.length());
+      groups = new int[selected.length()];
+      groupMemory = new Reservation(memory);
+    }
+
+    /** Counts the selected series in {@code [from, to)}, and assigns their groups. */
+    void count(SeriesIndex index, int from, int to) {
+      offset = selected.nextSetBit(from);
+      if (offset >= to) {
+        return;
+      }
+      for (PartKind kind : PartKind.all()) {
+        index.ordinals(kind, offset, to, ordinals[kind.index()]);
+      }
+      for (int series = offset; series >= 0 && series < to; ) {
+        int end = offset + groupEnd(series - offset, to - offset);
+        countGroup(index, series, end);
+        series = selected.nextSetBit(end);
+      }
+      groupMemory.growTo(
+          GROUP_BYTES * serviceOfGroup.size()
+              + PART_BYTES * (ofResources.size() + ofMetrics.size()));
+      budget.checkTime();
+    }
+
+    /** The end of the group that starts at {@code start}, as a position in {@link #ordinals}. */
+    private int groupEnd(int start, int limit) {
+      int[] metric = ordinals[PartKind.METRIC.index()];
+      int[] resource = ordinals[PartKind.RESOURCE.index()];
+      int[] scope = ordinals[PartKind.SCOPE.index()];
+      int end = start + 1;
+      while (end < limit
+          && metric[end] == metric[start]
+          && resource[end] == resource[start]
+          && scope[end] == scope[start]
+          && selected.get(offset + end)) {
+        end++;
+      }
+      return end;
+    }
+
+    private void countGroup(SeriesIndex index, int from, int to) {
+      int[] attributes = ordinals[PartKind.ATTRIBUTES.index()];
+      int added =
+          session.hasUniqueSeries()
+              ? to - from
+              : distinct.addAll(index, from, attributes, from - offset, to - offset);
+      int resource = ordinals[PartKind.RESOURCE.index()][from - offset];
+      int metric = ordinals[PartKind.METRIC.index()][from - offset];
+      serviceOfGroup.add(ofResources.computeIfAbsent(resource, part -> service(index, part)));
+      metricOfGroup.add(ofMetrics.computeIfAbsent(metric, part -> metric(index, part)));
+      serviceOfGroup.getLast().series += added;
+      metricOfGroup.getLast().series += added;
+      Arrays.fill(groups, from, to, serviceOfGroup.size());
+    }
+
+    @Override
+    public int groupOf(int series) {
+      return series < groups.length ? groups[series] - 1 : -1;
+    }
+
+    @Override
+    public void add(int group, double points, double sizeBytes, boolean isCut) {
+      hasPartialOverlap |= isCut;
+      serviceOfGroup.get(group).add(points, sizeBytes);
+      metricOfGroup.get(group).add(points, sizeBytes);
+    }
   }
 
   private Sum service(SeriesIndex index, int resource) {
-    OtlpBytes sent = SeriesParts.resource(index.part(PartKind.RESOURCE, resource));
-    return sum(services, serviceOfResource.apply(sent));
+    return byResourceHash.computeIfAbsent(
+        index.partHash(PartKind.RESOURCE, resource)[0],
+        _ -> {
+          budget.reserve(PART_BYTES);
+          OtlpBytes sent = SeriesParts.resource(index.part(PartKind.RESOURCE, resource));
+          return sum(services, serviceOfResource.apply(sent));
+        });
   }
 
   private Sum metric(SeriesIndex index, int part) {
@@ -171,33 +229,5 @@ final class SeriesUsageReader implements ReadSource.Places {
           budget.reserve(SUM_BYTES + name.length());
           return new Sum();
         });
-  }
-
-  @Override
-  public void stored(PointScan block, int row) {
-    BlockIndex index = block.index();
-    double overlapFraction = overlapFraction(index.firstTime(row), index.lastTime(row));
-    if (overlapFraction > 0) {
-      hasPartialOverlap |= overlapFraction < 1;
-      points += overlapFraction * index.pointCount(row);
-      sizeBytes += overlapFraction * rowSizes.computeIfAbsent(block, this::rowSizes)[row];
-    }
-  }
-
-  private double[] rowSizes(PointScan block) {
-    reserveRows(block.block().summary().seriesCount());
-    return RowSizes.of(block);
-  }
-
-  /** The fraction of the time from {@code first} to {@code last} that is inside the range. */
-  private double overlapFraction(long first, long last) {
-    long from = Math.max(first, session.startUnixNanos());
-    long to = Math.min(last, session.endUnixNanos() - 1);
-    return from > to ? 0 : (to - from + 1.0) / (last - first + 1.0);
-  }
-
-  @Override
-  public void inMemory(SeriesPoints recent) {
-    points += recent.indexOf(session.endUnixNanos()) - recent.indexOf(session.startUnixNanos());
   }
 }

@@ -226,6 +226,14 @@ public sealed class StoredMetrics permits MetricStore {
     }
   }
 
+  /** The total points and bytes of {@link #usage}, at a cost per block instead of per series. */
+  public SeriesVolume volume(
+      TenantScope scope, long startUnixNanos, long endUnixNanos, SearchBudget budget) {
+    try (ReadSession session = session(scope, startUnixNanos, endUnixNanos, budget)) {
+      return new SeriesVolumeReader(session).read();
+    }
+  }
+
   /** Reads the series of some resources, without exemplars, in the order of the filters. */
   public ReadStatistics readSeriesOfResources(
       TenantScope scope,

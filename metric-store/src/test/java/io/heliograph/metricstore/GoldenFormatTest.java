@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.base.log.LogPosition;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.ingestlog.TimeFrames;
 import io.heliograph.metricstore.manifest.SeriesAllowance;
 import io.heliograph.testkit.VirtualClock;
@@ -46,6 +47,11 @@ class GoldenFormatTest {
       assertThat(StoreHarness.read(store, "tenant", StoreHarness.everything()))
           .isEqualTo(expected.series());
       assertThat(store.consumer().checkpointedOffset(0)).isEqualTo(frames);
+      SeriesUsage usage =
+          store.usage(TenantScope.all("tenant"), 0, Long.MAX_VALUE, _ -> "", StoreHarness.budget());
+      assertThat(usage.services().values())
+          .extracting(SeriesUsage.Amount::sizeBytes)
+          .containsExactly(store.statistics("tenant").blockBytes());
     }
   }
 

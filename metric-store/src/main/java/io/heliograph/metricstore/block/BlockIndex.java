@@ -25,8 +25,8 @@ public final class BlockIndex implements SeriesIndex, PageCache.Page {
   final IndexTables tables;
   final NumberTable pages;
   final NumberTable timeColumns;
-  private final NumberTable chunks;
-  private final NumberTable numbers;
+  final NumberTable chunks;
+  final NumberTable numbers;
   private final NumberTable rows;
   private final NumberTable ordinals;
   private final NumberTable partEnds;
@@ -129,6 +129,17 @@ public final class BlockIndex implements SeriesIndex, PageCache.Page {
     NumberPage page =
         kind == PartKind.METRIC ? ordinals.cachedPageOf(series) : ordinals.pageOf(series);
     return page == null ? searchMetric(series) : page.intAt(kind.index(), series);
+  }
+
+  @Override
+  public void ordinals(PartKind kind, int from, int to, int[] into) {
+    for (int row = from; row < to; ) {
+      int end = Math.min(to, row - row % NumberPage.ENTRIES + NumberPage.ENTRIES);
+      NumberPage page = ordinals.pageOf(row);
+      for (; row < end; row++) {
+        into[row - from] = page.intAt(kind.index(), row);
+      }
+    }
   }
 
   private int searchMetric(int row) {

@@ -16,4 +16,10 @@ public record BlockSummary(
     int seriesCount,
     long pointCount,
     int exemplarCount,
-    long sizeBytes) {}
+    long sizeBytes) {
+
+  /** Whether all points are in {@code [startUnixNanos, endUnixNanos)}. */
+  public boolean isWithin(long startUnixNanos, long endUnixNanos) {
+    return leastTimeUnixNanos >= startUnixNanos && greatestTimeUnixNanos < endUnixNanos;
+  }
+}

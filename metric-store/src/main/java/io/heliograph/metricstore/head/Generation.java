@@ -14,6 +14,7 @@ import io.heliograph.metricstore.series.SeriesPoints;
 import io.heliograph.wire.Slice;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -487,6 +488,32 @@ public final class Generation implements SeriesIndex {
       NumberBuffer into) {
     return BufferedNumbers.read(
         from, from.lastOf(series, count), startUnixNanos, endUnixNanos, into);
+  }
+
+  /**
+   * Counts a series' points in a time range without decoding them. Returns -1 unless their
+   * timestamps increase, because a repeated one counts once. Requires the read lock.
+   *
+   * @param buffers oldest first
+   */
+  public int countInOrder(
+      List<Frozen> buffers, int series, long startUnixNanos, long endUnixNanos) {
+    int count = 0;
+    long later = Long.MAX_VALUE;
+    for (int i = buffers.size() - 1; i >= 0; i--) {
+      PointBuffer from = buffers.get(i).buffer;
+      for (int point = from.lastOf(series, buffers.get(i).count);
+          point >= 0;
+          point = from.previous(point)) {
+        long time = from.time(point);
+        if (time >= later) {
+          return -1;
+        }
+        count += time >= startUnixNanos && time < endUnixNanos ? 1 : 0;
+        later = time;
+      }
+    }
+    return count;
   }
 
   /**

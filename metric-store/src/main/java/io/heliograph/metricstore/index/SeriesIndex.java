@@ -39,6 +39,16 @@ public interface SeriesIndex {
   /** The ordinal of a part of a series. */
   int ordinal(PartKind kind, int series);
 
+  /**
+   * Copies the ordinals of the series {@code [from, to)} to the start of an array. Those of
+   * undefined series are arbitrary.
+   */
+  default void ordinals(PartKind kind, int from, int to, int[] into) {
+    for (int series = from; series < to; series++) {
+      into[series - from] = ordinal(kind, series);
+    }
+  }
+
   /** The parts of a series, which must be defined. */
   default SeriesParts parts(int series) {
     return new SeriesParts(

@@ -9,7 +9,7 @@ public final class NumberPage implements PageCache.Page {
   static final int SHIFT = 10;
 
   /** The entries of each page but the last. */
-  static final int ENTRIES = 1 << SHIFT;
+  public static final int ENTRIES = 1 << SHIFT;
 
   private static final int OBJECT_BYTES = 64;
   private static final int[] ZERO_INTS = new int[ENTRIES];

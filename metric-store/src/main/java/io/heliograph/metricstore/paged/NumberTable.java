@@ -24,12 +24,16 @@ public final class NumberTable extends PagedTable<NumberPage> {
 
   @Override
   NumberPage decode(ByteInput in, int page, int entries) {
+    return decode(in, page, entries, longColumns);
+  }
+
+  private NumberPage decode(ByteInput in, int page, int entries, int decodedLongs) {
     int expected = Math.min(NumberPage.ENTRIES, size() - page * NumberPage.ENTRIES);
     if (entries != expected) {
       throw new CorruptBytesException(
           "entries of a page: " + entries + " (expected: " + expected + ")");
     }
-    return new NumberPage(in, entries, intColumns, longColumns);
+    return new NumberPage(in, entries, intColumns, decodedLongs);
   }
 
   /** The page that has an entry. */
@@ -40,6 +44,19 @@ public final class NumberTable extends PagedTable<NumberPage> {
   /** The page that has an entry, if it is in memory. */
   public @Nullable NumberPage cachedPageOf(int entry) {
     return slots().cached(checked(entry) >>> NumberPage.SHIFT);
+  }
+
+  /**
+   * The page that has an entry. If it is not in memory, it is read without being cached.
+   *
+   * @param withLongs false if the caller uses only the int columns
+   */
+  public NumberPage uncachedPageOf(int entry, boolean withLongs) {
+    NumberPage cached = cachedPageOf(entry);
+    int page = entry >>> NumberPage.SHIFT;
+    return cached != null
+        ? cached
+        : read(page, (in, entries) -> decode(in, page, entries, withLongs ? longColumns : 0));
   }
 
   public int intAt(int column, int entry) {

@@ -106,6 +106,11 @@ public abstract sealed class PagedTable<P extends PageCache.Page> permits Number
   }
 
   private P read(int page) {
+    return read(page, (in, entries) -> decode(in, page, entries));
+  }
+
+  /** Reads a page from the file, without the cache. */
+  final P read(int page, Decoder<P> decoder) {
     long offset = directory().offset(page);
     int entries = directory().firstEntry(page + 1) - directory().firstEntry(page);
     return Decoding.at(
@@ -114,7 +119,7 @@ public abstract sealed class PagedTable<P extends PageCache.Page> permits Number
         () -> {
           byte[] raw =
               offset == 0 ? TableWriter.NO_BYTES : CompressedFrames.decompress(file.frame(offset));
-          return decode(new ByteInput(raw), page, entries);
+          return decoder.decode(new ByteInput(raw), entries);
         });
   }
 

@@ -13,6 +13,7 @@ import io.heliograph.metricstore.span.SpanShares;
 import io.heliograph.storage.search.TimeRange;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /** Reads the series that were copied from other shards. Confined to the query thread. */
 final class CopiedSource implements ReadSource {
@@ -106,6 +107,13 @@ final class CopiedSource implements ReadSource {
   @Override
   public void places(int series, Places sink) {
     read(series, false, sink::inMemory);
+  }
+
+  @Override
+  public void usage(UsageSink sink) {
+    IntStream.range(0, copies.seriesCount())
+        .filter(series -> sink.groupOf(series) >= 0)
+        .forEach(series -> read(series, false, points -> sink.addInMemory(series, points.size())));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.heliograph.metricstore.read;
 
+import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.metricstore.block.BlockReader;
 import io.heliograph.metricstore.block.Definitions;
 import io.heliograph.metricstore.block.PointScan;
@@ -213,10 +214,15 @@ final class GenerationReadSource implements ReadSource {
 
   /** Visits the buffers in memory, or returns false if one has been written to an increment. */
   private boolean tryVisitBuffers(Consumer<Frozen> visitor) {
+    return tryWithBuffers(() -> inMemory.forEach(visitor));
+  }
+
+  /** Runs an action under the lock, or returns false if a buffer has been written. */
+  private boolean tryWithBuffers(Runnable action) {
     generation.readLock().lock();
     try {
       if (inMemory.isEmpty() || inMemory.getFirst().buffer().increment().isEmpty()) {
-        inMemory.forEach(visitor);
+        action.run();
         return true;
       }
       return false;
@@ -260,6 +266,76 @@ final class GenerationReadSource implements ReadSource {
         sink.stored(increment.scan, row);
       }
     }
+  }
+
+  @Override
+  public void usage(UsageSink sink) {
+    increments.forEach(increment -> usage(increment, sink));
+    int count = hasPointsInMemory() ? generation.whileLocked(generation::seriesCount) : 0;
+    for (int from = 0; from < count; from += SliceAction.LENGTH) {
+      usageInMemory(from, Math.min(count, from + SliceAction.LENGTH), sink);
+    }
+  }
+
+  private void usage(Increment increment, UsageSink sink) {
+    session.budget().checkTime();
+    try {
+      sink.addBlock(increment.scan, session);
+    } catch (CorruptFileException e) {
+      session.warnings().corrupt(e);
+    }
+  }
+
+  /**
+   * Reports the points in memory of the series {@code [from, to)}.
+   *
+   * <p>A checkpoint may write a buffer between two calls. Its points were then already counted for
+   * the series below {@code from}, so the new increment counts only for the others.
+   */
+  private void usageInMemory(int from, int to, UsageSink sink) {
+    session.budget().checkTime();
+    while (!tryWithBuffers(() -> countInMemory(from, to, sink))) {
+      int known = increments.size();
+      switchToIncrement();
+      if (increments.size() > known) {
+        usage(increments.getLast(), new FromSeries(from, sink));
+      }
+    }
+  }
+
+  /** Omits the series below {@code first}. */
+  private record FromSeries(int first, UsageSink sink) implements UsageSink {
+
+    @Override
+    public int groupOf(int series) {
+      return series < first ? -1 : sink.groupOf(series);
+    }
+
+    @Override
+    public void add(int group, double points, double sizeBytes, boolean isCut) {
+      sink.add(group, points, sizeBytes, isCut);
+    }
+  }
+
+  private void countInMemory(int from, int to, UsageSink sink) {
+    long start = session.startUnixNanos();
+    long end = session.endUnixNanos();
+    for (int series = from; series < to; series++) {
+      int count =
+          sink.groupOf(series) >= 0 ? generation.countInOrder(inMemory, series, start, end) : 0;
+      if (count < 0) {
+        SeriesPoints points = inMemory(series);
+        count = points.indexOf(end) - points.indexOf(start);
+      }
+      if (count > 0) {
+        sink.addInMemory(series, count);
+      }
+    }
+  }
+
+  @Override
+  public boolean hasDeletions() {
+    return increments.stream().anyMatch(increment -> !increment.deleted.isEmpty());
   }
 
   @Override

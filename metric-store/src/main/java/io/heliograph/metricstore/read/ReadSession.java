@@ -166,6 +166,11 @@ public final class ReadSession implements AutoCloseable {
             .refreshed();
   }
 
+  /** Whether no scope, ownership or condition hides series of the store. */
+  public boolean includesAll() {
+    return scope.isAll() && included == null && environment.condition().isEmpty();
+  }
+
   /** Whether the read includes a series of the store. */
   boolean includes(SeriesIndex index, int series) {
     Optional<Predicate<SeriesParts>> condition = environment.condition();

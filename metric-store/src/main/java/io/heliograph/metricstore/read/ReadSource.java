@@ -7,7 +7,9 @@ import io.heliograph.metricstore.series.NumberBuffer;
 import io.heliograph.metricstore.series.PointShape;
 import io.heliograph.metricstore.series.PointSummary;
 import io.heliograph.metricstore.series.SeriesPoints;
+import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
+import java.util.BitSet;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.ObjIntConsumer;
@@ -68,6 +70,17 @@ public sealed interface ReadSource
     void inMemory(SeriesPoints points);
   }
 
+  /**
+   * Reports the points and bytes in the range. Deleted points occupy space until their block is
+   * rewritten, so they are included. Must not be called within {@link #withIndex}.
+   */
+  void usage(UsageSink sink);
+
+  /** Whether a block has deleted points. */
+  default boolean hasDeletions() {
+    return false;
+  }
+
   /** Returns the same source for another thread's session. */
   ReadSource fork(ReadSession other);
 
@@ -102,6 +115,30 @@ public sealed interface ReadSource
    * {@link #withIndex}.
    */
   boolean isInRange(int series);
+
+  /**
+   * The matching series that may have points in the range.
+   *
+   * @param memory is charged with the result
+   */
+  default BitSet select(Filter filter, SearchBudget memory) {
+    BitSet selected = new BitSet();
+    withIndex(index -> {
+      memory.reserve(index.seriesCount() / Byte.SIZE);
+      SeriesFilter.of(filter, index).forEach(selected::set);
+    });
+    inSlices(
+        selected.length(),
+        (_, from, to) -> {
+          for (int series = from; series < to; series++) {
+            if (selected.get(series) && !isInRange(series)) {
+              selected.clear(series);
+            }
+          }
+          memory.checkTime();
+        });
+    return selected;
+  }
 
   /**
    * Visits the matching series that may have points in the range. The index cannot change

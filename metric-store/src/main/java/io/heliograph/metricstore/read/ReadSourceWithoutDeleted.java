@@ -88,7 +88,16 @@ final class ReadSourceWithoutDeleted implements ReadSource {
     }
   }
 
-  /** Deleted points occupy space until the block is rewritten. */
+  @Override
+  public void usage(UsageSink sink) {
+    source.usage(sink);
+  }
+
+  @Override
+  public boolean hasDeletions() {
+    return true;
+  }
+
   @Override
   public void places(int series, Places sink) {
     source.places(series, sink);

@@ -96,6 +96,11 @@ final class SealedSource implements ReadSource {
   }
 
   @Override
+  public void usage(UsageSink sink) {
+    sink.addBlock(scan, session);
+  }
+
+  @Override
   public void times(int series, Consumer<long[]> sink) {
     session.rows().times(scan, series, sink);
   }
