@@ -3,7 +3,7 @@ package io.heliograph.retention;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.base.warning.Warning;
 import io.heliograph.metricstore.MetricStoreStatistics;
-import io.heliograph.metricstore.SeriesUsage;
+import io.heliograph.metricstore.SeriesVolume;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.LocalShard;
 import io.heliograph.query.shard.ShardCall;
@@ -53,17 +53,15 @@ record Volume(long items, long sizeBytes, TimeRange stored) {
               shard.logs().storageTotals(tenant),
               shard.logs().gapWarnings(range));
       case METRICS -> {
-        SeriesUsage usage =
+        SeriesVolume sum =
             shard
                 .metrics()
-                .usage(
+                .volume(
                     TenantScope.all(tenant),
                     range.startUnixNanos(),
                     range.endUnixNanos(),
-                    _ -> "",
                     call.budget());
-        usage.warnings().forEach(call.shards()::warn);
-        SeriesUsage.Amount sum = usage.services().getOrDefault("", new SeriesUsage.Amount(0, 0, 0));
+        sum.warnings().forEach(call.shards()::warn);
         MetricStoreStatistics all = shard.metrics().statistics(tenant);
         yield new Volume(
             sum.points(),
