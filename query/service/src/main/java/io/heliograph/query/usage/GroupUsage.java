@@ -126,8 +126,12 @@ final class GroupUsage {
   }
 
   List<LogPatternUsage> largestPatterns(int limit) {
-    List<TemplateRegex> all = List.copyOf(patterns.values());
-    return largest(limit).stream()
+    List<Row> largest = largest(limit);
+    TemplateIndex all =
+        new TemplateIndex(
+            patterns.values(),
+            largest.stream().map(row -> new TemplateRegex(row.key.name)).toList());
+    return largest.stream()
         .map(row ->
             LogPatternUsage.newBuilder()
                 .setTemplate(row.key.name)
@@ -139,11 +143,12 @@ final class GroupUsage {
   }
 
   /** The line filter of a rule removes only records whose body is a string. */
-  private static String filter(String template, Group group, List<TemplateRegex> all) {
+  private static String filter(String template, Group group, TemplateIndex all) {
+    TemplateRegex pattern = new TemplateRegex(template);
     return group.isSampled() && !group.hasText
         ? ""
         : RuleFilters.pattern(
-            new TemplateRegex(template), group.hasDate || !group.isSampled(), all);
+            pattern, group.hasDate || !group.isSampled(), all.candidates(pattern));
   }
 
   private List<Row> largest(int limit) {

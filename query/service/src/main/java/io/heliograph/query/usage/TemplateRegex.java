@@ -51,6 +51,11 @@ final class TemplateRegex {
     return template;
   }
 
+  /** The longest text between wildcards. Every pattern that this one covers contains it. */
+  String longestLiteral() {
+    return longestLiteral;
+  }
+
   /** Whether this expression also matches the messages of another pattern. */
   boolean covers(TemplateRegex other) {
     return other.example.contains(longestLiteral) && compiled.get().matches(other.example);
