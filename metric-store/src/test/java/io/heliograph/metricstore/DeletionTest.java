@@ -106,6 +106,15 @@ class DeletionTest {
       assertThat(new ManifestFile(files.path("/other")).read().deletions()).hasSize(1);
       assertThat(store.statistics().blockPoints()).isEqualTo(4);
       requireOnlyB(store);
+      TenantScope all = TenantScope.all(TENANT);
+      assertThat(store.volume(all, 0, Long.MAX_VALUE, StoreHarness.budget()).points()).isEqualTo(2);
+      assertThat(
+              store
+                  .usage(all, 0, Long.MAX_VALUE, _ -> "", StoreHarness.budget())
+                  .metrics()
+                  .values())
+          .extracting(SeriesUsage.Amount::points)
+          .containsExactly(2L);
       background.runWaiting();
       requireOnlyB(store);
       assertThat(new ManifestFile(files.path("/other")).read().deletions()).isEmpty();
