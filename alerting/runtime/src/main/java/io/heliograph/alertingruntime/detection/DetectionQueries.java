@@ -42,6 +42,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -72,6 +73,14 @@ public final class DetectionQueries implements Detection {
   @Override
   public List<GetIncidentResponse> incidents(TenantScope scope) {
     return incidentsSince(scope, 0);
+  }
+
+  @Override
+  public List<GetIncidentResponse> incidents(TenantScope scope, Predicate<Incident> isWanted) {
+    return incidents.all(scope.tenant()).stream()
+        .filter(stored -> isWanted.test(stored.getIncident()))
+        .flatMap(stored -> visible(scope, stored).stream())
+        .toList();
   }
 
   /** Each page polls the open incidents, so the others are dropped before the scope is applied. */

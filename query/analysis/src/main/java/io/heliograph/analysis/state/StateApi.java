@@ -101,7 +101,7 @@ public final class StateApi implements BindableService {
     long requested = request.getEndUnixNano();
     long time = requested > 0 ? Math.min(requested, now) : now;
     Optional<String> environment = nonEmpty(request.getEnvironment());
-    List<Incident> incidents = work.incidents(call);
+    List<Incident> incidents = work.incidents(call, time);
     WorkStates.Query query =
         work.query(
             work.read(call, environment, incidents, indexedUntil(call, time, now)),
@@ -128,7 +128,7 @@ public final class StateApi implements BindableService {
         work.read(
             call,
             nonEmpty(request.getEnvironment()),
-            work.incidents(call),
+            work.incidents(call, time),
             indexedUntil(call, time, now));
     List<Job> jobs = JobList.read(work, reading, request.getService());
     reading.known.problems().forEach(call.shards()::warn);

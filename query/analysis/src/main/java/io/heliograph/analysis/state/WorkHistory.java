@@ -48,6 +48,16 @@ record WorkHistory(
           corrected,
           names.isComplete());
     }
+
+    /**
+     * The naming in which a scope can use this one's slices. A team sees only its own jobs, such as
+     * 10 of the tenant's 500. The other names belong to services that its query drops.
+     */
+    Naming extending(Naming scoped) {
+      return corrected.containsAll(scoped.corrected)
+          ? new Naming(scoped.namesakes, corrected, scoped.isComplete)
+          : scoped;
+    }
   }
 
   /** The slices that a query can still use, in a new map. */

@@ -17,6 +17,7 @@ import io.heliograph.query.cache.ChangedStore;
 import io.heliograph.query.cache.DataVersions;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.detection.Detection;
+import io.heliograph.query.detection.IncidentStates;
 import io.heliograph.query.document.DocumentChanges;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.query.spans.Traces;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -169,7 +171,11 @@ public final class WorkStates {
     TenantScope scope =
         new TenantScope(call.tenant(), call.scope().services().knowing(() -> names));
     Call named = new Call(scope, call.budget(), true, call.shards());
-    return read(named, Optional.empty(), incidents(named), Math.max(Timeline.TIME_MIN, unixNanos));
+    return read(
+        named,
+        Optional.empty(),
+        incidents(named, unixNanos),
+        Math.max(Timeline.TIME_MIN, unixNanos));
   }
 
   /**
@@ -197,8 +203,17 @@ public final class WorkStates {
     return corrections;
   }
 
-  List<Incident> incidents(Call call) {
-    return detection.incidents(call.scope()).stream()
+  /**
+   * The incidents that can affect the states at a time. Most of a tenant's thousands are alerts
+   * that resolved earlier, and those count only with a label.
+   */
+  List<Incident> incidents(Call call, long time) {
+    Predicate<Incident> matters =
+        one ->
+            !one.hasRule()
+                || one.hasLabel()
+                || IncidentStates.wasOpenAfter(one, time - WorkSteps.RECENT);
+    return detection.incidents(call.scope(), matters).stream()
         .map(GetIncidentResponse::getIncident)
         .toList();
   }
@@ -241,7 +256,8 @@ public final class WorkStates {
       Reading reading, ServiceBatch selected, Function<Map<Subject, ServiceWork>, List<T>> judge) {
     Call call = reading.stored.call();
     WorkHistory history = reading.history;
-    var naming = WorkHistory.Naming.of(reading.stored.names(), reading.corrections.operations());
+    var own = WorkHistory.Naming.of(reading.stored.names(), reading.corrections.operations());
+    var naming = call.scope().isAll() ? own : history.naming().extending(own);
     long now = UnixNanos.of(detection.now());
     // The clock can also go back.
     boolean isLatest = reading.timeline.end >= history.end() || history.end() > now;

@@ -6,15 +6,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.heliograph.analysis.AnalysisFixture;
 import io.heliograph.api.v1.DetectedSignal;
+import io.heliograph.api.v1.FiredRule;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.IncidentFinding;
+import io.heliograph.api.v1.IncidentLabel;
 import io.heliograph.api.v1.IncidentOrigin;
 import io.heliograph.api.v1.ListStatesRequest;
 import io.heliograph.api.v1.StateServiceGrpc;
 import io.heliograph.api.v1.SubjectState;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.query.QueryFixture;
 import io.heliograph.query.Telemetry;
+import io.heliograph.query.call.Call;
+import io.heliograph.storage.budget.MemoryBudget;
+import io.heliograph.storage.budget.SearchBudget;
 import io.opentelemetry.proto.trace.v1.Span;
 import io.opentelemetry.proto.trace.v1.TracesData;
 import java.nio.file.Path;
@@ -85,6 +91,30 @@ class IncidentEffectsTest {
     return list(minute).stream()
         .map(one -> one.getNode().getName() + " " + one.getState())
         .toList();
+  }
+
+  @Test
+  void alertsThatResolvedLongAgo_areReadOnlyWithALabel() {
+    Incident.Builder old = Incident.newBuilder().setClosedUnixNano(minute(40));
+    server.server.detection.put(old.setId("anomaly").build());
+    server.server.detection.put(old.setId("alert").setRule(FiredRule.getDefaultInstance()).build());
+    server.server.detection.put(old.clone().setId("recent").setClosedUnixNano(minute(50)).build());
+    server.server.detection.put(
+        old.setId("labelled").setLabel(IncidentLabel.getDefaultInstance()).build());
+    WorkStates states =
+        new WorkStates(
+            server.shards(),
+            server.documents(),
+            server::change,
+            server.server.detection,
+            new WorkHistories());
+
+    try (SearchBudget budget = SearchBudget.unlimited(new MemoryBudget(1 << 20), () -> 0)) {
+      assertThat(
+              states.incidents(new Call(TenantScope.all(QueryFixture.TENANT), budget), minute(60)))
+          .extracting(Incident::getId)
+          .containsExactlyInAnyOrder("anomaly", "recent", "labelled");
+    }
   }
 
   private static Incident.Builder incident(String service, int start) {

@@ -19,6 +19,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 
 /** The server's anomaly detection: incidents, baselines and models. Thread-safe. */
 public interface Detection {
@@ -28,6 +29,11 @@ public interface Detection {
    * be thousands, so they lack the title and the cause, which {@link #described} adds.
    */
   List<GetIncidentResponse> incidents(TenantScope scope);
+
+  /** Only the incidents whose stored form passes a test. The scope is not applied to the others. */
+  default List<GetIncidentResponse> incidents(TenantScope scope, Predicate<Incident> isWanted) {
+    return incidents(scope).stream().filter(one -> isWanted.test(one.getIncident())).toList();
+  }
 
   /** Only the incidents that were not resolved before a time. */
   default List<GetIncidentResponse> incidentsSince(TenantScope scope, long unixNanos) {

@@ -141,6 +141,10 @@ public final class MessageDocuments<T extends Message> {
 
   @SuppressWarnings("ReferenceEquality") // a deletion changes a version's JSON, but not its number
   private ParsedVersion<T> parsed(String tenant, DocumentVersion version) {
+    ParsedVersion<T> found = known(tenant).get(version.key());
+    if (found != null && found.version == version && found.isFinal) {
+      return found;
+    }
     return known(tenant)
         .compute(
             version.key(),
