@@ -71,6 +71,9 @@ final class TenantDocuments {
   private final Multiset<DocumentQuota> liveCounts = ConcurrentHashMultiset.create();
   private int deletedCount;
 
+  /** Every status has these, and each list of states or SLOs reads the status. */
+  private volatile DocumentStatistics statistics = new DocumentStatistics(0, 0, 0);
+
   TenantDocuments(String tenant) {
     this.tenant = tenant;
   }
@@ -153,16 +156,7 @@ final class TenantDocuments {
   }
 
   DocumentStatistics statistics() {
-    int documents = 0;
-    int versions = 0;
-    long sizeBytes = 0;
-    for (List<StoredVersion> history : histories.values()) {
-      documents += history.getLast().version().isDeleted() ? 0 : 1;
-      versions += history.size();
-      sizeBytes += sizeBytes(history);
-    }
-    sizeBytes += notes.values().stream().mapToLong(TenantDocuments::sizeBytes).sum();
-    return new DocumentStatistics(documents, versions, sizeBytes);
+    return statistics;
   }
 
   private static long sizeBytes(List<StoredVersion> history) {
@@ -297,18 +291,34 @@ final class TenantDocuments {
   Optional<DocumentKey> add(StoredVersion stored) {
     DocumentKey key = stored.version().key();
     List<StoredVersion> history = new ArrayList<>(history(key));
-    count(history, -1);
     history.add(stored);
-    count(history, 1);
-    if (history.size() > VERSIONS_MAX) {
-      history.removeFirst().drop();
-    }
-    historiesFor(key).put(key, List.copyOf(history));
-    invalidateList(key.kind());
+    Optional<StoredVersion> oldest =
+        history.size() > VERSIONS_MAX ? Optional.of(history.removeFirst()) : Optional.empty();
+    set(key, List.copyOf(history));
+    oldest.ifPresent(StoredVersion::drop);
     if (notes.size() > NOTES_MAX) {
       return newestNotes().min(BY_CHANGE).map(DocumentVersion::key);
     }
     return deletedCount > DOCUMENTS_MAX ? Optional.of(longestDeleted()) : Optional.empty();
+  }
+
+  /** Makes every change of a history, and updates the totals. An empty one removes the key. */
+  private void set(DocumentKey key, List<StoredVersion> history) {
+    List<StoredVersion> before = history(key);
+    if (history.isEmpty()) {
+      historiesFor(key).remove(key);
+    } else {
+      historiesFor(key).put(key, history);
+    }
+    count(before, -1);
+    count(history, 1);
+    DocumentStatistics old = statistics;
+    statistics =
+        new DocumentStatistics(
+            liveCount(),
+            old.versions() + (key.isNote() ? 0 : history.size() - before.size()),
+            old.sizeBytes() + sizeBytes(history) - sizeBytes(before));
+    invalidateList(key.kind());
   }
 
   private void count(List<StoredVersion> history, int delta) {
@@ -334,18 +344,13 @@ final class TenantDocuments {
 
   /** Replaces the versions of a document by others with the same numbers. */
   void replace(DocumentKey key, List<StoredVersion> versions) {
-    history(key).forEach(StoredVersion::drop);
-    historiesFor(key).put(key, versions);
-    invalidateList(key.kind());
+    List<StoredVersion> before = history(key);
+    set(key, versions);
+    before.forEach(StoredVersion::drop);
   }
 
   /** Purges a document with all its versions. */
   void forget(DocumentKey key) {
-    List<StoredVersion> history = historiesFor(key).remove(key);
-    if (history != null) {
-      history.forEach(StoredVersion::drop);
-      count(history, -1);
-      invalidateList(key.kind());
-    }
+    replace(key, List.of());
   }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
+import io.heliograph.query.AllocatedBytes;
 import io.heliograph.testkit.fs.FaultFileSystem;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -100,6 +101,26 @@ class DocumentStoreTest {
       assertThat(fed.change(change, first)).isEqualTo(done);
       assertThat(fed.change(change, rejected)).isEqualTo(conflict);
       assertThat(fed.versions(KEY)).containsExactly(3L, 2L, 1L);
+      reopen();
+    }
+  }
+
+  @Test
+  void statistics_follow_each_change_without_visiting_the_documents() {
+    for (int version = 0; version < 60; version++) {
+      fed.put(KEY, version, "{}");
+    }
+    for (int i = 0; i < 1_000; i++) {
+      fed.put(dashboard("d" + i), 0, "{}");
+    }
+    fed.delete(dashboard("d0"), 1);
+    fed.put(DocumentKey.ofNote("n"), 0, "{}");
+    long bytesEach = StoredJson.of(new byte[] {'{', '}'}).length();
+
+    for (int open = 0; open < 2; open++) {
+      assertThat(fed.store.statistics(TENANT))
+          .isEqualTo(new DocumentStatistics(1_000, 1_051, 1_051 * bytesEach));
+      assertThat(AllocatedBytes.ofSecondRun(() -> fed.store.statistics(TENANT))).isLessThan(1_000);
       reopen();
     }
   }

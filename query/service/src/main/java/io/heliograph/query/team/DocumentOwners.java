@@ -1,6 +1,9 @@
 package io.heliograph.query.team;
 
+import com.google.common.collect.Iterables;
+import com.google.common.collect.ListMultimap;
 import com.google.common.collect.MapMaker;
+import com.google.common.collect.Multimaps;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.heliograph.api.team.OwnerPermissions;
@@ -14,6 +17,7 @@ import io.heliograph.documentstore.JsonObject;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.CallScope;
 import io.heliograph.query.call.HiddenServices;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -59,6 +63,10 @@ public final class DocumentOwners {
   /** An entry lasts as long as the store retains its version. */
   private final Map<DocumentVersion, String> owners = new MapMaker().weakKeys().makeMap();
 
+  /** For each list of {@link DocumentStore#ofKind}, which lasts until that kind changes. */
+  private final Map<List<DocumentVersion>, ListMultimap<String, DocumentVersion>> byOwner =
+      new MapMaker().weakKeys().makeMap();
+
   public DocumentOwners(DocumentStore store) {
     this.store = store;
     this.teams = new Teams(store);
@@ -81,10 +89,27 @@ public final class DocumentOwners {
 
   /** The existing documents that name a team. */
   public List<DocumentVersion> ownedBy(String tenant, String team) {
-    return store
-        .all(tenant)
-        .filter(version -> namesOwner(version.key(), true) && named(tenant, version).equals(team))
+    return owned(tenant, true, team::equals);
+  }
+
+  /** The existing documents of some owners, in key order. It tests each owner once per kind. */
+  private List<DocumentVersion> owned(String tenant, boolean hasTeams, Predicate<String> isWanted) {
+    return KINDS.stream()
+        .filter(kind -> hasTeams || !FREE_FORM_KINDS.contains(kind))
+        .flatMap(kind -> Multimaps.asMap(byOwner(tenant, kind)).entrySet().stream())
+        .filter(ofOwner -> isWanted.test(ofOwner.getKey()))
+        .flatMap(ofOwner -> ofOwner.getValue().stream())
+        .sorted(Comparator.comparing(DocumentVersion::key))
         .toList();
+  }
+
+  private ListMultimap<String, DocumentVersion> byOwner(String tenant, String kind) {
+    return byOwner.computeIfAbsent(
+        store.ofKind(tenant, kind),
+        all ->
+            Multimaps.index(
+                Iterables.filter(all, version -> !version.key().isPrivate()),
+                version -> named(tenant, version)));
   }
 
   private static boolean namesOwner(DocumentKey key, boolean hasTeams) {
@@ -95,23 +120,21 @@ public final class DocumentOwners {
 
   /** Why a version has no usable owner; empty if its team exists, or it names none. */
   public Optional<String> problem(String tenant, DocumentVersion version) {
-    return hasMissingTeam(tenant, version, teams.areUsedBy(tenant))
+    return !version.isDeleted()
+            && namesOwner(version.key(), teams.areUsedBy(tenant))
+            && isMissing(tenant, named(tenant, version))
         ? Optional.of("team: " + teams.missing(tenant, named(tenant, version), List.of()))
         : Optional.empty();
   }
 
-  private boolean hasMissingTeam(String tenant, DocumentVersion version, boolean hasTeams) {
-    return !version.isDeleted()
-        && namesOwner(version.key(), hasTeams)
-        && !Set.of("", UNKNOWN).contains(named(tenant, version))
-        && teams.find(tenant, named(tenant, version)).isEmpty();
+  private boolean isMissing(String tenant, String owner) {
+    return !owner.isEmpty() && !owner.equals(UNKNOWN) && teams.find(tenant, owner).isEmpty();
   }
 
   /** A warning about the documents that have a {@link #problem}, if there are any. */
   public Optional<String> warning(String tenant) {
-    boolean hasTeams = teams.areUsedBy(tenant);
     List<DocumentVersion> found =
-        store.all(tenant).filter(version -> hasMissingTeam(tenant, version, hasTeams)).toList();
+        owned(tenant, teams.areUsedBy(tenant), owner -> isMissing(tenant, owner));
     return found.stream()
         .findFirst()
         .map(first ->

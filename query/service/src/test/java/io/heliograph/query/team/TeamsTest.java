@@ -65,7 +65,7 @@ class TeamsTest {
     try (DocumentStore store = open()) {
       put(store, SHOP, ALL);
       for (int i = 0; i < 1_000; i++) {
-        put(store, new DocumentKey("incident", "i" + i, ""), "{}");
+        put(store, new DocumentKey("alert-rule", "r" + i, ""), "{\"team\": \"shop\"}");
       }
       DocumentOwners owners = new DocumentOwners(store);
       Teams teams = new Teams(store);
