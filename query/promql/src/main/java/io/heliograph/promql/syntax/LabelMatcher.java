@@ -81,13 +81,18 @@ public record LabelMatcher(String name, Kind kind, String value) {
         .orElseGet(() -> rememberingLast(Regex.compile(value)));
   }
 
-  /** Each match builds an automaton, and adjacent series often have the same job or instance. */
+  /**
+   * Each match builds an automaton. Adjacent series often have the same job or instance, and most
+   * values already lack the prefix of an expression such as {@code payments-.*}.
+   */
   private static Predicate<String> rememberingLast(Regex regex) {
     var last = new AtomicReference<>(Map.entry("", regex.matches("")));
+    String prefix = regex.prefix();
     return text ->
-        last.updateAndGet(
-                one -> one.getKey().equals(text) ? one : Map.entry(text, regex.matches(text)))
-            .getValue();
+        text.startsWith(prefix)
+            && last.updateAndGet(
+                    one -> one.getKey().equals(text) ? one : Map.entry(text, regex.matches(text)))
+                .getValue();
   }
 
   /** Whether a name needs no quotes. */

@@ -6,6 +6,7 @@ import io.heliograph.promql.syntax.Expr.VectorSelector;
 import io.heliograph.promql.syntax.LabelMatcher;
 import io.heliograph.promql.syntax.LabelMatcher.Kind;
 import io.heliograph.promql.syntax.Parser;
+import io.heliograph.query.AllocatedBytes;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -46,6 +47,16 @@ class SeriesMatcherTest {
 
     assertThat(Stream.of("", "api", "api", "db", "db", "shop/api", "").map(condition::test))
         .containsExactly(false, true, true, false, false, true, false);
+  }
+
+  @Test
+  void regex_buildsNoAutomaton_forAValueWithoutItsPrefix() {
+    var condition = new LabelMatcher("job", Kind.REGEX, "shop-.*i").condition();
+    List<String> others = List.of("bank-api", "ads-api", "shop");
+
+    assertThat(AllocatedBytes.ofSecondRun(() -> others.forEach(condition::test))).isLessThan(1_000);
+    assertThat(Stream.of("shop-api", "shop-db", "bank-api").map(condition::test))
+        .containsExactly(true, false, false);
   }
 
   /** Dashboards choose many hosts. */

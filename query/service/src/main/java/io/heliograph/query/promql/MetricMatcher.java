@@ -1,5 +1,7 @@
 package io.heliograph.query.promql;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.heliograph.metricstore.index.IndexCost;
 import io.heliograph.metricstore.index.PartKind;
 import io.heliograph.metricstore.index.PartSet;
@@ -79,7 +81,8 @@ final class MetricMatcher {
   }
 
   private MetricMatch match(Metric metric) {
-    return isEligible.test(metric)
+    byte[] name = metric.name().getBytes(UTF_8);
+    return mayMatch(name, 0, name.length) && isEligible.test(metric)
         ? MetricMatch.of(metric, isWantedName)
         : new MetricMatch(metric, Map.of());
   }

@@ -89,6 +89,29 @@ class SelectionCostTest {
   }
 
   @Test
+  void newSeries_ofOtherMetrics_areRejectedByTheirName() {
+    try (MetricQueries cluster = cluster(1, true, false);
+        SeriesScan scan = scanWithOtherMetrics(cluster)) {
+      SeriesSelector selection =
+          new IndexSelection(Parser.parseSelector("cpu").matchers(), _ -> ++calls > 0);
+      List<Integer> found = new ArrayList<>();
+      scan.forEachSource(source ->
+          source.withIndex(index -> selection.forEachFrom(2, index, scan.budget(), found::add)));
+
+      assertThat(found).hasSize(1);
+      assertThat(calls).as("the metrics that were examined").isEqualTo(1);
+    }
+  }
+
+  private static SeriesScan scanWithOtherMetrics(MetricQueries cluster) {
+    for (int i = 0; i < 50; i++) {
+      cluster.send(
+          attributes("k8s.pod", "new"), gauge(i == 0 ? "cpu" : "app." + i, point(0, 0, 1)));
+    }
+    return scan(cluster);
+  }
+
+  @Test
   void metricNames_areSearchedAgain_onlyAfterANewMetric() {
     try (MetricQueries cluster = cluster(1, true, false)) {
       for (String metric : List.of("cpu", "memory", "cpu", "disk", "disk")) {
