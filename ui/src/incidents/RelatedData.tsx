@@ -6,7 +6,7 @@ import { Button } from "../controls/Button";
 import { plainText } from "../controls/plainText";
 import { deployLink } from "../services/deployLink";
 import { PatternChanges } from "../services/PatternChanges";
-import { useChanges } from "../services/useServices";
+import { usePatternChanges } from "../services/useServices";
 import { formatClock, formatWall } from "../time/format";
 import css from "./incidents.module.css";
 
@@ -79,7 +79,7 @@ export function RelatedData({ service, findings, events, shared, explain }: Rela
 }
 
 function Patterns({ service, shared }: Pick<RelatedDataProps, "service" | "shared">) {
-  const changes = useChanges(service, undefined);
+  const changes = usePatternChanges(service);
   if (changes.error && !changes.data) {
     return <p className="errorText">{changes.error.message}</p>;
   }

@@ -1,5 +1,6 @@
 import { useQuery } from "@tanstack/react-query";
 import { listErrorGroups, type ErrorGroup, type RecordedDeploy } from "../api/errorGroups";
+import { allowingAge } from "../api/sharing";
 import { useSession } from "../app/session";
 import type { ResolvedRange } from "../time/range";
 
@@ -27,7 +28,9 @@ export function useIncidentErrors(id: string, services: readonly string[], range
     placeholderData: (before, query) => (query?.queryKey[2] === id ? before : undefined),
     queryFn: async ({ signal }) => {
       const lists = await Promise.all(
-        services.map((service) => listErrorGroups(http, range, { ...ALL, service }, signal)),
+        services.map((service) =>
+          listErrorGroups(allowingAge(http), range, { ...ALL, service }, signal),
+        ),
       );
       const isNew = (group: ErrorGroup) => Number(group.firstSeen >= range.start);
       const groups = lists

@@ -9,7 +9,7 @@ import { formatDuration } from "../time/format";
 import { callQuery } from "./callQuery";
 import { PatternChanges, patternsTitle } from "./PatternChanges";
 import type { MapEdge, MapNode } from "./graph";
-import { useChanges, useSlowestTraces } from "./useServices";
+import { usePatternChanges, useSlowestTraces } from "./useServices";
 import css from "./services.module.css";
 
 interface CallDetailProps {
@@ -26,7 +26,7 @@ export function CallDetail({ edge, from, to, seconds, shared }: CallDetailProps)
   const query = callQuery(from, to);
   const slowest = useSlowestTraces(query);
   const service = to.type === "service" ? to.name : from.name;
-  const changes = useChanges(service, undefined);
+  const changes = usePatternChanges(service);
   const longest = Math.max(1, ...(slowest.data ?? []).map((one) => one.durationNanos));
   return (
     <section className={css.detail} aria-label="Calls">

@@ -2,6 +2,7 @@ import { keepPreviousData, queryOptions, useQuery, useQueryClient } from "@tanst
 import { type ChangesPart, getChanges } from "../api/changes";
 import { included } from "../api/completeness";
 import { listServiceFigures } from "../api/red";
+import { allowingAge } from "../api/sharing";
 import { searchTraces } from "../api/traces";
 import type { Comparison } from "../app/search";
 import { useSession, type Session } from "../app/session";
@@ -85,6 +86,22 @@ export function useChanges(
           limit: CHANGES_MAX,
           without,
         },
+        signal,
+      ),
+    placeholderData: keepPreviousData,
+  });
+}
+
+/** The changed log patterns of one service. All viewers of an incident share the response. */
+export function usePatternChanges(service: string) {
+  const { http, range, key } = useSession();
+  const without = ["traces", "metrics"] as const;
+  return useQuery({
+    queryKey: ["pattern changes", service, ...key],
+    queryFn: ({ signal }) =>
+      getChanges(
+        allowingAge(http),
+        { service, range, baseline: undefined, limit: CHANGES_MAX, without },
         signal,
       ),
     placeholderData: keepPreviousData,

@@ -12,6 +12,9 @@ import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.search.TimeRange;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * A placement, with what else is needed to give a Kubernetes workload its service.
@@ -30,21 +33,26 @@ record Sender(Placement placement, String environment, boolean hasSpans) {
   static final ShardCall<Request, Found> READ =
       ShardCall.of("hosts.senders", Request.class, Found.class, Sender::read);
 
+  /** For up to this many prefixes, searching a resource's bytes is faster than parsing it. */
+  private static final int SEARCHED_PREFIXES_MAX = 8;
+
   private static Found read(LocalShard shard, Call call, Request request) {
+    Set<String> prefixes = Set.copyOf(request.prefixes);
+    int[] lengths = prefixes.stream().mapToInt(String::length).distinct().toArray();
+    Predicate<String> hasPrefix =
+        name ->
+            IntStream.of(lengths)
+                .anyMatch(n -> n <= name.length() && prefixes.contains(name.substring(0, n)));
     List<Sender> senders = new ArrayList<>();
     List<Warning> warnings = new ArrayList<>();
     for (PlacementRollup kind : PlacementRollup.values()) {
       for (Bytes resource : Placements.resources(shard, call, kind, request.range, warnings)) {
-        // Searching the bytes is much faster than parsing the resources of all pods.
-        if (request.prefixes.stream()
-            .anyMatch(new String(resource.unsafeArray(), UTF_8)::contains)) {
+        if (prefixes.size() > SEARCHED_PREFIXES_MAX
+            || prefixes.stream().anyMatch(new String(resource.unsafeArray(), UTF_8)::contains)) {
           Placement.of(resource, "")
               .filter(one ->
                   one.hasService()
-                      && request.prefixes.stream()
-                          .anyMatch(prefix ->
-                              one.service().startsWith(prefix)
-                                  || one.podOrHost().startsWith(prefix)))
+                      && (hasPrefix.test(one.service()) || hasPrefix.test(one.podOrHost())))
               .ifPresent(one ->
                   senders.add(
                       new Sender(

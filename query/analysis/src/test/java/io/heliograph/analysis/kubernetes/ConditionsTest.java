@@ -294,6 +294,19 @@ class ConditionsTest {
   }
 
   @Test
+  void manyRollouts_findTheirServices() {
+    for (int i = 0; i < 12; i++) {
+      cluster.deploy("web" + i, "a").getFirst().delete(840);
+      spans("shop" + i, cluster.pod("web" + i, NEW, "a", 900).name, 60, 0, 1);
+    }
+    send(0);
+
+    assertThat(rollouts("", 3_600))
+        .hasSize(12)
+        .allMatch(one -> one.matches("shop(\\d+) web\\1-.*"));
+  }
+
+  @Test
   void crashLogQuery_findsOnlyTheLinesOfTheCrashedContainer() {
     Replica again = cluster.deploy("again", "a").getFirst().restart(300, 300, 1, "Error", true);
     Replica down = cluster.deploy("down", "a").getFirst().restart(300, 300, 1, "Error", false);

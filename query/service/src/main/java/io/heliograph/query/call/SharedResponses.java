@@ -25,9 +25,9 @@ import java.util.regex.Pattern;
  * Gives identical requests one response, if they allow it with {@code cache-control: max-age}.
  *
  * <p>In an outage, thirty people have the same page open, and new spans invalidate every exact
- * cache. So the first request runs, and the others wait for it without a query slot. A large
- * response also serves later requests, for up to 10 s from the start of its query. A small one is
- * not kept, so a small system always shows its newest data.
+ * cache. So the first request runs, and the others wait for it without a query slot. A response
+ * that is large, or needed much data, also serves later requests, for up to 10 s from the start of
+ * its query. Others are not kept, so a small system always shows its newest data.
  *
  * <p>It runs behind the gate, so each request is authorized, and has its verified tenant and scope.
  * Thread-safe.
@@ -37,14 +37,20 @@ public final class SharedResponses implements ServerInterceptor {
   private static final Duration AGE_MAX = Duration.ofSeconds(10);
   private static final int KEPT_BYTES_MIN = 8 << 10;
 
+  /** For example, the 20 rollouts of a quarter of an hour are found in 7 MB of ReplicaSets. */
+  private static final int KEPT_DECODED_BYTES_MIN = 4 << 20;
+
   /** Covers the objects of a message, and the gateway's compressed JSON. */
   private static final int MEMORY_PER_BYTE = 6;
 
   /** The responses of these methods depend only on the request and on {@link #KEY_HEADERS}. */
   private static final Set<String> METHODS =
       Set.of(
+          "heliograph.v1.CorrelationService/GetChanges",
           "heliograph.v1.DetectionService/ListIncidents",
+          "heliograph.v1.ErrorService/ListErrorGroups",
           "heliograph.v1.MetricService/Query",
+          "heliograph.v1.PodService/ListRollouts",
           "heliograph.v1.ServiceGroupService/ListServiceGroups",
           "heliograph.v1.SloService/ListSlos",
           "heliograph.v1.StateService/ListStates",
@@ -170,9 +176,13 @@ public final class SharedResponses implements ServerInterceptor {
   /** A client repeats its request to refine an estimate, or to continue a truncated query. */
   private static boolean isKept(Message response) {
     FieldDescriptor field = response.getDescriptorForType().findFieldByName("statistics");
-    return response.getSerializedSize() >= KEPT_BYTES_MIN
-        && !(field != null
-            && response.getField(field) instanceof QueryStatistics statistics
-            && (statistics.hasEstimate() || statistics.hasCovered()));
+    QueryStatistics statistics =
+        field != null && response.getField(field) instanceof QueryStatistics found
+            ? found
+            : QueryStatistics.getDefaultInstance();
+    return (response.getSerializedSize() >= KEPT_BYTES_MIN
+            || statistics.getBytesDecoded() >= KEPT_DECODED_BYTES_MIN)
+        && !statistics.hasEstimate()
+        && !statistics.hasCovered();
   }
 }

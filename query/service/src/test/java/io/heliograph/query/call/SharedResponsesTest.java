@@ -123,6 +123,17 @@ class SharedResponsesTest {
     }
   }
 
+  @Test
+  void small_response_that_needed_much_data_is_kept() {
+    ListStatesResponse.Builder costly = SMALL.toBuilder();
+    costly.getStatisticsBuilder().setBytesDecoded(7_000_000);
+    var _ = request();
+    respond(costly.build());
+
+    assertThat(request().resultNow()).isEqualTo(costly.build());
+    assertThat(queries).hasSize(1);
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void waiting_request_runs_if_the_first_fails_or_is_cancelled(boolean isCancelled) {
