@@ -4,7 +4,6 @@ import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.hash.Hashing;
 import java.time.Duration;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +31,11 @@ final class RecentResults<T> {
 
   private static final int ENTRIES_MAX = 5_000;
 
+  /**
+   * @param isComplete a result with a warning is not shared
+   */
+  record Evaluated<T>(T result, boolean isComplete) {}
+
   /** Guarded by its monitor, so concurrent requests wait for one evaluation. */
   private static final class Entry<T> {
     @Nullable T result;
@@ -58,14 +62,8 @@ final class RecentResults<T> {
 
   /**
    * @param key has all inputs except the time and the data
-   * @param isComplete called after an evaluation. A result with a warning is not shared
    */
-  T get(
-      Object key,
-      long unixMillis,
-      Duration allowedAge,
-      Supplier<T> evaluation,
-      BooleanSupplier isComplete) {
+  T get(Object key, long unixMillis, Duration allowedAge, Supplier<Evaluated<T>> evaluation) {
     long ageMillis = Math.clamp(allowedAge.toMillis(), AGE_MIN.toMillis(), AGE_MAX.toMillis());
     long phase = Hashing.murmur3_32_fixed().hashInt(key.hashCode()).padToLong();
     long periodStart = unixMillis - (unixMillis + phase) % ageMillis;
@@ -73,16 +71,16 @@ final class RecentResults<T> {
     synchronized (entry) {
       // A request that started later may already have stored the next period's result.
       if (entry.unixMillis < periodStart || entry.unixMillis >= periodStart + 2 * ageMillis) {
-        T result = evaluation.get();
-        entry.result = isComplete.getAsBoolean() ? result : null;
+        Evaluated<T> evaluated = evaluation.get();
+        entry.result = evaluated.isComplete ? evaluated.result : null;
         entry.unixMillis = unixMillis;
-        return result;
+        return evaluated.result;
       }
       if (entry.result != null) {
         return entry.result;
       }
     }
     // While results are incomplete, each request needs its own, and must not wait for the others'.
-    return evaluation.get();
+    return evaluation.get().result;
   }
 }

@@ -2,6 +2,7 @@ package io.heliograph.analysis.slo;
 
 import com.google.common.collect.MapMaker;
 import io.grpc.StatusRuntimeException;
+import io.heliograph.analysis.slo.RecentResults.Evaluated;
 import io.heliograph.analysis.slo.objective.BurnRules;
 import io.heliograph.analysis.slo.objective.Objective;
 import io.heliograph.api.v1.FiredRule;
@@ -19,7 +20,6 @@ import io.heliograph.storage.budget.SearchBudgetExceededException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 
 /** Finds the alerts of SLOs that have stopped burning their budgets. Thread-safe. */
 public final class SloRecovery implements RecoveryCheck {
@@ -57,7 +57,7 @@ public final class SloRecovery implements RecoveryCheck {
           .filter(slo ->
               isCalm(
                   teams.restrict(call, slo.getTeam()),
-                  Objective.of(slo),
+                  slo,
                   unixNanos / EventQueries.NANOS_PER_MILLI))
           .isPresent();
     } catch (SearchBudgetExceededException
@@ -70,10 +70,7 @@ public final class SloRecovery implements RecoveryCheck {
     }
   }
 
-  private boolean isCalm(Call call, Objective objective, long unixMillis) {
-    EventQueries queries = EventQueries.of(objective, context.promql(), context.traceql(), call);
-    long end = Math.min(unixMillis, context.clock().millis() - objective.delay().toMillis());
-    Supplier<Boolean> check = () -> CalmPeriod.before(end, queries, objective.budget()).isPresent();
+  private boolean isCalm(Call call, Slo slo, long unixMillis) {
     // Each page polls the open incidents, and a recovery takes at least a minute to prove.
     Duration age = CallScope.needsNewest() ? Duration.ZERO : RecentResults.AGE_MIN;
     return RecentResults.applies(
@@ -82,7 +79,15 @@ public final class SloRecovery implements RecoveryCheck {
             unixMillis,
             context.detection().now().toEpochMilli())
         ? recent.get(
-            List.of(call.scope(), objective.slo()), unixMillis, age, check, queries::isComplete)
-        : check.get();
+            List.of(call.scope(), slo), unixMillis, age, () -> check(call, slo, unixMillis))
+        : check(call, slo, unixMillis).result();
+  }
+
+  private Evaluated<Boolean> check(Call call, Slo slo, long unixMillis) {
+    Objective objective = Objective.of(slo);
+    EventQueries queries = EventQueries.of(objective, context.promql(), context.traceql(), call);
+    long end = Math.min(unixMillis, context.clock().millis() - objective.delay().toMillis());
+    boolean isCalm = CalmPeriod.before(end, queries, objective.budget()).isPresent();
+    return new Evaluated<>(isCalm, queries.isComplete());
   }
 }

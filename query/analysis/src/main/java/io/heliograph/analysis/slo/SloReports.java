@@ -6,6 +6,7 @@ import static io.heliograph.analysis.slo.EventQueries.NANOS_PER_MILLI;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Multimaps;
 import io.grpc.StatusRuntimeException;
+import io.heliograph.analysis.slo.RecentResults.Evaluated;
 import io.heliograph.analysis.slo.objective.BurnRules;
 import io.heliograph.analysis.slo.objective.Objective;
 import io.heliograph.api.v1.Incident;
@@ -73,9 +74,7 @@ final class SloReports {
     SloStatus.Builder failed = SloStatus.newBuilder().setName(name).setSlo(slo);
     if (exceededLimit.isEmpty()) {
       try {
-        Objective objective = Objective.of(slo);
         Call restricted = restricted(slo);
-        EventQueries queries = EventQueries.of(objective, promql, traceql, restricted);
         boolean isFiring = isFiring(name, slo, end);
         // The notices depend on the omissions that the caller may see.
         List<?> key =
@@ -85,15 +84,8 @@ final class SloReports {
                 name,
                 slo,
                 isFiring);
-        SloStatus status =
-            recent.get(
-                key,
-                end,
-                CallScope.maxAge(),
-                () -> evaluation(objective, queries, end).status(name, isFiring),
-                queries::isComplete);
-        warnings.addAll(queries.warnings());
-        return status;
+        return recent.get(
+            key, end, CallScope.maxAge(), () -> evaluate(name, slo, restricted, end, isFiring));
       } catch (SearchBudgetExceededException e) {
         exceededLimit = String.valueOf(e.getMessage());
         warnings.add(Warning.of(e).prefixed("some SLOs were not evaluated: "));
@@ -107,6 +99,15 @@ final class SloReports {
       }
     }
     return failed.setState(SloStatus.State.STATE_SKIPPED).setProblem(exceededLimit).build();
+  }
+
+  private Evaluated<SloStatus> evaluate(
+      String name, Slo slo, Call restricted, long end, boolean isFiring) {
+    Objective objective = Objective.of(slo);
+    EventQueries queries = EventQueries.of(objective, promql, traceql, restricted);
+    SloStatus status = evaluation(objective, queries, end).status(name, isFiring);
+    warnings.addAll(queries.warnings());
+    return new Evaluated<>(status, queries.isComplete());
   }
 
   private static SloStatus failure(SloStatus.Builder status, String problem) {

@@ -17,9 +17,8 @@ class RecentResultsTest {
         allowedAge,
         () -> {
           evaluations++;
-          return time;
-        },
-        () -> isComplete);
+          return new RecentResults.Evaluated<>(time, isComplete);
+        });
   }
 
   @Test
