@@ -87,6 +87,16 @@ class ChangesTest {
               server.stub(CorrelationServiceBlockingStub.class).getChanges(request).getNotesList())
           .extracting(Note::getText)
           .containsExactly("orders", "long");
+
+      for (int i = 0; i < 21; i++) {
+        notes.createNote(note.build());
+      }
+      assertThat(
+              server
+                  .stub(CorrelationServiceBlockingStub.class)
+                  .getChanges(request)
+                  .getOmittedNoteCount())
+          .isEqualTo(3);
     }
   }
 

@@ -324,6 +324,16 @@ class RootCauseTest {
                 .setService("risk")
                 .setText("new limits")
                 .build());
+    // A list would show only these later notes.
+    for (int i = 0; i < 200; i++) {
+      fixture
+          .stub(NoteServiceBlockingStub.class, "x-scope-orgid", tenant)
+          .createNote(
+              CreateNoteRequest.newBuilder()
+                  .setStartUnixNano(FAULT_UNIX_NANOS)
+                  .setText("deploy")
+                  .build());
+    }
 
     RootCause cause = find();
 

@@ -73,7 +73,8 @@ public final class ChangesView {
     if (changes.getNotesCount() == 0) {
       return;
     }
-    page.title("notes");
+    int omitted = changes.getOmittedNoteCount();
+    page.title(omitted == 0 ? "notes" : "notes, without %d earlier ones".formatted(omitted));
     Table table = new Table("TIME", "SERVICE", "BY", "~TEXT");
     for (Note note : changes.getNotesList()) {
       table.row(

@@ -16,6 +16,7 @@ import io.heliograph.api.v1.CorrelationServiceGrpc;
 import io.heliograph.api.v1.GetChangesRequest;
 import io.heliograph.api.v1.GetChangesResponse;
 import io.heliograph.api.v1.ListNotesRequest;
+import io.heliograph.api.v1.ListNotesResponse;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.CallRunner;
@@ -97,11 +98,13 @@ public final class CorrelationApi implements BindableService {
     if (!request.getService().isEmpty()) {
       notesRequest.addServices(request.getService());
     }
+    ListNotesResponse listed = notes.list(call.scope(), notesRequest.build());
     return (request.getWithoutRootCause() || request.getOnlyTraces()
             ? changes
             : causes.addTo(call, request, changes))
         .toBuilder()
-            .addAllNotes(notes.list(call.scope(), notesRequest.build()).getNotesList())
+            .addAllNotes(listed.getNotesList())
+            .setOmittedNoteCount(listed.getTotal() - listed.getNotesCount())
             .build();
   }
 

@@ -43,7 +43,17 @@ public final class Notes {
   /** Handles {@code ListNotes}. A corrupt note is skipped and named in a warning. */
   public ListNotesResponse list(TenantScope scope, ListNotesRequest request) {
 
-    int limit = ApiErrors.limit("limit", request.getLimit(), DEFAULT_NOTES, MAX_NOTES);
+    return list(
+        scope, request, ApiErrors.limit("limit", request.getLimit(), DEFAULT_NOTES, MAX_NOTES));
+  }
+
+  /** All readable notes of a range, for an analysis. A tenant keeps at most 10,000. */
+  public List<Note> all(TenantScope scope, TimeRange range) {
+    ListNotesRequest request = ListNotesRequest.newBuilder().setRange(range).build();
+    return list(scope, request, Integer.MAX_VALUE).getNotesList();
+  }
+
+  private ListNotesResponse list(TenantScope scope, ListNotesRequest request, int limit) {
     List<StoredNote> found = find(scope, request);
     TimeRange range = request.getRange();
     long end = range.getEndUnixNano() == 0 ? Long.MAX_VALUE : range.getEndUnixNano();

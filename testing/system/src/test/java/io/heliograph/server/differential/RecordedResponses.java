@@ -26,6 +26,7 @@ public final class RecordedResponses {
       Set.of(
           "percentile_error",
           "text_query",
+          "omitted_note_count",
           "sampling",
           "weighted_count",
           "chance_per_day",
