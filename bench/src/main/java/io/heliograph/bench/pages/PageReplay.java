@@ -2,7 +2,9 @@ package io.heliograph.bench.pages;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -16,6 +18,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.zip.GZIPInputStream;
 
 /**
  * Sends a page's recorded requests again, without a browser. They start in the recorded order, as
@@ -77,6 +80,8 @@ public final class PageReplay implements AutoCloseable {
     String body = TimeShift.apply(recorded.body(), shift);
     HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url + path)).timeout(TIMEOUT);
     recorded.headers().forEach(request::header);
+    // As in a browser. The server encodes a shared response only once for such clients.
+    request.header("accept-encoding", "gzip");
     if (!token.isEmpty()) {
       request.header("authorization", "Bearer " + token);
     }
@@ -90,7 +95,7 @@ public final class PageReplay implements AutoCloseable {
       HttpResponse<byte[]> response = send(request.build(), SLOT_RETRIES);
       status = response.statusCode();
       boolean isJson = response.headers().firstValue("content-type").orElse("").contains("json");
-      text = isJson ? new String(response.body(), UTF_8) : "";
+      text = isJson ? text(response) : "";
     } catch (IOException e) {
       text = e.toString();
     }
@@ -104,6 +109,14 @@ public final class PageReplay implements AutoCloseable {
     boolean hasNoSlot =
         response.headers().allValues("x-heliograph-error-kind").contains("NO_FREE_SLOT");
     return hasNoSlot && retries > 0 ? send(request, retries - 1) : response;
+  }
+
+  private static String text(HttpResponse<byte[]> response) throws IOException {
+    boolean isGzip = response.headers().allValues("content-encoding").contains("gzip");
+    InputStream bytes = new ByteArrayInputStream(response.body());
+    try (InputStream body = isGzip ? new GZIPInputStream(bytes) : bytes) {
+      return new String(body.readAllBytes(), UTF_8);
+    }
   }
 
   private static long millisSince(long nanos) {

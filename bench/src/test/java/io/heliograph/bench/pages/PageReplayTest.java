@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 
 final class PageReplayTest {
@@ -112,8 +113,13 @@ final class PageReplayTest {
       if (isBusy) {
         exchange.getResponseHeaders().add("x-heliograph-error-kind", "NO_FREE_SLOT");
       }
+      exchange
+          .getResponseHeaders()
+          .add("content-encoding", exchange.getRequestHeaders().getFirst("accept-encoding"));
       exchange.sendResponseHeaders(isBusy ? 429 : 200, 0);
-      exchange.getResponseBody().write((isBusy ? "server busy" : response).getBytes(UTF_8));
+      try (var gzip = new GZIPOutputStream(exchange.getResponseBody())) {
+        gzip.write((isBusy ? "server busy" : response).getBytes(UTF_8));
+      }
     }
   }
 
