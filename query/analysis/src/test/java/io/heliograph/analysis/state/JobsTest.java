@@ -22,13 +22,19 @@ import io.heliograph.api.v1.StateServiceGrpc;
 import io.heliograph.api.v1.SubjectState;
 import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.base.tenant.ServiceScope;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.query.QueryFixture;
 import io.heliograph.query.Telemetry;
+import io.heliograph.query.call.Call;
+import io.heliograph.storage.budget.MemoryBudget;
+import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.testkit.Seeds;
+import io.heliograph.tracestore.catalogue.ServiceBatch;
 import io.opentelemetry.proto.trace.v1.Status;
 import io.opentelemetry.proto.trace.v1.TracesData;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -198,6 +204,39 @@ class JobsTest {
         .stub(StateServiceGrpc.StateServiceBlockingStub.class, ServiceScope.HEADER, scope)
         .listJobs(ListJobsRequest.getDefaultInstance())
         .getJobsList();
+  }
+
+  @Test
+  void scope_uses_the_history_despite_jobs_that_it_cannot_see() {
+    put(
+        "job-schedule",
+        "close",
+        "{'service': 'ledger', 'operation': 'close', 'cron': '0 * * * *'}");
+    send("mail", CONSUMER, every(MINUTE / 10, HOUR, 0), false);
+    server.checkpoint();
+    WorkStates states =
+        new WorkStates(
+            server.shards(),
+            server.documents(),
+            server::change,
+            server.server.detection,
+            new WorkHistories());
+    ServiceScope team = ServiceScope.of(List.of("desk"), List.of("worker"));
+
+    assertThat(isWithinLimit(states, team, 1)).isFalse();
+    // Only a query for the whole tenant fills the history.
+    assertThat(isWithinLimit(states, ServiceScope.ALL, Long.MAX_VALUE)).isTrue();
+    assertThat(isWithinLimit(states, team, 1)).isTrue();
+  }
+
+  /** The statistics of a scope omit its cost, so a limit shows whether it decodes anything. */
+  private static boolean isWithinLimit(WorkStates states, ServiceScope scope, long decodedBytes) {
+    var limits = new SearchBudget.Limits(Duration.ofMinutes(10), decodedBytes, Long.MAX_VALUE);
+    try (SearchBudget budget = new SearchBudget(limits, new MemoryBudget(1 << 26), () -> 0)) {
+      Call call = new Call(new TenantScope(QueryFixture.TENANT, scope), budget);
+      var _ = states.states(states.readInBackground(call, NOW), ServiceBatch.ALL);
+      return budget.exceeded().isEmpty();
+    }
   }
 
   @Test

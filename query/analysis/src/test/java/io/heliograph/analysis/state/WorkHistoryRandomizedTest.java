@@ -260,18 +260,6 @@ class WorkHistoryRandomizedTest {
   }
 
   @Test
-  void scope_uses_the_history_despite_corrections_that_it_cannot_see() {
-    CorrectStateRequest.Builder hidden = CorrectStateRequest.newBuilder();
-    hidden.getCorrectionBuilder().setService("job").setOperation("work-1").setTreatmentValue(1);
-    var _ = StateServiceGrpc.newBlockingStub(service.channel()).correctState(hidden.build());
-    var _ = readSlices();
-    ListStatesRequest.Builder request = ListStatesRequest.newBuilder();
-
-    assertThat(list(request, SCOPES.getLast(), "").getStatistics().getBytesDecoded()).isZero();
-    compare(request, SCOPES.getLast());
-  }
-
-  @Test
   void large_tenant_does_not_evict_a_small_one() {
     var _ = readSlices();
     WorkHistory large = histories.of(TENANT);

@@ -52,9 +52,13 @@ class SeriesMatcherTest {
   @Test
   void regex_buildsNoAutomaton_forAValueWithoutItsPrefix() {
     var condition = new LabelMatcher("job", Kind.REGEX, "shop-.*i").condition();
+    boolean[] hits = {false};
     List<String> others = List.of("bank-api", "ads-api", "shop");
 
-    assertThat(AllocatedBytes.ofSecondRun(() -> others.forEach(condition::test))).isLessThan(1_000);
+    assertThat(
+            AllocatedBytes.ofSecondRun(() -> others.forEach(one -> hits[0] |= condition.test(one))))
+        .isLessThan(1_000);
+    assertThat(hits).containsExactly(false);
     assertThat(Stream.of("shop-api", "shop-db", "bank-api").map(condition::test))
         .containsExactly(true, false, false);
   }
