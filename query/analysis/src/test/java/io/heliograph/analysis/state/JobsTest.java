@@ -214,6 +214,7 @@ class JobsTest {
         "{'service': 'ledger', 'operation': 'close', 'cron': '0 * * * *'}");
     send("mail", CONSUMER, every(MINUTE / 10, HOUR, 0), false);
     server.checkpoint();
+    AnalysisFixture.rollUp(server);
     WorkStates states =
         new WorkStates(
             server.shards(),
@@ -223,19 +224,18 @@ class JobsTest {
             new WorkHistories());
     ServiceScope team = ServiceScope.of(List.of("desk"), List.of("worker"));
 
-    assertThat(isWithinLimit(states, team, 1)).isFalse();
+    assertThat(decodedBytes(states, team)).isPositive();
     // Only a query for the whole tenant fills the history.
-    assertThat(isWithinLimit(states, ServiceScope.ALL, Long.MAX_VALUE)).isTrue();
-    assertThat(isWithinLimit(states, team, 1)).isTrue();
+    assertThat(decodedBytes(states, ServiceScope.ALL)).isPositive();
+    assertThat(decodedBytes(states, team)).isZero();
   }
 
-  /** The statistics of a scope omit its cost, so a limit shows whether it decodes anything. */
-  private static boolean isWithinLimit(WorkStates states, ServiceScope scope, long decodedBytes) {
-    var limits = new SearchBudget.Limits(Duration.ofMinutes(10), decodedBytes, Long.MAX_VALUE);
-    try (SearchBudget budget = new SearchBudget(limits, new MemoryBudget(1 << 26), () -> 0)) {
+  /** The API omits this figure for a scope. */
+  private static long decodedBytes(WorkStates states, ServiceScope scope) {
+    try (SearchBudget budget = SearchBudget.unlimited(new MemoryBudget(1 << 26), () -> 0)) {
       Call call = new Call(new TenantScope(QueryFixture.TENANT, scope), budget);
-      var _ = states.states(states.readInBackground(call, NOW), ServiceBatch.ALL);
-      return budget.exceeded().isEmpty();
+      assertThat(states.states(states.readInBackground(call, NOW), ServiceBatch.ALL)).isNotEmpty();
+      return budget.statistics().bytesDecoded();
     }
   }
 
