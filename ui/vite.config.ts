@@ -34,7 +34,7 @@ const COMMON = [
 ];
 
 /** The main workflows, which every test run includes. Any other file is in the slow project `browser`. */
-const SMOKE = ["workflows", "real", "outage", "pages"].map((name) => `test/${name}.test.ts`);
+const SMOKE = ["workflows", "real", "pages"].map((name) => `test/${name}.test.ts`);
 
 const browserTests = {
   environment: "node",

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Patterns from summaries equal those of a scan. */
+@Tag("slow")
 class PatternSummariesRandomizedTest {
 
   private static final long SLICE_NANOS = Duration.ofSeconds(10).toNanos();
@@ -54,7 +55,6 @@ class PatternSummariesRandomizedTest {
   private int summarizedReads;
 
   @Test
-  @Tag("slow")
   void summaries_equalAScan_withLateDataDeletionsAndRestarts() throws IOException {
     int rounds = Rounds.of(14, 60);
     try (LogIndexFixture fixture =

@@ -174,6 +174,7 @@ class SeparatorsRandomizedTest {
   }
 
   @Test
+  @Tag("slow")
   void pastedLine_findsItself_orIsOfferedASearchThatDoes() throws SearchBoxException {
     List<String> lines =
         Stream.generate(() ->

@@ -18,12 +18,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Two stores consume the same log, with late points and deletions. One keeps its blocks. The other
  * evicts them, to its own objects or the first store's, is killed, and often cannot read them.
  */
+@Tag("slow")
 class EvictionRandomizedTest {
 
   private static final int FRAMES = Integer.getInteger("heliograph.test.evictionFrames", 600);

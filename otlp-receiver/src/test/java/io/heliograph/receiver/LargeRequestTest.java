@@ -27,13 +27,13 @@ import org.junit.jupiter.api.Test;
  * Requests with a declared length are subject only to the receiver's limit, not to that of the
  * server on which it is mounted.
  */
+@Tag("slow")
 final class LargeRequestTest {
 
   private static final List<LargeRequest> REQUESTS =
       LargeRequest.toEachPath(30 << 20, 1_700_000_000, Seeds.random("LargeRequestTest"));
 
   @Test
-  @Tag("slow")
   void eachPath_takes30Megabytes() {
     for (LargeRequest request : REQUESTS) {
       try (MountedReceiver receiver = new MountedReceiver(request.path())) {
@@ -129,7 +129,6 @@ final class LargeRequestTest {
 
   /** The request is rejected before it is sent, and counted. */
   @Test
-  @Tag("slow")
   void requestBeyondTheLimit_isRejectedInItsProtocol() throws Exception {
     for (LargeRequest request : REQUESTS) {
       try (MountedReceiver receiver = new MountedReceiver(request.path())) {

@@ -30,12 +30,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Two replicas with different pages keep exactly the spans that a plain evaluation keeps, and count
  * as a store that was never thinned: with crashes, late spans, lanes, eviction and restores.
  */
+@Tag("slow")
 class ThinningRandomizedTest {
 
   private static final long SECOND = 1_000_000_000;

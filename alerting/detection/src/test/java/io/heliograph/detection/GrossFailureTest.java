@@ -7,6 +7,7 @@ import io.heliograph.detection.Traffic.Change;
 import io.heliograph.detection.detector.Detector;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -61,6 +62,7 @@ class GrossFailureTest {
 
   @ParameterizedTest
   @CsvSource({"1", "30"})
+  @Tag("slow")
   void lastingSlowdown_doesNotBecomeTheBaseline_untilItIsAccepted(int historyHours) {
     traffic.feed(detector, historyHours * HOUR);
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.detection.Traffic.Change;
 import io.heliograph.detection.detector.Detector;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Models that no longer fit a service, and others that take their place. */
@@ -19,6 +20,7 @@ class ModelDriftTest {
   }
 
   @Test
+  @Tag("slow")
   void drift_reportsAnomalousSteps() {
     traffic.feed(detector, 13 * Traffic.DAY);
     assertThat(shop().anomalousFraction()).isLessThan(0.01);

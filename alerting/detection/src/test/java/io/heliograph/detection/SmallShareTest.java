@@ -6,6 +6,7 @@ import io.heliograph.detection.detector.Detector;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -100,6 +101,7 @@ class SmallShareTest {
   }
 
   @Test
+  @Tag("slow")
   void lastingFault_outlastsTraining_untilItIsAccepted() {
     feed(15 * MINUTE, 0, 0);
     assertThat(feed(72 * HOUR, 30, 0)).hasSize(1);

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two services that have calls only while a market is open, and a job that runs at 03:00 UTC. */
+@Tag("slow")
 class TradingDaysTest {
 
   private static final ZoneId NEW_YORK = ZoneId.of("America/New_York");
@@ -68,7 +69,6 @@ class TradingDaysTest {
   }
 
   @Test
-  @Tag("slow")
   void daylightSavingChange_opensNoIncident_withATimeZone() {
     use();
     trade(6);

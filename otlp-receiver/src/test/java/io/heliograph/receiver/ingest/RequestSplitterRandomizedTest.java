@@ -10,10 +10,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The parts contain all items of the request, except those too large for any part. */
+@Tag("slow")
 class RequestSplitterRandomizedTest {
 
   private static final int REQUESTS = Rounds.of(80, 400);

@@ -56,6 +56,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Twenty minutes of metrics with known values, on one server and on three shards. */
+@Tag("slow")
 class HostApiTest {
 
   private static final int SECONDS = 1_200;
@@ -315,7 +316,6 @@ class HostApiTest {
     "full, disk_utilization, 0.8, hostmetrics, /, ''",
     "exporter, disk_utilization, 0.8, node_exporter, /, ''",
   })
-  @Tag("slow")
   void aValue_comesFromOneReporter_andNamesItsDevicesAndItsUncertainty(
       String name,
       String measure,
@@ -350,7 +350,6 @@ class HostApiTest {
   }
 
   @Test
-  @Tag("slow")
   void podsOfOneName_areSeparateInTwoClusters_butNotAfterAMove() {
     assertThat(list(request().setRange(LAB).setPods(true).setContains("db")).getHostsList())
         .extracting(
@@ -396,7 +395,6 @@ class HostApiTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  @Tag("slow")
   void trends_endWithTheUsage_ofCpuAndMemory(boolean pods) {
     List<Host> hosts = list(request().setPods(pods).setWithTrends(true)).getHostsList();
 
@@ -415,7 +413,6 @@ class HostApiTest {
   }
 
   @Test
-  @Tag("slow")
   void usage_countsEachDeviceOnce_underOldAndNewNames() {
     for (String host : List.of("db-1", "app-1")) {
       assertUsage(

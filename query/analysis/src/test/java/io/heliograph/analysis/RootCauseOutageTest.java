@@ -23,6 +23,7 @@ import java.util.function.IntToDoubleFunction;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * request through {@code portal} and {@code visits}, when healthy and during the fault. Meanwhile,
  * {@code billing} and {@code lab} use the same database, {@code records}, and stay healthy.
  */
+@Tag("slow")
 class RootCauseOutageTest {
 
   private static final int TRACES = 120;

@@ -17,10 +17,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three shards correlate, search and compare log records like one server. */
+@Tag("slow")
 class ShardedLogCorrelationRandomizedTest {
 
   private final SplittableRandom random = Seeds.random("ShardedLogCorrelationRandomizedTest");

@@ -29,10 +29,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The API's responses before and after the data of a remote shard is thinned. */
+@Tag("slow")
 class ThinnedAnswersTest {
 
   private static final long HOUR = Duration.ofHours(1).toNanos();

@@ -15,10 +15,12 @@ import io.heliograph.testkit.Seeds;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The reports of SLOs before and after the spans of their window are thinned. */
+@Tag("slow")
 class ThinnedSloTest {
 
   private static final int MINUTES = 20;

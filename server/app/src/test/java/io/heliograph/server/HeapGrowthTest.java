@@ -102,6 +102,7 @@ class HeapGrowthTest {
 
   @Test
   @Timeout(120)
+  @Tag("slow")
   void growingCache_causesNoFullCollection() throws IOException {
     assertThat(churn(700, 700, false).fullCollections()).isPositive();
     assertThat(churn(700, 700, true).fullCollections()).isZero();

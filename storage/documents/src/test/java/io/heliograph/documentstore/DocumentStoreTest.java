@@ -142,6 +142,7 @@ class DocumentStoreTest {
   }
 
   @Test
+  @Tag("slow")
   void document_above_the_limit_is_rejected_and_deleted_ones_expire() {
     int most = TenantDocuments.DOCUMENTS_MAX;
     for (int i = 0; i < most; i++) {

@@ -48,6 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests webhook notifications during lease failover between two servers on one log. */
 @Timeout(120)
+@Tag("slow")
 class SharedAlertingTest {
 
   private static final String TENANT = AlertingServer.TENANT;
@@ -159,7 +160,6 @@ class SharedAlertingTest {
   }
 
   @Test
-  @Tag("slow")
   void alert_isNotifiedOnce_andNotAgainByTheNextLeader() throws Exception {
     first.take(1);
     heat(1);
@@ -290,7 +290,6 @@ class SharedAlertingTest {
   }
 
   @Test
-  @Tag("slow")
   void anomalyIncident_isNotifiedOnce_whicheverServerWroteIt() throws Exception {
     write("open", 0);
     first.take(1);
@@ -311,7 +310,6 @@ class SharedAlertingTest {
   }
 
   @Test
-  @Tag("slow")
   void mergeThatTheNextLeaderFinishes_resolvesBothAlertsOnlyWithTheFault() throws Exception {
     write("a", 0);
     write("b", 0);

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two servers score the same steps; the holder of the lease writes. */
+@Tag("slow")
 class SharedDetectionTest {
 
   private static final String TENANT = DetectionFixture.TENANT;
@@ -65,7 +66,6 @@ class SharedDetectionTest {
   }
 
   @Test
-  @Tag("slow")
   void incidentWithoutALeader_delaysSavingTheState_untilALeaderWritesIt() throws Exception {
     pass(600, 0);
     long beforeFault = now;
@@ -109,7 +109,6 @@ class SharedDetectionTest {
   }
 
   @Test
-  @Tag("slow")
   void incidentOfTheFormerLeader_closesAlthoughItsOperationIsNowIgnored() throws Exception {
     TwoServices.receive(first, now, now + 60, 0.3);
     TwoServices.receive(second, now, now + 60, 0);
@@ -127,7 +126,6 @@ class SharedDetectionTest {
   }
 
   @Test
-  @Tag("slow")
   void labelOnAFollower_trainsBothServersIdentically_evenIfTheOtherIsAhead() throws Exception {
     pass(60, 0.3);
     TwoServices.receive(first, now, now + 20, 0.3);
@@ -144,7 +142,6 @@ class SharedDetectionTest {
   }
 
   @Test
-  @Tag("slow")
   void nightWithoutALeader_isCaughtUp_once() throws Exception {
     Decisions decisions = second.detection().decisions();
     decisions.add(

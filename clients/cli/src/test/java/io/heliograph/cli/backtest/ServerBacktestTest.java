@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests backtests on a server's stored data. */
+@Tag("slow")
 class ServerBacktestTest {
 
   private static final long NANOS = 1_000_000_000L;
@@ -172,7 +173,6 @@ class ServerBacktestTest {
   }
 
   @Test
-  @Tag("slow")
   void storedSteps_getFaults_andTheTablesListDetections() throws IOException {
     console.api.answerBy(MetricServiceGrpc.getQueryMethod(), request -> List.of(respond(request)));
     Path page = directory.resolve("page.html");
@@ -196,7 +196,6 @@ class ServerBacktestTest {
   }
 
   @Test
-  @Tag("slow")
   void promotedModel_isTheOneTested() {
     useModel("alone=1000,together=1000");
     console.api.answerBy(MetricServiceGrpc.getQueryMethod(), request -> List.of(respond(request)));

@@ -76,6 +76,7 @@ class CompletionScriptTest {
         "heliograph logs service:le | ledger",
         "heliograph logs -o j | json"
       })
+  @Tag("slow")
   void bash_completes_commands_options_and_values_from_the_server(String line, String completed)
       throws Exception {
     // Bash treats the colon as a separate word.

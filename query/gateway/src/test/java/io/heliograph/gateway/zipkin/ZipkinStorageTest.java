@@ -5,6 +5,7 @@ import java.time.InstantSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 import zipkin2.storage.ITAutocompleteTags;
@@ -18,6 +19,7 @@ import zipkin2.storage.ITStrictTraceIdFalse;
 import zipkin2.storage.ITTraces;
 
 /** Zipkin's own storage tests, with spans sent and queried over HTTP. */
+@Tag("slow")
 class ZipkinStorageTest {
 
   @TempDir static Path directory;

@@ -18,6 +18,7 @@ import io.heliograph.promql.syntax.Printer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -119,6 +120,7 @@ class QueryEvaluationTest {
    */
   @ParameterizedTest
   @ValueSource(strings = {" + up", " or up", " * up"})
+  @Tag("slow")
   void largestExpression_isEvaluated(String operation) {
     int nested = 98;
     String text = "sum(".repeat(nested) + "up" + operation.repeat(200) + ")".repeat(nested);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.heliograph.syntax.SyntaxException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -113,6 +114,7 @@ class ParserTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"(", "-", "a + -", "sum(", "a ^ ", "a + "})
+  @Tag("slow")
   void size_isBounded(String opening) {
     assertThatThrownBy(() -> Parser.parse(opening.repeat(100_000) + "a"))
         .isInstanceOf(SyntaxException.class)

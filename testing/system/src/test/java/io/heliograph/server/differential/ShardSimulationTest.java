@@ -37,6 +37,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,6 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
  * acknowledgements, stale maps, and dead and lagging replicas. A single server gets every frame
  * that a topic stores. Each answer must equal that server's, be marked as incomplete, or fail.
  */
+@Tag("slow")
 class ShardSimulationTest {
 
   private static final QueryFixture.Setup SETUP =
