@@ -166,6 +166,9 @@ final class RetentionDocuments {
   }
 
   private static Stream<String> citedTraces(GetIncidentResponse stored) {
+    if (!stored.getIncident().hasRootCause()) {
+      return Stream.empty();
+    }
     return stored.getIncident().getRootCause().getSuspectsList().stream()
         .flatMap(suspect -> suspect.getDetailsList().stream())
         .flatMap(evidence -> evidence.getTraceIdsList().stream());

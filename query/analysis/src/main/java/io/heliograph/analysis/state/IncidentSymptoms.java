@@ -101,10 +101,12 @@ final class IncidentSymptoms {
     if (end > time ? isRecovering.test(rule) : BurnRules.sloOf(rule).isPresent()) {
       return;
     }
-    Symptom symptom = symptom(State.STATE_ALERTING, incident, incident.getStartUnixNano(), end);
-    IncidentStates.services(incident, names).stream()
-        .filter(name -> mayAffect.test(rule, name))
-        .forEach(name -> symptoms.put(Subject.service(name), new Reported(symptom, _ -> true)));
+    for (String name : IncidentStates.services(incident, names)) {
+      if (mayAffect.test(rule, name)) {
+        Symptom symptom = symptom(State.STATE_ALERTING, incident, incident.getStartUnixNano(), end);
+        symptoms.put(Subject.service(name), new Reported(symptom, _ -> true));
+      }
+    }
   }
 
   private void addFinding(Incident incident, IncidentFinding finding) {

@@ -113,10 +113,9 @@ public final class MessageDocuments<T extends Message> {
 
   /** The documents that exist, but are missing from a result of {@link #all}. */
   public List<DocumentKey> unreadable(String tenant, Map<String, T> all) {
-    return documents
-        .sharedKeys(tenant, kind)
-        .filter(key -> !all.containsKey(key.name()))
-        .filter(key -> documents.newest(tenant, key).filter(it -> !it.isDeleted()).isPresent())
+    return documents.ofKind(tenant, kind).stream()
+        .map(DocumentVersion::key)
+        .filter(key -> !key.isPrivate() && !all.containsKey(key.name()))
         .toList();
   }
 
