@@ -1,5 +1,6 @@
 package io.heliograph.query;
 
+import com.google.common.collect.FluentIterable;
 import com.google.common.collect.Streams;
 import com.linecorp.armeria.common.grpc.GrpcSerializationFormats;
 import com.linecorp.armeria.server.ServiceBindingBuilder;
@@ -47,6 +48,7 @@ import io.heliograph.query.document.DocumentCheck;
 import io.heliograph.query.document.NoteApi;
 import io.heliograph.query.document.SecretApi;
 import io.heliograph.query.document.SecretCipher;
+import io.heliograph.query.feature.Precomputing;
 import io.heliograph.query.feature.QueryContext;
 import io.heliograph.query.feature.QueryFeature;
 import io.heliograph.query.shard.Shards;
@@ -59,6 +61,7 @@ import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -71,6 +74,7 @@ public final class QueryService implements AutoCloseable {
   private final ManagedChannel channel;
   private final ShardQueries shard;
   private final ResultCache cache;
+  private final Precomputation precomputation;
   private final HealthStatusManager health = new HealthStatusManager();
 
   private QueryService(
@@ -78,12 +82,14 @@ public final class QueryService implements AutoCloseable {
       Server inProcess,
       ManagedChannel channel,
       ShardQueries shard,
-      ResultCache cache) {
+      ResultCache cache,
+      Precomputation precomputation) {
     this.services = services;
     this.inProcess = inProcess;
     this.channel = channel;
     this.shard = shard;
     this.cache = cache;
+    this.precomputation = precomputation;
   }
 
   /** The stores to query. The caller closes them after closing this service. */
@@ -207,11 +213,13 @@ public final class QueryService implements AutoCloseable {
     Teams teams = new Teams(stores.documents());
     SharedResponses shared =
         new SharedResponses(ProcessBudget.OF_THIS_PROCESS.sharedResponsesBytes(), clock);
+    List<BindableService> featureApis =
+        shard.features.stream().map(feature -> feature.api().apply(context)).toList();
+    Precomputation precomputation =
+        new Precomputation(
+            context, FluentIterable.from(featureApis).filter(Precomputing.class).toList());
     List<ServerServiceDefinition> services =
-        Streams.concat(
-                shard.features.stream().map(feature -> feature.api().apply(context)),
-                apis.stream(),
-                server.access().services().stream())
+        Streams.concat(featureApis.stream(), apis.stream(), server.access().services().stream())
             .map(BindableService::bindService)
             .map(CheckedRequests::of)
             .map(api ->
@@ -229,10 +237,15 @@ public final class QueryService implements AutoCloseable {
     try {
       Server inProcess = builder.build().start();
       ManagedChannel channel = InProcessChannelBuilder.forName(name).directExecutor().build();
-      return new QueryService(services, inProcess, channel, shard, cache);
+      return new QueryService(services, inProcess, channel, shard, cache, precomputation);
     } catch (IOException e) {
       throw new IllegalStateException("in-process server name is already in use: " + name, e);
     }
+  }
+
+  /** Runs one round of all {@link Precomputing} features on the calling thread. */
+  public void precompute(BooleanSupplier isAbandoned) {
+    precomputation.run(isAbandoned);
   }
 
   /** An in-process channel to the API, for the gateway. Closed with this service. */

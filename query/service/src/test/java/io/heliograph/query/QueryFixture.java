@@ -334,6 +334,10 @@ public class QueryFixture implements AutoCloseable {
     return queries.cacheStatistics();
   }
 
+  public void precompute() {
+    queries.precompute(() -> false);
+  }
+
   /** Hands an export request to its store. */
   public void send(Signal signal, String tenant, Message request) {
     LogConsumer store =

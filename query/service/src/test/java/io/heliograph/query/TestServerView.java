@@ -35,6 +35,7 @@ import java.util.concurrent.TimeUnit;
 public final class TestServerView implements ReadWatermark, IngestFeed {
 
   public final TestDetection detection = new TestDetection();
+  public volatile InstantSource clock = InstantSource.system();
   public volatile boolean isCaughtUp = true;
   public volatile boolean isDeleting;
   public volatile Duration deletionTimeout = Duration.ZERO;
@@ -61,7 +62,7 @@ public final class TestServerView implements ReadWatermark, IngestFeed {
         detection,
         new NoAccounts(),
         QueryService.Access.NONE,
-        InstantSource.system());
+        () -> clock.instant());
   }
 
   /** Follows the changes of {@link #status}. */

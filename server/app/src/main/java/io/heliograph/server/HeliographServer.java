@@ -350,6 +350,7 @@ public final class HeliographServer implements WarmUp.ScratchServer {
                 view,
                 features(retention, alerting::histories),
                 System::nanoTime));
+    open.add(PrecomputeThread.start(queries, backend.clock()));
     Lease lease = backend.running().lease();
     RetentionTasks retentionTasks =
         open.add(

@@ -4,6 +4,7 @@ import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.hash.Hashing;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +28,7 @@ final class RecentResults<T> {
   /**
    * A status takes about 20 queries, so a busy server may not finish 300 within {@link #AGE_MIN}.
    */
-  private static final Duration AGE_MAX = Duration.ofMinutes(2);
+  static final Duration AGE_MAX = Duration.ofMinutes(2);
 
   private static final int ENTRIES_MAX = 5_000;
 
@@ -60,10 +61,24 @@ final class RecentResults<T> {
         && nowUnixMillis - unixMillis < AGE_MIN.toMillis();
   }
 
+  /** Supplies the result of a key at a time, by an evaluation or from an earlier one. */
+  @FunctionalInterface
+  interface Source<T> {
+    T get(Object key, long unixMillis, Supplier<Evaluated<T>> evaluation);
+  }
+
   /**
    * @param key has all inputs except the time and the data
    */
   T get(Object key, long unixMillis, Duration allowedAge, Supplier<Evaluated<T>> evaluation) {
+    // While results are incomplete, each request needs its own, and must not wait for the others'.
+    return oncePerPeriod(key, unixMillis, allowedAge, evaluation)
+        .orElseGet(() -> evaluation.get().result);
+  }
+
+  /** Empty if an earlier evaluation in this period was incomplete, or failed. */
+  Optional<T> oncePerPeriod(
+      Object key, long unixMillis, Duration allowedAge, Supplier<Evaluated<T>> evaluation) {
     long ageMillis = Math.clamp(allowedAge.toMillis(), AGE_MIN.toMillis(), AGE_MAX.toMillis());
     long phase = Hashing.murmur3_32_fixed().hashInt(key.hashCode()).padToLong();
     long periodStart = unixMillis - (unixMillis + phase) % ageMillis;
@@ -71,16 +86,14 @@ final class RecentResults<T> {
     synchronized (entry) {
       // A request that started later may already have stored the next period's result.
       if (entry.unixMillis < periodStart || entry.unixMillis >= periodStart + 2 * ageMillis) {
+        // A failure counts as incomplete, or it would be precomputed again in each round.
+        entry.result = null;
+        entry.unixMillis = unixMillis;
         Evaluated<T> evaluated = evaluation.get();
         entry.result = evaluated.isComplete ? evaluated.result : null;
-        entry.unixMillis = unixMillis;
-        return evaluated.result;
+        return Optional.of(evaluated.result);
       }
-      if (entry.result != null) {
-        return entry.result;
-      }
+      return Optional.ofNullable(entry.result);
     }
-    // While results are incomplete, each request needs its own, and must not wait for the others'.
-    return evaluation.get().result;
   }
 }

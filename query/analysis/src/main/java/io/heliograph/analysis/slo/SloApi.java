@@ -35,10 +35,12 @@ import io.heliograph.query.detection.Detection;
 import io.heliograph.query.document.DocumentCheck;
 import io.heliograph.query.document.DocumentRequests;
 import io.heliograph.query.document.MessageDocuments;
+import io.heliograph.query.feature.Precomputing;
 import io.heliograph.query.feature.QueryContext;
 import io.heliograph.query.feature.QueryFeature;
 import io.heliograph.query.team.DocumentOwners;
 import io.heliograph.query.team.Teams;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +48,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Implements {@code SloService}. Thread-safe. */
-public final class SloApi implements BindableService {
+public final class SloApi implements BindableService, Precomputing {
 
   private final MessageDocuments<Slo> documents;
   private final Teams teams;
@@ -103,10 +105,11 @@ public final class SloApi implements BindableService {
     TimeRange range = TimeRange.newBuilder().setEndUnixNano(request.getEndUnixNano()).build();
     SloReports reports = reports(call, range);
     Map<String, Slo> all = documents.all(call.tenant());
-    RecentResults<SloStatus> results =
-        RecentResults.applies(CallScope.maxAge(), all.size(), reports.end(range), clock.millis())
-            ? recent
-            : new RecentResults<>();
+    Duration age = CallScope.maxAge();
+    RecentResults.Source<SloStatus> results =
+        RecentResults.applies(age, all.size(), reports.end(range), clock.millis())
+            ? (key, time, evaluation) -> recent.get(key, time, age, evaluation)
+            : (_, _, evaluation) -> evaluation.get().result();
     ListSlosResponse.Builder response = ListSlosResponse.newBuilder();
     ServiceScope scope = call.scope().services();
     new TreeMap<>(all)
@@ -116,6 +119,26 @@ public final class SloApi implements BindableService {
           }
         });
     return response.setStatistics(reports.statistics()).build();
+  }
+
+  /**
+   * Everyone opens Home when an outage begins, and the CPU is shortest then. Without this, all
+   * would wait for the evaluation of every SLO.
+   */
+  @Override
+  public void precompute(Call call) {
+    Map<String, Slo> all = documents.all(call.tenant());
+    long now = clock.millis();
+    if (RecentResults.applies(RecentResults.AGE_MAX, all.size(), now, now)) {
+      TimeRange present = TimeRange.getDefaultInstance();
+      SloReports reports = reports(call, present);
+      RecentResults.Source<SloStatus> expired =
+          (key, time, evaluation) ->
+              recent
+                  .oncePerPeriod(key, time, RecentResults.AGE_MAX, evaluation)
+                  .orElse(SloStatus.getDefaultInstance());
+      new TreeMap<>(all).forEach((name, slo) -> reports.status(name, slo, present, expired));
+    }
   }
 
   private static boolean isSelected(Slo slo, ListSlosRequest request, ServiceScope scope) {

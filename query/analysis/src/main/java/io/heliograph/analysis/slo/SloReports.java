@@ -23,7 +23,6 @@ import io.heliograph.query.cache.CachedTraceql;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Call;
-import io.heliograph.query.call.CallScope;
 import io.heliograph.query.detection.IncidentStates;
 import io.heliograph.query.team.Teams;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
@@ -69,7 +68,7 @@ final class SloReports {
   }
 
   /** The status for a list, in which one SLO's failure must not hide the others. */
-  SloStatus status(String name, Slo slo, TimeRange range, RecentResults<SloStatus> recent) {
+  SloStatus status(String name, Slo slo, TimeRange range, RecentResults.Source<SloStatus> results) {
     long end = end(range);
     SloStatus.Builder failed = SloStatus.newBuilder().setName(name).setSlo(slo);
     if (exceededLimit.isEmpty()) {
@@ -84,8 +83,7 @@ final class SloReports {
                 name,
                 slo,
                 isFiring);
-        return recent.get(
-            key, end, CallScope.maxAge(), () -> evaluate(name, slo, restricted, end, isFiring));
+        return results.get(key, end, () -> evaluate(name, slo, restricted, end, isFiring));
       } catch (SearchBudgetExceededException e) {
         exceededLimit = String.valueOf(e.getMessage());
         warnings.add(Warning.of(e).prefixed("some SLOs were not evaluated: "));

@@ -1,6 +1,7 @@
 package io.heliograph.analysis.slo;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -38,6 +39,13 @@ class RecentResultsTest {
     var _ = get(1, 0, false);
     var _ = get(1, 0, true);
     assertThat(evaluations).isEqualTo(2);
+  }
+
+  @Test
+  void precomputation_does_not_repeat_an_incomplete_evaluation() {
+    var _ = get(1, 0, false);
+
+    assertThat(recent.oncePerPeriod(1, 0, allowedAge, () -> fail("evaluated again"))).isEmpty();
   }
 
   @Test

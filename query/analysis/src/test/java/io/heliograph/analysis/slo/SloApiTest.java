@@ -9,6 +9,8 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
 
 import com.google.protobuf.ByteString;
+import io.grpc.Metadata;
+import io.grpc.stub.MetadataUtils;
 import io.heliograph.analysis.AnalysisFixture;
 import io.heliograph.analysis.slo.objective.Objective;
 import io.heliograph.api.v1.DocumentKey;
@@ -33,8 +35,11 @@ import io.opentelemetry.proto.metrics.v1.Metric;
 import io.opentelemetry.proto.metrics.v1.MetricsData;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -75,8 +80,13 @@ class SloApiTest {
         MetricsData.newBuilder()
             .addResourceMetrics(Telemetry.metrics("feed", gauge.build()))
             .build();
-    List.of("gauges", "list").forEach(tenant -> fixture.send(Signal.METRICS, tenant, lag));
+    List.of("gauges", "list", "many").forEach(tenant -> fixture.send(Signal.METRICS, tenant, lag));
     fixture.tick();
+  }
+
+  @AfterEach
+  void resetClock() {
+    fixture.server.clock = InstantSource.system();
   }
 
   @AfterAll
@@ -112,6 +122,25 @@ class SloApiTest {
 
   private static List<SloStatus> list(String tenant, ListSlosRequest.Builder request) {
     return slos(tenant).listSlos(request.setEndUnixNano(END).build()).getSlosList();
+  }
+
+  @Test
+  void viewer_of_many_slos_reads_their_precomputed_statuses() {
+    fixture.server.clock = InstantSource.fixed(Instant.EPOCH.plusNanos(END));
+    for (int i = 0; i < 21; i++) {
+      var _ = importFile("many", LAG.replace("name: lag", "name: lag-" + i), false);
+    }
+    ListSlosRequest request = ListSlosRequest.getDefaultInstance();
+    List<SloStatus> evaluated = slos("many").listSlos(request).getSlosList();
+    Metadata headers = new Metadata();
+    headers.put(Metadata.Key.of("cache-control", Metadata.ASCII_STRING_MARSHALLER), "max-age=130");
+    var viewer = slos("many").withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers));
+
+    fixture.precompute();
+    var before = fixture.cacheStatistics();
+
+    assertThat(viewer.listSlos(request).getSlosList()).hasSize(21).isEqualTo(evaluated);
+    assertThat(fixture.cacheStatistics()).as("no query").isEqualTo(before);
   }
 
   @Test
