@@ -124,8 +124,13 @@ public final class PodApi implements BindableService {
     long start = Math.max(range.startUnixNanos(), end - limit.toNanos());
     Set<Warning> warnings = new LinkedHashSet<>();
     ListRolloutsResponse.Builder response = ListRolloutsResponse.newBuilder();
-    boolean hasMetrics = new ClusterReader(shards, call, warnings).hasMetrics(end);
-    if (hasMetrics) {
+    boolean isCut = start > range.startUnixNanos();
+    // Without Kubernetes, the search for a service's pods is wasted, and the warning is noise. The
+    // test costs a team more than the rollouts of all its services, so those skip it.
+    boolean mayHaveRollouts =
+        (request.getService().isEmpty() && !isCut)
+            || new ClusterReader(shards, call, warnings).hasMetrics(end);
+    if (mayHaveRollouts) {
       response.addAllRollouts(
           new ServiceWorkloads(shards, call, warnings)
               .rollouts(
@@ -133,7 +138,7 @@ public final class PodApi implements BindableService {
     }
     response.setStatistics(
         ApiConversions.statistics(List.copyOf(warnings), call.budget().statistics()));
-    if (hasMetrics && start > range.startUnixNanos()) {
+    if (mayHaveRollouts && isCut) {
       response.getStatisticsBuilder().addWarnings(ROLLOUTS_WARNING);
     }
     return response.build();

@@ -37,8 +37,8 @@ public final class SharedResponses implements ServerInterceptor {
   private static final Duration AGE_MAX = Duration.ofSeconds(10);
   private static final int KEPT_BYTES_MIN = 8 << 10;
 
-  /** For example, the 20 rollouts of a quarter of an hour are found in 7 MB of ReplicaSets. */
-  private static final int KEPT_DECODED_BYTES_MIN = 4 << 20;
+  /** For example, the two environments of 600 services are found in 900 kB of rollups. */
+  private static final int KEPT_DECODED_BYTES_MIN = 512 << 10;
 
   /** Covers the objects of a message, and the gateway's compressed JSON. */
   private static final int MEMORY_PER_BYTE = 6;

@@ -48,6 +48,11 @@ public final class ScopedIncidents {
     if (scope.isAll()) {
       return Optional.of(incident);
     }
+    // Most incidents are alerts, which name no service here, and belong to other teams.
+    if (incident.getServicesCount() + incident.getFindingsCount() == 0
+        && !IncidentServices.isOfTeamRule(incident, scope)) {
+      return Optional.empty();
+    }
     ServiceScope byIdentity = IncidentServices.scope(incident, scope);
     return visible(incident, byIdentity)
         .map(visible ->

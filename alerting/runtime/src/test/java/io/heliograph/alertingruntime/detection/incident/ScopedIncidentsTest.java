@@ -1,6 +1,7 @@
 package io.heliograph.alertingruntime.detection.incident;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
@@ -31,6 +32,17 @@ class ScopedIncidentsTest {
       }
     }
     return message;
+  }
+
+  @Test
+  void alertOfAnotherTeam_isRejectedWithoutResolvingNames() {
+    Incident.Builder alert = Incident.newBuilder();
+    alert.getRuleBuilder().putLabels("team", "bank");
+    ServiceScope scope =
+        ServiceScope.of(List.of("shop"), List.of("*"))
+            .knowing(() -> fail("the names of services were read"));
+
+    assertThat(ScopedIncidents.restrict(alert.build(), scope)).isEmpty();
   }
 
   @Test
