@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
-import io.heliograph.query.AllocatedBytes;
+import io.heliograph.testkit.AllocatedBytes;
 import io.heliograph.testkit.fs.FaultFileSystem;
 import java.nio.file.Path;
 import java.time.Duration;

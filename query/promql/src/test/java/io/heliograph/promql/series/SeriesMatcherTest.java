@@ -6,7 +6,7 @@ import io.heliograph.promql.syntax.Expr.VectorSelector;
 import io.heliograph.promql.syntax.LabelMatcher;
 import io.heliograph.promql.syntax.LabelMatcher.Kind;
 import io.heliograph.promql.syntax.Parser;
-import io.heliograph.query.AllocatedBytes;
+import io.heliograph.testkit.AllocatedBytes;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.api.v1.FiredRule;
 import io.heliograph.api.v1.Incident;
-import io.heliograph.query.AllocatedBytes;
+import io.heliograph.testkit.AllocatedBytes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

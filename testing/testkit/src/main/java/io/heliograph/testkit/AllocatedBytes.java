@@ -1,4 +1,4 @@
-package io.heliograph.query;
+package io.heliograph.testkit;
 
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
