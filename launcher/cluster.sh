@@ -9,8 +9,6 @@
 . "$parts/brokers.sh"
 # shellcheck source=launcher/demo.sh
 . "$parts/demo.sh"
-# shellcheck source=launcher/doctor.sh
-. "$parts/doctor.sh"
 
 brokers="broker-1 broker-2 broker-3"
 servers="server-1 server-2"

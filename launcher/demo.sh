@@ -30,6 +30,7 @@ run_demo() {
       ;;
   esac
   require_open_server demo
+  require_demo_ports
   require_java
   build_all
   case " $* " in
@@ -48,6 +49,14 @@ run_demo() {
   start_load "$@"
   train_later
   watch_demo
+}
+
+# Otherwise the load would send its made-up history to the server that has the ports.
+require_demo_ports() {
+  for port in 4317 4318 4319; do
+    ! is_listening "$port" ||
+      fail "demo: port $port is in use; stop the process that listens on it, such as a running heliograph"
+  done
 }
 
 # Backfill history into a new server, so that anomaly detection has baselines.

@@ -59,20 +59,6 @@ check_git() {
   fi
 }
 
-# Whether something listens on a TCP port; 2 when that cannot be determined.
-is_listening() {
-  if [ -r /proc/net/tcp ]; then
-    hex=$(printf '%04X' "$1")
-    cat /proc/net/tcp /proc/net/tcp6 2>/dev/null |
-      awk -v port=":$hex" '$4 == "0A" && substr($2, length($2) - 4) == port { found = 1 }
-        END { exit !found }'
-  elif command -v lsof >/dev/null 2>&1; then
-    lsof -nP -iTCP:"$1" -sTCP:LISTEN >/dev/null 2>&1
-  else
-    return 2
-  fi
-}
-
 check_port() {
   status=0
   is_listening "$1" || status=$?

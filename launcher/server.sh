@@ -18,6 +18,20 @@ server_port() {
   sed -n "s/.* ready.* $1=\"\([0-9]*\)\".*/\1/p" "$server_output"
 }
 
+# Whether something listens on a TCP port; 2 when that cannot be determined.
+is_listening() {
+  if [ -r /proc/net/tcp ]; then
+    hex=$(printf '%04X' "$1")
+    cat /proc/net/tcp /proc/net/tcp6 2>/dev/null |
+      awk -v port=":$hex" '$4 == "0A" && substr($2, length($2) - 4) == port { found = 1 }
+        END { exit !found }'
+  elif command -v lsof >/dev/null 2>&1; then
+    lsof -nP -iTCP:"$1" -sTCP:LISTEN >/dev/null 2>&1
+  else
+    return 2
+  fi
+}
+
 # Keeps the user's TLS and authentication from a server that is the launcher's own, and from its clients.
 forget_access() {
   # shellcheck disable=SC2046 # names have no spaces
