@@ -606,7 +606,7 @@ stub_cluster() {
   stub_java "$work/waiting-jdk" 25.0.1
   printf 'case "$*" in *HeliographCli*) exit ;; esac\necho "stub ready now"\nexec sleep 120\n' >>"$work/waiting-jdk/bin/java"
   : >"$work/taken"
-  echo "is_listening() { grep -qx \"\$1\" '$work/taken'; }" >"$work/clone/launcher/doctor.sh"
+  echo "is_listening() { grep -qx \"\$1\" '$work/taken'; }" >>"$work/clone/launcher/server.sh"
   echo 'train_later() { :; }' >"$work/clone/launcher/train.sh"
   members=$work/clone/data/cluster
 }
