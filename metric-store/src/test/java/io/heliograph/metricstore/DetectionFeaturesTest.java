@@ -45,6 +45,7 @@ class DetectionFeaturesTest {
   private final List<String> points = new ArrayList<>();
 
   private SpanSteps steps = SpanSteps.decode(Bytes.EMPTY);
+  private int seriesLimit = 1;
 
   private final SpanSteps.Sink sink =
       new SpanSteps.Sink() {
@@ -101,7 +102,7 @@ class DetectionFeaturesTest {
   private void send(ResourceSpans... resources) {
     IngestFrame frame = Spans.frame(TENANT, NOW, resources);
     steps.pass(frame, sink);
-    steps.take(frame, POSITION, reader, 0, sink);
+    steps.take(frame, POSITION, reader, seriesLimit, sink);
   }
 
   private void send(List<LogRecord.Builder> records) {
@@ -195,6 +196,14 @@ class DetectionFeaturesTest {
     assertThat(closed("traces_spanmetrics_instance_log_duration"))
         .containsExactly(
             "{eu-1b,node-7,cart,cart-1,2.0} 1 of 80 µs", "{eu-1b,node-7,cart,cart-2} 1 of 80 µs");
+  }
+
+  @Test
+  void instances_inFramesThatRelease064b7a6Reads_haveNoLocations() {
+    seriesLimit = 0;
+    sendFromPod("cart-1", "2.0");
+    assertThat(closed("traces_spanmetrics_instance_log_duration"))
+        .containsExactly("{cart,cart-1} 1 of 80 µs");
   }
 
   @Test

@@ -32,6 +32,7 @@ final class SpanIntake implements TraceVisitor {
   private final RequestCalls calls = new RequestCalls();
   private TenantSteps steps = new TenantSteps();
   private long receivedUnixNanos;
+  private boolean hasLocations;
   private long latestEndUnixNanos;
   private Bytes service = Bytes.EMPTY;
   private double resourceWeight = 1;
@@ -51,9 +52,10 @@ final class SpanIntake implements TraceVisitor {
   private @Nullable OutcomeSums instanceSums;
 
   /** Begins a request. */
-  SpanIntake into(TenantSteps tenantSteps, long received) {
+  SpanIntake into(TenantSteps tenantSteps, long received, boolean withLocations) {
     steps = tenantSteps;
     receivedUnixNanos = received;
+    hasLocations = withLocations;
     latestEndUnixNanos = 0;
     lateEnds.clear();
     calls.clear();
@@ -89,7 +91,8 @@ final class SpanIntake implements TraceVisitor {
     instance.origin(service, environment);
     errors.origin(service, environment);
     versionText.wrap(ResourceLabels.version(attributes));
-    instanceText.wrap(instanceName.of(attributes));
+    instanceText.wrap(
+        hasLocations ? instanceName.of(attributes) : ResourceLabels.instance(attributes));
     resourceStep = null;
     lateEndsOfResource = null;
   }

@@ -173,7 +173,9 @@ public final class SpanSteps {
    * Counts a frame's spans and closes any steps that they complete. The time must already have been
    * advanced for the frame.
    *
-   * @param seriesLimit the tenant's, which must be the same on every server
+   * @param seriesLimit the tenant's, which must be the same on every server. It is 0 for a frame
+   *     that release 064b7a6 may also read. Such a frame gets that release's limits and labels, so
+   *     that replicas and replays have the same series
    */
   public void take(
       IngestFrame frame, LogPosition position, FrameReader frames, int seriesLimit, Sink sink) {
@@ -184,7 +186,10 @@ public final class SpanSteps {
     steps.pass(second * SECOND_NANOS);
     steps.fitTo(seriesLimit);
     frames.read(
-        frame, position, ItemValidator::traces, intake.into(steps, frame.receivedUnixNanos()));
+        frame,
+        position,
+        ItemValidator::traces,
+        intake.into(steps, frame.receivedUnixNanos(), /* withLocations= */ seriesLimit > 0));
     steps.calls().take(intake.calls());
     steps.sawSpans(intake.latestEndUnixNanos());
     intake.lateEnds().forEach(sink::late);

@@ -2,7 +2,6 @@ package io.heliograph.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import io.heliograph.archive.log.RunMarks.Ending;
@@ -150,10 +149,9 @@ class ReleasedDataIT {
 
   static List<String> answersThatDiffer(Path release, ReleasedData data, HeliographServer server)
       throws Exception {
-    ObjectNode present = data.query(server.queryPort());
-    InstanceLocations.removeFrom(present);
     return CorrectedAnswers.read()
-        .unlisted(String.valueOf(release.getFileName()), data.answers(), present);
+        .unlisted(
+            String.valueOf(release.getFileName()), data.answers(), data.query(server.queryPort()));
   }
 
   /** Sends JSON of a tenant that the released data doesn't have. */
