@@ -137,9 +137,9 @@ public record ProcessBudget(long heapBytes, int processors) {
     return heapBytes / 5;
   }
 
-  /** The baselines of one anomaly rule. */
+  /** The baselines of all anomaly rules. */
   public long ruleBaselineBytes() {
-    return heapBytes / 64;
+    return heapBytes / 8;
   }
 
   /** The default memory of all running queries: a quarter of the heap, or more of a small one. */

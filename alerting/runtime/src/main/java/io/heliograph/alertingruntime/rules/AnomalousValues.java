@@ -28,9 +28,17 @@ final class AnomalousValues {
 
   private AnomalousValues() {}
 
-  /** For example, a heap of 990 MiB allows 811 series, and one of 2.4 GiB allows 2,000. */
+  /** The limit on the series of all rules. */
+  static long totalSeriesMax(ProcessBudget budget) {
+    return budget.ruleBaselineBytes() / MODEL_BYTES;
+  }
+
+  /**
+   * The limit of one rule. For example, a heap of 990 MiB allows 811 series, and one of 2.4 GiB
+   * allows 2,000.
+   */
   static int seriesMax(ProcessBudget budget) {
-    return Math.clamp(budget.ruleBaselineBytes() / MODEL_BYTES, 100, 2_000);
+    return Math.clamp(totalSeriesMax(budget) / 8, 100, 2_000);
   }
 
   /** Finds the anomalous values at many steps, using baselines trained for this call only. */

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 
 /**
@@ -39,6 +40,7 @@ final class LiveBaselines {
   private final AlertQueries queries;
   private final String text;
   private final AnomalyCondition condition;
+  private final IntConsumer reservation;
   private final Map<Labels, TrackedSeries> series = new HashMap<>();
 
   /** The end of the trained data; 0 before the first evaluation. */
@@ -49,7 +51,12 @@ final class LiveBaselines {
     long lastUnixMillis;
   }
 
-  LiveBaselines(AlertQueries queries, String text, AnomalyCondition condition) {
+  /**
+   * @param reservation see {@link BaselineQuota#forRule}
+   */
+  LiveBaselines(
+      AlertQueries queries, String text, AnomalyCondition condition, IntConsumer reservation) {
+    this.reservation = reservation;
     this.queries = queries;
     this.text = text;
     this.condition = condition;
@@ -64,11 +71,23 @@ final class LiveBaselines {
     List<ValueSeries> seen =
         AnomalousValues.checked(
             queries.promql(call, text, EvaluationSteps.at(unixMillis), warnings));
+    reserve(Math.max(seen.size(), series.size()));
     train(call, unixMillis, seen);
     return seen.stream()
         .filter(one ->
             AnomalousValues.isAlert(condition, baseline(one.labels(), unixMillis), one.values()[0]))
         .toList();
+  }
+
+  /** A rule without room frees its baselines, and retrains them when there is room again. */
+  private void reserve(int count) {
+    try {
+      reservation.accept(count);
+    } catch (IllegalStateException noRoom) {
+      series.clear();
+      learnedUnixMillis = 0;
+      throw noRoom;
+    }
   }
 
   /**

@@ -47,6 +47,7 @@ final class RuleSeries implements SeriesAccess {
   private final Budgets budgets;
   private final Semaphore slots;
   private final int groupsMax;
+  private final BaselineQuota baselines;
 
   /**
    * @param queries reads the data of all shards
@@ -61,7 +62,9 @@ final class RuleSeries implements SeriesAccess {
       Function<String, TenantScope> scopes,
       Budgets budgets,
       Semaphore slots,
-      int groupsMax) {
+      int groupsMax,
+      BaselineQuota baselines) {
+    this.baselines = baselines;
     this.shards = shards;
     this.queries = queries;
     this.clocks = clocks;
@@ -79,7 +82,7 @@ final class RuleSeries implements SeriesAccess {
   @Override
   public SeriesAccess ofTeam(String team) {
     return new RuleSeries(
-        queries, clocks, shards, _ -> scopes.apply(team), budgets, slots, groupsMax);
+        queries, clocks, shards, _ -> scopes.apply(team), budgets, slots, groupsMax, baselines);
   }
 
   private BudgetedReading read(Signal signal) {
@@ -118,7 +121,8 @@ final class RuleSeries implements SeriesAccess {
     AlertSearch search =
         switch (expression.condition().orElse(null)) {
           case AnomalyCondition anomaly ->
-              new LiveBaselines(queries, expression.text(), anomaly)::alerts;
+              new LiveBaselines(queries, expression.text(), anomaly, baselines.forRule(interval))
+                  ::alerts;
           case SloCondition slo -> SloRules.search(queries, slo);
           case null, default ->
               expression.isInstant()

@@ -27,6 +27,7 @@ import io.heliograph.alertingruntime.prometheus.RuleEngine;
 import io.heliograph.alertingruntime.rules.BuiltInAlerts.Condition;
 import io.heliograph.analysis.clock.ClockOffsets;
 import io.heliograph.api.v1.ServerProblem;
+import io.heliograph.base.limit.LimitSource;
 import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.base.tenant.ServiceScope;
@@ -75,6 +76,7 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
   private final AlertQueries queries;
   private final Teams teams;
   private final Budgets budgets;
+  private final BaselineQuota baselines;
   private final Semaphore slots = new Semaphore(ProcessBudget.OF_THIS_PROCESS.threads(), true);
   private final SortedMap<String, TenantRules> tenants = new ConcurrentSkipListMap<>();
   private final List<AlertDocumentWatch> watches = new ArrayList<>();
@@ -88,6 +90,9 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
     this.dependencies = dependencies;
     this.config = settings.notifier();
     this.budgets = budgets(settings.limits());
+    this.baselines =
+        new BaselineQuota(
+            AnomalousValues.totalSeriesMax(ProcessBudget.OF_THIS_PROCESS), dependencies.clock);
     this.queries = dependencies.queries();
     this.teams = new Teams(dependencies.stores.documents());
     this.notifier = Notifier.open(config);
@@ -178,7 +183,8 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
             team -> scopeOfRules(tenant, team),
             budgets,
             slots,
-            KnownGroups.GROUPS_MAX);
+            KnownGroups.GROUPS_MAX,
+            baselines);
     RuleResults results = new RuleResults(dependencies.log, tenant, teams, dependencies.clock);
     RuleSettings common = RuleSettings.of(config.externalLabels(), config.externalUrl());
     UiLinks pages = pages(config, tenant);
@@ -363,6 +369,11 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
   public Function<Labels, Optional<String>> silences(String tenant) {
     long now = dependencies.clock.millis();
     return labels -> silence(TenantScope.all(tenant), labels.toMap(), now);
+  }
+
+  /** The limits that the rules of all tenants share. */
+  public LimitSource limits() {
+    return baselines;
   }
 
   /** Registers the metrics of rules and notifications. */

@@ -3,6 +3,7 @@ package io.heliograph.alertingruntime.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.api.v1.AlertUnusual;
+import io.heliograph.base.limit.LimitUse;
 import io.heliograph.base.process.ProcessBudget;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -52,6 +53,28 @@ class AnomalyRulesTest {
       report(server, 3_660, 2_001, 500);
       var _ = rule.evaluate();
       assertThat(rule.error()).contains("2001", "aggregate by fewer labels");
+    }
+  }
+
+  @Test
+  void ruleWithoutRoom_fails_untilAnotherRuleHasStopped() throws IOException {
+    try (RuleFixture server = new RuleFixture(directory)) {
+      for (long time = 0; time < 3_600; time += 300) {
+        report(server, time, 600, 10);
+      }
+      report(server, 3_600, 600, 500);
+      RuleFixture.Live first = start(server);
+      RuleFixture.Live second = start(server);
+      assertThat(first.evaluate()).hasSize(1);
+      assertThat(second.evaluate()).isEmpty();
+      assertThat(second.error()).contains("600 series", "have 600 of the 1000");
+
+      report(server, 3_660, 600, 500);
+      assertThat(first.evaluate()).hasSize(1);
+      assertThat(server.baselines.limitUses()).extracting(LimitUse::used).containsExactly(600L);
+
+      report(server, 3_841, 600, 500);
+      assertThat(second.evaluate()).as(second.error()).containsExactly("firing service=s0 500.0");
     }
   }
 

@@ -69,6 +69,7 @@ final class RuleFixture implements ResultWriter, AutoCloseable {
   private static final long MEMORY_BYTES = 256L << 20;
 
   private final VirtualClock clock = new VirtualClock(START);
+  final BaselineQuota baselines = new BaselineQuota(1_000, clock);
   private final MemoryBudget memory = new MemoryBudget(MEMORY_BYTES);
   private final Budgets budgets;
   private final List<RuleSample> written = new ArrayList<>();
@@ -193,7 +194,8 @@ final class RuleFixture implements ResultWriter, AutoCloseable {
             _ -> TenantScope.all(TENANT),
             budgets,
             new Semaphore(1),
-            groupsMax);
+            groupsMax,
+            baselines);
     return new Live(
         new GroupEvaluation(
             group,
