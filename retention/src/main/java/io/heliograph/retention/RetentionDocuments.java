@@ -1,5 +1,6 @@
 package io.heliograph.retention;
 
+import com.google.common.collect.MapMaker;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
@@ -60,6 +61,12 @@ final class RetentionDocuments {
   private final MessageDocuments<GetIncidentResponse> incidents;
   private final MessageDocuments<Slo> slos;
   private final MessageDocuments<GetRetentionStatusResponse> status;
+
+  /** Both are keyed by identity. The rules are read every few seconds, and these change rarely. */
+  private final Map<Slo, List<String>> selectorsBySlo = new MapMaker().weakKeys().makeMap();
+
+  private final Map<Map<String, GetIncidentResponse>, TenantRules.References> citedByIncidents =
+      new MapMaker().weakKeys().makeMap();
 
   RetentionDocuments(RetentionHost host, DocumentStore store, DocumentChanges changes) {
     this.host = host;
@@ -131,8 +138,10 @@ final class RetentionDocuments {
         now,
         rules.read(tenant, settled),
         traces.read(tenant, settled),
-        references(slos, tenant, slo -> selectors(tenant, slo)),
-        references(incidents, tenant, RetentionDocuments::citedTraces),
+        references(slos, tenant, slos.all(tenant), slo -> selectors(tenant, slo)),
+        citedByIncidents.computeIfAbsent(
+            incidents.all(tenant),
+            all -> references(incidents, tenant, all, RetentionDocuments::citedTraces)),
         Stream.concat(
                 losses().stream(),
                 store.missing(settled, Long.MAX_VALUE).stream()
@@ -142,7 +151,7 @@ final class RetentionDocuments {
 
   /** A team's SLO reads only that team's series, and nothing once the team is deleted. */
   private Stream<String> selectors(String tenant, Slo slo) {
-    Stream<String> selectors = host.selectors(slo).stream();
+    Stream<String> selectors = selectorsBySlo.computeIfAbsent(slo, host::selectors).stream();
     try {
       ServiceScope scope = teams.scope(tenant, slo.getTeam()).services();
       return selectors.map(selector -> SeriesThinner.restrict(selector, scope));
@@ -158,17 +167,16 @@ final class RetentionDocuments {
   }
 
   private static <T extends Message> TenantRules.References references(
-      MessageDocuments<T> documents, String tenant, Function<T, Stream<String>> values) {
-    Map<String, T> all = documents.all(tenant);
+      MessageDocuments<T> documents,
+      String tenant,
+      Map<String, T> all,
+      Function<T, Stream<String>> values) {
     return new TenantRules.References(
         all.values().stream().flatMap(values).distinct().sorted().toList(),
         documents.unreadable(tenant, all));
   }
 
   private static Stream<String> citedTraces(GetIncidentResponse stored) {
-    if (!stored.getIncident().hasRootCause()) {
-      return Stream.empty();
-    }
     return stored.getIncident().getRootCause().getSuspectsList().stream()
         .flatMap(suspect -> suspect.getDetailsList().stream())
         .flatMap(evidence -> evidence.getTraceIdsList().stream());

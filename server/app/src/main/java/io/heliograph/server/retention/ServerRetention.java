@@ -1,6 +1,5 @@
 package io.heliograph.server.retention;
 
-import com.google.common.collect.MapMaker;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.heliograph.alerting.notification.OutageNotice;
@@ -64,9 +63,6 @@ public final class ServerRetention implements RetentionHost {
   /** Held while the frames of a decision are appended, which must not alternate with another's. */
   private final ReentrantLock appending = new ReentrantLock();
 
-  /** By identity. The rules are read every few seconds, and an SLO changes rarely. */
-  private final Map<Slo, List<String>> selectorsBySlo = new MapMaker().weakKeys().makeMap();
-
   /**
    * @throws ConfigException if the shortest period of a tenant exceeds its longest
    */
@@ -120,10 +116,6 @@ public final class ServerRetention implements RetentionHost {
 
   @Override
   public List<String> selectors(Slo slo) {
-    return selectorsBySlo.computeIfAbsent(slo, ServerRetention::parseSelectors);
-  }
-
-  private static List<String> parseSelectors(Slo slo) {
     try {
       return SloSeries.of(slo).stream().map(SeriesRule::selector).toList();
     } catch (IllegalArgumentException e) {
