@@ -58,6 +58,7 @@ import io.heliograph.query.usage.TenantAccounts;
 import io.heliograph.query.usage.UsageReports;
 import io.heliograph.tracestore.TraceStore;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.UUID;
@@ -68,6 +69,9 @@ import java.util.stream.Stream;
 
 /** The complete query API, which can be installed on a server or called in process. Thread-safe. */
 public final class QueryService implements AutoCloseable {
+
+  /** An SLO's status lasts two minutes, so a viewer has to evaluate at most a twelfth of them. */
+  public static final Duration PRECOMPUTE_INTERVAL = Duration.ofSeconds(10);
 
   private final List<ServerServiceDefinition> services;
   private final Server inProcess;

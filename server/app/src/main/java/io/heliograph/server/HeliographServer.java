@@ -54,6 +54,7 @@ import io.heliograph.server.retention.ServerRetention;
 import io.heliograph.server.shard.ClusterApi;
 import io.heliograph.server.shard.ShardMaintenance;
 import io.heliograph.server.shard.ShardMembership;
+import io.heliograph.server.storage.BackgroundRounds;
 import io.heliograph.server.storage.Closeables;
 import io.heliograph.server.storage.LoggedChanges;
 import io.heliograph.server.storage.Storage;
@@ -350,7 +351,9 @@ public final class HeliographServer implements WarmUp.ScratchServer {
                 view,
                 features(retention, alerting::histories),
                 System::nanoTime));
-    open.add(PrecomputeThread.start(queries, backend.clock()));
+    open.add(
+        BackgroundRounds.start(
+            "precompute", backend.clock(), QueryService.PRECOMPUTE_INTERVAL, queries::precompute));
     Lease lease = backend.running().lease();
     RetentionTasks retentionTasks =
         open.add(
