@@ -8,11 +8,36 @@ import io.heliograph.api.v1.SubjectState;
 import io.heliograph.api.v1.SubjectStateOrBuilder;
 import io.heliograph.base.tenant.ServiceNames;
 import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class IncidentSymptomsTest {
   private static final long SECOND = 1_000_000_000;
+
+  @Test
+  void alertWithoutAService_isNotDescribed() {
+    List<String> described = new ArrayList<>();
+    IncidentSymptoms symptoms =
+        new IncidentSymptoms(
+            SECOND,
+            ServiceNames.NONE,
+            new Environments(),
+            one -> {
+              described.add(one.getId());
+              return one;
+            },
+            _ -> false,
+            (_, _) -> true);
+    FiredRule ofShop = FiredRule.newBuilder().putLabels("service", "shop").build();
+
+    symptoms.add(
+        Incident.newBuilder().setId("disk").setRule(FiredRule.getDefaultInstance()).build());
+    symptoms.add(Incident.newBuilder().setId("shop").setRule(ofShop).build());
+
+    assertThat(described).containsExactly("shop");
+  }
 
   @Test
   void since_findsTheNearestAlert_withoutComparingTheStateWithEach() {
