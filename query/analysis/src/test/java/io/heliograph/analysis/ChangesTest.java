@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.heliograph.api.v1.CorrelationServiceGrpc.CorrelationServiceBlockingStub;
 import io.heliograph.api.v1.CreateNoteRequest;
+import io.heliograph.api.v1.FindRootCauseRequest;
 import io.heliograph.api.v1.GetChangesRequest;
 import io.heliograph.api.v1.GetChangesResponse;
 import io.heliograph.api.v1.Note;
@@ -97,6 +98,25 @@ class ChangesTest {
                   .getChanges(request)
                   .getOmittedNoteCount())
           .isEqualTo(3);
+    }
+  }
+
+  @Test
+  void changesAndRootCause_areIncomplete_ifNotesOfTheirRangeAreLost(@TempDir Path own) {
+    long start = Telemetry.START_UNIX_NANOS;
+    try (QueryFixture server = AnalysisFixture.server(own)) {
+      server.gap(start, start + 100);
+      TimeRange range =
+          TimeRange.newBuilder().setStartUnixNano(start).setEndUnixNano(start + 200).build();
+      CorrelationServiceBlockingStub api = server.stub(CorrelationServiceBlockingStub.class);
+      GetChangesRequest changes =
+          GetChangesRequest.newBuilder().setRange(range).setWithoutRootCause(true).build();
+      FindRootCauseRequest cause = FindRootCauseRequest.newBuilder().setRange(range).build();
+
+      assertThat(api.getChanges(changes).getStatistics().getWarningsList())
+          .anyMatch(text -> text.startsWith("notes: "));
+      assertThat(api.findRootCause(cause).getStatistics().getWarningsList())
+          .anyMatch(text -> text.startsWith("notes: "));
     }
   }
 

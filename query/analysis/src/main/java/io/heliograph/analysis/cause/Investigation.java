@@ -19,6 +19,7 @@ import io.heliograph.analysis.cause.sample.SampledSpan;
 import io.heliograph.analysis.cause.sample.SpanKey;
 import io.heliograph.analysis.cause.sample.SpanSample;
 import io.heliograph.analysis.change.ComparedRanges;
+import io.heliograph.api.v1.ListNotesRequest;
 import io.heliograph.api.v1.OperationChange;
 import io.heliograph.api.v1.SeriesChange;
 import io.heliograph.api.v1.SharedCause;
@@ -310,6 +311,8 @@ final class Investigation {
     TimeRange range = query.range();
     TimeRange around =
         new TimeRange(Math.max(0, range.startUnixNanos() - NOTE_LEAD_NANOS), range.endUnixNanos());
-    return Clues.ofNotes(sources.notes().all(call.scope(), ComparedRanges.message(around)));
+    ListNotesRequest request =
+        ListNotesRequest.newBuilder().setRange(ComparedRanges.message(around)).build();
+    return Clues.ofNotes(sources.notes().list(call, request, Integer.MAX_VALUE).getNotesList());
   }
 }

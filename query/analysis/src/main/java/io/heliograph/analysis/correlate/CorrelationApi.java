@@ -94,11 +94,11 @@ public final class CorrelationApi implements BindableService {
   private GetChangesResponse changes(Call call, GetChangesRequest request) {
     GetChangesResponse changes = new Changes(traces, logs, metrics).find(call, request);
     ListNotesRequest.Builder notesRequest =
-        ListNotesRequest.newBuilder().setRange(changes.getRange()).setLimit(NOTES_MAX);
+        ListNotesRequest.newBuilder().setRange(changes.getRange());
     if (!request.getService().isEmpty()) {
       notesRequest.addServices(request.getService());
     }
-    ListNotesResponse listed = notes.list(call.scope(), notesRequest.build());
+    ListNotesResponse listed = notes.list(call, notesRequest.build(), NOTES_MAX);
     return (request.getWithoutRootCause() || request.getOnlyTraces()
             ? changes
             : causes.addTo(call, request, changes))

@@ -11,6 +11,7 @@ import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.documentstore.DocumentVersion;
 import io.heliograph.query.call.ApiErrors;
+import io.heliograph.query.call.Call;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -47,10 +48,15 @@ public final class Notes {
         scope, request, ApiErrors.limit("limit", request.getLimit(), DEFAULT_NOTES, MAX_NOTES));
   }
 
-  /** All readable notes of a range, for an analysis. A tenant keeps at most 10,000. */
-  public List<Note> all(TenantScope scope, TimeRange range) {
-    ListNotesRequest request = ListNotesRequest.newBuilder().setRange(range).build();
-    return list(scope, request, Integer.MAX_VALUE).getNotesList();
+  /** Lists notes as part of another response, which is marked as incomplete if some are missing. */
+  public ListNotesResponse list(Call call, ListNotesRequest request, int limit) {
+    ListNotesResponse listed = list(call.scope(), request, limit);
+    if (listed.getWarningsCount() > 0) {
+      // A root cause also reads hidden services, whose notes the original warnings can name.
+      call.shards()
+          .warn("notes: some may be missing in this time range; the list of notes says why");
+    }
+    return listed;
   }
 
   private ListNotesResponse list(TenantScope scope, ListNotesRequest request, int limit) {
