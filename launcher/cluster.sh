@@ -82,7 +82,7 @@ run_cluster() {
   ! is_running launcher ||
     fail "a cluster is already running in $cluster, process $(pid_of launcher); stop it first"
   for name in $brokers $servers $shard_servers; do
-    require_free_ports "$name" || exit 1
+    require_ports_of "$name"
   done
   build_all
   build_brokers
@@ -147,13 +147,9 @@ ports_of() {
   done
 }
 
-require_free_ports() {
-  for port in $(ports_of "$1"); do
-    if is_listening "$port"; then
-      say "port $port, for $1: in use; stop the process that listens on it, such as a running heliograph"
-      return 1
-    fi
-  done
+require_ports_of() {
+  # shellcheck disable=SC2046 # ports have no spaces
+  require_free_ports "$1" $(ports_of "$1")
 }
 
 pid_of() {
@@ -322,7 +318,7 @@ ask_to_start() {
   [ -n "$is_member" ] || fail "cluster start: '$1' (expected: one of $brokers $servers$shard_servers)"
   is_running launcher || fail "no cluster is running in $cluster; start one with ./heliograph cluster in this directory"
   ! is_running "$1" || fail "$1 is already running, process $(pid_of "$1")"
-  require_free_ports "$1" || exit 1
+  require_ports_of "$1"
   : >"$cluster/$1.start"
   tenths=100
   while [ -e "$cluster/$1.start" ]; do

@@ -30,9 +30,9 @@ run_demo() {
       ;;
   esac
   require_open_server demo
-  require_demo_ports
   require_java
   build_all
+  require_free_ports "the demo" 4317 4318 4319
   case " $* " in
     *" --fleet"*) data=$PWD/data/demo-fleet ;;
     *) data=$PWD/data/demo ;;
@@ -52,13 +52,6 @@ run_demo() {
 }
 
 # Otherwise the load would send its made-up history to the server that has the ports.
-require_demo_ports() {
-  for port in 4317 4318 4319; do
-    ! is_listening "$port" ||
-      fail "demo: port $port is in use; stop the process that listens on it, such as a running heliograph"
-  done
-}
-
 # Backfill history into a new server, so that anomaly detection has baselines.
 choose_history() {
   history=

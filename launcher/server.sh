@@ -32,6 +32,16 @@ is_listening() {
   fi
 }
 
+# Takes the name of a program, and then its ports.
+require_free_ports() {
+  port_user=$1
+  shift
+  for port in "$@"; do
+    ! is_listening "$port" ||
+      fail "port $port, for $port_user: in use; stop the process that listens on it, such as a running heliograph"
+  done
+}
+
 # Keeps the user's TLS and authentication from a server that is the launcher's own, and from its clients.
 forget_access() {
   # shellcheck disable=SC2046 # names have no spaces

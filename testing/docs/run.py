@@ -67,7 +67,7 @@ README = [
     # The demo has the ports. The quick start runs this command.
     Step(r"\./heliograph run$", run_as="{} --help", prints="--data-dir"),
     # A second demo must stop before it sends anything to the first one's server.
-    Step(r"\./heliograph demo --fleet$", run_as="{} 2>&1 || true", prints=r"port \d+ is in use"),
+    Step(r"\./heliograph demo --fleet$", run_as="{} 2>&1 || true", prints=r"the demo: in use"),
     # Six JVMs are too slow here. launcher-test.sh tests the script, and ClusterIT the cluster.
     Step(r"\./heliograph cluster$", run_as=f"{CLONE_LAUNCHER} cluster --help", prints="brokers"),
     # This test is a part of that command.
