@@ -72,13 +72,14 @@ export function useChanges(
   service: string,
   comparison: Comparison | undefined,
   without: readonly ChangesPart[] = [],
+  isShared = false,
 ) {
   const { http, range, key } = useSession();
   return useQuery({
-    queryKey: ["changes", service, comparison, without, ...key],
+    queryKey: ["changes", service, comparison, without, isShared, ...key],
     queryFn: ({ signal }) =>
       getChanges(
-        http,
+        isShared ? allowingAge(http) : http,
         {
           service,
           range,
@@ -94,18 +95,7 @@ export function useChanges(
 
 /** The changed log patterns of one service. All viewers of an incident share the response. */
 export function usePatternChanges(service: string) {
-  const { http, range, key } = useSession();
-  const without = ["traces", "metrics"] as const;
-  return useQuery({
-    queryKey: ["pattern changes", service, ...key],
-    queryFn: ({ signal }) =>
-      getChanges(
-        allowingAge(http),
-        { service, range, baseline: undefined, limit: CHANGES_MAX, without },
-        signal,
-      ),
-    placeholderData: keepPreviousData,
-  });
+  return useChanges(service, undefined, ["traces", "metrics"], true);
 }
 
 /** The longest traces that a TraceQL query finds. */
