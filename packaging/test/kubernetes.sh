@@ -84,15 +84,15 @@ stops() {
   [ "$stopped" = "$expected" ]
 }
 
-# Shard 1 has one current pod, which Kubernetes' own rolling update would stop first.
+# The release starts with Kubernetes' own rolling update, which would first stop the only current pod of shard 1.
 upgrades_the_release() {
   release=$(sed -n 's/^## \([^ ]*\),.*/\1/p' "$repository/CHANGELOG.md" | grep -vxF -m 1 "v$version")
   git -C "$repository" archive "$release" packaging/chart | tar -x &&
     sed -i 's/^appVersion: .*/appVersion: released/' packaging/chart/Chart.yaml &&
-    deploy shop packaging/chart --values "$tests/several-servers.yaml" --set shards=2,replicas=2 &&
+    deploy shop packaging/chart --values "$tests/several-servers.yaml" --set shards=2,replicas=2,rollout.enabled=false &&
     kubectl wait statefulsets shop-heliograph shop-heliograph-shard-1 --for 'jsonpath={.status.readyReplicas}=2' --timeout 120s &&
     before=$(keys shop) && touch lagging/shop-heliograph-shard-1-0 &&
-    stops shard-1-0,shard-1-1,1,0 upgrade shop "$chart" --reuse-values && ! grep . warnings &&
+    stops shard-1-0,shard-1-1,1,0 upgrade shop "$chart" --reuse-values --set rollout.enabled=true && ! grep . warnings &&
     [ "$(keys shop)" = "$before" ] && kubectl get pod shop-heliograph-0 --output yaml | grep -F "heliograph:$version"
 }
 test_that "the last release upgrades one pod at a time, shard servers first, and keeps its keys" upgrades_the_release
