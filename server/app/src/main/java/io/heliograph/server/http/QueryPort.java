@@ -1,17 +1,23 @@
 package io.heliograph.server.http;
 
+import static java.util.Objects.requireNonNull;
+
+import com.linecorp.armeria.common.HttpRequest;
 import com.linecorp.armeria.common.HttpResponse;
 import com.linecorp.armeria.common.HttpStatus;
 import com.linecorp.armeria.common.MediaType;
 import com.linecorp.armeria.common.metric.NoopMeterRegistry;
+import com.linecorp.armeria.server.HttpService;
 import com.linecorp.armeria.server.Server;
 import com.linecorp.armeria.server.ServerBuilder;
 import com.linecorp.armeria.server.ServiceBindingBuilder;
+import com.linecorp.armeria.server.ServiceRequestContext;
 import io.heliograph.base.process.CpuPriority;
 import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.gateway.bridge.ResponseCompression;
 import io.heliograph.receiver.connection.EventLoops;
 import io.heliograph.receiver.connection.PortGuard;
+import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -176,7 +182,8 @@ public final class QueryPort implements AutoCloseable {
 
   private static QueryPort start(ServerBuilder builder, InetSocketAddress address, BasePath base)
       throws IOException {
-    Server server = builder.build();
+    // The last decorator runs first.
+    Server server = builder.decorator(QueryPort::readOnConnectionLoop).build();
     base.checkRoutes(server);
     try {
       server.start().join();
@@ -190,6 +197,26 @@ public final class QueryPort implements AutoCloseable {
           e);
     }
     return new QueryPort(server);
+  }
+
+  /**
+   * Takes a request's body from its connection's loop, and passes it on to the route's loop.
+   *
+   * <p>Armeria's flow control is not safe with two loops. Above 128 KiB of unread body, the
+   * connection's loop pauses reading. If the route's loop consumes the body just before that, it
+   * resumes first, and the connection then stays paused. That hit about one of 10,000 large
+   * requests.
+   */
+  private static HttpResponse readOnConnectionLoop(
+      HttpService route, ServiceRequestContext context, HttpRequest request) throws Exception {
+    EventLoop routeLoop = context.eventLoop().withoutContext();
+    EventLoop connectionLoop = requireNonNull(context.log().partial().channel()).eventLoop();
+    return route.serve(
+        context,
+        routeLoop.equals(connectionLoop) || request.isEmpty()
+            ? request
+            // Unlike the argument, the context's request is not yet bound to the route's loop.
+            : context.request().subscribeOn(connectionLoop).subscribeOn(routeLoop));
   }
 
   /** Gives the server both groups of event loops, and returns the source of urgent routes. */

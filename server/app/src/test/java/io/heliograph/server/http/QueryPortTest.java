@@ -52,6 +52,7 @@ class QueryPortTest {
             "",
             (builder, urgent) -> {
               builder.service("/query", (_, _) -> threadReport());
+              builder.service("/body", (_, request) -> bodyThreads(request));
               urgent.get().path("/write").build((_, _) -> threadReport());
             },
             new Ready(Map.of(), List.of(), Map.of()),
@@ -65,6 +66,20 @@ class QueryPortTest {
   private static com.linecorp.armeria.common.HttpResponse threadReport() {
     return com.linecorp.armeria.common.HttpResponse.of("?")
         .mapHeaders(headers -> headers.toBuilder().addInt("nice", niceness()).build());
+  }
+
+  /** The threads that take the body from the connection, and that get it. */
+  private static com.linecorp.armeria.common.HttpResponse bodyThreads(
+      com.linecorp.armeria.common.HttpRequest request) {
+    var reader = request.whenComplete().thenApply(_ -> Thread.currentThread().getName());
+    var handler =
+        request
+            .aggregate()
+            .thenApply(body -> Thread.currentThread().getName() + " " + body.content().length());
+    return com.linecorp.armeria.common.HttpResponse.of(
+        reader.thenCombine(
+            handler,
+            (first, second) -> com.linecorp.armeria.common.HttpResponse.of(first + " " + second)));
   }
 
   private static int niceness() {
@@ -118,6 +133,18 @@ class QueryPortTest {
           .hasValue(Math.min(19, niceness() + 8));
       assertThat(send(client, "GET", "/write").headers().firstValueAsLong("nice"))
           .hasValue(niceness());
+    }
+  }
+
+  @Test
+  void largeBody_isReadByTheConnectionsLoop_andHandledByTheRoutes() throws Exception {
+    HttpRequest request =
+        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port.port() + "/body"))
+            .PUT(HttpRequest.BodyPublishers.ofByteArray(new byte[800_000]))
+            .build();
+    try (HttpClient client = HttpClient.newHttpClient()) {
+      assertThat(client.send(request, HttpResponse.BodyHandlers.ofString()).body())
+          .matches("query-io\\S* query-http\\S* 800000");
     }
   }
 
