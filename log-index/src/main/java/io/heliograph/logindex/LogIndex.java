@@ -350,7 +350,7 @@ public final class LogIndex implements AutoCloseable {
   }
 
   /**
-   * Finds the time that the pages with possible matches cover. Reads no records.
+   * Finds a time range that covers all matches. Reads records only if the scope hides some.
    *
    * @throws IllegalArgumentException as {@link #search}
    */

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.heliograph.base.file.CapacityExceededException;
+import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.base.warning.Warning;
 import io.heliograph.logindex.result.LogBatch;
@@ -361,6 +362,19 @@ class LogIndexTest {
                   .extent(TenantScope.all("other"), TimeRange.ALL, Filter.ALL, budget)
                   .times())
           .isEmpty();
+    }
+  }
+
+  @Test
+  void extent_inAScope_omitsTheTimesOfHiddenRecordsInTheSamePage() {
+    fixture.send(Requests.of("bank", at(50, "x"), at(900, "x")));
+    fixture.send(Requests.of("gateway", at(100, "x"), at(200, "x")));
+    TenantScope team =
+        new TenantScope(
+            LogIndexFixture.TENANT, ServiceScope.of(List.of("desk"), List.of("gateway")));
+    try (SearchBudget budget = fixture.budget()) {
+      assertThat(fixture.index().extent(team, TimeRange.ALL, Filter.ALL, budget).times())
+          .contains(TimeRange.closed(START + 100, START + 200));
     }
   }
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The time range covered by the candidate pages of a query.
+ * A time range that covers the matches of a query, such as that of its candidate pages.
  *
  * @param times the covered time within the query's range; empty if there is no candidate page
  * @param statistics completeness and cost

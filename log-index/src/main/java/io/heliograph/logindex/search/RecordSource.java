@@ -32,6 +32,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -161,25 +162,51 @@ public final class RecordSource {
             .map(read -> read.size().withMatches(matchedRows.sum(), matchedWeightMax.get())));
   }
 
-  /** The time that the candidate pages cover, or empty if there is none. */
+  /** A time range that covers all matches, or empty if there can be none. */
   public Optional<TimeRange> extent(RecordQuery query) {
-    Optional<PageSummary> first = firstPage(query, ScanOrder.OLDEST_FIRST);
-    Optional<PageSummary> last = firstPage(query, ScanOrder.NEWEST_FIRST);
-    if (first.isEmpty() || last.isEmpty()) {
+    LongSummaryStatistics times = timesAtEdge(query, ScanOrder.OLDEST_FIRST);
+    times.combine(timesAtEdge(query, ScanOrder.NEWEST_FIRST));
+    if (times.getCount() == 0) {
       return Optional.empty();
     }
     return Optional.of(
-        new TimeRange(
-            Math.max(first.get().minTimeUnixNanos(), query.range().startUnixNanos()),
-            Math.min(TimeRange.of(last.get()).endUnixNanos(), query.range().endUnixNanos())));
+        TimeRange.closed(
+            Math.max(times.getMin(), query.range().startUnixNanos()),
+            Math.min(times.getMax(), query.range().endUnixNanos() - 1)));
   }
 
-  /** With a mask, a candidate alone would reveal that a hidden record matches. */
-  private Optional<PageSummary> firstPage(RecordQuery query, ScanOrder order) {
+  /**
+   * The bounds of the first candidate page. With a mask, those would reveal the times of hidden
+   * records, and that one of them matches, so the times of the first matches are read instead.
+   */
+  private LongSummaryStatistics timesAtEdge(RecordQuery query, ScanOrder order) {
     PageScan pages = pages(query, order);
-    return snapshot.mask().hidesNothing()
-        ? pages.next().map(ScannedPage::summary)
-        : evaluate(pages, query, page -> Optional.of(page.summary())).next();
+    LongSummaryStatistics times = new LongSummaryStatistics();
+    if (snapshot.mask().hidesNothing()) {
+      pages
+          .next()
+          .map(ScannedPage::summary)
+          .ifPresent(page -> {
+            times.accept(page.minTimeUnixNanos());
+            times.accept(page.maxTimeUnixNanos());
+          });
+      return times;
+    }
+    ParallelPageEvaluator<LongSummaryStatistics> matches =
+        evaluate(
+            pages,
+            query,
+            page ->
+                Optional.of(
+                    Arrays.stream(page.rows().toArray())
+                        .mapToLong(page.page().orderTimes()::at)
+                        .summaryStatistics()));
+    Optional<LongSummaryStatistics> next = matches.next();
+    while (next.isPresent()) {
+      times.combine(next.get());
+      next = matches.next(order == ScanOrder.OLDEST_FIRST ? times.getMin() : times.getMax());
+    }
+    return times;
   }
 
   /** Whether the candidate pages have at most a number of rows. Uses only the index. */
