@@ -86,7 +86,9 @@
       during class loading. Huge pages are used where Linux offers them. Servers that tests start as processes
       still verify bytecode.
     -->
-    <test.jvm.options>-ea -Xms1g -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=512m -XX:ReservedCodeCacheSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:+EnableDynamicAgentLoading</test.jvm.options>
+    <test.jvm.options>-ea -Xms1g -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=512m -XX:ReservedCodeCacheSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:+EnableDynamicAgentLoading -Djazzer.hooks=${jazzer.hooks}</test.jvm.options>
+    <!-- Replaying a fuzzer's seeds needs no instrumentation, which would also slow all later tests of its JVM. -->
+    <jazzer.hooks>false</jazzer.hooks>
     <!-- Test JVMs per module. Each loads and compiles the same classes, so only modules with long tests set 2. -->
     <test.forks>1</test.forks>
     <!-- JUnit tag expressions for unit tests and for *IT classes. Without the profile fast or slow, all tests run. -->
@@ -353,6 +355,11 @@
     <profile>
       <id>slow</id>
       <properties><test.tags>slow</test.tags><it.tags>!smoke</it.tags></properties>
+    </profile>
+    <profile>
+      <id>fuzzing</id>
+      <activation><property><name>env.JAZZER_FUZZ</name></property></activation>
+      <properties><jazzer.hooks>true</jazzer.hooks></properties>
     </profile>
     <!-- Skips the unit tests of the modules that "heliograph test" has not selected. -->
     <profile>
