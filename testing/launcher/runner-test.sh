@@ -190,6 +190,20 @@ summary passed "$passing" promql >/dev/null
 prints "a linted module is compiled again" "$root/query/logql/target/classes/io" find "$root/query" -name io
 prints "Error Prone skips only the other modules" "|query/logql|" grep -oE '[|]query/(prom|log)ql[|]' "$root/calls"
 
+# The tags that test_java passes to Maven. Takes the options of "heliograph test".
+tags_of() (
+  . "$repository/testing/runner/test.sh"
+  . "$repository/testing/runner/stages.sh"
+  read_test_options "$@"
+  plan_tests
+  results=$root
+  rm -f "$root/calls"
+  TESTS=$passing test_java 2>/dev/null
+  grep -oE -e '-Dtest.tags=[^ ]*|-P fast' "$root/calls"
+)
+prints "the fast tier omits the tests tagged lint" "-P fast -Dtest.tags=!(slow|lint)" tags_of
+prints "the linters include them" "-P fast" tags_of --lint
+
 # The packages, classes and tests of testing/mutants.txt that no longer exist.
 missing_mutant_subjects() (
   root=$repository

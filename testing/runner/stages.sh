@@ -71,6 +71,8 @@ build_with_tests() {
 # With --fail-never, a failed test does not keep dependent modules from being tested.
 test_java() {
   mark_selected $unit_tests
+  # Tests tagged lint check the code's structure, and run with the linters.
+  [ "$mode$lint" != default ] || maven_options="$maven_options -Dtest.tags=!(slow|lint)"
   "$root/mvnw" -f "$root/pom.xml" --batch-mode -T 2 --fail-never ${tier:+-P $tier} $time_limits $maven_options \
     -Dmaven.main.skip -Dheliograph.warmJavac '-Derrorprone.excluded=.*' -Dspotless.check.skip -Dheliograph.test.selected \
     "-Dit.test=$(joined , $integration_tests)" -Dfailsafe.failIfNoSpecifiedTests=false \

@@ -8,13 +8,11 @@ import java.nio.file.Path;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The contract of logs, with a real broker. */
 @Timeout(180)
-@Tag("smoke")
 class KafkaIngestLogContractIT extends IngestLogContractTest {
 
   private static LocalBrokers brokers;

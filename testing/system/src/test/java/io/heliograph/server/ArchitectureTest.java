@@ -18,9 +18,11 @@ import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import io.heliograph.query.call.GatewayApi;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that module dependencies match the architecture diagram. */
+@Tag("lint")
 class ArchitectureTest {
 
   private static final String ROOT = "io.heliograph..";

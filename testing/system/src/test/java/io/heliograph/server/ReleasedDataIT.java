@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Data that releases have stored, and its query results. */
@@ -36,6 +37,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ReleasedDataIT {
 
   static final Path RELEASES = Repository.resolve("testing/data/released");
+
+  /** The oldest and the newest formats, which every test run opens. */
+  static final List<Path> SMOKE = List.of(RELEASES.resolve("48d3dc6"), RELEASES.resolve("064b7a6"));
 
   /** The data is of one day, which is long ago some day. */
   static final Map<String, String> KEEP_ALL =
@@ -63,9 +67,19 @@ class ReleasedDataIT {
     }
   }
 
+  static List<Path> otherReleases() throws IOException {
+    return releases().stream().filter(release -> !SMOKE.contains(release)).toList();
+  }
+
   @ParameterizedTest
-  @MethodSource("releases")
+  @FieldSource("SMOKE")
   @Tag("smoke")
+  void data_of_the_first_and_the_last_release_is_unchanged(Path release) throws Exception {
+    data_is_intact_and_every_response_is_unchanged_or_listed_as_corrected(release);
+  }
+
+  @ParameterizedTest
+  @MethodSource("otherReleases")
   void data_is_intact_and_every_response_is_unchanged_or_listed_as_corrected(Path release)
       throws Exception {
     ReleasedData data = new ReleasedData(release);

@@ -89,7 +89,6 @@ class SimulationIT {
     }
   }
 
-  @Tag("smoke")
   @Test
   void merged_rollups_follow_a_deletion_and_a_disaster() {
     Simulation.SINGLE_SERVER.run(
