@@ -306,6 +306,16 @@ class ConditionsTest {
         .allMatch(one -> one.matches("shop(\\d+) web\\1-.*"));
   }
 
+  /** Only a range that is cut needs that test, for its warning. Both ranges have all samples. */
+  @Test
+  void rolloutsOfAllServices_skipTheTestForKubernetesMetrics() {
+    cluster.deploy("web", "a", "b");
+    send(0);
+
+    assertThat(listRollouts("", 3_600).getStatistics().getBytesDecoded())
+        .isLessThan(listRollouts("", LONG_AGO).getStatistics().getBytesDecoded());
+  }
+
   @Test
   void crashLogQuery_findsOnlyTheLinesOfTheCrashedContainer() {
     Replica again = cluster.deploy("again", "a").getFirst().restart(300, 300, 1, "Error", true);

@@ -2,6 +2,8 @@ package io.heliograph.query.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grpc.Channel;
+import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Server;
@@ -10,8 +12,11 @@ import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
+import io.heliograph.api.v1.ListRolloutsRequest;
+import io.heliograph.api.v1.ListRolloutsResponse;
 import io.heliograph.api.v1.ListStatesRequest;
 import io.heliograph.api.v1.ListStatesResponse;
+import io.heliograph.api.v1.PodServiceGrpc;
 import io.heliograph.api.v1.StateServiceGrpc;
 import io.heliograph.api.v1.SubjectState;
 import io.heliograph.base.tenant.ServiceScope;
@@ -37,6 +42,7 @@ class SharedResponsesTest {
           .build();
 
   private final List<StreamObserver<ListStatesResponse>> queries = new ArrayList<>();
+  private int rolloutQueries;
   private Instant now = Instant.EPOCH;
   private Server server;
   private ManagedChannel channel;
@@ -51,11 +57,20 @@ class SharedResponsesTest {
             queries.add(responses);
           }
         };
+    var pods =
+        new PodServiceGrpc.PodServiceImplBase() {
+          @Override
+          public void listRollouts(
+              ListRolloutsRequest request, StreamObserver<ListRolloutsResponse> responses) {
+            rolloutQueries++;
+          }
+        };
     String name = InProcessServerBuilder.generateName();
     server =
         InProcessServerBuilder.forName(name)
             .directExecutor()
             .addService(service)
+            .addService(pods)
             .intercept(new SharedResponses(100_000, () -> now, Runnable::run))
             .build()
             .start();
@@ -73,12 +88,16 @@ class SharedResponsesTest {
   }
 
   private Future<ListStatesResponse> request(String header, String value) {
+    return StateServiceGrpc.newFutureStub(sharing(header, value))
+        .listStates(ListStatesRequest.getDefaultInstance());
+  }
+
+  private Channel sharing(String header, String value) {
     Metadata headers = new Metadata();
     headers.put(Metadata.Key.of("cache-control", Metadata.ASCII_STRING_MARSHALLER), "max-age=60");
     headers.put(Metadata.Key.of(header, Metadata.ASCII_STRING_MARSHALLER), value);
-    return StateServiceGrpc.newFutureStub(channel)
-        .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
-        .listStates(ListStatesRequest.getDefaultInstance());
+    return ClientInterceptors.intercept(
+        channel, MetadataUtils.newAttachHeadersInterceptor(headers));
   }
 
   private void respond(ListStatesResponse response) {
@@ -97,6 +116,16 @@ class SharedResponsesTest {
     assertThat(queries).hasSize(1);
     now = now.plusSeconds(1);
     assertThat(request()).isNotDone();
+  }
+
+  @Test
+  void thirty_viewers_cause_one_query_of_rollouts() {
+    var pods = PodServiceGrpc.newFutureStub(sharing("user-agent", "any"));
+    for (int viewer = 0; viewer < 30; viewer++) {
+      var _ = pods.listRollouts(ListRolloutsRequest.getDefaultInstance());
+    }
+
+    assertThat(rolloutQueries).isOne();
   }
 
   @Test
