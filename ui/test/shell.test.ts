@@ -57,6 +57,23 @@ describe.skipIf(!hasChromium)("navigation, time range and time zone", () => {
     expect(await labels()).toEqual([]);
   });
 
+  test("the first page that applies an environment opens without an empty page before it", async () => {
+    await page.goto(`${server.url}/file?env=staging`);
+    await page.locator("main h1").waitFor({ state: "attached" });
+    const texts = await page.locator("main").evaluateHandle((main: HTMLElement) => {
+      const seen: string[] = [];
+      const observer = new MutationObserver(() => seen.push(main.innerText.trim()));
+      observer.observe(main, { childList: true, attributes: true, subtree: true });
+      return seen;
+    });
+
+    await navigation().getByRole("link", { name: "Traces" }).click();
+    await page.getByRole("region", { name: "Results" }).waitFor();
+
+    expect(page.url()).toContain("env=staging");
+    expect(await texts.jsonValue()).not.toContain("");
+  });
+
   test("a phone has one labelled row, and a menu with all pages", async () => {
     await page.setViewportSize({ width: 390, height: 844 });
     await page.goto(`${server.url}/logs`);

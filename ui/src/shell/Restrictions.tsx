@@ -1,10 +1,10 @@
 import { lazy, Suspense } from "react";
+import Restricted from "../app/Restricted";
 import { useEnvironment } from "./useEnvironment";
 import { useFilter } from "./useFilter";
 
 const EnvironmentSelect = lazy(() => import("./EnvironmentSelect"));
 const FilterSelect = lazy(() => import("./FilterSelect"));
-const Restricted = lazy(() => import("../app/Restricted"));
 
 /** The top bar's selectors. Each appears only on the pages that it applies to. */
 export function RestrictionPickers() {
@@ -21,11 +21,9 @@ export function RestrictionPickers() {
 export function WithRestrictions({ children }: { readonly children: React.ReactNode }) {
   const [environment = "", filter = ""] = [useEnvironment(), useFilter()];
   return environment || filter ? (
-    <Suspense>
-      <Restricted key={`${filter} ${environment}`} environment={environment} filter={filter}>
-        {children}
-      </Restricted>
-    </Suspense>
+    <Restricted key={`${filter} ${environment}`} environment={environment} filter={filter}>
+      {children}
+    </Restricted>
   ) : (
     children
   );
