@@ -61,6 +61,9 @@ class RollingUpgradeIT {
   /** The export requests, and the queries, that each front server gets after each restart. */
   private static final int REQUESTS = 30;
 
+  /** A call waits up to 20 s for its counterpart, and a step then stays open for up to 20 s. */
+  private static final Duration SPAN_METRICS_DELAY = Duration.ofSeconds(40);
+
   @TempDir Path directory;
 
   /** A run takes minutes, so it reports all its failures. */
@@ -112,7 +115,7 @@ class RollingUpgradeIT {
   void responses_stay_complete_and_every_item_is_stored_once() throws Exception {
     ServerProcess front = fronts.getFirst();
     Shop shop = sendHistory(front);
-    runLoadOnAllFronts();
+    closeSpanMetrics(shop, front);
     RecordedResponses recorded;
     try (Endpoint endpoint = endpoint(front)) {
       recorded = new RecordedResponses(shop, endpoint, Seeds.random("upgrade requests"));
@@ -156,6 +159,22 @@ class RollingUpgradeIT {
       sender.awaitStores();
     }
     return shop;
+  }
+
+  /**
+   * The newest spans count in span metrics only once the log's time has advanced. An SLO that was
+   * recorded before that would have more requests later, also without an upgrade.
+   */
+  private void closeSpanMetrics(Shop shop, ServerProcess front) {
+    Instant closed = Instant.now().plus(SPAN_METRICS_DELAY);
+    while (Instant.now().isBefore(closed)) {
+      runLoadOnAllFronts();
+    }
+    // These requests bring that time to the logs of both shards.
+    runLoadOnAllFronts();
+    try (Endpoint endpoint = endpoint(front)) {
+      new Comparison(shop, endpoint, List.of()).awaitStores();
+    }
   }
 
   /**
