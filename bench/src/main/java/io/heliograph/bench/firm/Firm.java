@@ -41,6 +41,7 @@ final class Firm implements AutoCloseable {
   final ServerUnderTest server;
   final Path directory;
 
+  private final FirmDocuments documents;
   private final ExecutorService sender = Executors.newSingleThreadExecutor();
   private Future<?> sending = CompletableFuture.completedFuture("not started");
   private volatile boolean isStopped;
@@ -69,6 +70,7 @@ final class Firm implements AutoCloseable {
     this.load =
         new FirmLoad(
             FleetSimulation.startingAt(fleet, start), size, server.otlpHttp(), api.token());
+    this.documents = new FirmDocuments(api, fleet, size, webhooks);
   }
 
   static List<String> withAuthentication(Path directory, List<String> settings) {
@@ -81,8 +83,13 @@ final class Firm implements AutoCloseable {
         .toList();
   }
 
-  /** Sends the history, continues in real time, and creates the documents. */
   void fill() throws IOException, InterruptedException {
+    startLoad();
+    createDocuments();
+  }
+
+  /** Sends the history, continues in real time, and stores the past incidents. */
+  void startLoad() throws IOException, InterruptedException {
     report("sending the history");
     // A rate needs two points of each series.
     Instant seriesStart =
@@ -98,15 +105,17 @@ final class Firm implements AutoCloseable {
           return "stopped";
         });
     awaitCaughtUp();
-    FirmDocuments documents = new FirmDocuments(api, fleet, size, webhooks);
     if (size.count(Dimension.INCIDENTS) > 1) {
-      storeIncidents(documents);
+      storeIncidents();
     }
+  }
+
+  void createDocuments() throws IOException, InterruptedException {
     report("creating the documents");
     memberTokens = documents.createAll();
   }
 
-  private void storeIncidents(FirmDocuments documents) throws IOException, InterruptedException {
+  private void storeIncidents() throws IOException, InterruptedException {
     report("storing the incidents");
     load.batches = FirmLoad.Batches.FAILING;
     documents.createIncidentRule();

@@ -96,8 +96,11 @@ public record FirmBench(
       second.awaitCaughtUp();
       sharded.api.call(
           "ClusterService/ChangeShards", "{\"add\": [{\"number\": 1}], \"now\": true}");
-      sharded.fill();
-      single.fill();
+      sharded.startLoad();
+      single.startLoad();
+      // A new rule is evaluated at once, so rules that start a minute apart see different data.
+      sharded.createDocuments();
+      single.createDocuments();
       Verdict verdict = new SameOutage(single, sharded).run(outage);
       verdict.atLeast(
           "data on the second shard",

@@ -26,18 +26,19 @@ record SameOutage(Firm single, Firm sharded) {
         single.holdsWithin(
             Duration.ofSeconds(90),
             () ->
-                notified(single, start).equals(notified(sharded, start))
+                notified(single).equals(notified(sharded))
                     && incidents(single).equals(incidents(sharded)));
     Verdict verdict = new Verdict();
-    compare("notified alerts", notified(single, start), notified(sharded, start), verdict);
+    compare("notified alerts", notified(single), notified(sharded), verdict);
     compare("open incidents", incidents(single), incidents(sharded), verdict);
     verdict.atLeast("incidents of anomaly detection", sharded.detectedIncidents().size(), "", 1);
     return verdict;
   }
 
-  private static Multiset<String> notified(Firm firm, Instant start) {
+  /** Includes the time before the outage, because the history can make an SLO's alert fire. */
+  private static Multiset<String> notified(Firm firm) {
     return firm.webhooks
-        .since(start)
+        .since(Instant.EPOCH)
         .map(alert ->
             "%s of %s, %s, to %s"
                 .formatted(
