@@ -64,6 +64,7 @@ public final class TraceReads {
   /** The read's share of the budget. */
   private final double allowed;
 
+  private final BatchAttempts attempts = new BatchAttempts();
   private final Collection<Warning> warnings;
   private boolean isOver;
   private final Map<ScannedPage, SpanPage> pages =
@@ -253,19 +254,12 @@ public final class TraceReads {
 
   /**
    * Reads traces as a batch, or one by one if the batch exceeds the memory limit. A trace that
-   * exceeds the limit on its own is omitted with a warning.
+   * exceeds the limit on its own is omitted with a warning. Thread-safe.
    *
-   * @param part returns false if there is not enough memory
+   * @param part an attempt, as in {@link BatchAttempts#run}
    */
   public void readTogether(List<TraceId> traceIds, Predicate<List<TraceId>> part) {
-    if (part.test(traceIds)) {
-      return;
-    }
-    if (traceIds.size() > 1) {
-      traceIds.forEach(traceId -> readTogether(List.of(traceId), part));
-    } else {
-      traceIds.forEach(this::omitted);
-    }
+    attempts.run(traceIds, part, this::omitted);
   }
 
   /**
