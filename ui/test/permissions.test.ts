@@ -162,11 +162,12 @@ describe.skipIf(!hasChromium || !hasPrograms)("members of teams", () => {
     const dialog = page.getByRole("dialog");
     const owner = page.getByLabel("Owner", { exact: true });
     const save = dialog.getByRole("button", { name: "Save", exact: true });
+    // The preview loads once, and the last orders reach the span metrics 10 to 20 s after the rest.
+    const orders =
+      'traces_spanmetrics_calls_total{service="storefront",span_kind="SPAN_KIND_SERVER"}';
+    const query = `sum(sum_over_time(${orders}[1h])) == 600`;
     await vi.waitUntil(
-      async () =>
-        JSON.stringify(
-          await asAdmin("/MetricService/Query", { query: "traces_spanmetrics_calls_total" }),
-        ).includes("storefront"),
+      async () => (await asAdmin("/MetricService/Query", { query })).series?.length,
       { timeout: 60_000, interval: 500 },
     );
 
