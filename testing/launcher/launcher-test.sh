@@ -71,6 +71,24 @@ help_lists_the_commands() {
 }
 test_that "help lists the commands on one screen" help_lists_the_commands
 
+# Prints the scripts that a page runs by their path: at the start of a code block's line, or with arguments in a code span.
+documented_scripts() {
+  find "$repository" \( -name node_modules -o -name target -o -name .git \) -prune -o -name '*.md' -exec cat {} + |
+    grep -oE '(^    |`)[a-z.][a-z/.-]*/[a-z_-]+\.(sh|py) |^    [a-z.][a-z/.-]*/[a-z_-]+\.(sh|py)$' | tr -d '` ' | sort -u
+}
+
+documented_scripts_are_executable() {
+  documented_scripts >"$work/scripts"
+  grep -qx clients/generate.sh "$work/scripts" || return 1
+  while IFS= read -r script; do
+    [ -x "$repository/$script" ] || {
+      echo "# not executable: $script"
+      return 1
+    }
+  done <"$work/scripts"
+}
+test_that "the scripts that the docs run are executable" documented_scripts_are_executable
+
 guards_stop_the_demo_and_the_cluster() {
   for command in demo cluster; do
     for guard in HELIOGRAPH_AUTH_ENABLED HELIOGRAPH_TLS_CERTIFICATE_FILE; do
