@@ -23,12 +23,17 @@ collector_options() {
     echo -XX:+UseG1GC -XX:+ExplicitGCInvokesConcurrent -XX:MaxGCPauseMillis=100 -XX:GCTimeRatio=4
     # G1 starts marking at a share of the heap's current size. If a cycle leaves the heap fuller than
     # that, the next one starts at once. Here it leaves at most 60%, and the next one starts at 70%.
-    echo -XX:MinHeapFreeRatio=40 -XX:MaxHeapFreeRatio=50 -XX:-G1UseAdaptiveIHOP -XX:InitiatingHeapOccupancyPercent=70
+    echo -XX:MinHeapFreeRatio=40 -XX:MaxHeapFreeRatio=50 -XX:-G1UseAdaptiveIHOP "-XX:$(marking_threshold_name)=70"
     # All of the young generation is resident, and G1 would give it 60% of the heap.
     case $cpus in [1-8]) echo "-XX:MaxNewSize=$((cpus * 128))m" ;; esac
   else
     echo -XX:+UseSerialGC
   fi
+}
+
+# JDK 27 renamed this option (JDK-8227106). It warns about the old name, and earlier JDKs reject the new one.
+marking_threshold_name() {
+  if [ "$(java_major "$java_home")" -ge 27 ]; then echo G1IHOP; else echo InitiatingHeapOccupancyPercent; fi
 }
 
 # Whether the heap may exceed 2 GiB. A size in the user's options takes precedence over a percentage.

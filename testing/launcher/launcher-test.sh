@@ -198,6 +198,9 @@ test_that "a collector in HELIOGRAPH_JAVA_OPTS replaces the launcher's" own_coll
 use_machine() {
   # shellcheck source=launcher/machine.sh
   . "$repository/launcher/machine.sh"
+  # shellcheck source=launcher/jdk.sh
+  . "$repository/launcher/jdk.sh"
+  java_home="$work/jdk 25"
   system=$work/system
   rm -rf "$system"
   mkdir -p "$system/proc/self"
@@ -261,6 +264,22 @@ compact_headers_need_a_fixed_jdk() {
   done
 }
 test_that "compact object headers are off on a JDK that miscompiles them" compact_headers_need_a_fixed_jdk
+
+# Prints the options about G1's marking threshold that a server with a large heap gets on a Java version.
+marking_options_on() (
+  stub_java "$work/jdk $1" "$1"
+  HELIOGRAPH_JAVA_HOME="$work/jdk $1" HELIOGRAPH_JAVA_OPTS=-Xmx8g heliograph run | grep -e IHOP -e Occupancy | xargs
+)
+
+marking_threshold_has_the_name_of_the_jdk() {
+  for jdk in 25.0.1 26; do
+    [ "$(marking_options_on $jdk)" = "-XX:-G1UseAdaptiveIHOP -XX:InitiatingHeapOccupancyPercent=70" ] || return 1
+  done
+  for jdk in 27 28.0.2 29-ea; do
+    [ "$(marking_options_on $jdk)" = "-XX:-G1UseAdaptiveIHOP -XX:G1IHOP=70" ] || return 1
+  done
+}
+test_that "G1 starts marking at 70%, with the option's name in each JDK" marking_threshold_has_the_name_of_the_jdk
 
 # Prints the initial heap options for a list of CPUs, GiB of memory and the user's JVM options.
 initial_heap_on() (
