@@ -69,6 +69,18 @@ serves() {
 }
 test_that "the unit's command serves the UI, finds a trace and stops" serves
 
+# Runs the unit's reload command against a process that SIGHUP ends.
+reload_sends_sighup() {
+  env --default-signal=HUP sleep 120 &
+  target=$!
+  # shellcheck disable=SC2046 # words are separated by spaces
+  inside $(of_unit ExecReload | sed "s/[$]MAINPID/$target/") || kill "$target"
+  status=0
+  wait "$target" || status=$?
+  [ "$(kill -l "$status")" = HUP ]
+}
+test_that "the unit's reload sends SIGHUP" reload_sends_sighup
+
 data() {
   find "$root/var/lib/heliograph" -type f -exec cksum {} + | sort
 }
