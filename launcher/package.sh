@@ -20,7 +20,7 @@ Builds packages and prints their paths. Without a name, builds every package tha
 and prints only the archive's path.
 
   archive       a tar.gz with its own Java runtime, for machines like this one
-  deb           a Debian package with a systemd unit; needs dpkg-deb
+  deb           a Debian package with a systemd unit; needs dpkg-deb and strip
   image         an OCI image as a tar; needs Linux, and without --base, Debian or a derivative
   chart         a Helm chart
   client        the Java client, as a Maven repository
@@ -93,7 +93,13 @@ read_package_options() {
 # Why this machine can't make a kind of package; nothing if it can.
 obstacle_to() {
   case $1:$(uname -s) in
-    deb:Linux) command -v dpkg-deb >/dev/null || echo "no dpkg-deb (expected: Debian or a derivative)" ;;
+    deb:Linux)
+      if ! command -v dpkg-deb >/dev/null; then
+        echo "no dpkg-deb (expected: Debian or a derivative)"
+      elif ! command -v strip >/dev/null; then
+        echo "no strip (expected: the package binutils)"
+      fi
+      ;;
     image:Linux)
       [ -n "$base" ] || dpkg-query -W libc6 >/dev/null 2>&1 ||
         echo "no libc6 from Debian or a derivative to copy (expected: --base IMAGE)"

@@ -81,8 +81,9 @@ test_release() {
   if grep -q '^not ok' "$staging/results" || ! grep -qx 'done' "$staging/results"; then
     fail "release: the packages failed their tests, see above"
   fi
-  # The check of the unit is the only one of these that starts nothing.
-  skip=$(grep -E '^skipped: (packages|archive|deb|image):' "$staging/results" | grep -v -m 1 'no systemd-analyze') || return 0
+  # The checks by systemd-analyze and lintian start nothing.
+  skip=$(grep -E '^skipped: (packages|archive|deb|image):' "$staging/results" |
+    grep -Ev -m 1 'no (systemd-analyze|lintian)') || return 0
   fail "release: a package was not started ($skip; expected: root or SUDO=sudo, on Debian or a derivative)"
 }
 

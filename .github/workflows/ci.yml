@@ -31,7 +31,7 @@ jobs:
         with:
           fetch-depth: 0
       - uses: ./.github/actions/setup
-      - run: sudo apt-get update -qq && sudo apt-get install -y -qq zsh fish
+      - run: sudo apt-get update -qq && sudo apt-get install -y -qq zsh fish lintian python3-yaml
       - run: sudo testing/install-alertmanager.sh /usr/local/bin
       - run: ./heliograph doctor
       - run: sh testing/fetch-conformance.sh "$RUNNER_TEMP/third-party"

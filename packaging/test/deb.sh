@@ -9,7 +9,19 @@ tests=$(dirname -- "$0")
 
 deb=$(find "$dist" -name "heliograph_$(echo "$version" | tr - '~')_*.deb")
 [ -n "$deb" ] || skip_the_rest "this machine can't make one"
+
+# The tests' package is not compressed, to save time.
+satisfies_lintian() {
+  lintian --allow-root --profile debian --fail-on error,warning \
+    --suppress-tags uses-no-compression-for-control-tarball,uses-no-compression-for-data-tarball "$deb"
+}
+
 if [ "${3:-}" != inside ]; then
+  if command -v lintian >/dev/null; then
+    test_that "lintian reports no error or warning" satisfies_lintian
+  else
+    echo "skipped: deb: no lintian"
+  fi
   require_mounts
   exec unshare --mount sh "$0" "$dist" "$work" inside
 fi

@@ -69,6 +69,7 @@ starts_each_package() {
   for skip in 'image: running it needs root' 'deb: no overlay' 'packages: no curl'; do
     fails_with "not started (skipped: $skip;" env "RESULT=skipped: $skip" ./heliograph release v7.8.8 || return 1
   done
-  RESULT='skipped: container: no Docker engine' ./heliograph release v7.8.8 --output without-engine
+  RESULT='skipped: deb: no lintian' ./heliograph release v7.8.8 --output without-lintian &&
+    RESULT='skipped: container: no Docker engine' ./heliograph release v7.8.8 --output without-engine
 }
 test_that "a release fails if a package was not started" starts_each_package
