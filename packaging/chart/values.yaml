@@ -5,6 +5,8 @@ image:
   repository: heliograph
   # If empty, the chart's version.
   tag: ""
+  # sha256:..., which replaces the tag. Change it with each upgrade.
+  digest: ""
   # Pods run only on nodes of this architecture. ./heliograph package puts in that of its image.
   # Set it to "" for an image with several.
   architecture: amd64
@@ -53,8 +55,18 @@ objectStore:
   # such as a role in serviceAccount.annotations. The Secret can be rotated without a restart.
   secret: ""
 
-# Any other settings of the server, by their full keys. These sizes fit one server's volume. With an object
-# store, the last three include the data stored there.
+# Restores a single server's empty volume from the object store before the server starts (docs/install.md).
+# Turn it off once the server is ready: with data in the volume, the next pod would not start.
+restore:
+  enabled: false
+  # A point in time, such as 2026-12-24T09:30:00Z. If empty, the latest.
+  to: ""
+  # Whether this server replaces the original as the writer of the archive. To run beside the original, set
+  # object-store.read-only in config instead.
+  takeOver: false
+
+# Any other settings of the server, by their full keys or nested. These sizes fit one server's volume. With an
+# object store, the last three include the data stored there.
 config:
   ingest-log.max-size: 10GiB
   traces.max-size: 25GiB
@@ -105,7 +117,12 @@ collector:
   # Whether to create a ConfigMap with a configuration for the OpenTelemetry Collector.
   enabled: true
 
+# For the pods of servers and Jobs.
+podLabels: {}
+priorityClassName: ""
+# For the pods of servers.
 podAnnotations: {}
+
 podSecurityContext:
   runAsNonRoot: true
   runAsUser: 10001

@@ -20,7 +20,7 @@ names_known_settings() {
   {
     sed -n 's/^\([a-z.-]*\): .*/\1/p' "$work/heliograph/templates/_settings.tpl"
     sed -n '/^config:/,/^$/s/^  \([a-z.-]*\): .*/\1/p' "$work/heliograph/values.yaml"
-    grep -o 'HELIOGRAPH_[A-Z_]*' "$work/heliograph/templates/statefulset.yaml"
+    grep -o 'HELIOGRAPH_[A-Z_]*' "$work/heliograph/templates/_container.tpl"
   } >"$work/settings"
   [ "$(wc -l <"$work/settings")" -ge 20 ] || return 1
   while IFS= read -r setting; do
@@ -180,6 +180,39 @@ rolls_out_several_servers() {
 }
 test_that "only several servers get a rollout Job, which can be disabled or use another tag" rolls_out_several_servers
 
+nested_settings_replace_defaults() {
+  sed -n '/^config:/,/^$/s/^  \([a-z.-]*\): .*/\1/p' "$work/heliograph/values.yaml" >"$work/defaults"
+  [ -s "$work/defaults" ] || return 1
+  while IFS= read -r setting; do
+    helm template shop "$chart" --show-only templates/config.yaml --set "config.$setting=7GiB" >"$work/sharded" &&
+      has_lines 0 "$setting:" && has_lines 1 ': 7GiB' && has_lines "$(wc -l <"$work/defaults")" 'max-size:' || return 1
+  done <"$work/defaults"
+}
+test_that "a nested setting replaces the chart's default" nested_settings_replace_defaults
+
+labels_and_pins_all_pods() {
+  digest=sha256:$(printf '%064d' 7)
+  render_sharded shardmap && before=$(job_name) &&
+    render_sharded shardmap --set podLabels.team=markets && [ "$(job_name)" != "$before" ] &&
+    helm template shop "$chart" --values "$tests/several-servers.yaml" \
+      --set "shards=2,podLabels.team=markets,priorityClassName=critical,image.digest=$digest" >"$work/sharded" &&
+    has_lines 5 '        team: markets' && has_lines 5 'priorityClassName: "critical"' &&
+    has_lines 5 "image: \"registry.example/heliograph@$digest\""
+}
+test_that "servers and Jobs get the pod labels, the priority class and the image's digest" labels_and_pins_all_pods
+
+# runc.sh runs a restore.
+restores_only_on_request() {
+  set -- template shop "$chart" --set objectStore.url=s3://telemetry/production
+  helm "$@" --set restore.enabled=true,restore.takeOver=true,restore.to=2026-12-24T09:30:00Z >"$work/sharded" &&
+    has_lines 1 '--to, "2026-12-24T09:30:00Z"]' && has_lines 1 'object-store.take-over: true' &&
+    helm "$@" --set restore.enabled=true,config.object-store.read-only=true >"$work/sharded" &&
+    has_lines 1 'args: [restore,' && has_lines 0 take-over &&
+    helm "$@" --set restore.takeOver=true >"$work/sharded" && has_lines 0 restore && has_lines 0 take-over &&
+    helm "$@" --set restore=null >"$work/sharded" && has_lines 0 restore
+}
+test_that "a restore takes over the archive only on request, and only while it is enabled" restores_only_on_request
+
 # Whether a value is rejected with the given message.
 rejects() {
   ! helm template shop "$chart" --set "$1" >"$work/rejection" 2>&1 &&
@@ -191,6 +224,12 @@ rejects_mistakes() {
     rejects shards=2 'shards: 2 (expected: 1, or set kafka.brokers' &&
     rejects 'drainingShards={0}' 'drainingShards: [0]' &&
     rejects 'kafka.brokers={kafka:9092},shards=2,drainingShards={2}' 'drainingShards: [2]' &&
-    rejects 'config.auth\.enabled=false' 'config: auth.enabled'
+    rejects 'config.auth\.enabled=false' 'config: auth.enabled' &&
+    rejects config.auth.enabled=false 'config: auth.enabled' &&
+    rejects 'config.logs\.max-size=1TiB,config.logs.max-size=1GiB' 'config: logs.max-size is defined twice' &&
+    rejects 'podLabels.app\.kubernetes\.io/name=other' 'podLabels: app.kubernetes.io/name' &&
+    rejects image.digest=latest digest && rejects restore.enabled=true 'either restore.takeOver=true' &&
+    rejects restore.enabled=true,restore.takeOver=true,config.object-store.read-only=true 'either restore.takeOver=true' &&
+    rejects 'restore.enabled=true,restore.takeOver=true,kafka.brokers={kafka:9092}' 'expected: no kafka.brokers'
 }
 test_that "it rejects several servers without Kafka, and other invalid values" rejects_mistakes

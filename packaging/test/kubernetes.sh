@@ -135,6 +135,18 @@ waits_for_a_lagging_shard() {
 }
 test_that "no pod stops while all replicas of a shard lag" waits_for_a_lagging_shard
 
+# A server whose volume is lost crashes, and the upgrade must replace its pod nevertheless.
+starts_a_restore() {
+  kubectl create priorityclass telemetry --value 1000 &&
+    deploy lost "$chart" --set image.tag=broken,podLabels.team=markets,priorityClassName=telemetry &&
+    kubectl wait pod lost-heliograph-0 --for create --timeout 120s &&
+    kubectl wait pod lost-heliograph-0 --for condition=Ready=False --timeout 120s &&
+    deploy lost "$chart" --reuse-values --set image.tag=fixed,restore.enabled=true,restore.takeOver=true &&
+    kubectl wait statefulset lost-heliograph --for 'jsonpath={.status.readyReplicas}=1' --timeout 120s &&
+    [ "$(kubectl get pods --selector team=markets --output 'jsonpath={..initContainers[0].name} {..priority}')" = 'restore 1000' ]
+}
+test_that "enabling the restore replaces a crashing pod, which has its labels and priority" starts_a_restore
+
 grows_volumes() {
   deploy one "$chart" --set persistence.size=200Gi | grep -E 'Forbidden|immutable' &&
     kubectl delete statefulset one-heliograph && deploy one "$chart" --set persistence.size=200Gi

@@ -62,7 +62,11 @@ heliograph.io/shard: {{ last . | quote }}
 {{- end }}
 
 {{- define "heliograph.image" -}}
+{{- if .Values.image.digest -}}
+{{ printf "%s@%s" .Values.image.repository .Values.image.digest | quote }}
+{{- else -}}
 {{ printf "%s:%s" .Values.image.repository (.Values.image.tag | default .Chart.AppVersion) | quote }}
+{{- end -}}
 {{- end }}
 
 {{- define "heliograph.keysSecret" -}}

@@ -1,4 +1,4 @@
-{{/* An upgrade with --reuse-values has no defaults for rollout, processors and image.architecture. */}}
+{{/* An upgrade with --reuse-values has no defaults for rollout, restore, processors and image.architecture. */}}
 
 {{/* Not empty if a Job replaces the servers' pods. One server needs no order. */}}
 {{- define "heliograph.hasRollout" -}}
@@ -22,11 +22,30 @@
 {{- end }} {{ .Values.javaOptions }}
 {{- end }}
 
+{{/* Not empty if the server's pod first restores its volume. */}}
+{{- define "heliograph.restores" -}}
+{{ if dig "enabled" false (.Values.restore | default dict) }}true{{ end }}
+{{- end }}
+
+{{/* The user's labels. Replacing one of the chart's would hide a pod from its Service, or add a Job's pod to it. */}}
+{{- define "heliograph.podLabels" -}}
+{{- $own := include "heliograph.labels" . | fromYaml }}
+{{- range $key, $_ := .Values.podLabels }}
+{{- if or (hasKey $own $key) (eq $key "heliograph.io/shard") }}
+{{- fail (printf "podLabels: %s (expected: a label that the chart does not set)" $key) }}
+{{- end }}
+{{- end }}
+{{- with .Values.podLabels }}{{ toYaml . }}{{ end }}
+{{- end }}
+
 {{/* The fields that the pods of servers and Jobs have in common. */}}
 {{- define "heliograph.podSettings" -}}
 # A Service named heliograph would make variables that the server rejects as unknown settings.
 enableServiceLinks: false
 securityContext: {{- toYaml .Values.podSecurityContext | nindent 2 }}
+{{- with .Values.priorityClassName }}
+priorityClassName: {{ quote . }}
+{{- end }}
 {{- with .Values.image.pullSecrets }}
 imagePullSecrets:
   {{- range . }}

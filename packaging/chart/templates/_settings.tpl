@@ -41,19 +41,69 @@ object-store.access-key-id-file: /etc/heliograph/object-store/access-key-id
 object-store.secret-key-file: /etc/heliograph/object-store/secret-key
 {{- end }}
 {{- end }}
+{{- if include "heliograph.restores" . }}
+{{- if .Values.kafka.brokers }}
+{{- fail "restore.enabled: true (expected: no kafka.brokers; the servers of a cluster restore themselves, see docs/object-store.md)" }}
+{{- end }}
+{{- if .Values.restore.takeOver }}
+object-store.take-over: true
+{{- end }}
+{{- end }}
 {{- end }}
 
-{{/* heliograph.yaml: those and config, which must not name one of them again. */}}
+{{/*
+Adds the entries of the map .values to the map .flat by their full keys, such as traces.max-size, which
+start with .prefix.
+*/}}
+{{- define "heliograph.flatten" -}}
+{{- range $name, $value := .values }}
+{{- $key := print $.prefix $name }}
+{{- $_ := set $.flat $key $value }}
+{{- if kindIs "map" $value }}
+{{- include "heliograph.flatten" (dict "flat" $.flat "prefix" (print $key ".") "values" $value) }}
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{/*
+The file heliograph.yaml has those settings and config, which must not name one of them again.
+
+Helm takes "traces.max-size" and "traces: {max-size: ...}" for different keys, and so keeps the default beside
+the user's nested value. The server would reject that. A template cannot tell a default from a user's value, so
+$defaults repeats config of values.yaml.
+*/}}
 {{- define "heliograph.config" -}}
-{{- $settings := include "heliograph.settings" . | fromYaml }}
+{{- $managed := include "heliograph.settings" . | fromYaml }}
 {{- $variables := list "data-dir" "otlp-grpc-address" "otlp-http-address" "query-address" "cluster.server-name" "cluster.address" "cluster.shard" }}
+{{- $defaults := dict "ingest-log.max-size" "10GiB" "traces.max-size" "25GiB" "logs.max-size" "25GiB" "metrics.max-size" "15GiB" }}
+{{- $config := dict }}
+{{- $nested := dict }}
 {{- range $key, $value := .Values.config }}
-{{- if or (hasKey $settings $key) (has $key $variables) }}
+{{- if kindIs "map" $value }}
+{{- include "heliograph.flatten" (dict "flat" $nested "prefix" (print $key ".") "values" $value) }}
+{{- end }}
+{{- end }}
+{{- range $key, $value := .Values.config }}
+{{- if kindIs "invalid" $value }}
+{{- else if not (hasKey $nested $key) }}
+{{- $_ := set $config $key $value }}
+{{- else if ne (toString $value) (get $defaults $key) }}
+{{- fail (printf "config: %s is defined twice (expected: either its full key or nested keys)" $key) }}
+{{- end }}
+{{- end }}
+{{- range $key := keys $config $nested }}
+{{- if or (hasKey $managed $key) (has $key $variables) }}
 {{- fail (printf "config: %s (expected: a setting that the chart does not manage)" $key) }}
 {{- end }}
-{{- if not (kindIs "invalid" $value) }}
-{{- $_ := set $settings $key $value }}
+{{- end }}
+{{- if include "heliograph.restores" . }}
+{{- $isReadOnly := get $nested "object-store.read-only" | default (get $config "object-store.read-only") | toString | eq "true" }}
+{{- if eq $isReadOnly (.Values.restore.takeOver | default false) }}
+{{- fail "restore.enabled: true (expected: either restore.takeOver=true to replace the original server, or object-store.read-only: true in config to run beside it)" }}
 {{- end }}
 {{- end }}
-{{- toYaml $settings }}
+{{- range $key, $value := $managed }}
+{{- $_ := set $config $key $value }}
+{{- end }}
+{{- toYaml $config }}
 {{- end }}

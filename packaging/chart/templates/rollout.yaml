@@ -69,6 +69,9 @@ spec:
       labels:
         app.kubernetes.io/name: heliograph-rollout
         app.kubernetes.io/instance: {{ quote .Release.Name }}
+        {{- with include "heliograph.podLabels" . }}
+        {{- . | nindent 8 }}
+        {{- end }}
       annotations:
         # A tool that knows no hooks then fails on a finished Job, and does not silently keep the old pods.
         checksum/servers: {{ include (print .Template.BasePath "/statefulset.yaml") . | sha256sum | quote }}

@@ -69,14 +69,19 @@ volumes:
 
 {{- if or (include "heliograph.isSharded" .) .Values.drainingShards }}
 {{- $pod := include "heliograph.shardMapPod" . }}
+{{- $podLabels := include "heliograph.podLabels" . }}
 # Writes the shard map once the shards are ready. A Job cannot be changed, so its name follows its pod.
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: {{ include "heliograph.shardPrefix" . }}-map-{{ sha256sum $pod | trunc 8 }}
+  name: {{ include "heliograph.shardPrefix" . }}-map-{{ print $pod $podLabels | sha256sum | trunc 8 }}
   labels: {{- include "heliograph.labels" . | nindent 4 }}
 spec:
   backoffLimit: 20
   template:
+    {{- with $podLabels }}
+    metadata:
+      labels: {{- . | nindent 8 }}
+    {{- end }}
     spec: {{- $pod | nindent 6 }}
 {{- end }}

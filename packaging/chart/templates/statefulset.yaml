@@ -1,11 +1,11 @@
 {{- $name := include "heliograph.name" . }}
 {{- $scheme := include "heliograph.scheme" . }}
-{{- $secrets := dict "keys" (include "heliograph.keysSecret" .) "tls" .Values.tls.secret "kafka" .Values.kafka.secret "object-store" .Values.objectStore.secret }}
 {{- range $shard := until (int (include "heliograph.shardCount" .)) }}
 {{- with $ }}
 {{- $selector := include "heliograph.shardSelector" (list . $shard) }}
 {{- $labels := printf "%s\n%s" $selector (include "heliograph.origin" .) }}
 {{- $service := ternary (printf "%s-servers" $name) (printf "%ss" (include "heliograph.shardPrefix" .)) (eq $shard 0) }}
+{{- $container := include "heliograph.container" (list . $shard $service) }}
 ---
 apiVersion: apps/v1
 kind: StatefulSet
@@ -26,6 +26,9 @@ spec:
   template:
     metadata:
       labels: {{- $labels | nindent 8 }}
+        {{- with include "heliograph.podLabels" . }}
+        {{- . | nindent 8 }}
+        {{- end }}
       annotations:
         # Settings are read at the start.
         checksum/config: {{ include "heliograph.config" . | sha256sum | quote }}
@@ -36,33 +39,22 @@ spec:
       serviceAccountName: {{ $name }}
       terminationGracePeriodSeconds: 90
       {{- include "heliograph.podSettings" . | nindent 6 }}
-      {{- with .Values.initContainers }}
-      initContainers: {{- toYaml . | nindent 8 }}
+      {{- if or .Values.initContainers (include "heliograph.restores" .) }}
+      initContainers:
+        {{- with .Values.initContainers }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
+        {{- if include "heliograph.restores" . }}
+        - name: restore
+          args: [restore, --config, /etc/heliograph/config/heliograph.yaml{{ with .Values.restore.to }}, --to, {{ quote . }}{{ end }}]
+          terminationMessagePolicy: FallbackToLogsOnError
+          {{- $container | nindent 10 }}
+        {{- end }}
       {{- end }}
       containers:
         - name: heliograph
-          image: {{ include "heliograph.image" . }}
-          imagePullPolicy: {{ .Values.image.pullPolicy }}
           args: [run, --config, /etc/heliograph/config/heliograph.yaml]
-          env:
-            # Beside the volume's lost+found, not around it.
-            - { name: HELIOGRAPH_DATA_DIR, value: /var/lib/heliograph/data }
-            - { name: HELIOGRAPH_JAVA_OPTS, value: {{ include "heliograph.javaOptions" . | trim | quote }} }
-            {{- if .Values.kafka.brokers }}
-            - name: HELIOGRAPH_CLUSTER_SERVER_NAME
-              valueFrom: { fieldRef: { fieldPath: metadata.name } }
-            - name: HELIOGRAPH_CLUSTER_ADDRESS
-              value: {{ $scheme }}://$(HELIOGRAPH_CLUSTER_SERVER_NAME).{{ $service }}.{{ .Release.Namespace }}.svc:4319
-            {{- end }}
-            {{- if $shard }}
-            - { name: HELIOGRAPH_CLUSTER_SHARD, value: {{ quote $shard }} }
-            {{- end }}
-            {{- if .Values.extraJars }}
-            - { name: HELIOGRAPH_EXTRA_JARS, value: /opt/extra-jars }
-            {{- end }}
-            {{- with .Values.extraEnv }}
-            {{- toYaml . | nindent 12 }}
-            {{- end }}
+          {{- $container | nindent 10 }}
           ports:
             {{- if not $shard }}
             - { name: otlp-grpc, containerPort: 4317 }
@@ -84,30 +76,10 @@ spec:
             periodSeconds: 5
             timeoutSeconds: 5
             failureThreshold: 2
-          resources: {{- toYaml .Values.resources | nindent 12 }}
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities: { drop: [ALL] }
-          volumeMounts:
-            - { name: data, mountPath: /var/lib/heliograph }
-            - { name: tmp, mountPath: /tmp }
-            - { name: config, mountPath: /etc/heliograph/config, readOnly: true }
-            {{- range $volume, $secret := $secrets }}
-            {{- if $secret }}
-            - { name: {{ $volume }}, mountPath: /etc/heliograph/{{ $volume }}, readOnly: true }
-            {{- end }}
-            {{- end }}
-            {{- if .Values.extraJars }}
-            - { name: extra-jars, mountPath: /opt/extra-jars, readOnly: true }
-            {{- end }}
-            {{- with .Values.extraVolumeMounts }}
-            {{- toYaml . | nindent 12 }}
-            {{- end }}
       volumes:
         - { name: tmp, emptyDir: {} }
         - { name: config, configMap: { name: {{ $name }} } }
-        {{- range $volume, $secret := $secrets }}
+        {{- range $volume, $secret := include "heliograph.secrets" . | fromYaml }}
         {{- if $secret }}
         - { name: {{ $volume }}, secret: { secretName: {{ quote $secret }}, defaultMode: 0440 } }
         {{- end }}
