@@ -7,18 +7,8 @@ tests=$(dirname -- "$0")
 # shellcheck source=packaging/test/common.sh
 . "$tests/common.sh"
 
-[ -e "$dist/heliograph-$version-image.tar" ] || skip_the_rest "this machine can't make one"
-layout=$work/layout
-root=$work/root
-mkdir -m 755 "$layout" "$root"
-tar -C "$layout" -xf "$dist/heliograph-$version-image.tar"
-
-# The blobs that a file of the layout names, in its order.
-blobs_of() {
-  grep -o 'sha256[:/][0-9a-f]\{64\}' "$layout/$1" | sed 's|sha256.|blobs/sha256/|'
-}
-manifest=$(blobs_of index.json)
-config=$(blobs_of "$manifest" | head -n 1)
+# shellcheck source=packaging/test/layout.sh
+. "$tests/layout.sh"
 
 # The strings in a value of the image's configuration, one per line.
 configured() {
@@ -28,10 +18,7 @@ configured() {
 
 unpacks() {
   grep -q application/vnd.oci.image.manifest.v1+json "$layout/index.json" && [ -s "$layout/oci-layout" ] &&
-    [ "$(blobs_of manifest.json)" = "$(blobs_of "$manifest")" ] || return 1
-  for layer in $(blobs_of "$manifest" | sed 1d); do
-    tar -C "$root" --numeric-owner --warning=no-unknown-keyword -xzf "$layout/$layer" || return 1
-  done
+    [ "$(blobs_of manifest.json)" = "$(blobs_of "$manifest")" ] && unpack_layers
 }
 test_that "it is an OCI layout, with the same layers in Docker's manifest" unpacks
 

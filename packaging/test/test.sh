@@ -26,7 +26,7 @@ fi
 run_scripts() {
   for kind in "$@"; do
     mkdir "$work/$kind"
-    case $kind in image | deb) as_root=${SUDO:-} ;; *) as_root= ;; esac
+    case $kind in image | runc | deb) as_root=${SUDO:-} ;; *) as_root= ;; esac
     ${as_root:+"$as_root"} sh "$tests/$kind.sh" "$dist" "$work/$kind" 2>"$work/$kind.errors" </dev/null || {
       tail -n 5 "$work/$kind.errors" | sed 's/^/# /'
       echo "not ok $kind: its tests come to their end"
@@ -35,7 +35,7 @@ run_scripts() {
 }
 
 run_scripts image container deb chart release >"$work/results" &
-run_scripts archive kubernetes
+run_scripts archive runc kubernetes
 wait
 cat "$work/results"
 echo 'done'
