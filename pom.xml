@@ -79,8 +79,8 @@
     <protoc.version>4.35.1</protoc.version>
     <protoc-gen-grpc.version>1.83.1</protoc-gen-grpc.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <!-- What every JVM of this project runs with, tests included. -->
-    <jvm.options>--enable-native-access=ALL-UNNAMED</jvm.options>
+    <!-- What every JVM of this project runs with, tests included. launcher/programs.sh explains Brotli. -->
+    <jvm.options>--enable-native-access=ALL-UNNAMED -Dbrotli4j.library.path=none</jvm.options>
     <!--
       Test JVMs are short-lived: the optimizing compiler doubles their CPU time. The sizes avoid full collections
       during class loading. Huge pages are used where Linux offers them. Servers that tests start as processes

@@ -57,9 +57,10 @@ terminal_columns() {
 # The server's heap may grow to half of the memory of the machine or its cgroup, which the JVM reads
 # itself; -Xmx overrides that. The cap of 28 GiB keeps compressed pointers, which the AOT cache needs.
 # A full collection shrinks the heap at once, so that an idle server returns its memory.
-# Netty's search for leaked buffers takes stack traces of those it watches; tests leave it on. Words of
-# HELIOGRAPH_JAVA_OPTS come last, so that they win. With print_only it prints the words of the
-# command, one a line, and does not exec.
+# Netty's search for leaked buffers takes stack traces of those it watches; tests leave it on.
+# Brotli would leave its native library in /tmp at each start. Armeria needs its classes, but uses gzip
+# if that library cannot be loaded. Words of HELIOGRAPH_JAVA_OPTS come last, so that they win.
+# With print_only it prints the words of the command, one a line, and does not exec.
 exec_program() {
   module=${1%%:*}
   main=${1#*:}
@@ -76,7 +77,7 @@ exec_program() {
       set -- $(collector_options) $(initial_heap_options) $(compiler_options) $(page_options) \
         $(compiler_thread_options) \
         -XX:MaxRAMPercentage=50 -XX:ErgoHeapSizeLimit=28g -XX:-ShrinkHeapInSteps -XX:+ExitOnOutOfMemoryError \
-        -Dio.netty.leakDetection.level=disabled -Dhttp.maxConnections=64 \
+        -Dio.netty.leakDetection.level=disabled -Dhttp.maxConnections=64 -Dbrotli4j.library.path=none \
         "-Dheliograph.ui=$(ui_directory)" \
         "-XX:CompileCommandFile=$parts/compile-commands.txt" ${HELIOGRAPH_JAVA_OPTS:-} "$@"
       ;;
