@@ -2,6 +2,7 @@ package io.heliograph.alertingruntime.rules;
 
 import io.heliograph.alerting.query.AnomalyCondition;
 import io.heliograph.base.warning.Warning;
+import io.heliograph.base.warning.WarningKind;
 import io.heliograph.promql.evaluation.EvaluationSteps;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.query.alert.AlertQueries;
@@ -14,12 +15,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.IntConsumer;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -30,7 +31,7 @@ import java.util.stream.Collectors;
  * a time. If an evaluation reaches a limit on the fifth day, it fails, and the next one continues
  * with that day.
  */
-final class LiveBaselines {
+final class LiveBaselines implements RuleSeries.AlertSearch {
 
   /** A series is dropped after this long without a value. */
   private static final long IDLE_MILLIS_MAX = Duration.ofDays(1).toMillis();
@@ -40,8 +41,16 @@ final class LiveBaselines {
   private final AlertQueries queries;
   private final String text;
   private final AnomalyCondition condition;
-  private final IntConsumer reservation;
-  private final Map<Labels, TrackedSeries> series = new HashMap<>();
+  private final IntUnaryOperator reservation;
+
+  /** Oldest first. */
+  private final Map<Labels, TrackedSeries> series = new LinkedHashMap<>();
+
+  /** The number of series that the last evaluation had room for. */
+  private int reserved;
+
+  /** Whether a current series has lacked room since the training began. */
+  private boolean hasSkippedSeries;
 
   /** The end of the trained data; 0 before the first evaluation. */
   private long learnedUnixMillis;
@@ -55,7 +64,7 @@ final class LiveBaselines {
    * @param reservation see {@link BaselineQuota#forRule}
    */
   LiveBaselines(
-      AlertQueries queries, String text, AnomalyCondition condition, IntConsumer reservation) {
+      AlertQueries queries, String text, AnomalyCondition condition, IntUnaryOperator reservation) {
     this.reservation = reservation;
     this.queries = queries;
     this.text = text;
@@ -67,27 +76,57 @@ final class LiveBaselines {
    *
    * @param warnings gets the reasons why the current values may be incomplete
    */
-  List<ValueSeries> alerts(Call call, long unixMillis, Collection<Warning> warnings) {
+  @Override
+  public List<ValueSeries> alerts(Call call, long unixMillis, Collection<Warning> warnings) {
     List<ValueSeries> seen =
         AnomalousValues.checked(
             queries.promql(call, text, EvaluationSteps.at(unixMillis), warnings));
-    reserve(Math.max(seen.size(), series.size()));
-    train(call, unixMillis, seen);
+    Set<Labels> current = seen.stream().map(ValueSeries::labels).collect(Collectors.toSet());
+    boolean isFull = !reserve(current);
+    train(call, unixMillis, current, isFull ? reserved : Integer.MAX_VALUE);
+    long skipped = current.stream().filter(labels -> !series.containsKey(labels)).count();
+    if (isFull && skipped > 0) {
+      hasSkippedSeries = true;
+      warnings.add(
+          WarningKind.INGEST_LIMIT.warning(
+              "%d of %d series are not monitored, because the server has no room for their baselines; aggregate by fewer labels, delete an anomaly rule, or raise the heap"
+                  .formatted(skipped, current.size())));
+    }
     return seen.stream()
         .filter(one ->
             AnomalousValues.isAlert(condition, baseline(one.labels(), unixMillis), one.values()[0]))
         .toList();
   }
 
-  /** A rule without room frees its baselines, and retrains them when there is room again. */
-  private void reserve(int count) {
+  /**
+   * Returns whether all series fit. Otherwise it drops the baselines that exceed the reservation:
+   * first those of absent series, then the newest. When there is room again, all are retrained.
+   */
+  private boolean reserve(Set<Labels> current) {
+    int wanted = Math.max(current.size(), series.size());
+    int previous = reserved;
     try {
-      reservation.accept(count);
+      reserved = reservation.applyAsInt(wanted);
     } catch (IllegalStateException noRoom) {
-      series.clear();
-      learnedUnixMillis = 0;
+      forgetAll();
       throw noRoom;
     }
+    if (reserved < wanted) {
+      series.keySet().stream()
+          .sorted(Comparator.comparing(labels -> !current.contains(labels)))
+          .skip(reserved)
+          .toList()
+          .forEach(series::remove);
+    } else if (hasSkippedSeries && reserved > previous) {
+      forgetAll();
+    }
+    return reserved == wanted;
+  }
+
+  private void forgetAll() {
+    series.clear();
+    learnedUnixMillis = 0;
+    hasSkippedSeries = false;
   }
 
   /**
@@ -114,11 +153,10 @@ final class LiveBaselines {
     return labels.size() > part.size() && labels.only(part.toMap().keySet()).equals(part);
   }
 
-  private void train(Call call, long unixMillis, List<ValueSeries> seen) {
+  private void train(Call call, long unixMillis, Set<Labels> current, int seriesMax) {
     if (learnedUnixMillis == 0) {
       learnedUnixMillis = BaselineTraining.history(unixMillis, unixMillis).start() - 1;
     }
-    Set<Labels> current = seen.stream().map(ValueSeries::labels).collect(Collectors.toSet());
     while (BaselineTraining.next(learnedUnixMillis, unixMillis).isPresent()) {
       long end = Math.min(unixMillis, learnedUnixMillis + TRAINING_QUERY_MILLIS);
       EvaluationSteps steps = BaselineTraining.next(learnedUnixMillis, end).orElseThrow();
@@ -126,7 +164,11 @@ final class LiveBaselines {
       List<Warning> gaps = new ArrayList<>();
       List<ValueSeries> history = queries.promql(call, text, steps, gaps);
       QueryLimits.check(call, gaps);
-      history.forEach(this::learn);
+      for (ValueSeries values : history) {
+        if (series.size() < seriesMax || series.containsKey(values.labels())) {
+          learn(values);
+        }
+      }
       series
           .entrySet()
           .removeIf(one ->

@@ -121,8 +121,11 @@ final class RuleSeries implements SeriesAccess {
     AlertSearch search =
         switch (expression.condition().orElse(null)) {
           case AnomalyCondition anomaly ->
-              new LiveBaselines(queries, expression.text(), anomaly, baselines.forRule(interval))
-                  ::alerts;
+              new LiveBaselines(
+                  queries,
+                  expression.text(),
+                  anomaly,
+                  baselines.forRule(scopes.apply("").tenant(), interval));
           case SloCondition slo -> SloRules.search(queries, slo);
           case null, default ->
               expression.isInstant()

@@ -7,7 +7,9 @@ import io.heliograph.base.limit.LimitUse;
 import io.heliograph.base.process.ProcessBudget;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
+import java.util.function.IntUnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,6 +77,52 @@ class AnomalyRulesTest {
 
       report(server, 3_841, 600, 500);
       assertThat(second.evaluate()).as(second.error()).containsExactly("firing service=s0 500.0");
+    }
+  }
+
+  @Test
+  void ruleThatCannotGrow_keepsItsBaselines_andRetrainsWhenThereIsRoom() throws IOException {
+    try (RuleFixture server = new RuleFixture(directory)) {
+      for (long time = 0; time < 3_600; time += 300) {
+        report(server, time, 100, 10);
+      }
+      report(server, 3_600, 100, 500);
+      RuleFixture.Live rule = start(server);
+      assertThat(rule.evaluate()).containsExactly("firing service=s0 500.0");
+      IntUnaryOperator other = server.baselines.forRule(RuleFixture.TENANT, Duration.ofDays(1));
+      assertThat(other.applyAsInt(890)).isEqualTo(890);
+
+      for (long time = 3_660; time < 7_200; time += 120) {
+        report(server, time, 150, 10);
+        var _ = rule.evaluate();
+      }
+      report(server, 7_200, 150, 600);
+      assertThat(rule.evaluate()).containsExactly("firing service=s0 600.0");
+      assertThat(rule.error()).contains("40 of 150 series are not monitored");
+
+      assertThat(other.applyAsInt(10)).isEqualTo(10);
+      server.at(7_260);
+      for (int i = 0; i < 150; i++) {
+        server.queue("pod", 5_000, Map.of("service", "s" + i));
+      }
+      assertThat(rule.evaluate()).hasSize(150);
+      assertThat(rule.error()).isEmpty();
+    }
+  }
+
+  @Test
+  void ruleOfTheLargestTenant_shrinksForAnotherTenant_andSaysSo() throws IOException {
+    try (RuleFixture server = new RuleFixture(directory)) {
+      report(server, 3_600, 600, 10);
+      RuleFixture.Live rule = start(server);
+      assertThat(rule.evaluate()).isEmpty();
+
+      assertThat(server.baselines.forRule("other", Duration.ofDays(1)).applyAsInt(450))
+          .isEqualTo(450);
+
+      report(server, 3_660, 600, 10);
+      assertThat(rule.evaluate()).isEmpty();
+      assertThat(rule.error()).contains("50 of 600 series are not monitored");
     }
   }
 

@@ -64,7 +64,7 @@ final class RuleFixture implements ResultWriter, AutoCloseable {
 
   static final Instant START = Instant.parse("2026-03-03T00:00:00Z");
 
-  private static final String TENANT = "default";
+  static final String TENANT = "default";
   private static final long NANOS = 1_000_000_000;
   private static final long MEMORY_BYTES = 256L << 20;
 
