@@ -101,6 +101,7 @@ public final class SelfTelemetry implements AutoCloseable {
     if (!IS_APPENDER_INSTALLED.getAndSet(true) || isExporting) {
       OpenTelemetryAppender.install(isExporting ? sdk : OpenTelemetry.noop());
     }
+    DescriptorMetrics.register(sdk.getMeter("io.heliograph.server"));
     return new SelfTelemetry(sdk, RuntimeTelemetry.create(sdk), currentMetrics);
   }
 
