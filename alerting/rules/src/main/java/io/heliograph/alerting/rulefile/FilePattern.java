@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +20,7 @@ public final class FilePattern {
   }
 
   /**
-   * Returns the matching files, sorted by name.
+   * Returns the matching files, sorted by name. Follows symbolic links, and omits directories.
    *
    * @throws UncheckedIOException if a directory can't be read
    */
@@ -32,24 +33,37 @@ public final class FilePattern {
       found.forEach(parent -> next.addAll(children(parent, name.toString())));
       found = next;
     }
-    return found;
+    return found.stream().filter(file -> !Files.isDirectory(file)).toList();
   }
 
   private static List<Path> children(Path parent, String name) {
-    if (!isPattern(name)) {
-      Path child = parent.resolve(name);
-      return Files.exists(child) ? List.of(child) : List.of();
-    }
-    if (!Files.isDirectory(parent)) {
+    if (Files.exists(parent) && !Files.isDirectory(parent)) {
       return List.of();
+    }
+    if (!isPattern(name)) {
+      // A path that cannot be looked up is kept, so that reading it reports the reason.
+      Path child = parent.resolve(name);
+      return Files.notExists(child) ? List.of() : List.of(child);
     }
     try (DirectoryStream<Path> children = Files.newDirectoryStream(parent, name)) {
       List<Path> sorted = new ArrayList<>();
       children.forEach(sorted::add);
+      sorted.removeIf(FilePattern::belongsToVolume);
       sorted.sort(null);
       return sorted;
+    } catch (NoSuchFileException e) {
+      return List.of();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /**
+   * A mounted ConfigMap has each file three times: as {@code a.yml}, {@code ..data/a.yml} and
+   * {@code ..TIMESTAMP/a.yml}. Only root can read a volume's {@code lost+found}.
+   */
+  private static boolean belongsToVolume(Path entry) {
+    String name = String.valueOf(entry.getFileName());
+    return name.startsWith("..") || name.equals("lost+found");
   }
 }
