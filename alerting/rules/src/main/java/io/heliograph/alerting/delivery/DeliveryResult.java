@@ -73,6 +73,10 @@ record DeliveryResult(boolean isAccepted, boolean isRetryable, String text, Dura
     if (root instanceof HttpTimeoutException || root instanceof SocketTimeoutException) {
       return failed("the request timed out");
     }
+    String message = String.valueOf(root.getMessage());
+    if (message.matches("Tunnel failed, got: \\d+")) {
+      return failed("CONNECT failed with status " + message.replaceAll("\\D", ""));
+    }
     // Only the messages of these exceptions are known not to quote the peer.
     return causes.stream()
         .filter(cause -> cause instanceof SSLException || cause instanceof SocketException)

@@ -1,6 +1,7 @@
 package io.heliograph.alerting.delivery;
 
 import com.google.common.net.InetAddresses;
+import java.net.Inet4Address;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -87,6 +88,14 @@ public final class DestinationPolicy {
       }
     } catch (UnknownHostException e) {
       // The connection attempt reports it.
+    }
+    try {
+      // A proxy reads 0x7f000001 and 0177.0.0.1 as 127.0.0.1, but Java does not.
+      if (!InetAddresses.isInetAddress(host)) {
+        addresses.add(Inet4Address.ofPosixLiteral(host));
+      }
+    } catch (IllegalArgumentException e) {
+      // The host is not a number.
     }
     return addresses;
   }

@@ -4,6 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.Authenticator;
+import java.net.Authenticator.RequestorType;
+import java.net.MalformedURLException;
+import java.net.Proxy;
+import java.net.ProxySelector;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -29,6 +34,7 @@ import javax.net.ssl.SSLContext;
  */
 final class HttpEndpoint implements AutoCloseable {
 
+  private static final int PROXY_AUTHENTICATION_REQUIRED = 407;
   private static final int REQUEST_TIMEOUT = 408;
   private static final int TOO_MANY_REQUESTS = 429;
 
@@ -64,13 +70,15 @@ final class HttpEndpoint implements AutoCloseable {
    * @throws IllegalArgumentException if the address is invalid after expanding secrets
    */
   DeliveryResult post(byte[] body) throws InterruptedException {
+    HttpRequest request = request("application/json", body);
     try {
-      HttpResponse<InputStream> response =
-          send(request("application/json", body), BodyHandlers.ofInputStream());
+      HttpResponse<InputStream> response = send(request, BodyHandlers.ofInputStream());
       response.body().close();
       return classify(response);
     } catch (IOException e) {
-      return DeliveryResult.failed(e);
+      Proxy proxy = ProxySelector.getDefault().select(request.uri()).getFirst();
+      String route = proxy.type() == Proxy.Type.HTTP ? " (through the proxy)" : "";
+      return DeliveryResult.failed(DeliveryResult.failed(e).text() + route);
     }
   }
 
@@ -106,10 +114,29 @@ final class HttpEndpoint implements AutoCloseable {
             .header("User-Agent", "heliograph");
     String user = target.getUserInfo();
     if (user != null) {
-      byte[] credentials = (user.contains(":") ? user : user + ":").getBytes(UTF_8);
-      request.header("Authorization", "Basic " + Base64.getEncoder().encodeToString(credentials));
+      request.header("Authorization", basic(user.contains(":") ? user : user + ":"));
     }
+    proxyLogin(target).ifPresent(login -> request.header("Proxy-Authorization", basic(login)));
     return request.POST(checkedAfterConnect(target.getHost(), body)).build();
+  }
+
+  private static String basic(String login) {
+    return "Basic " + Base64.getEncoder().encodeToString(login.getBytes(UTF_8));
+  }
+
+  /**
+   * The user and password for the JVM's proxy. The client has no authenticator of its own, because
+   * it would then turn a receiver's 401 into an exception.
+   */
+  private static Optional<String> proxyLogin(URI target) {
+    try {
+      return Optional.ofNullable(
+              Authenticator.requestPasswordAuthentication(
+                  null, null, 0, "http", "", "basic", target.toURL(), RequestorType.PROXY))
+          .map(login -> login.getUserName() + ":" + new String(login.getPassword()));
+    } catch (MalformedURLException e) {
+      return Optional.empty();
+    }
   }
 
   /**
@@ -136,6 +163,9 @@ final class HttpEndpoint implements AutoCloseable {
   static DeliveryResult classify(HttpResponse<?> response) {
     int status = response.statusCode();
     String text = "status " + status + (status / 100 == 3 ? ": redirects are not followed" : "");
+    if (status == PROXY_AUTHENTICATION_REQUIRED) {
+      return DeliveryResult.failed(text + ": the proxy needs a valid user and password");
+    }
     if (status / 100 == 5 || status == TOO_MANY_REQUESTS || status == REQUEST_TIMEOUT) {
       return DeliveryResult.failed(text)
           .retryAfter(response.headers().firstValue("Retry-After").orElse(""), Instant.now());

@@ -32,6 +32,8 @@ class DestinationPolicyTest {
     "'', private, h, 2002:a00:1::1, is in alerts.denied",
     "'', private, h, 172.32.0.1, ''",
     "'', loopback, h, ::1, is in alerts.denied",
+    "'', loopback, 0x7f000001, '', is in alerts.denied",
+    "'', loopback, 0177.0.0.1, 192.0.2.1, is in alerts.denied",
     "'', bad.example, BAD.example., 192.0.2.1, is in alerts.denied",
     "*.example.com, '', a.b.example.com, 192.0.2.1, ''",
     "*.example.com, '', badexample.com, 192.0.2.1, not in alerts.allowed",

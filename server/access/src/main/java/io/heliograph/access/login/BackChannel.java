@@ -5,7 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.common.base.Throwables;
 import com.nimbusds.oauth2.sdk.http.HTTPRequest;
 import com.nimbusds.oauth2.sdk.http.HTTPResponse;
+import io.heliograph.base.net.OutgoingProxy;
 import java.net.ConnectException;
+import java.net.Proxy;
+import java.net.ProxySelector;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -53,15 +56,20 @@ final class BackChannel {
               .get(timeout.toMillis(), TimeUnit.MILLISECONDS));
     } catch (TimeoutException e) {
       throw LoginException.ofProvider(
-          operation + ": no response within " + timeout.toMillis() + " ms");
+          operation + ": no response within " + timeout.toMillis() + " ms" + route(request));
     } catch (ExecutionException e) {
-      throw LoginException.ofProvider(operation + ": " + describe(e));
+      throw LoginException.ofProvider(operation + ": " + describe(e) + route(request));
     } catch (IllegalArgumentException e) {
       throw LoginException.ofProvider(
           operation + ": the URL or token is not valid in an HTTP request");
     } finally {
       client.shutdownNow();
     }
+  }
+
+  private static String route(HTTPRequest request) {
+    Proxy proxy = ProxySelector.getDefault().select(request.getURI()).getFirst();
+    return proxy.type() == Proxy.Type.HTTP ? " (through the proxy)" : "";
   }
 
   /** HTTP errors repeat the received data; TLS errors have details that an operator needs. */
@@ -72,6 +80,10 @@ final class BackChannel {
       }
       if (cause instanceof ConnectException) {
         return "connection failed";
+      }
+      if (String.valueOf(cause.getMessage()).matches("Tunnel failed, got: \\d+")) {
+        return "CONNECT failed with status "
+            + String.valueOf(cause.getMessage()).replaceAll("\\D", "");
       }
     }
     return "response is truncated, not HTTP or larger than " + (RESPONSE_BYTES_MAX >> 20) + " MiB";
@@ -88,6 +100,8 @@ final class BackChannel {
     request
         .getHeaderMap()
         .forEach((name, values) -> values.forEach(value -> builder.header(name, value)));
+    OutgoingProxy.authorization(request.getURI())
+        .ifPresent(login -> builder.header("Proxy-Authorization", login));
     return builder.build();
   }
 

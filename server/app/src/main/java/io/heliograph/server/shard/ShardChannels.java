@@ -42,6 +42,8 @@ final class ShardChannels implements Function<String, ManagedChannel> {
     int port = uri.getPort() >= 0 ? uri.getPort() : isHttps ? 443 : 80;
     NettyChannelBuilder channel =
         NettyChannelBuilder.forTarget("dns:///" + uri.getHost() + ":" + port)
+            // Traffic between our servers never uses the HTTP proxy.
+            .proxyDetector(_ -> null)
             .directExecutor()
             .disableRetry()
             .disableServiceConfigLookUp()

@@ -1,5 +1,6 @@
 package io.heliograph.objectstore.s3;
 
+import io.heliograph.base.net.OutgoingProxy;
 import io.heliograph.objectstore.ObjectStoreConfig;
 import io.heliograph.objectstore.RequestCounter;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
+import software.amazon.awssdk.core.SdkSystemSetting;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.exception.SdkException;
@@ -45,12 +47,16 @@ record S3Clients(S3Client repeating, S3Client once) implements AutoCloseable {
       ObjectStoreConfig config, S3Limits limits, RequestCounter counter, boolean isCloudStorage)
       throws IOException {
     System.getProperties().putIfAbsent(IDLE_CONNECTIONS_PROPERTY, IDLE_CONNECTIONS);
+    System.getProperties()
+        .putIfAbsent(
+            SdkSystemSetting.SYNC_HTTP_SERVICE_IMPL.property(), ProxiedHttpService.class.getName());
     try {
       S3ClientBuilder builder =
           S3Client.builder()
               .region(region(config))
               .credentialsProvider(credentials(config))
-              .httpClient(httpClient(config, limits))
+              .httpClient(
+                  httpClient(config.tls().map(CurrentTlsSockets::new), limits.silenceMillis()))
               // Many servers support neither trailers nor newer checksums. Writes carry
               // Content-MD5.
               .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
@@ -103,20 +109,24 @@ record S3Clients(S3Client repeating, S3Client once) implements AutoCloseable {
         .orElseGet(() -> DefaultCredentialsProvider.builder().build());
   }
 
-  private static SdkHttpClient httpClient(ObjectStoreConfig config, S3Limits limits) {
-    Optional<SSLSocketFactory> sockets = config.tls().map(CurrentTlsSockets::new);
-    return UrlConnectionHttpClient.create(uri -> connection(uri, sockets, limits));
+  static SdkHttpClient httpClient(Optional<SSLSocketFactory> sockets, int silenceMillis) {
+    return UrlConnectionHttpClient.create(uri -> connection(uri, sockets, silenceMillis));
   }
 
   private static HttpURLConnection connection(
-      URI uri, Optional<SSLSocketFactory> sockets, S3Limits limits) {
+      URI uri, Optional<SSLSocketFactory> sockets, int silenceMillis) {
     try {
       HttpURLConnection connection = (HttpURLConnection) uri.toURL().openConnection();
       if (connection instanceof HttpsURLConnection secure) {
         sockets.ifPresent(secure::setSSLSocketFactory);
+      } else {
+        // A streamed upload cannot be repeated after a challenge. With TLS, this header would reach
+        // the store, so the JDK answers the challenge to its CONNECT instead.
+        OutgoingProxy.authorization(uri)
+            .ifPresent(login -> connection.setRequestProperty("Proxy-Authorization", login));
       }
-      connection.setConnectTimeout(Math.ceilDiv(limits.silenceMillis(), 2));
-      connection.setReadTimeout(limits.silenceMillis());
+      connection.setConnectTimeout(Math.ceilDiv(silenceMillis, 2));
+      connection.setReadTimeout(silenceMillis);
       return connection;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
