@@ -5,7 +5,9 @@ import com.google.common.cache.CacheBuilder;
 import io.grpc.StatusRuntimeException;
 import io.heliograph.base.blocker.Blocker;
 import io.heliograph.base.blocker.Remedy;
+import io.heliograph.base.file.FileErrors;
 import io.heliograph.base.file.StorageException;
+import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.documentstore.Document;
 import io.heliograph.documentstore.DocumentKey;
 import io.heliograph.documentstore.DocumentStore;
@@ -37,8 +39,22 @@ final class DelayedDocuments<T> {
   /**
    * @param content empty for a deletion, and for an invalid version
    * @param error why the version is invalid; empty if it is valid
+   * @param isUnavailable whether the error is only that its file cannot be read for now
    */
-  record Version<T>(DocumentVersion info, Optional<T> content, String error) {}
+  record Version<T>(
+      DocumentVersion info, Optional<T> content, String error, boolean isUnavailable) {
+
+    Version(DocumentVersion info, Optional<T> content, String error) {
+      this(info, content, error, false);
+    }
+
+    private Blocker blocker(Remedy repair) {
+      String subject = "version " + info.version() + " of " + info.key();
+      return isUnavailable
+          ? new Blocker(subject + " cannot be read: " + error, Remedy.CHECK_DISK)
+          : new Blocker(subject + " is invalid: " + error, repair);
+    }
+  }
 
   /**
    * @param inForce newest first; not empty
@@ -73,10 +89,7 @@ final class DelayedDocuments<T> {
           inForce.stream()
               .filter(version -> !version.error.isEmpty())
               .map(version ->
-                  new Blocker(
-                      "version %d of %s is invalid: %s"
-                          .formatted(version.info.version(), oldest.key(), version.error),
-                      version.equals(newest()) ? repair : Remedy.AWAIT_DELAY));
+                  version.blocker(version.equals(newest()) ? repair : Remedy.AWAIT_DELAY));
       return coversDelay || oldest.version() == 1
           ? invalid
           : Stream.of(
@@ -151,8 +164,10 @@ final class DelayedDocuments<T> {
     } catch (StatusRuntimeException e) {
       return new Version<>(
           version, Optional.empty(), String.valueOf(e.getStatus().getDescription()));
+    } catch (StorageUnavailableException e) {
+      return new Version<>(version, Optional.empty(), FileErrors.reason(e), true);
     } catch (StorageException e) {
-      return new Version<>(version, Optional.empty(), "its file is corrupt or unreadable");
+      return new Version<>(version, Optional.empty(), "its file is corrupt");
     }
   }
 }

@@ -173,7 +173,16 @@ final class RetentionDocuments {
       Function<T, Stream<String>> values) {
     return new TenantRules.References(
         all.values().stream().flatMap(values).distinct().sorted().toList(),
-        documents.unreadable(tenant, all));
+        documents.unreadable(tenant, all).stream()
+            .map(key -> unreadable(key, documents.readFailure(tenant, key)))
+            .toList());
+  }
+
+  private static Blocker unreadable(DocumentKey key, Optional<String> readFailure) {
+    String problem = key + " is unreadable, so the data that it needs is unknown";
+    return readFailure
+        .map(reason -> new Blocker(problem + ": " + reason, Remedy.CHECK_DISK))
+        .orElseGet(() -> new Blocker(problem, Remedy.REPAIR_DOCUMENT));
   }
 
   private static Stream<String> citedTraces(GetIncidentResponse stored) {

@@ -6,7 +6,6 @@ import io.heliograph.api.v1.KeptTrace;
 import io.heliograph.api.v1.RetentionRule;
 import io.heliograph.base.blocker.Blocker;
 import io.heliograph.base.blocker.Remedy;
-import io.heliograph.documentstore.DocumentKey;
 import io.heliograph.retention.DelayedDocuments.History;
 import io.heliograph.storage.RulePeriods;
 import java.time.Duration;
@@ -52,7 +51,7 @@ record TenantRules(
   record Saved(RetentionRule message, Rule rule) {}
 
   /** The data that documents of one kind refer to, and the documents that may refer to more. */
-  record References(List<String> values, List<DocumentKey> unreadable) {
+  record References(List<String> values, List<Blocker> unreadable) {
 
     boolean isEmpty() {
       return values.isEmpty() && unreadable.isEmpty();
@@ -205,11 +204,7 @@ record TenantRules(
   /** The reasons why some data may be kept for an unknown time. They block thinning. */
   List<Blocker> readErrors() {
     Stream<Blocker> unreadable =
-        Stream.concat(sloSelectors.unreadable.stream(), citedTraces.unreadable.stream())
-            .map(key ->
-                new Blocker(
-                    key + " is unreadable, so the data that it needs is unknown",
-                    Remedy.REPAIR_DOCUMENT));
+        Stream.concat(sloSelectors.unreadable.stream(), citedTraces.unreadable.stream());
     return Stream.concat(ruleErrors(), unreadable).toList();
   }
 

@@ -6,6 +6,7 @@ import io.heliograph.alerting.rulefile.RuleFileException;
 import io.heliograph.alerting.rulefile.RuleGroup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -23,15 +24,16 @@ final class RuleFiles {
   private static final Logger log = LoggerFactory.getLogger(RuleFiles.class);
 
   /** Detects a change to a file without reading the file. */
-  record Version(FileTime modified, long sizeBytes) {
+  record Version(FileTime modified, long sizeBytes, boolean isReadable) {
 
     /** The version of a missing or unreadable file. */
-    static final Version MISSING = new Version(FileTime.fromMillis(0), -1);
+    static final Version MISSING = new Version(FileTime.fromMillis(0), -1, false);
 
     static Version of(Path file) {
       try {
         BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
-        return new Version(attributes.lastModifiedTime(), attributes.size());
+        return new Version(
+            attributes.lastModifiedTime(), attributes.size(), Files.isReadable(file));
       } catch (IOException e) {
         return MISSING;
       }
@@ -60,7 +62,9 @@ final class RuleFiles {
       return FilePattern.find(pattern);
     } catch (UncheckedIOException e) {
       // Reading this path will fail and report the error.
-      return List.of(Path.of(pattern));
+      return List.of(
+          Path.of(
+              e.getCause() instanceof AccessDeniedException denied ? denied.getFile() : pattern));
     }
   }
 
@@ -75,7 +79,9 @@ final class RuleFiles {
     List<String> problems = new ArrayList<>();
     for (Path file : files) {
       try {
-        groups.addAll(RuleFile.read(file, options, note -> log.warn("rule files: {}", note)));
+        groups.addAll(
+            RuleFile.read(
+                file, options, note -> log.warn("rule files: {}", note), config.fileErrors()));
       } catch (RuleFileException e) {
         problems.addAll(e.problems());
       }

@@ -44,7 +44,9 @@ class RuleServiceTest {
 
   private RuleService open(RulePorts ports, Duration interval) {
     return RuleService.open(
-        new RuleConfig(List.of(directory + "/*.yml"), interval, MemoryPorts.SETTINGS), ports);
+        new RuleConfig(
+            List.of(directory + "/*.yml"), interval, MemoryPorts.SETTINGS, IOException::toString),
+        ports);
   }
 
   /** Groups that are never evaluated during the test. */
@@ -102,9 +104,12 @@ class RuleServiceTest {
   void fileNamedByItsPath_mustExist() {
     RuleConfig config =
         new RuleConfig(
-            List.of(directory + "/missing.yml"), Duration.ofMinutes(1), MemoryPorts.SETTINGS);
+            List.of(directory + "/missing.yml"),
+            Duration.ofMinutes(1),
+            MemoryPorts.SETTINGS,
+            _ -> "the reason");
     assertThatThrownBy(() -> RuleService.open(config, memory.ports()))
-        .hasMessageContaining("missing.yml");
+        .hasMessageContaining("missing.yml: the reason");
   }
 
   /** Uses a real clock because a thread waits on it; the test waits for the evaluation. */

@@ -1,12 +1,12 @@
 package io.heliograph.server;
 
-import com.google.common.base.Throwables;
 import io.grpc.BindableService;
 import io.grpc.Channel;
 import io.heliograph.alerting.notification.OutageNotice;
 import io.heliograph.alertingruntime.prometheus.RulePaths;
 import io.heliograph.analysis.Analyses;
 import io.heliograph.analysis.state.WorkHistories;
+import io.heliograph.base.file.FileErrors;
 import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.base.file.UnknownVersionException;
 import io.heliograph.base.time.ServerClock;
@@ -64,6 +64,8 @@ import io.heliograph.server.warmup.RealServer;
 import io.heliograph.server.warmup.WarmUp;
 import io.heliograph.storage.page.ColumnCache;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -165,12 +167,12 @@ public final class HeliographServer implements WarmUp.ScratchServer {
       HeliographServer server = start(settings, consumers, clock, bucket, open);
       started = true;
       return server;
+    } catch (FileSystemException | UncheckedIOException e) {
+      throw new ConfigException(FileErrors.describe(e));
     } catch (IOException | UnknownVersionException e) {
       throw new ConfigException(String.valueOf(e.getMessage()));
     } catch (StorageUnavailableException e) {
-      throw new ConfigException(
-          "data-dir: %s: %s (expected: a writable directory on a disk with free space)"
-              .formatted(e.getMessage(), Throwables.getRootCause(e).getMessage()));
+      throw new ConfigException(FileErrors.describe("data-dir: " + e.getMessage(), e));
     } finally {
       if (!started) {
         open.close();

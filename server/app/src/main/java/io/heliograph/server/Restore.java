@@ -52,8 +52,8 @@ public final class Restore implements Callable<Integer> {
     SLF4JBridgeHandler.install();
     CommandLine command = new CommandLine(new Restore());
     command.setParameterExceptionHandler((error, args) -> fail(error.getMessage(), EXIT_USAGE));
-    command.setExecutionExceptionHandler((error, line, result) ->
-        fail(error instanceof ConfigException ? error.getMessage() : error, EXIT_FAILED));
+    command.setExecutionExceptionHandler(
+        (error, line, result) -> fail(ConfigException.describe(error), EXIT_FAILED));
     System.exit(command.execute(arguments));
   }
 

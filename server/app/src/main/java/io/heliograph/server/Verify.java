@@ -8,6 +8,7 @@ import io.heliograph.server.config.ConfigException;
 import io.heliograph.server.config.Settings;
 import io.heliograph.server.storage.Closeables;
 import io.heliograph.server.storage.DirectoryVerifier;
+import io.heliograph.server.storage.ReadAccess;
 import io.heliograph.storage.remote.UnitFormat;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -55,8 +56,7 @@ public final class Verify implements Callable<Integer> {
   }
 
   private static int reportUnreadable(Exception error) {
-    System.err.println(
-        "heliograph: " + (error instanceof ConfigException ? error.getMessage() : error));
+    System.err.println("heliograph: " + ConfigException.describe(error));
     return EXIT_UNREADABLE;
   }
 
@@ -75,6 +75,7 @@ public final class Verify implements Callable<Integer> {
       if (root.isEmpty() && store.isEmpty()) {
         throw new ConfigException("nothing to verify (expected: DATA_DIR, or object-store.url)");
       }
+      root.ifPresent(ReadAccess::require);
       int corrupt = root.isPresent() ? DirectoryVerifier.verify(root.get(), lines) : 0;
       Map<String, String> stubs = root.isPresent() ? stubs(root.get()) : Map.of();
       if (store.isPresent()) {

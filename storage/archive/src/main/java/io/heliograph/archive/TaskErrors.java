@@ -3,6 +3,7 @@ package io.heliograph.archive;
 import com.google.common.collect.ImmutableMap;
 import io.heliograph.base.blocker.Blocker;
 import io.heliograph.base.blocker.Remedy;
+import io.heliograph.base.file.FileErrors;
 import io.heliograph.base.file.StorageException;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -39,7 +40,8 @@ final class TaskErrors {
         throw new InterruptedException();
       }
       boolean isBug = e instanceof RuntimeException && !(e instanceof StorageException);
-      String reason = isBug || e instanceof FileSystemException ? e.toString() : e.getMessage();
+      String message = e instanceof FileSystemException ? FileErrors.describe(e) : e.getMessage();
+      String reason = isBug ? e.toString() : message;
       Remedy action =
           e instanceof Timelines.ForeignArchiveException ? Remedy.LEAVE_ARCHIVE : remedy;
       if (byKind.put(kind, new Blocker(String.valueOf(reason), action)) == null) {

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -93,13 +94,21 @@ public final class RuleFile {
    * @throws RuleFileException if the file is unreadable or invalid
    */
   public static List<RuleGroup> read(Path file, Options options, Consumer<String> warnings) {
+    return read(file, options, warnings, e -> e.getClass().getSimpleName());
+  }
+
+  /** Also takes the function that describes why a file cannot be read. */
+  public static List<RuleGroup> read(
+      Path file,
+      Options options,
+      Consumer<String> warnings,
+      Function<IOException, String> fileErrors) {
     FileObjects objects;
     try {
       objects = new FileObjects(YamlText.decode(Files.readAllBytes(file)));
     } catch (IOException e) {
       throw new RuleFileException(
-          List.of(
-              file + ": " + e.getClass().getSimpleName() + " (expected: a readable text file)"));
+          List.of(file + ": " + fileErrors.apply(e) + " (expected: a readable text file)"));
     } catch (FileSyntaxException e) {
       throw new RuleFileException(List.of(file + ": " + e.getMessage()));
     }

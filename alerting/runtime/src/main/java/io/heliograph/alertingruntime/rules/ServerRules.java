@@ -27,6 +27,7 @@ import io.heliograph.alertingruntime.prometheus.RuleEngine;
 import io.heliograph.alertingruntime.rules.BuiltInAlerts.Condition;
 import io.heliograph.analysis.clock.ClockOffsets;
 import io.heliograph.api.v1.ServerProblem;
+import io.heliograph.base.file.FileErrors;
 import io.heliograph.base.limit.LimitSource;
 import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.base.tenant.ServiceNames;
@@ -237,7 +238,7 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
                 dependencies.causes.apply(
                     new TenantScope(tenant, services.knowing(() -> serviceNames(tenant)))),
             () -> serviceNames(tenant));
-    RuleConfig rules = new RuleConfig(files, settings.interval(), common);
+    RuleConfig rules = new RuleConfig(files, settings.interval(), common, FileErrors::reason);
     TenantRules opened =
         new TenantRules(
             RuleService.open(rules, ports), tenantNotifier, ofTeams, dependencies.receivers);

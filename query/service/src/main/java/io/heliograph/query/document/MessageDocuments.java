@@ -4,7 +4,9 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
 import io.grpc.Status;
+import io.heliograph.base.file.FileErrors;
 import io.heliograph.base.file.StorageException;
+import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.documentstore.ChangeResult;
 import io.heliograph.documentstore.Document;
 import io.heliograph.documentstore.DocumentChange;
@@ -117,6 +119,20 @@ public final class MessageDocuments<T extends Message> {
         .map(DocumentVersion::key)
         .filter(key -> !key.isPrivate() && !all.containsKey(key.name()))
         .toList();
+  }
+
+  /** The system's reason why a document's file cannot be read. Its content may be intact. */
+  public Optional<String> readFailure(String tenant, DocumentKey key) {
+    try {
+      documents
+          .newest(tenant, key)
+          .ifPresent(newest -> documents.read(tenant, key, newest.version()));
+      return Optional.empty();
+    } catch (StorageException e) {
+      return e instanceof StorageUnavailableException
+          ? Optional.of(FileErrors.reason(e))
+          : Optional.empty();
+    }
   }
 
   private Map<DocumentKey, ParsedVersion<T>> known(String tenant) {

@@ -2,6 +2,7 @@ package io.heliograph.access.tls;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.heliograph.base.file.FileErrors;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.AccessDeniedException;
@@ -32,9 +33,11 @@ public record PemFile(String setting, Path path) {
       throw new TlsFileException(this, "does not exist", "a PEM file");
     } catch (AccessDeniedException e) {
       throw new TlsFileException(
-          this, "is not readable: permission denied", "a file that the server's user can read");
+          this,
+          "is not readable: " + FileErrors.reason(e),
+          "a file that the server's user can read");
     } catch (IOException e) {
-      throw new TlsFileException(this, "cannot be read: " + e.getMessage(), "a PEM file");
+      throw new TlsFileException(this, "cannot be read: " + FileErrors.reason(e), "a PEM file");
     }
   }
 }

@@ -17,6 +17,7 @@ import io.heliograph.access.gate.SiteGate;
 import io.heliograph.access.login.LoginConfig;
 import io.heliograph.access.login.LoginPaths;
 import io.heliograph.api.v1.GetIdentityResponse;
+import io.heliograph.base.file.FileErrors;
 import io.heliograph.base.limit.LimitSource;
 import io.heliograph.base.time.UnixNanos;
 import io.heliograph.documentstore.DocumentStore;
@@ -229,7 +230,9 @@ public final class Access implements AutoCloseable {
           ClusterToken.read(Path.of(settings.text(ConfigKey.DATA_DIR)).resolve(settings.text(key)));
     } catch (IOException | InvalidPathException e) {
       // The message omits the setting, which may be the token itself.
-      throw new ConfigException(key.key() + ": cannot be read, or has no token" + expected);
+      String reason = e instanceof FileSystemException ? ": " + FileErrors.reason(e) : "";
+      throw new ConfigException(
+          key.key() + ": cannot be read, or has no token" + reason + expected);
     }
     if (ofServers(settings).filter(token.authorization()::equals).isPresent()) {
       throw new ConfigException(
@@ -245,7 +248,7 @@ public final class Access implements AutoCloseable {
     ConfigKey key = ConfigKey.AUTH_ADMIN_TOKEN_FILE;
     Path file = Path.of(settings.text(ConfigKey.DATA_DIR)).resolve(settings.text(key));
     try {
-      if (Files.exists(file)) {
+      if (!Files.notExists(file)) {
         return AdminToken.read(file);
       }
       if (!mayCreate) {
@@ -257,9 +260,7 @@ public final class Access implements AutoCloseable {
       log.info("the admin token is in {}", file);
       return created;
     } catch (IOException e) {
-      String reason =
-          e instanceof FileSystemException ? e.getClass().getSimpleName() : e.getMessage();
-      throw new ConfigException(key.key() + ": '" + file + "': " + reason);
+      throw new ConfigException(key.key() + ": '" + file + "': " + FileErrors.reason(e));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.heliograph.server.archive;
 
+import io.heliograph.base.file.FileErrors;
 import io.heliograph.base.shard.Shard;
 import io.heliograph.objectstore.ObjectStore;
 import io.heliograph.objectstore.ObjectStoreConfig;
@@ -59,6 +60,8 @@ public final class ObjectStoreSettings {
   static ConfigException rejection(Exception cause) {
     return new ConfigException(
         "object-store: "
-            + (cause instanceof FileSystemException ? cause.toString() : cause.getMessage()));
+            + (cause instanceof FileSystemException
+                ? FileErrors.describe(cause)
+                : cause.getMessage()));
   }
 }

@@ -1,5 +1,6 @@
 package io.heliograph.server.config;
 
+import io.heliograph.base.file.FileErrors;
 import io.heliograph.syntax.file.FileSyntaxException;
 import io.heliograph.syntax.file.TextFiles;
 import io.heliograph.syntax.file.YamlMapping;
@@ -35,7 +36,7 @@ final class ConfigFile {
     try {
       reader.flatten("", YamlMapping.parse(YamlText.decode(Files.readAllBytes(file))));
     } catch (IOException e) {
-      throw new ConfigException("config: cannot read '" + file + "' (expected: a readable file)");
+      throw new ConfigException("config: cannot read '" + file + "': " + FileErrors.reason(e));
     } catch (FileSyntaxException e) {
       throw new ConfigException(
           "config: '%s', line %d: %s"

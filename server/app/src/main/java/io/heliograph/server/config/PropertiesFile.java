@@ -1,5 +1,6 @@
 package io.heliograph.server.config;
 
+import io.heliograph.base.file.FileErrors;
 import io.heliograph.syntax.file.TextFiles;
 import java.io.IOException;
 import java.io.StringReader;
@@ -32,7 +33,10 @@ public final class PropertiesFile {
     try {
       String text = TextFiles.decodeOrLatin1(Files.readAllBytes(Path.of(file)));
       properties.load(new StringReader(BLANKS_AFTER_CONTINUATION.matcher(text).replaceAll("")));
-    } catch (IOException | IllegalArgumentException e) {
+    } catch (IOException e) {
+      throw new ConfigException(
+          key.key() + ": cannot read '" + file + "': " + FileErrors.reason(e));
+    } catch (IllegalArgumentException e) {
       throw new ConfigException(
           "%s: cannot read '%s' (expected: a readable file of lines such as name=value)"
               .formatted(key.key(), file));

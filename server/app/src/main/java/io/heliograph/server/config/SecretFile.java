@@ -1,5 +1,6 @@
 package io.heliograph.server.config;
 
+import io.heliograph.base.file.FileErrors;
 import io.heliograph.syntax.file.TextFiles;
 import java.io.IOException;
 import java.io.InputStream;
@@ -32,8 +33,12 @@ public final class SecretFile {
       }
       return secret;
     } catch (IOException | InvalidPathException e) {
+      String reason = e instanceof IOException ? ": " + FileErrors.reason(e) : "";
       throw new ConfigException(
-          key.key() + ": cannot be read (expected: the path of a file with the secret)");
+          key.key()
+              + ": cannot be read"
+              + reason
+              + " (expected: the path of a file with the secret)");
     }
   }
 }

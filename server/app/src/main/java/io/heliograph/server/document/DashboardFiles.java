@@ -2,6 +2,7 @@ package io.heliograph.server.document;
 
 import io.grpc.StatusRuntimeException;
 import io.heliograph.alerting.rulefile.FilePattern;
+import io.heliograph.base.file.FileErrors;
 import io.heliograph.base.file.HumanUnits;
 import io.heliograph.documentstore.ChangeResult;
 import io.heliograph.documentstore.DocumentChange;
@@ -54,7 +55,7 @@ public final class DashboardFiles implements AutoCloseable {
   /** The files at the last check. Confined to the thread. */
   private Map<Path, FileState> lastStates = Map.of();
 
-  private record FileState(FileTime time, long sizeBytes) {}
+  private record FileState(FileTime time, long sizeBytes, boolean isReadable) {}
 
   private DashboardFiles(
       List<String> patterns,
@@ -109,7 +110,9 @@ public final class DashboardFiles implements AutoCloseable {
     for (String pattern : patterns) {
       try {
         for (Path file : files(pattern)) {
-          FileState now = new FileState(Files.getLastModifiedTime(file), Files.size(file));
+          FileState now =
+              new FileState(
+                  Files.getLastModifiedTime(file), Files.size(file), Files.isReadable(file));
           Path other = names.putIfAbsent(name(file), file);
           boolean isNew = found.putIfAbsent(file, now) == null && !now.equals(lastStates.get(file));
           if (isNew && other != null) {
@@ -119,7 +122,7 @@ public final class DashboardFiles implements AutoCloseable {
           }
         }
       } catch (IOException | UncheckedIOException e) {
-        logProblem(Path.of(pattern), "can't be read: " + e.getMessage());
+        logProblem(Path.of(pattern), "can't be read: " + FileErrors.describe(e));
       }
     }
     lastStates = found;

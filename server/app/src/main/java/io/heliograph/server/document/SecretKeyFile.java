@@ -3,6 +3,7 @@ package io.heliograph.server.document;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.heliograph.base.file.DurableFiles;
+import io.heliograph.base.file.FileErrors;
 import io.heliograph.syntax.file.TextFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,7 +38,7 @@ public final class SecretKeyFile {
    */
   Optional<byte[]> read() {
     try {
-      if (!Files.exists(path)) {
+      if (Files.notExists(path)) {
         return Optional.empty();
       }
       String text = TextFiles.strip(TextFiles.decodeOrLatin1(Files.readAllBytes(path)));
@@ -50,7 +51,8 @@ public final class SecretKeyFile {
       }
       return Optional.of(HexFormat.of().parseHex(text));
     } catch (IOException e) {
-      throw new IllegalStateException(errorPrefix + ": can't read " + path + ": " + e, e);
+      throw new IllegalStateException(
+          errorPrefix + ": can't read " + path + ": " + FileErrors.reason(e), e);
     }
   }
 
@@ -74,7 +76,8 @@ public final class SecretKeyFile {
       DurableFiles.createPrivate(path, US_ASCII.encode(HexFormat.of().formatHex(bytes) + "\n"));
       return bytes;
     } catch (IOException e) {
-      throw new IllegalStateException(errorPrefix + ": can't write " + path + ": " + e, e);
+      throw new IllegalStateException(
+          errorPrefix + ": can't write " + path + ": " + FileErrors.reason(e), e);
     }
   }
 

@@ -5,11 +5,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.grpc.Status;
 import io.heliograph.base.blocker.Blocker;
 import io.heliograph.base.blocker.Remedy;
+import io.heliograph.base.file.FileErrors;
 import io.heliograph.base.file.StorageException;
+import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.documentstore.Document;
 import io.heliograph.documentstore.DocumentKey;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.query.document.SecretCipher;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -141,11 +144,16 @@ public final class Secrets implements SecretCipher {
                               : "is not the key of all stored secrets"),
                   Remedy.RESTORE_KEY));
     } catch (IllegalStateException e) {
-      return Optional.of(new Blocker(String.valueOf(e.getMessage()), Remedy.RESTORE_KEY));
+      Remedy remedy = e.getCause() instanceof IOException ? Remedy.CHECK_DISK : Remedy.RESTORE_KEY;
+      return Optional.of(new Blocker(String.valueOf(e.getMessage()), remedy));
+    } catch (StorageUnavailableException e) {
+      return Optional.of(
+          new Blocker(
+              "cannot read the stored secrets: " + FileErrors.reason(e), Remedy.CHECK_DISK));
     } catch (StorageException e) {
       return Optional.of(
           new Blocker(
-              "a stored secret is corrupt or unreadable, and heliograph verify names it",
+              "a stored secret is corrupt, and heliograph verify names it",
               Remedy.REPAIR_DOCUMENT));
     }
   }

@@ -1,6 +1,7 @@
 package io.heliograph.server.ingest;
 
 import com.google.common.base.Splitter;
+import io.heliograph.base.file.FileErrors;
 import io.heliograph.base.tenant.TenantName;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.receiver.redaction.RedactionAction;
@@ -54,7 +55,7 @@ final class RulesFile {
     try {
       return reader.rules(YamlMapping.parse(YamlText.decode(Files.readAllBytes(file))));
     } catch (IOException e) {
-      throw new ConfigException(prefix + ": cannot be read (expected: a readable file)");
+      throw new ConfigException(prefix + ": cannot be read: " + FileErrors.reason(e));
     } catch (FileSyntaxException e) {
       throw new ConfigException(
           prefix + ", line " + e.position().line() + ": " + e.problem().replaceAll("\\s+", " "));

@@ -3,6 +3,7 @@ package io.heliograph.server.document;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.heliograph.base.blocker.Blocker;
 import io.heliograph.base.log.LogPosition;
 import io.heliograph.documentstore.DocumentChange;
 import io.heliograph.documentstore.DocumentKey;
@@ -86,6 +87,18 @@ class SecretsTest {
     put("other", secrets.encrypt(TENANT, "token", "T0KEN"));
     assertThatThrownBy(() -> secrets.expand(TENANT, "${secret:other}"))
         .hasMessage("secret other: corrupt, or copied from a secret with another name");
+  }
+
+  @Test
+  void unreadableKeyFile_isNotReportedAsLost() throws Exception {
+    Path loop = Files.createSymbolicLink(directory.resolve("loop"), Path.of("loop"));
+    put("token", secrets.encrypt(TENANT, "token", "T0KEN"));
+
+    Blocker problem = new Secrets(loop, documents, false).keyProblem().orElseThrow();
+
+    assertThat(problem.message())
+        .contains("too many levels of symbolic links")
+        .doesNotContain("delete", "missing");
   }
 
   @Test

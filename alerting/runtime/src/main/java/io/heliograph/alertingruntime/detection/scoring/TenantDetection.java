@@ -17,6 +17,7 @@ import io.heliograph.alertingruntime.detection.step.VersionChange;
 import io.heliograph.analysis.state.Corrections;
 import io.heliograph.base.encoding.CorruptBytesException;
 import io.heliograph.base.file.CapacityExceededException;
+import io.heliograph.base.file.FileErrors;
 import io.heliograph.base.limit.LimitUse;
 import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.detection.Decision;
@@ -148,7 +149,7 @@ public final class TenantDetection {
       log.warn(
           "cannot load the anomaly detection state of tenant {}; retraining from history: {}",
           tenant,
-          e.getMessage());
+          e instanceof IOException ? FileErrors.describe(e) : e.getMessage());
     }
     parts.steps.name(opened.services::nameOf);
     parts.incidents.resume();
