@@ -49,7 +49,7 @@ public final class ManifestFile {
   /** As {@link #read()}, for a caller that applies the manifest's deletions. */
   public Manifest read(RuleCompiler compiler) {
     try {
-      if (!Files.exists(path)) {
+      if (Files.notExists(path)) {
         return Manifest.EMPTY;
       }
       byte[] bytes = Files.readAllBytes(path);

@@ -60,7 +60,7 @@ public record OpenBlock(BlockEntry entry, BlockReader reader) {
   static BlockReader openAny(
       Path directory, BlockEntry entry, RemoteObjects objects, PageCache cache) {
     Path path = TenantDirectory.of(directory, entry.tenant()).resolve(entry.fileName());
-    if (!Files.exists(path)) {
+    if (Files.notExists(path)) {
       throw new CorruptFileException(path, 0, "file is listed in the manifest but missing");
     }
     return BlockReader.open(path, objects, cache);

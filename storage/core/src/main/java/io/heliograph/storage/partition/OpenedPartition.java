@@ -82,10 +82,11 @@ public sealed interface OpenedPartition {
   /** Whether no page was ever written, so that nothing can have been lost. */
   static boolean isNeverWritten(Path directory) throws IOException {
     Path pages = directory.resolve(PageFileLayout.FILE_NAME);
-    return !Files.exists(pages) || Files.size(pages) <= PageFileLayout.FILE_HEADER_LENGTH;
+    return Files.notExists(pages) || Files.size(pages) <= PageFileLayout.FILE_HEADER_LENGTH;
   }
 
-  private static boolean isCorruption(IOException e) {
+  /** Whether a file is missing or invalid, rather than unreadable for now. */
+  static boolean isCorruption(IOException e) {
     return e instanceof CorruptIndexException
         || e instanceof IndexNotFoundException
         || e instanceof NoSuchFileException

@@ -1,6 +1,7 @@
 package io.heliograph.storage.partition;
 
 import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.file.FileErrors;
 import io.heliograph.base.file.ReadableFile;
 import io.heliograph.base.file.StorageException;
 import io.heliograph.storage.index.Candidates;
@@ -54,7 +55,10 @@ public final class PartitionVerifier {
     } catch (StorageException e) {
       corruption.add(String.valueOf(e.getMessage()));
     } catch (IOException e) {
-      corruption.add("corrupt file " + path + " at offset 0: " + e);
+      corruption.add(
+          OpenedPartition.isCorruption(e)
+              ? "corrupt file " + path + " at offset 0: " + e
+              : FileErrors.describe("cannot read " + path, e));
     }
     return false;
   }

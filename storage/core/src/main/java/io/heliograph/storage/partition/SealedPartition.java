@@ -103,7 +103,8 @@ public final class SealedPartition {
   }
 
   static void checkSize(Path file, long sizeBytes) throws IOException {
-    long found = Files.exists(file) ? Files.size(file) : -1;
+    // Files.exists is also false if permission is denied, which does not mean corruption.
+    long found = Files.notExists(file) ? -1 : Files.size(file);
     if (found != sizeBytes) {
       throw new CorruptFileException(
           file, Math.max(found, 0), "wrong file size: " + found + " (expected: " + sizeBytes + ")");
