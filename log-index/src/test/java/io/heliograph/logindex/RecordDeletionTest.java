@@ -78,6 +78,32 @@ final class RecordDeletionTest {
     assertThat(deletedByVersion(RowDeletion.FORMAT, filter, body)).isEqualTo(current);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "smith,             login of CORP\\tsmith,   1, 0",
+    "smith,             login of CORP\\bsmith,   1, 0",
+    "345,               order #012345,           1, 0",
+    "smi*,              CORP\\tsmith,            1, 0",
+    "sm*h,              small CORP\\tsmith,      1, 0",
+    "j-sm*h,            CORP\\tj-smith,          1, 0",
+    "-(-smith),         CORP\\tsmith,            1, 0",
+    "smith,             CORP\\smith,             1, 1",
+    "sm*h,              CORP\\smith,             1, 1",
+    "tsmith,            CORP\\tsmith,            1, 1",
+    "failed -timeout,   failed\\nTimeout,        0, 0",
+    "failed -ti*ut,     failed\\nTimeout,        0, 0",
+    "body.qty:5,        side=buy|qty=5,          1, 1",
+    "body.35:D,         8=FIX.4.4|9=5|35=D|10=000|, 1, 1",
+    "level:error,       ERRO[0007] no stock,     1, 1",
+  })
+  void version4_findsWordsOnlyAsWritten_andNeverMoreThanASearch(
+      String query, String body, long found, long asWritten) throws SearchBoxException {
+    Filter filter = SearchBox.filter(query);
+
+    assertThat(deletedByVersion(3, filter, body)).isEqualTo(found);
+    assertThat(deletedByVersion(4, filter, body)).isEqualTo(asWritten);
+  }
+
   @Test
   void onlyMatchingRecordsOfTheRange_areDeleted() {
     LogsData.Builder request = LogsData.newBuilder();

@@ -26,7 +26,7 @@ final class BodyPath {
   BodyPath(String path, TextRules rules) {
     this.keys = Bytes.utf8(path).toArray();
     String last = path.substring(path.lastIndexOf('.') + 1);
-    boolean isTag = rules == TextRules.V2 && TAG.matcher(last).matches();
+    boolean isTag = rules != TextRules.V1 && TAG.matcher(last).matches();
     this.tag = isTag ? Integer.parseInt(last) : ELSEWHERE;
     this.tagPosition = keys.length - last.length();
   }

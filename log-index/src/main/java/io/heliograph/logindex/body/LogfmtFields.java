@@ -59,7 +59,7 @@ final class LogfmtFields {
   }
 
   private int delimiterEnd(byte[] text, int at, int end) {
-    return rules == TextRules.V2 ? Escapes.delimiterEnd(text, at, end) : at;
+    return rules == TextRules.V1 ? at : Escapes.delimiterEnd(text, at, end);
   }
 
   private int afterDelimiters(byte[] text, int from, int to) {

@@ -26,10 +26,19 @@ final class EarlierLevels {
 
   /** The level of a record that was sent without a severity number. */
   long of(int row, long stored) {
-    Bytes message = encoder.record(row);
-    LogRecordView logRecord = view.wrap(message.unsafeArray(), 0, message.length());
+    LogRecordView logRecord = read(row);
     // Any other stored level is that of a release, so it is the one that the writer saw.
     boolean isCurrent = stored == RecordLevel.found(logRecord);
     return isCurrent ? RecordLevel.found(logRecord, rules) : stored;
+  }
+
+  /** The level of such a record, whichever release has stored it. */
+  long detect(int row) {
+    return RecordLevel.found(read(row), rules);
+  }
+
+  private LogRecordView read(int row) {
+    Bytes message = encoder.record(row);
+    return view.wrap(message.unsafeArray(), 0, message.length());
   }
 }

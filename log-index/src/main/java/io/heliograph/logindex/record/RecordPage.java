@@ -21,6 +21,7 @@ import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.search.PageSampler;
 import io.heliograph.storage.usage.RowSizes;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -97,6 +98,12 @@ public final class RecordPage implements ColumnResolver {
   /* Merges in the detected severities, which older pages do not have. */
   private LongColumn severities(LongColumn found) {
     LongColumn sent = page.longs(RecordColumns.SEVERITY);
+    if (rules == TextRules.V3 || rules == TextRules.V4) {
+      EarlierLevels levels = new EarlierLevels(this);
+      long[] all = sent.toArray();
+      Arrays.setAll(all, row -> all[row] == 0 ? levels.detect(row) : all[row]);
+      return LongColumn.of(all);
+    }
     if (found.count() == 0) {
       return sent;
     }

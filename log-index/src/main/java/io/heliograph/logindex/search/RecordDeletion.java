@@ -22,7 +22,7 @@ public record RecordDeletion(
 
   /**
    * Compiles a deletion. The index has the words of all rules, but only the stored levels, so it
-   * cannot select pages by the levels of earlier rules.
+   * cannot select pages by levels that are detected again.
    *
    * @throws IllegalArgumentException if the filter is malformed
    */

@@ -41,7 +41,9 @@ public enum Capability {
   DOCUMENT_QUOTAS(13),
 
   /** Evaluates rules with the TraceQL hint {@code extrapolate=true}. */
-  WEIGHTED_RULES(14);
+  WEIGHTED_RULES(14),
+  /** Applies deletions of versions 3 and 4, which ignore stored levels and can ignore escapes. */
+  EXACT_DELETIONS(15);
 
   private final int code;
 
@@ -59,6 +61,7 @@ public enum Capability {
         || this == SCOPED_SERIES_RULES
         || this == PAGED_METRIC_BLOCKS
         || this == ESCAPED_WORDS
-        || this == WEIGHTED_RULES;
+        || this == WEIGHTED_RULES
+        || this == EXACT_DELETIONS;
   }
 }

@@ -3,6 +3,8 @@ package io.heliograph.consumer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.heliograph.base.encoding.ByteInput;
+import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.base.encoding.CorruptBytesException;
 import io.heliograph.base.log.LogPosition;
 import io.heliograph.ingestlog.FrameKind;
@@ -10,17 +12,24 @@ import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.ingestlog.retry.RetryFilter;
 import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.filter.TextRules;
 import java.util.HexFormat;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RowDeletionTest {
 
   private static final RowDeletion DELETION = new RowDeletion(Signal.LOGS, Filter.ALL, 3, 4);
 
   private static IngestFrame frame(byte[] payload) {
+    return frame(RowDeletion.FORMAT, payload);
+  }
+
+  private static IngestFrame frame(int version, byte[] payload) {
     return new IngestFrame(
-        FrameKind.DELETION, "shop", 1, RowDeletion.FORMAT, payload, 0, payload.length, null);
+        FrameKind.DELETION, "shop", 1, version, payload, 0, payload.length, null);
   }
 
   @Test
@@ -30,6 +39,27 @@ class RowDeletionTest {
     assertThat(HexFormat.of().formatHex(payload))
         .startsWith("02" + "0300000000000000" + "0400000000000000");
     assertThat(RowDeletion.of(frame(payload))).isEqualTo(DELETION);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, V1", "2, V2", "3, V3", "4, V4"})
+  void version_selectsTheRules_alsoOfADeletionThatResumesAfterACrash(int version, TextRules rules) {
+    RowDeletion deletion = new RowDeletion(Signal.LOGS, Filter.ALL, 3, 4, rules);
+    ByteOutput checkpoint = new ByteOutput(64);
+    PendingDeletion.of(frame(version, deletion.toPayload()), new LogPosition(0, 7))
+        .encode(checkpoint);
+    byte[] bytes = checkpoint.toByteArray();
+
+    assertThat(deletion.formatVersion()).isEqualTo(version);
+    assertThat(PendingDeletion.decode(new ByteInput(bytes, 0, bytes.length)).rows())
+        .isEqualTo(deletion);
+  }
+
+  @Test
+  void unknownVersion_isNotAppliedByOtherRules() {
+    assertThatThrownBy(() -> RowDeletion.of(frame(5, DELETION.toPayload())))
+        .isInstanceOf(CorruptBytesException.class)
+        .hasMessageContaining("unknown deletion version: 5");
   }
 
   @Test

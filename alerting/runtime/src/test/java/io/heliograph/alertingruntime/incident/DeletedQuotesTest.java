@@ -18,6 +18,7 @@ import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.Signal;
+import io.heliograph.logindex.searchbox.SearchBox;
 import io.heliograph.storage.RetentionGuard;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
@@ -96,6 +97,20 @@ class DeletedQuotesTest {
     assertThat(read()).isEqualTo(incident.build());
 
     delete(Signal.LOGS, new Filter.Word(BODY, "timeout"));
+    assertThat(read().getFindings(0).getSubject()).isEqualTo("(deleted)");
+  }
+
+  @Test
+  void deletionAsWritten_keepsAQuoteWithTheWordAfterAnEscape() throws Exception {
+    Incident.Builder incident = detected();
+    incident.getFindingsBuilder(0).setSubject("login of CORP\\tsmithson failed");
+    write(incident);
+
+    delete(Signal.LOGS, SearchBox.filter("smithson"), 4);
+    delete(Signal.LOGS, SearchBox.filter("corp -smithson"), 4);
+    assertThat(read()).isEqualTo(incident.build());
+
+    delete(Signal.LOGS, SearchBox.filter("tsmithson"), 4);
     assertThat(read().getFindings(0).getSubject()).isEqualTo("(deleted)");
   }
 

@@ -67,10 +67,13 @@ public final class PageFilter {
 
   /** The same, with the given rules for words. */
   public static PageFilter compile(Filter filter, TextRules rules) {
-    return new PageFilter(node(filter, rules));
+    return new PageFilter(node(filter, rules, rules.negated()));
   }
 
-  private static Node node(Filter filter, TextRules rules) {
+  /**
+   * @param negated the rules below the next negation
+   */
+  private static Node node(Filter filter, TextRules rules, TextRules negated) {
     return switch (filter) {
       case Filter.All all -> new Constant(true);
       case Filter.None none -> new Constant(false);
@@ -78,16 +81,16 @@ public final class PageFilter {
           new And(
               and.parts().stream()
                   .sorted(Comparator.comparingInt(PageFilter::effort))
-                  .map(part -> node(part, rules))
+                  .map(part -> node(part, rules, negated))
                   .toList());
       case Filter.Or or ->
-          new Or(or.parts().stream().map(part -> alternative(part, rules)).toList());
-      case Filter.Not not -> new Not(node(not.part(), rules));
+          new Or(or.parts().stream().map(part -> alternative(part, rules, negated)).toList());
+      case Filter.Not not -> new Not(node(not.part(), negated, rules));
       case Filter.Compare compare ->
           new Leaf(compare.field(), ComparisonPredicates.of(compare.comparison(), compare.value()));
       case Filter.In in -> new Leaf(in.field(), ComparisonPredicates.AnyOf.of(in.values()));
       case Filter.Exists exists -> new Leaf(exists.field(), new ComparisonPredicates.Anything());
-      case Filter.Regex regex -> new Leaf(regex.field(), RegexPredicate.of(regex.pattern()));
+      case Filter.Regex regex -> new Leaf(regex.field(), RegexPredicate.of(rules.pattern(regex)));
       case Filter.Word word ->
           new Leaf(word.field(), TextPredicates.phrase(word.word(), false, rules));
       case Filter.Phrase phrase ->
@@ -101,10 +104,10 @@ public final class PageFilter {
     };
   }
 
-  private static Node alternative(Filter part, TextRules rules) {
+  private static Node alternative(Filter part, TextRules rules, TextRules negated) {
     return effort(part) >= TEXT_SEARCH_EFFORT
-        ? new Guarded(part, node(part, rules))
-        : node(part, rules);
+        ? new Guarded(part, node(part, rules, negated))
+        : node(part, rules, negated);
   }
 
   /** The predicate that a filter of one field applies to its values. */
@@ -114,7 +117,7 @@ public final class PageFilter {
 
   /** The same, with the given rules for words. */
   public static ValuePredicate valuePredicate(Filter filter, TextRules rules) {
-    return ((Leaf) node(filter, rules)).test();
+    return ((Leaf) node(filter, rules, rules)).test();
   }
 
   /**

@@ -40,7 +40,7 @@ final class PhrasePredicate implements ValuePredicate, Tokenizer.TokenSink {
     state = 0;
     matched = false;
     tokenizer.tokenize(data, offset, length, this);
-    if (!matched && rules == TextRules.V2) {
+    if (!matched && rules.readsEscapes()) {
       state = 0;
       tokenizer.tokenizeUnescaped(data, offset, length, this);
     }

@@ -1,5 +1,7 @@
 package io.heliograph.storage.filter;
 
+import io.heliograph.base.text.Escapes;
+
 /**
  * The rules by which a filter finds words, body fields and levels in text. A replayed deletion or
  * thinning decision must use the rules of the server that wrote it, or it would remove different
@@ -15,8 +17,39 @@ public enum TextRules {
   V1,
 
   /**
-   * For queries, new records, and new deletions and decisions. Also finds the word timeout, the
-   * field qty and the level error in those examples, and the fields of FIX messages.
+   * For queries, new records and new decisions. Also finds the word timeout, the field qty and the
+   * level error in those examples, and the fields of FIX messages.
    */
-  V2
+  V2,
+
+  /**
+   * As {@link #V2}, but always detects levels again. A stored level depends on the release that
+   * wrote the page, so it can differ between replicas, and change with a restore.
+   */
+  V3,
+
+  /**
+   * As {@link #V3}, but finds words only as written, so that deleting smith spares {@code
+   * CORP\tsmith}. A negated word still has both readings: {@code -timeout} spares {@code
+   * failed\nTimeout}. These rules therefore match a subset of what {@link #V3} matches.
+   */
+  V4;
+
+  /** The rules for a condition inside an odd number of negations. */
+  public TextRules negated() {
+    return this == V4 ? V3 : this;
+  }
+
+  /** Whether a text has a second reading, in which escapes separate words. */
+  public boolean readsEscapes() {
+    return this == V2 || this == V3;
+  }
+
+  /**
+   * The pattern to match for a regular expression. That of a word with a star, such as {@code
+   * sm*h}, lists the escapes among the separators before the word.
+   */
+  public String pattern(Filter.Regex regex) {
+    return this == V4 ? regex.pattern().replace("|" + Escapes.REGEX, "") : regex.pattern();
+  }
 }

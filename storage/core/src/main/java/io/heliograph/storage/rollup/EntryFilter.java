@@ -1,5 +1,7 @@
 package io.heliograph.storage.rollup;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.common.base.CharMatcher;
 import com.google.common.collect.Comparators;
 import io.heliograph.storage.filter.Field;
@@ -10,6 +12,7 @@ import io.heliograph.storage.filter.Value;
 import io.heliograph.storage.filter.ValuePredicate;
 import io.heliograph.storage.page.Bytes;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -59,8 +62,11 @@ public final class EntryFilter {
   }
 
   private final Filter filter;
-  private final TextRules rules;
-  private final Map<Filter, ValuePredicate> predicates = new HashMap<>();
+
+  /** By identity, because equal conditions have other rules inside a negation. */
+  private final IdentityHashMap<Filter, TextRules> rules = new IdentityHashMap<>();
+
+  private final IdentityHashMap<Filter, ValuePredicate> predicates = new IdentityHashMap<>();
   private final Map<String, MaskedPhrase> phrases = new HashMap<>();
 
   public EntryFilter(Filter filter) {
@@ -69,7 +75,16 @@ public final class EntryFilter {
 
   public EntryFilter(Filter filter, TextRules rules) {
     this.filter = filter;
-    this.rules = rules;
+    assignRules(filter, rules, rules.negated());
+  }
+
+  private void assignRules(Filter part, TextRules own, TextRules negated) {
+    switch (part) {
+      case Filter.And and -> and.parts().forEach(each -> assignRules(each, own, negated));
+      case Filter.Or or -> or.parts().forEach(each -> assignRules(each, own, negated));
+      case Filter.Not not -> assignRules(not.part(), negated, own);
+      default -> rules.put(part, own);
+    }
   }
 
   /** Whether the filter matches every row of an entry. */
@@ -179,7 +194,11 @@ public final class EntryFilter {
     };
   }
 
-  private static boolean isMentioned(Filter.Leaf leaf, String text) {
+  private boolean isMentioned(Filter.Leaf leaf, String text) {
+    boolean isWords = leaf instanceof Filter.Word || leaf instanceof Filter.Phrase;
+    if (isWords && rules.get(leaf) == TextRules.V4 && !test(leaf, Value.of(text))) {
+      return false;
+    }
     return literals(leaf).stream()
         .anyMatch(literal -> literal.length() >= MENTION_LENGTH_MIN && text.contains(literal));
   }
@@ -218,7 +237,8 @@ public final class EntryFilter {
 
   private boolean test(Filter.Leaf leaf, Value value) {
     ValuePredicate predicate =
-        predicates.computeIfAbsent(leaf, _ -> PageFilter.valuePredicate(leaf, rules));
+        predicates.computeIfAbsent(
+            leaf, _ -> PageFilter.valuePredicate(leaf, requireNonNull(rules.get(leaf))));
     return switch (value) {
       case Value.Text(Bytes utf8) -> predicate.text(utf8.unsafeArray(), 0, utf8.length());
       case Value.Binary(Bytes bytes) -> predicate.binary(bytes.unsafeArray(), 0, bytes.length());
