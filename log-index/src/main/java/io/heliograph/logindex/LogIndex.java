@@ -44,12 +44,16 @@ import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.change.ChangeTracker;
 import io.heliograph.storage.count.KeyTypes;
 import io.heliograph.storage.engine.PageStore;
+import io.heliograph.storage.engine.deletion.DeletionScan;
 import io.heliograph.storage.engine.stripe.PageStoreEnvironment;
 import io.heliograph.storage.engine.thinning.Thinnings;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.Value;
+import io.heliograph.storage.page.PageReader;
+import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.paging.SearchableFrames;
+import io.heliograph.storage.partition.maintenance.PageEdit;
 import io.heliograph.storage.rollup.FrozenRollups;
 import io.heliograph.storage.rollup.RollupKind;
 import io.heliograph.storage.rollup.RollupReader;
@@ -68,6 +72,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -316,6 +321,17 @@ public final class LogIndex implements AutoCloseable {
       TenantScope scope, LogRecordId id, int before, int after, SearchBudget budget) {
 
     return read(scope, budget, reads -> reads.context(id, before, after));
+  }
+
+  /** Visits the records that a deletion would remove; see {@link DeletionScan#run}. */
+  public List<Warning> scanDeletion(
+      String tenant,
+      Supplier<PageEdit> deletion,
+      SearchBudget budget,
+      BiConsumer<PageReader, RowSet> visitor) {
+    try (SearchSnapshot snapshot = store.snapshot(TenantScope.all(tenant))) {
+      return DeletionScan.run(snapshot, deletion, budget, visitor);
+    }
   }
 
   /** Returns warnings for the ingest log gaps that affect a read of the range. */

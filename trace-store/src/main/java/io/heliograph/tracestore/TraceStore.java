@@ -16,12 +16,16 @@ import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.change.ChangeTracker;
 import io.heliograph.storage.count.AttributeKey;
 import io.heliograph.storage.engine.PageStore;
+import io.heliograph.storage.engine.deletion.DeletionScan;
 import io.heliograph.storage.engine.stripe.PageStoreEnvironment;
 import io.heliograph.storage.engine.thinning.Thinnings;
 import io.heliograph.storage.filter.CandidateDerivation;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.index.Candidates;
+import io.heliograph.storage.page.PageReader;
+import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.paging.SearchableFrames;
+import io.heliograph.storage.partition.maintenance.PageEdit;
 import io.heliograph.storage.rollup.FrozenRollups;
 import io.heliograph.storage.rollup.RollupKind;
 import io.heliograph.storage.rollup.RollupReader;
@@ -105,10 +109,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Stores the spans of all tenants. {@link #consumer} ingests them from the ingest log; the other
@@ -660,6 +666,17 @@ public final class TraceStore implements AutoCloseable {
               .orElseGet(() ->
                   ExclusiveLabels.find(reads, filter, range, thinned::mayHave, thinned.deleted()));
         });
+  }
+
+  /** Visits the spans that a deletion would remove; see {@link DeletionScan#run}. */
+  public List<Warning> scanDeletion(
+      String tenant,
+      Supplier<PageEdit> deletion,
+      SearchBudget budget,
+      BiConsumer<PageReader, RowSet> visitor) {
+    try (SearchSnapshot snapshot = store.snapshot(TenantScope.all(tenant))) {
+      return DeletionScan.run(snapshot, deletion, budget, visitor);
+    }
   }
 
   /** Returns warnings for the ingest log gaps that affect a read of the range. */

@@ -152,6 +152,8 @@ import io.heliograph.api.v1.MetricServiceGrpc;
 import io.heliograph.api.v1.NoteServiceGrpc;
 import io.heliograph.api.v1.PlanExportRequest;
 import io.heliograph.api.v1.PlanExportResponse;
+import io.heliograph.api.v1.PreviewDeletionRequest;
+import io.heliograph.api.v1.PreviewDeletionResponse;
 import io.heliograph.api.v1.PreviewRuleRequest;
 import io.heliograph.api.v1.PreviewRuleResponse;
 import io.heliograph.api.v1.PreviewSloRequest;
@@ -901,6 +903,11 @@ public final class HeliographClient implements AutoCloseable {
   /** Permanently deletes data points. */
   public DeleteDataPointsResponse deleteDataPoints(DeleteDataPointsRequest request) {
     return admin().deleteDataPoints(request);
+  }
+
+  /** Counts the items that a deletion would remove, and returns examples. Changes nothing. */
+  public PreviewDeletionResponse previewDeletion(PreviewDeletionRequest request) {
+    return admin().previewDeletion(request);
   }
 
   /** Permanently deletes log records. */

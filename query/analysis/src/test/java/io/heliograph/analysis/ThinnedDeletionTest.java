@@ -119,6 +119,26 @@ class ThinnedDeletionTest {
   }
 
   @Test
+  void wordAfterAnEscape_staysInPatterns_unlessItIsIncluded() {
+    LogsData.Builder records = LogsData.newBuilder();
+    records
+        .addResourceLogsBuilder()
+        .addScopeLogsBuilder()
+        .addLogRecordsBuilder()
+        .setTimeUnixNano(start + HOUR / 2)
+        .setBody(OtlpValues.text("login of CORP\\tsmithson failed"));
+    server.send(Signal.LOGS, QueryFixture.TENANT, records.build());
+    leakAndThin("stock", 0);
+    var request = DeleteLogRecordsRequest.newBuilder().setQuery("smithson");
+
+    deleteRecords(request);
+    assertThat(summaries().getLast().toString()).contains("smithson");
+
+    deleteRecords(request.setIncludeEscaped(true));
+    assertThat(summaries().toString()).doesNotContain("smithson");
+  }
+
+  @Test
   void attributeValue_isMaskedWhereATextHasIt() throws IOException {
     leakAndThin("stock", 0);
 

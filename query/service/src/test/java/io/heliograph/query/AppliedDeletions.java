@@ -11,6 +11,7 @@ import io.heliograph.metricstore.write.DeletedSeries;
 import io.heliograph.query.admin.RowDeletions;
 import io.heliograph.storage.engine.deletion.DeletedRows;
 import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.filter.TextRules;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.TraceStore;
 import java.util.Queue;
@@ -35,37 +36,45 @@ record AppliedDeletions(
 
   @Override
   public CompletableFuture<DeletedRows> spans(String tenant, Filter filter, TimeRange range) {
-    return delete(tenant, Signal.TRACES, filter, range, traces.consumer().deletions());
+    return delete(
+        tenant, Signal.TRACES, filter, range, TextRules.V2, traces.consumer().deletions());
   }
 
   @Override
-  public CompletableFuture<DeletedRows> logRecords(String tenant, Filter filter, TimeRange range) {
-    return delete(tenant, Signal.LOGS, filter, range, logs.consumer().deletions());
+  public CompletableFuture<DeletedRows> logRecords(
+      String tenant, Filter filter, TimeRange range, TextRules rules) {
+    return delete(tenant, Signal.LOGS, filter, range, rules, logs.consumer().deletions());
   }
 
   @Override
   public CompletableFuture<DeletedSeries> dataPoints(
       String tenant, Filter filter, TimeRange range) {
-    return delete(tenant, Signal.METRICS, filter, range, metrics.deletions());
+    return delete(tenant, Signal.METRICS, filter, range, TextRules.V2, metrics.deletions());
   }
 
   @Override
-  public void checkLogFilter(Filter filter) {
+  public void checkLogFilter(Filter filter, TextRules rules) {
     logFilterCheck.accept(filter);
   }
 
   private <T> CompletableFuture<T> delete(
-      String tenant, Signal signal, Filter filter, TimeRange range, Outcomes<T> outcomes) {
+      String tenant,
+      Signal signal,
+      Filter filter,
+      TimeRange range,
+      TextRules rules,
+      Outcomes<T> outcomes) {
     UUID request = UUID.randomUUID();
     CompletableFuture<T> outcome = outcomes.await(request);
-    byte[] payload =
-        new RowDeletion(signal, filter, range.startUnixNanos(), range.endUnixNanos()).toPayload();
+    RowDeletion deletion =
+        new RowDeletion(signal, filter, range.startUnixNanos(), range.endUnixNanos(), rules);
+    byte[] payload = deletion.toPayload();
     frames.add(
         new IngestFrame(
             FrameKind.DELETION,
             tenant,
             unixNanos.getAsLong(),
-            RowDeletion.FORMAT,
+            deletion.formatVersion(),
             payload,
             0,
             payload.length,

@@ -16,11 +16,15 @@ import io.heliograph.api.v1.DeleteLogRecordsRequest;
 import io.heliograph.api.v1.DeleteLogRecordsResponse;
 import io.heliograph.api.v1.DeleteSpansRequest;
 import io.heliograph.api.v1.DeleteSpansResponse;
+import io.heliograph.api.v1.DeletionExample;
+import io.heliograph.api.v1.DeletionMatches;
 import io.heliograph.api.v1.DocumentKey;
 import io.heliograph.api.v1.DocumentServiceGrpc;
 import io.heliograph.api.v1.DocumentServiceGrpc.DocumentServiceBlockingStub;
 import io.heliograph.api.v1.Filter;
 import io.heliograph.api.v1.GetStatusResponse;
+import io.heliograph.api.v1.PreviewDeletionRequest;
+import io.heliograph.api.v1.PreviewDeletionResponse;
 import io.heliograph.api.v1.PutDocumentRequest;
 import io.heliograph.api.v1.PutDocumentResponse;
 import io.heliograph.ingestlog.Signal;
@@ -161,6 +165,124 @@ class ShardedDeletionTest {
     assertThatThrownBy(() -> Ticks.until(admin.deleteLogRecords(byLevel), shards::tick))
         .hasMessageContaining("upgrade the servers of all shards");
     assertThat(deleteRecords(OF_ORDERS).getDeletedCount()).isEqualTo(2);
+  }
+
+  private PreviewDeletionResponse preview(PreviewDeletionRequest.Builder request) {
+    return Ticks.until(admin.previewDeletion(request.build()), shards::tick);
+  }
+
+  private static PreviewDeletionRequest.Builder ofRecords(String query) {
+    return PreviewDeletionRequest.newBuilder()
+        .setLogRecords(DeleteLogRecordsRequest.newBuilder().setQuery(query));
+  }
+
+  private DeleteLogRecordsResponse delete(String query, boolean includesEscaped) {
+    var request =
+        DeleteLogRecordsRequest.newBuilder().setQuery(query).setIncludeEscaped(includesEscaped);
+    return Ticks.until(admin.deleteLogRecords(request.build()), shards::tick);
+  }
+
+  /** Sends the bodies to the shards in turn, each later than the one before. */
+  private void sendRecords(String... bodies) {
+    for (int i = 0; i < bodies.length; i++) {
+      LogRecord record =
+          LogRecord.newBuilder()
+              .setTimeUnixNano(Telemetry.START_UNIX_NANOS + i)
+              .setBody(OtlpValues.text(bodies[i]))
+              .build();
+      shards.send(
+          i % 2, Signal.LOGS, QueryFixture.TENANT, Telemetry.logs("service-" + i, List.of(record)));
+    }
+    shards.tick();
+  }
+
+  @Test
+  void wordAfterAnEscape_isReported_andDeletedOnlyOnRequest() {
+    sendRecords("smith left", "CORP\\tsmith", "failed\\nsmith", "hello Smith", "jones");
+
+    PreviewDeletionResponse preview = preview(ofRecords("smith"));
+    DeleteLogRecordsResponse deleted = delete("smith", false);
+
+    assertThat(preview.getDeleted().getExamplesList())
+        .extracting(example -> example.getService() + ": " + example.getText())
+        .containsExactly("service-3: hello Smith", "service-0: smith left");
+    assertThat(preview.getEscaped().getExamplesList())
+        .extracting(DeletionExample::getText)
+        .containsExactly("failed\\nsmith", "CORP\\tsmith");
+    assertThat(deleted.getDeletedCount()).isEqualTo(2);
+    assertThat(deleted.getEscapedCount()).isEqualTo(2);
+    assertThat(deleted.getWarningsList()).singleElement().asString().contains("include_escaped");
+
+    DeleteLogRecordsResponse rest = delete("smith", true);
+    assertThat(rest.getDeletedCount()).isEqualTo(2);
+    assertThat(rest.getWarningsList()).isEmpty();
+  }
+
+  @Test
+  void preview_countsAllRecords_andShowsTheNewestFive() {
+    sendRecords("a 0", "a 1", "a 2", "a 3", "a 4", "a 5", "a " + "😀".repeat(600));
+
+    DeletionMatches deleted = preview(ofRecords("a")).getDeleted();
+
+    assertThat(deleted.getCount()).isEqualTo(7);
+    assertThat(deleted.getExamplesList())
+        .extracting(DeletionExample::getText)
+        .containsExactly("a " + "😀".repeat(498) + "…", "a 5", "a 4", "a 3", "a 2");
+  }
+
+  @Test
+  void preview_ofSpansAndPoints_countsWhatTheDeletionRemoves() {
+    send();
+    var spans =
+        PreviewDeletionRequest.newBuilder()
+            .setSpans(DeleteSpansRequest.newBuilder().setFilter(OF_ORDERS));
+    var points =
+        PreviewDeletionRequest.newBuilder()
+            .setDataPoints(DeleteDataPointsRequest.newBuilder().setFilter(OF_ORDERS));
+
+    assertThat(preview(points).getComplete()).isTrue();
+    assertThat(preview(points).getSeriesCount())
+        .isEqualTo(2)
+        .isEqualTo(deletePoints(OF_ORDERS).getSeriesCount());
+    assertThat(preview(spans).getDeleted().getExamples(0).getService()).isEqualTo("orders");
+    assertThat(preview(spans).getDeleted().getCount())
+        .isEqualTo(2)
+        .isEqualTo(deleteSpans(OF_ORDERS).getDeletedCount());
+    assertThat(preview(points).getDeleted().getCount()).isZero();
+    assertThat(preview(spans).getDeleted().getCount()).isZero();
+  }
+
+  @Test
+  void preview_rejectsWhatTheDeletionRejects() {
+    assertThatThrownBy(() -> preview(ofRecords("*"))).hasMessageContaining("matches everything");
+    assertThatThrownBy(() -> preview(PreviewDeletionRequest.newBuilder()))
+        .hasMessageContaining("deletion: missing");
+  }
+
+  @Test
+  void preview_withoutAShard_isIncomplete() {
+    sendRecords("smith", "smith");
+    shards.stop(1);
+
+    PreviewDeletionResponse preview = preview(ofRecords("smith"));
+
+    assertThat(preview.getDeleted().getCount()).isEqualTo(1);
+    assertThat(preview.getComplete()).isFalse();
+    assertThat(preview.getWarningsList()).singleElement().asString().contains("shard 1");
+  }
+
+  @Test
+  void shardOfTheLastRelease_neitherPreviewsNorDeletesAsWritten() {
+    sendRecords("smith", "CORP\\tsmith");
+    shards.stop(1);
+    shards.startWithout(
+        1, "logs.check-deletion-rules", "logs.delete-by-rules", "logs.preview-deletion");
+
+    assertThatThrownBy(() -> preview(ofRecords("smith"))).hasMessageContaining("upgrade");
+    assertThatThrownBy(() -> delete("smith", false)).hasMessageContaining("upgrade");
+    assertThat(preview(ofRecords("/smith/")).getComplete()).isFalse();
+    assertThat(preview(ofRecords("/smith/")).getWarnings(0)).contains("shard 1", "upgrade");
+    assertThat(delete("smith", true).getDeletedCount()).isEqualTo(2);
   }
 
   private static void rejectForUpgrade() {

@@ -9,7 +9,12 @@ import io.heliograph.api.v1.DeleteLogRecordsRequest;
 import io.heliograph.api.v1.GetLogHistogramRequest;
 import io.heliograph.api.v1.ListSlowQueriesRequest;
 import io.heliograph.api.v1.LogServiceGrpc.LogServiceBlockingStub;
+import io.heliograph.api.v1.PreviewDeletionRequest;
+import io.heliograph.api.v1.PreviewDeletionResponse;
 import io.heliograph.api.v1.SlowQuery;
+import io.heliograph.ingestlog.Signal;
+import io.heliograph.testkit.otlp.OtlpValues;
+import io.opentelemetry.proto.logs.v1.LogRecord;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -119,6 +124,24 @@ class SlowQueriesTest {
                 .deleteLogRecords(DeleteLogRecordsRequest.newBuilder().setQuery("order").build()),
             fixture::tick);
 
+    assertThat(listed(QueryFixture.TENANT, 0)).isEmpty();
+  }
+
+  @Test
+  void previewThatALimitStops_isIncomplete_andItsTextIsNotListed() {
+    LogRecord record = LogRecord.newBuilder().setBody(OtlpValues.text("hunter2")).build();
+    fixture.send(Signal.LOGS, QueryFixture.TENANT, Telemetry.logs("orders", List.of(record)));
+    fixture.tick();
+    PreviewDeletionRequest.Builder request = PreviewDeletionRequest.newBuilder();
+    request.getLogRecordsBuilder().setQuery("hunter2");
+
+    fixture.nanosPerLook.set(QueryFixture.TIMEOUT.toNanos());
+    PreviewDeletionResponse preview =
+        AdminServiceGrpc.newBlockingStub(fixture.channel()).previewDeletion(request.build());
+    fixture.nanosPerLook.set(0);
+
+    assertThat(preview.getComplete()).isFalse();
+    assertThat(preview.getWarnings(0)).contains("time");
     assertThat(listed(QueryFixture.TENANT, 0)).isEmpty();
   }
 }

@@ -57,7 +57,7 @@ class GateIT {
             + "|.*/(SetCalendar|CorrectState|ImportSlos|(Update|Merge|Unmerge)Error\\w+)|.*/(Create|Update|Delete)Note|POST .*/notes|.*/notes/:"
             + "|.*/(Keep|Release)Trace"),
     ADMINISTER(
-        ".*/(PutSecret|DeleteSecret|TestReceiver|Flush|Delete(Spans|LogRecords|DataPoints)|secrets/:)"
+        ".*/(PutSecret|DeleteSecret|TestReceiver|Flush|PreviewDeletion|Delete(Spans|LogRecords|DataPoints)|secrets/:)"
             + "|(POST|PUT) /loki/.*/delete"),
     READ_ANY("/auth/token"),
     ADMINISTER_ANY(".*/((Create|Revoke)Token|ListTokens|tokens)"),

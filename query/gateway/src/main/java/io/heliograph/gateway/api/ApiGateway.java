@@ -69,7 +69,9 @@ public final class ApiGateway implements HttpService {
     if (request.method() != HttpMethod.POST) {
       return GrpcErrors.methodNotAllowed(HttpMethod.POST);
     }
-    if (name.startsWith("AdminService/Delete") && !context.queryParams().isEmpty()) {
+    boolean isDeletion =
+        name.startsWith("AdminService/Delete") || name.equals("AdminService/PreviewDeletion");
+    if (isDeletion && !context.queryParams().isEmpty()) {
       // Ignoring a start or an end in the URL would widen the deletion.
       return rejected(
           "URL parameters are not allowed; put the filter and the range in the JSON body");

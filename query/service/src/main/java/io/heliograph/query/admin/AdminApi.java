@@ -24,14 +24,11 @@ import io.heliograph.query.call.CallScope;
 import io.heliograph.query.call.CallShards;
 import io.heliograph.query.call.ResponseStream;
 import io.heliograph.query.call.Rpcs;
-import io.heliograph.query.filter.FilterTranslator;
-import io.heliograph.query.filter.FilteredItem;
 import io.heliograph.query.plan.QueryPlans;
 import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.query.usage.ShardUsage;
 import io.heliograph.query.usage.UsageReports;
 import io.heliograph.storage.budget.SearchBudget;
-import io.heliograph.storage.filter.Filter;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
@@ -112,6 +109,7 @@ public final class AdminApi implements BindableService {
         .subscription(AdminServiceGrpc.getDeleteSpansMethod(), this::deleteSpans)
         .add(AdminServiceGrpc.getDeleteLogRecordsMethod(), this::deleteLogRecords)
         .subscription(AdminServiceGrpc.getDeleteDataPointsMethod(), this::deleteDataPoints)
+        .unary(AdminServiceGrpc.getPreviewDeletionMethod(), operations.deletions::preview)
         .build();
   }
 
@@ -144,12 +142,7 @@ public final class AdminApi implements BindableService {
   private void deleteSpans(
       TenantScope scope, DeleteSpansRequest request, ResponseStream<DeleteSpansResponse> responses)
       throws InterruptedException {
-    String tenant = scope.tenant();
-    DeletionChecks.rejectEmptyParts(request.getFilter());
-    Filter filter = FilterTranslator.translate(request.getFilter(), FilteredItem.SPAN, "filter");
-    responses.send(
-        operations.deletions.spans(
-            tenant, filter, DeletionChecks.range(request.getRange()), responses));
+    responses.send(operations.deletions.spans(scope.tenant(), request, responses));
   }
 
   private void deleteLogRecords(
@@ -170,12 +163,7 @@ public final class AdminApi implements BindableService {
       DeleteDataPointsRequest request,
       ResponseStream<DeleteDataPointsResponse> responses)
       throws InterruptedException {
-    String tenant = scope.tenant();
-    DeletionChecks.rejectEmptyParts(request.getFilter());
-    Filter filter = FilterTranslator.translate(request.getFilter(), FilteredItem.SERIES, "filter");
-    DeletedSeries deleted =
-        operations.deletions.dataPoints(
-            tenant, filter, DeletionChecks.range(request.getRange()), responses);
+    DeletedSeries deleted = operations.deletions.dataPoints(scope.tenant(), request, responses);
     responses.send(
         DeleteDataPointsResponse.newBuilder()
             .setSeriesCount(deleted.count())

@@ -1,17 +1,25 @@
 package io.heliograph.query.admin;
 
+import com.google.common.collect.Iterables;
+import io.heliograph.api.v1.DeleteDataPointsRequest;
+import io.heliograph.api.v1.DeleteSpansRequest;
 import io.heliograph.api.v1.DeleteSpansResponse;
+import io.heliograph.api.v1.PreviewDeletionRequest;
+import io.heliograph.api.v1.PreviewDeletionResponse;
+import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.logindex.LogFields;
 import io.heliograph.metricstore.write.DeletedSeries;
 import io.heliograph.query.call.ApiErrors;
 import io.heliograph.query.call.Budgets;
+import io.heliograph.query.call.Call;
 import io.heliograph.query.call.ResponseStream;
+import io.heliograph.query.filter.FilterTranslator;
+import io.heliograph.query.filter.FilteredItem;
 import io.heliograph.query.records.Logs;
 import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;
-import io.heliograph.storage.search.TimeRange;
 import java.util.List;
 
 /**
@@ -23,6 +31,7 @@ public final class DeletionRequests {
   private final RecordDeletions records;
   private final SpanDeletions spans;
   private final PointDeletions points;
+  private final DeletionPreviews previews;
 
   /**
    * @param budgets for requests that take no query slot
@@ -34,19 +43,21 @@ public final class DeletionRequests {
     this.records = new RecordDeletions(shards, logs, patterns, rows, budgets);
     this.spans = new SpanDeletions(shards, derived, patterns, rows, budgets);
     this.points = new PointDeletions(shards, rows, budgets);
+    this.previews = new DeletionPreviews(shards, derived);
   }
 
-  List<ShardMethod> shardMethods() {
-    return List.of(
-        records.check, records.delete, spans.delete, points.delete, derived.exclusiveLabels);
+  Iterable<ShardMethod> shardMethods() {
+    return Iterables.concat(
+        records.shardMethods(),
+        List.of(spans.delete, points.delete, derived.exclusiveLabels),
+        List.of(previews.records, previews.spans, previews.points));
   }
 
   /** Deletes spans, and the span metrics with label values that only those spans had. */
   DeleteSpansResponse spans(
-      String tenant, Filter filter, TimeRange range, ResponseStream<?> responses)
-      throws InterruptedException {
-    check(filter);
-    return spans.delete(tenant, filter, range, responses::isCancelled);
+      String tenant, DeleteSpansRequest request, ResponseStream<?> responses) {
+    ItemSelection selected = selection(request);
+    return spans.delete(tenant, selected.filter(), selected.range(), responses::isCancelled);
   }
 
   RecordDeletions logRecords() {
@@ -54,10 +65,45 @@ public final class DeletionRequests {
   }
 
   DeletedSeries dataPoints(
-      String tenant, Filter filter, TimeRange range, ResponseStream<?> responses)
-      throws InterruptedException {
+      String tenant, DeleteDataPointsRequest request, ResponseStream<?> responses) {
+    ItemSelection selected = selection(request);
+    return points.delete(tenant, selected.filter(), selected.range(), responses::isCancelled);
+  }
+
+  /** Counts what a deletion would remove. Rejects the requests that the deletion rejects. */
+  PreviewDeletionResponse preview(Call narrowed, PreviewDeletionRequest request) {
+    // A deletion ignores the headers that narrow a query to a namespace or team.
+    Call call =
+        new Call(TenantScope.all(narrowed.tenant()), narrowed.budget(), false, narrowed.shards());
+    return switch (request.getDeletionCase()) {
+      case LOG_RECORDS -> {
+        RecordSelection selected = records.selection(call, request.getLogRecords());
+        records.checkShards(call, selected);
+        yield previews.run(call, previews.records, selected);
+      }
+      case SPANS -> previews.run(call, previews.spans, selection(request.getSpans()));
+      case DATA_POINTS -> previews.run(call, previews.points, selection(request.getDataPoints()));
+      case DELETION_NOT_SET ->
+          throw ApiErrors.invalid(
+              "deletion", "missing (expected: log_records, spans or data_points)");
+    };
+  }
+
+  private static ItemSelection selection(DeleteSpansRequest request) {
+    return new ItemSelection(
+        filter(request.getFilter(), FilteredItem.SPAN), DeletionChecks.range(request.getRange()));
+  }
+
+  private static ItemSelection selection(DeleteDataPointsRequest request) {
+    return new ItemSelection(
+        filter(request.getFilter(), FilteredItem.SERIES), DeletionChecks.range(request.getRange()));
+  }
+
+  private static Filter filter(io.heliograph.api.v1.Filter requested, FilteredItem item) {
+    DeletionChecks.rejectEmptyParts(requested);
+    Filter filter = FilterTranslator.translate(requested, item, "filter");
     check(filter);
-    return points.delete(tenant, filter, range, responses::isCancelled);
+    return filter;
   }
 
   static void check(Filter filter) {

@@ -61,7 +61,7 @@ final class ErrorPatternSeries {
    * has a warning if the search was incomplete, because such series may then remain.
    */
   CompletableFuture<DeletedSeries> delete(
-      MetricStore store, String tenant, Filter filter, TimeRange range)
+      MetricStore store, String tenant, EntryFilter filter, TimeRange range)
       throws InterruptedException {
     List<Warning> reasons = new ArrayList<>(derived.awaitStores());
     // Steps in memory are read first. In the other order, both reads could miss a step that is
@@ -74,7 +74,7 @@ final class ErrorPatternSeries {
     services.addAll(values(store, tenant, "service", points, reasons));
     patterns.addAll(values(store, tenant, SpanSeriesFilter.ERROR_PATTERN, points, reasons));
 
-    List<Filter> series = select(new EntryFilter(filter), services, patterns);
+    List<Filter> series = select(filter, services, patterns);
     List<String> warnings =
         reasons.stream().distinct().map(DerivedSeries::remains).map(Warning::text).toList();
     return series.isEmpty()

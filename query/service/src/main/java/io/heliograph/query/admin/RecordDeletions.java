@@ -2,6 +2,7 @@ package io.heliograph.query.admin;
 
 import io.heliograph.api.v1.DeleteLogRecordsRequest;
 import io.heliograph.api.v1.DeleteLogRecordsResponse;
+import io.heliograph.api.v1.PreviewDeletionResponse;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.metricstore.write.DeletedSeries;
 import io.heliograph.query.call.Budgets;
@@ -11,10 +12,13 @@ import io.heliograph.query.logql.ExactLineFilter;
 import io.heliograph.query.records.Logs;
 import io.heliograph.query.shard.LocalShard;
 import io.heliograph.query.shard.ShardCall;
+import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.deletion.DeletedRows;
 import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.filter.TextRules;
+import io.heliograph.storage.rollup.EntryFilter;
 import io.heliograph.storage.search.TimeRange;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -23,22 +27,52 @@ import java.util.stream.Stream;
 
 /**
  * Deletes log records on all shards. The request is translated to a filter once, with the keys of
- * all shards, so it matches the records that a search with its query shows. Thread-safe.
+ * all shards, as for a search with its query. Thread-safe.
  */
 final class RecordDeletions {
 
-  record Selection(Filter filter, TimeRange range) {}
+  /** Selects records by the rules {@link TextRules#V2}, which are the only ones of 6fe9f85. */
+  record Selection(Filter filter, TimeRange range) {
 
-  final ShardCall<Selection, DeletedRows> delete =
-      ShardCall.of("logs.delete", Selection.class, DeletedRows.class, this::deleteIn).mutating();
+    RecordSelection withRules() {
+      return new RecordSelection(filter, range, TextRules.V2);
+    }
+  }
+
+  /**
+   * @param escapedCount the remaining records that match only by the second reading of escapes
+   */
+  record Deleted(DeletedRows rows, long escapedCount) {}
+
+  private final ShardCall<Selection, DeletedRows> delete =
+      ShardCall.of(
+              "logs.delete",
+              Selection.class,
+              DeletedRows.class,
+              (shard, call, records) -> deleteIn(shard, call, records.withRules()))
+          .mutating();
 
   /**
    * Fails if a replica of the shard would delete different records. Releases up to 064b7a6 lack it.
    */
-  final ShardCall<Selection, Boolean> check =
+  private final ShardCall<Selection, Boolean> check =
       ShardCall.of(
               "logs.check-deletion",
               Selection.class,
+              Boolean.class,
+              (_, _, records) -> checkReplicas(records.withRules()))
+          .light();
+
+  /** Other rules need their own methods, because an older shard would ignore a new field. */
+  private final ShardCall<RecordSelection, Deleted> deleteByRules =
+      ShardCall.of(
+              "logs.delete-by-rules", RecordSelection.class, Deleted.class, this::deleteAndCount)
+          .mutating();
+
+  private final ShardCall<RecordSelection, Boolean> checkRules =
+      ShardCall.of(
+              "logs.check-deletion-rules",
+              RecordSelection.class,
               Boolean.class,
               (_, _, records) -> checkReplicas(records))
           .light();
@@ -58,20 +92,51 @@ final class RecordDeletions {
     this.budgets = budgets;
   }
 
-  private boolean checkReplicas(Selection records) {
-    rows.checkLogFilter(records.filter);
+  List<ShardMethod> shardMethods() {
+    return List.of(check, delete, checkRules, deleteByRules);
+  }
+
+  private boolean checkReplicas(RecordSelection records) {
+    rows.checkLogFilter(records.filter(), records.rules());
     return true;
   }
 
-  private DeletedRows deleteIn(LocalShard shard, Call call, Selection records)
+  /** A user who deletes a secret must learn that a search still finds it. */
+  private Deleted deleteAndCount(LocalShard shard, Call call, RecordSelection records)
       throws InterruptedException {
-    rows.checkLogFilter(records.filter);
+    DeletedRows deleted = deleteIn(shard, call, records);
+    if (!records.sparesEscaped()) {
+      return new Deleted(deleted, 0);
+    }
+    // The deletion may have used up the time of the call's budget.
+    try (SearchBudget budget = budgets.begin(call.budget()::isAbandoned)) {
+      PreviewDeletionResponse left =
+          DeletionPreviews.recordsIn(shard, new Call(call.scope(), budget), records);
+      Stream<String> uncounted =
+          left.getWarningsList().stream()
+              .map(reason ->
+                  "records that match only after an escape may remain uncounted: " + reason);
+      return new Deleted(
+          new DeletedRows(
+              deleted.count(), Stream.concat(deleted.unread().stream(), uncounted).toList()),
+          left.getEscaped().getCount());
+    }
+  }
+
+  private DeletedRows deleteIn(LocalShard shard, Call call, RecordSelection records)
+      throws InterruptedException {
+    Filter filter = records.filter();
+    rows.checkLogFilter(filter, records.rules());
     CompletableFuture<DeletedSeries> series =
-        patterns.delete(shard.metrics(), call.tenant(), records.filter, records.range);
+        patterns.delete(
+            shard.metrics(),
+            call.tenant(),
+            new EntryFilter(filter, records.rules()),
+            records.range());
     BooleanSupplier isCancelled = call.budget()::isAbandoned;
     DeletedRows deleted =
         PendingDeletion.await(
-            rows.logRecords(call.tenant(), records.filter, records.range), isCancelled);
+            rows.logRecords(call.tenant(), filter, records.range(), records.rules()), isCancelled);
     List<String> ofSeries = PendingDeletion.await(series, isCancelled).unread();
     return new DeletedRows(
         deleted.count(), Stream.concat(deleted.unread().stream(), ofSeries.stream()).toList());
@@ -90,30 +155,66 @@ final class RecordDeletions {
    * filter.
    */
   DeleteLogRecordsResponse delete(Call call, DeleteLogRecordsRequest request) {
-    Call allShardsCall =
-        call.shards().policy().needsAll() ? call : new Call(call.scope(), call.budget());
-    Selection records = selection(allShardsCall, request);
+    Call allShardsCall = needingAllShards(call);
+    RecordSelection records = selection(allShardsCall, request);
     shards.requireReady();
-    if (shards.allIfKnown(allShardsCall, check, records).isEmpty()) {
-      TextDeletions.check(records.filter, List.of("the servers of all shards"));
-    }
+    checkShards(allShardsCall, records);
     DeleteLogRecordsResponse.Builder response = DeleteLogRecordsResponse.newBuilder();
-    for (DeletedRows deleted : shards.all(allShardsCall, delete, records).values()) {
+    for (Deleted deleted : deleteOnShards(allShardsCall, records)) {
       response
-          .setDeletedCount(response.getDeletedCount() + deleted.count())
-          .addAllWarnings(deleted.unread());
+          .setDeletedCount(response.getDeletedCount() + deleted.rows.count())
+          .setEscapedCount(response.getEscapedCount() + deleted.escapedCount)
+          .addAllWarnings(deleted.rows.unread());
+    }
+    if (response.getEscapedCount() > 0) {
+      response.addWarnings(
+          "log records remain that match only after an escape, such as \\n or #012: "
+              + response.getEscapedCount()
+              + "; preview them, and set include_escaped (--include-escaped) to delete them too");
     }
     return response.addAllUnsearchedPlaces(UnsearchedPlaces.ALL).build();
   }
 
-  private Selection selection(Call call, DeleteLogRecordsRequest request) {
+  private List<Deleted> deleteOnShards(Call call, RecordSelection records) {
+    if (records.rules() != TextRules.V2) {
+      return shards.all(call, deleteByRules, records).values();
+    }
+    return shards
+        .all(call, delete, new Selection(records.filter(), records.range()))
+        .values()
+        .stream()
+        .map(deleted -> new Deleted(deleted, 0))
+        .toList();
+  }
+
+  /** Fails if a server would delete other records than this one. */
+  void checkShards(Call call, RecordSelection records) {
+    List<String> older = List.of("the servers of all shards");
+    if (shards
+        .allIfKnown(call, check, new Selection(records.filter(), records.range()))
+        .isEmpty()) {
+      TextDeletions.check(records.filter(), older);
+    }
+    if (records.rules() != TextRules.V2 && shards.allIfKnown(call, checkRules, records).isEmpty()) {
+      TextDeletions.check(records.rules(), older);
+    }
+  }
+
+  private static Call needingAllShards(Call call) {
+    return call.shards().policy().needsAll() ? call : new Call(call.scope(), call.budget());
+  }
+
+  RecordSelection selection(Call call, DeleteLogRecordsRequest request) {
     TimeRange range = DeletionChecks.range(request.getRange());
     DeletionChecks.rejectEmptyParts(request.getFilter());
     Filter filter = LogFilters.of(request.getFilter(), request.getQuery(), logs.seenKeys(call));
     if (!request.getLogql().isEmpty()) {
-      filter = Filter.and(filter, ExactLineFilter.of(logs, call, request.getLogql(), range));
+      filter =
+          Filter.and(
+              filter, ExactLineFilter.of(logs, needingAllShards(call), request.getLogql(), range));
     }
     DeletionRequests.check(filter);
-    return new Selection(filter, range);
+    return new RecordSelection(
+        filter, range, TextDeletions.rules(filter, request.getIncludeEscaped()));
   }
 }

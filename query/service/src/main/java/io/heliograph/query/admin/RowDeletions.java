@@ -3,6 +3,7 @@ package io.heliograph.query.admin;
 import io.heliograph.metricstore.write.DeletedSeries;
 import io.heliograph.storage.engine.deletion.DeletedRows;
 import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.filter.TextRules;
 import io.heliograph.storage.search.TimeRange;
 import java.util.concurrent.CompletableFuture;
 
@@ -28,7 +29,8 @@ public interface RowDeletions {
    *
    * @param range applies to the timestamp that records are sorted by
    */
-  CompletableFuture<DeletedRows> logRecords(String tenant, Filter filter, TimeRange range);
+  CompletableFuture<DeletedRows> logRecords(
+      String tenant, Filter filter, TimeRange range, TextRules rules);
 
   /** Deletes the data points within a range of the series that match. */
   CompletableFuture<DeletedSeries> dataPoints(String tenant, Filter filter, TimeRange range);
@@ -37,5 +39,5 @@ public interface RowDeletions {
    * Throws a status if log records cannot be deleted by this filter now. Call it before deleting
    * derived data.
    */
-  default void checkLogFilter(Filter filter) {}
+  default void checkLogFilter(Filter filter, TextRules rules) {}
 }

@@ -7,6 +7,7 @@ import io.grpc.StatusRuntimeException;
 import io.heliograph.api.v1.DeleteLogRecordsRequest;
 import io.heliograph.api.v1.GetQueryPlanRequest;
 import io.heliograph.api.v1.PlanStep;
+import io.heliograph.api.v1.PreviewDeletionRequest;
 import io.heliograph.api.v1.SlowQuery;
 import io.heliograph.base.file.StorageException;
 import io.heliograph.base.tenant.TenantScope;
@@ -93,8 +94,9 @@ public final class SlowQueries implements CompletedCall.Listener {
   }
 
   private boolean isRecorded(CompletedCall call) {
-    // A deletion has the deleted text. Other deletions take no query slot, and do not get here.
+    // These requests have the text to erase. Other deletions take no slot, and do not get here.
     return !(call.request() instanceof DeleteLogRecordsRequest)
+        && !(call.request() instanceof PreviewDeletionRequest)
         && (call.cost().nanos() >= threshold.toNanos() || !call.exceeded().isEmpty());
   }
 

@@ -13,6 +13,7 @@ import io.heliograph.query.shard.Shards;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.deletion.DeletedRows;
 import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.rollup.EntryFilter;
 import io.heliograph.storage.search.TimeRange;
 import java.util.List;
 import java.util.Optional;
@@ -98,7 +99,11 @@ final class SpanDeletions {
             .map(ofSeries -> rows.dataPoints(call.tenant(), ofSeries, points))
             .orElseGet(() -> CompletableFuture.completedFuture(new DeletedSeries(0, List.of())))
             .thenCombine(
-                patterns.delete(shard.metrics(), call.tenant(), request.spans(), request.range()),
+                patterns.delete(
+                    shard.metrics(),
+                    call.tenant(),
+                    new EntryFilter(request.spans()),
+                    request.range()),
                 DeletedSeries::plus);
     BooleanSupplier isCancelled = call.budget()::isAbandoned;
     DeletedRows spans =

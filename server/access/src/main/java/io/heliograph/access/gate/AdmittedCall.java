@@ -58,7 +58,9 @@ final class AdmittedCall<ReqT, RespT> extends SimpleForwardingServerCall<ReqT, R
     super(call);
     this.name = String.valueOf(call.getMethodDescriptor().getBareMethodName());
     this.kind =
-        requirement.permission() == Permission.READ || name.startsWith("List")
+        requirement.permission() == Permission.READ
+                || name.startsWith("List")
+                || name.equals("PreviewDeletion")
             ? AuditEvent.Kind.QUERY
             : AuditEvent.Kind.CHANGE;
     this.admitted = admitted;

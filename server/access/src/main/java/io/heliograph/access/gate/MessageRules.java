@@ -19,6 +19,7 @@ import io.heliograph.api.v1.ListDocumentVersionsRequest;
 import io.heliograph.api.v1.ListDocumentsRequest;
 import io.heliograph.api.v1.ListDocumentsResponse;
 import io.heliograph.api.v1.ListLimitsResponse;
+import io.heliograph.api.v1.PreviewDeletionRequest;
 import io.heliograph.api.v1.PutDocumentRequest;
 import io.heliograph.api.v1.PutSecretRequest;
 import io.heliograph.api.v1.RevokeTokenRequest;
@@ -99,7 +100,10 @@ final class MessageRules {
           case PutDocumentRequest put -> put.toBuilder().clearJson().build();
           case CheckDocumentRequest check -> check.toBuilder().clearJson().build();
           case TestReceiverRequest test -> test.toBuilder().clearUnsaved().build();
-          case DeleteSpansRequest _, DeleteLogRecordsRequest _, DeleteDataPointsRequest _ ->
+          case DeleteSpansRequest _,
+              DeleteLogRecordsRequest _,
+              DeleteDataPointsRequest _,
+              PreviewDeletionRequest _ ->
               DeletionAudit.masked((Message) request);
           case RevokeTokenRequest revoke when revoke.getId().length() > TOKEN_ID_LENGTH -> "";
           default -> request;

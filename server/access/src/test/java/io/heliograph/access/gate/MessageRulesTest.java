@@ -22,6 +22,7 @@ import io.heliograph.api.v1.ListDocumentVersionsRequest;
 import io.heliograph.api.v1.ListDocumentsRequest;
 import io.heliograph.api.v1.ListDocumentsResponse;
 import io.heliograph.api.v1.ListLimitsResponse;
+import io.heliograph.api.v1.PreviewDeletionRequest;
 import io.heliograph.api.v1.PutDocumentRequest;
 import io.heliograph.api.v1.PutSecretRequest;
 import io.heliograph.api.v1.RevokeTokenRequest;
@@ -173,6 +174,11 @@ class MessageRulesTest {
                 .replace("bytes_value", "string_value")
                 .replace("abc", "sha256:ba78")
                 .replace("int_value: 1", "string_value: \"sha256:6b86\""));
+    assertThat(
+            audited(
+                TextFormat.parse("log_records { query: 'abc' }", PreviewDeletionRequest.class)
+                    .toBuilder()))
+        .isEqualTo("log_records { query: \"sha256:ba78\" }");
   }
 
   @ParameterizedTest

@@ -15,6 +15,7 @@ import io.heliograph.query.admin.RowDeletions;
 import io.heliograph.query.admin.TextDeletions;
 import io.heliograph.storage.engine.deletion.DeletedRows;
 import io.heliograph.storage.filter.Filter;
+import io.heliograph.storage.filter.TextRules;
 import io.heliograph.storage.search.TimeRange;
 import java.io.IOException;
 import java.time.InstantSource;
@@ -57,9 +58,11 @@ public final class LoggedChanges implements RowDeletions {
   }
 
   @Override
-  public CompletableFuture<DeletedRows> logRecords(String tenant, Filter filter, TimeRange range) {
-
-    return delete(tenant, deletion(Signal.LOGS, filter, range), logRecords);
+  public CompletableFuture<DeletedRows> logRecords(
+      String tenant, Filter filter, TimeRange range, TextRules rules) {
+    RowDeletion deletion =
+        new RowDeletion(Signal.LOGS, filter, range.startUnixNanos(), range.endUnixNanos(), rules);
+    return delete(tenant, deletion, logRecords);
   }
 
   @Override
@@ -69,8 +72,9 @@ public final class LoggedChanges implements RowDeletions {
   }
 
   @Override
-  public void checkLogFilter(Filter filter) {
+  public void checkLogFilter(Filter filter, TextRules rules) {
     TextDeletions.check(filter, serversWithout.apply(Capability.ESCAPED_WORDS));
+    TextDeletions.check(rules, serversWithout.apply(Capability.EXACT_DELETIONS));
   }
 
   private static RowDeletion deletion(Signal signal, Filter filter, TimeRange range) {
@@ -88,7 +92,7 @@ public final class LoggedChanges implements RowDeletions {
             FrameKind.DELETION,
             tenant,
             UnixNanos.of(clock.instant()),
-            RowDeletion.FORMAT,
+            deletion.formatVersion(),
             payload,
             0,
             payload.length,

@@ -24,6 +24,7 @@ public final class RecordedResponses {
   /** Fields that a server of the release does not return, or returns with fewer attribute keys. */
   private static final Set<String> ADDED_FIELDS =
       Set.of(
+          "escaped_count",
           "percentile_error",
           "text_query",
           "omitted_note_count",

@@ -8,6 +8,9 @@ enum Invariant {
   STORED_ONCE,
   /** Deleted text appears in no response, and a revoked credential never works again. */
   STAYS_DELETED,
+  /** A preview counts what the following deletion removes, or says that it is incomplete. */
+  PREVIEW_EXACT,
+
   /** Data that was lost or may have returned is reported, with its range. */
   LOSS_REPORTED,
   /** Only one cluster writes to an archive. */

@@ -40,12 +40,36 @@ final class RemovalOperations {
       String secret = batch.secret();
       String query = batch.number() % 2 == 0 ? secret : '"' + batch.phrase() + '"';
       return Stream.of(
-              client.call("AdminService/DeleteLogRecords", "query: '%s'", query),
-              client.call(
-                  "AdminService/DeleteSpans", "%s", containing("exception.message", secret)),
-              client.call("AdminService/DeleteDataPoints", "%s", containing("password", secret)))
+              delete(client, "LogRecords", "log_records", "query: '%s'".formatted(query)),
+              delete(client, "Spans", "spans", containing("exception.message", secret)),
+              delete(client, "DataPoints", "data_points", containing("password", secret)))
           .flatMap(response -> Client.warnings(response).stream())
           .toList();
+    }
+
+    private static JsonNode delete(Client client, String items, String field, String request) {
+      JsonNode preview = client.call("AdminService/PreviewDeletion", "%s {%s}", field, request);
+      JsonNode deleted = client.call("AdminService/Delete" + items, "%s", request);
+      boolean isSeries = field.equals("data_points");
+      long expected = preview.at(isSeries ? "/seriesCount" : "/deleted/count").asLong();
+      long actual = deleted.path(isSeries ? "seriesCount" : "deletedCount").asLong();
+      Invariant.PREVIEW_EXACT.require(
+          preview.path("complete").asBoolean() ? expected == actual : expected <= actual,
+          "preview: %s, deletion: %s",
+          preview,
+          deleted);
+      return deleted;
+    }
+
+    /** Only previews the deletions. The checks after the step find any item that this removes. */
+    private static void preview(Client client, Batch batch) {
+      for (String request :
+          List.of(
+              "log_records {query: '%s'}".formatted(batch.secret()),
+              "spans {%s}".formatted(containing("exception.message", batch.secret())),
+              "data_points {%s}".formatted(containing("password", batch.secret())))) {
+        var _ = client.call("AdminService/PreviewDeletion", "%s", request);
+      }
     }
 
     private static String containing(String attribute, String text) {
@@ -54,17 +78,23 @@ final class RemovalOperations {
     }
   }
 
-  /** Deletes a batch's secret in the tenant that has not sent it, which must remove nothing. */
+  /**
+   * Previews the deletion of a batch's secret, and runs it in the tenant that has not sent it.
+   * Neither may remove anything.
+   */
   record DeleteElsewhere(int batch) implements Operation {
     @Override
     public void apply(World world) {
       world
           .model
           .item(batch, Signal.LOGS)
-          .filter(item -> !item.tenant().equals(world.tenant) && world.bucket.isAvailable())
+          .filter(_ -> world.bucket.isAvailable())
           .ifPresent(item -> {
-            var _ = Delete.delete(world.client(world.tenant), item.batch);
-            world.model.deduplicatedSince = world.now();
+            Delete.preview(world.client(item.tenant()), item.batch);
+            if (!item.tenant().equals(world.tenant)) {
+              var _ = Delete.delete(world.client(world.tenant), item.batch);
+              world.model.deduplicatedSince = world.now();
+            }
           });
     }
   }

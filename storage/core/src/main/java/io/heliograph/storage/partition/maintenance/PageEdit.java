@@ -40,7 +40,7 @@ public interface PageEdit {
   /**
    * The rows to be deleted.
    *
-   * @param budget an unlimited budget
+   * @param budget unlimited, except in a preview
    */
   RowSet deleted(PageReader page, SearchBudget budget);
 

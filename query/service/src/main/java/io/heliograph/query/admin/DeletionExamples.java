@@ -1,0 +1,104 @@
+package io.heliograph.query.admin;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
+
+import io.heliograph.api.v1.DeletionExample;
+import io.heliograph.logindex.record.RecordPage;
+import io.heliograph.metricstore.series.OtlpBytes;
+import io.heliograph.metricstore.series.Series;
+import io.heliograph.metricstore.series.SeriesParts;
+import io.heliograph.storage.origin.OriginEncoder;
+import io.heliograph.storage.page.Bytes;
+import io.heliograph.storage.page.RowSet;
+import io.heliograph.tracestore.page.SpanPage;
+import io.heliograph.wire.AnyValueView;
+import io.heliograph.wire.ArrayView;
+import io.heliograph.wire.AttributesView;
+import io.heliograph.wire.Slice;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+
+/** Describes items in one line. It reads raw OTLP, because stored strings can be invalid UTF-8. */
+final class DeletionExamples {
+
+  private static final int TEXT_LENGTH_MAX = 500;
+
+  private DeletionExamples() {}
+
+  /** Describes the rows of a page. Confined to one thread. */
+  static IntFunction<DeletionExample> of(RecordPage page) {
+    OriginEncoder origins = page.origins();
+    return row -> {
+      Bytes body = page.body(row);
+      return example(
+          page.orderTimes().at(row),
+          service(SeriesParts.resource(origins.resource(page.resourceRow(row)))),
+          text(new AnyValueView().wrap(body.unsafeArray(), 0, body.length())));
+    };
+  }
+
+  static DeletionExample of(SpanPage page, int row) {
+    RowSet traces = RowSet.all(page.traces().count());
+    int trace = traces.where(each -> page.traces().rows(each).to() > row).next(0);
+    return example(
+        page.starts().at(row),
+        page.services().at((int) page.resources().at(row)).utf8(),
+        page.names().at(row).utf8() + " in trace " + page.traces().id(trace));
+  }
+
+  static DeletionExample of(Series series, long unixNanos) {
+    String labels =
+        text(attributes(series.attributes())) + " of " + text(attributes(series.resource()));
+    return example(unixNanos, service(series.resource()), series.metric().name() + labels);
+  }
+
+  private static String service(OtlpBytes resource) {
+    AttributesView attributes = attributes(resource);
+    int index = attributes.indexOf("service.name".getBytes(UTF_8));
+    return index < 0 ? "" : text(attributes.at(index).value());
+  }
+
+  /** A Resource has its attributes in the same field as a KeyValueList. */
+  private static AttributesView attributes(OtlpBytes message) {
+    return new AttributesView().wrapValues(new Slice().wrap(message.array(), 0, message.length()));
+  }
+
+  private static DeletionExample example(long unixNanos, String service, String text) {
+    return DeletionExample.newBuilder()
+        .setTimeUnixNano(unixNanos)
+        .setService(cut(service))
+        .setText(cut(text))
+        .build();
+  }
+
+  private static String cut(String text) {
+    return text.codePointCount(0, text.length()) <= TEXT_LENGTH_MAX
+        ? text
+        : text.substring(0, text.offsetByCodePoints(0, TEXT_LENGTH_MAX)) + "…";
+  }
+
+  private static String text(AnyValueView value) {
+    return switch (value.type()) {
+      case STRING, BYTES -> value.content().utf8();
+      case BOOL -> Boolean.toString(value.boolValue());
+      case INT -> Long.toString(value.intValue());
+      case DOUBLE -> Double.toString(value.doubleValue());
+      case KVLIST -> text(value.kvlist());
+      case ARRAY -> text(value.array());
+      case EMPTY, STRING_INDEX -> "";
+    };
+  }
+
+  private static String text(ArrayView array) {
+    return IntStream.range(0, array.size())
+        .mapToObj(i -> text(array.at(i)))
+        .collect(joining(", ", "[", "]"));
+  }
+
+  private static String text(AttributesView map) {
+    return IntStream.range(0, map.size())
+        .mapToObj(i -> map.at(i).key().utf8() + "=" + text(map.at(i).value()))
+        .collect(joining(", ", "{", "}"));
+  }
+}
