@@ -10,8 +10,8 @@ program_of() {
     verify) program=server:io.heliograph.server.Verify ;;
     restore) program=server:io.heliograph.server.Restore ;;
     load) program=demo:io.heliograph.demo.Demo ;;
-    analyze | apply | backtest | calendar | changes | clocks | compare | complete | completion | correlate | dependencies | detection | \
-      documents | errors | explain | export | hosts | import | incidents | latency | limits | logs | mcp | metrics | patterns | pods | plan | retention | \
+    analyze | apply | backtest | calendar | changes | clocks | compare | complete | completion | correlate | delete | dependencies | \
+      detection | documents | errors | explain | export | hosts | import | incidents | latency | limits | logs | mcp | metrics | patterns | pods | plan | retention | \
       rules | secrets | servers | services | shards | slos | slow-queries | teams | tokens | trace | traces | usage | whoami)
       program=cli:io.heliograph.cli.HeliographCli
       subcommand=$1

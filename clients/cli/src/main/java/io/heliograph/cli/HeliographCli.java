@@ -7,6 +7,7 @@ import io.heliograph.cli.apply.ExportDocumentsCommand;
 import io.heliograph.cli.backtest.BacktestCommand;
 import io.heliograph.cli.completion.CompleteCommand;
 import io.heliograph.cli.completion.CompletionCommand;
+import io.heliograph.cli.deletion.DeleteCommand;
 import io.heliograph.cli.document.DocumentsCommand;
 import io.heliograph.cli.document.SecretsCommand;
 import io.heliograph.cli.document.TeamsCommand;
@@ -93,6 +94,7 @@ public final class HeliographCli {
                       .addSubcommand(new ExportDocumentsCommand(environment)))
           .put("apply", ApplyCommand::new)
           .put("retention", RetentionCommand::of)
+          .put("delete", DeleteCommand::of)
           .put("secrets", SecretsCommand::new)
           .put("teams", TeamsCommand::of)
           .put("tokens", TokensCommand::of)

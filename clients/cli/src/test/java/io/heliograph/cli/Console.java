@@ -42,6 +42,18 @@ public final class Console implements AutoCloseable {
         arguments);
   }
 
+  /** Runs a command whose user answers its questions. */
+  public int runAnswering(Environment.Prompt user, String... arguments) {
+    return run(
+        new Environment(
+            Terminal.NONE,
+            () -> NOW,
+            this::variable,
+            (_, options, _) -> api.client(options),
+            Optional.of(user)),
+        arguments);
+  }
+
   /** Runs a command with a real network connection. */
   public int runAlone(String... arguments) {
     return run(

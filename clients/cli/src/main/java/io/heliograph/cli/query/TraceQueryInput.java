@@ -1,5 +1,6 @@
 package io.heliograph.cli.query;
 
+import com.google.common.primitives.Longs;
 import io.heliograph.api.v1.Comparison;
 import io.heliograph.api.v1.Condition;
 import io.heliograph.api.v1.Filter;
@@ -50,7 +51,7 @@ public final class TraceQueryInput {
   private static Filter filter(String word) {
     int equals = word.indexOf('=');
     if (equals > 0) {
-      return equal(word.substring(0, equals), word.substring(equals + 1));
+      return equal(word.substring(0, equals), word.substring(equals + 1), INTRINSICS);
     }
     AnyValue part = text("(?i).*" + Pattern.quote(word) + ".*");
     return anyOf(
@@ -68,13 +69,24 @@ public final class TraceQueryInput {
         Condition.newBuilder().setAttribute(key), Comparison.COMPARISON_MATCHES, pattern);
   }
 
-  private static Filter equal(String key, String value) {
-    if (INTRINSICS.contains(key)) {
+  /**
+   * Matches the items whose field or attribute has a value.
+   *
+   * @param intrinsics the keys that name a built-in field
+   */
+  public static Filter equal(String key, String value, Set<String> intrinsics) {
+    if (intrinsics.contains(key)) {
       return field(key, Comparison.COMPARISON_EQUAL, text(value));
     }
     // Comparisons are typed but arguments are strings, so match every plausible type.
     if (NUMBER.matcher(value).matches()) {
       AnyValue number = AnyValue.newBuilder().setDoubleValue(Double.parseDouble(value)).build();
+      return anyOf(List.of(attribute(key, text(value)), attribute(key, number)));
+    }
+    Long id = Longs.tryParse(value);
+    if (id != null) {
+      // A double cannot hold this many digits.
+      AnyValue number = AnyValue.newBuilder().setIntValue(id).build();
       return anyOf(List.of(attribute(key, text(value)), attribute(key, number)));
     }
     if (value.equals("true") || value.equals("false")) {
