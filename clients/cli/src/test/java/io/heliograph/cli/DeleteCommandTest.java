@@ -112,6 +112,15 @@ class DeleteCommandTest {
   }
 
   @Test
+  void logql_waitsForTheIndex() throws InterruptedException {
+    console.run("delete", "logs", "{user=\"a\"}", "--dry-run");
+
+    assertThat(((PreviewDeletionRequest) console.api.takeRequest()).getLogRecords().getLogql())
+        .isNotEmpty();
+    assertThat(console.api.takeHeader("x-heliograph-consistency")).isEqualTo("strong");
+  }
+
+  @Test
   void serverWithoutPreviews_deletesNothing() {
     console.api.forget(AdminServiceGrpc.getPreviewDeletionMethod());
 

@@ -52,7 +52,9 @@ abstract class ConfirmedDeletion extends ServerCommand {
   public final Integer call() {
     // Built once, so that a relative time does not move while the user reads the preview.
     PreviewDeletionRequest request = request(range.range());
-    try (HeliographClient client = server.connect()) {
+    // LogQL labels are looked up in the index, which must have those of all acknowledged records.
+    boolean isLogql = !request.getLogRecords().getLogql().isEmpty();
+    try (HeliographClient client = isLogql ? server.connectStrongly() : server.connect()) {
       PreviewDeletionResponse preview = client.previewDeletion(request);
       output.print(List.of(preview), page -> show(preview, page));
       preview.getWarningsList().forEach(output.notices()::print);
