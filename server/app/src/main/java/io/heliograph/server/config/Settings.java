@@ -38,6 +38,19 @@ public final class Settings {
           ConfigKey.CLUSTER_SHARD_POINT_DELAY,
           ConfigKey.QUERY_ESTIMATE_AFTER);
 
+  /** The limits above which stored data is deleted. */
+  private static final Set<ConfigKey> STORE_SIZES =
+      Set.of(
+          ConfigKey.TRACES_MAX_SIZE,
+          ConfigKey.TRACES_TENANT_MAX_SIZE,
+          ConfigKey.LOGS_MAX_SIZE,
+          ConfigKey.LOGS_TENANT_MAX_SIZE,
+          ConfigKey.METRICS_MAX_SIZE,
+          ConfigKey.METRICS_TENANT_MAX_SIZE);
+
+  /** The smallest partition. A lower limit without a unit cannot have been meant as bytes. */
+  private static final long UNITLESS_STORE_BYTES_MIN = 1 << 20;
+
   private static final Pattern ADDRESS =
       Pattern.compile("(\\[[0-9A-Fa-f:.]+]|[^:\\s]+):(\\d{1,5})");
   private static final Pattern PAIR = Pattern.compile("([^=\\s\\h]+)\\h*=\\h*(.+)");
@@ -204,7 +217,15 @@ public final class Settings {
   }
 
   private long sizeBytes(ConfigKey key, String text) {
-    return Quantities.sizeBytes(TextFiles.strip(text)).orElseThrow(() -> invalidValue(key));
+    String size = TextFiles.strip(text);
+    long bytes = Quantities.sizeBytes(size).orElseThrow(() -> invalidValue(key));
+    boolean hasUnit = Character.isLetter(size.charAt(size.length() - 1));
+    if (!hasUnit && bytes < UNITLESS_STORE_BYTES_MIN && STORE_SIZES.contains(key)) {
+      throw new ConfigException(
+          "%s: '%s' from %s has no unit, and a limit of %d bytes would delete all data (expected: a size with a unit, such as %dGiB)"
+              .formatted(key.key(), size, value(key).origin(), bytes, bytes));
+    }
+    return bytes;
   }
 
   public Duration duration(ConfigKey key) {
@@ -272,6 +293,14 @@ public final class Settings {
   public boolean enabled(ConfigKey key) {
     return BooleanValues.parse(TextFiles.strip(value(key).text()))
         .orElseThrow(() -> invalidValue(key));
+  }
+
+  /** The names of the settings whose values are written differently in the others. */
+  public List<String> differences(Settings others) {
+    return values.keySet().stream()
+        .filter(key -> !value(key).text().equals(others.value(key).text()))
+        .map(ConfigKey::key)
+        .toList();
   }
 
   private SettingValue value(ConfigKey key) {

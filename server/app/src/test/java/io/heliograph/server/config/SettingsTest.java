@@ -237,6 +237,40 @@ class SettingsTest {
         .hasMessageContaining("(expected: " + configKey.kind().expected() + ")");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "traces.max-size, 100",
+    "logs.max-size, 1048575",
+    "metrics.max-size, 1e3",
+    "traces.tenant-max-size, *=1_000",
+    "logs.tenant-max-size, 'a=5GB,b=5'",
+    "metrics.tenant-max-size, a=500"
+  })
+  void small_store_size_needs_a_unit(String key, String value, @TempDir Path folder)
+      throws IOException {
+    String variable = ConfigKey.named(key).orElseThrow().environmentVariable();
+    Path file = Files.writeString(folder.resolve("a.yaml"), key + ": '" + value + "'");
+
+    assertThatThrownBy(() -> commandLine(key, value)).hasMessageContainingAll(key, "has no unit");
+    assertThatThrownBy(() -> Settings.resolve(Optional.empty(), Map.of(variable, value), Map.of()))
+        .hasMessageContainingAll(variable, "has no unit");
+    assertThatThrownBy(() -> Settings.resolve(Optional.of(file), Map.of(), Map.of()))
+        .hasMessageContainingAll("line 1", "has no unit");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "logs.max-size, 100B, 100",
+    "logs.max-size, 100 b, 100",
+    "logs.max-size, 1048576, 1048576",
+    "otlp.max-request-size, 100, 100",
+    "query.column-cache-size, 0, 0"
+  })
+  void other_sizes_in_bytes_are_accepted(String key, String value, long bytes) {
+    assertThat(commandLine(key, value).sizeBytes(ConfigKey.named(key).orElseThrow()))
+        .isEqualTo(bytes);
+  }
+
   @Test
   void bad_value_in_the_environment_names_the_variable() {
     assertThatThrownBy(() ->
