@@ -33,6 +33,8 @@ public enum Remedy {
   CHECK_FRONT_SERVERS(
       "check that the shard is added, and that the front servers run this version and report no problem"),
   RAISE_SIZE_LIMIT("raise it, or shorten the rules"),
+  RESTORE_LIMIT(
+      "to keep the data, correct the setting and restart before then; to delete it now, start once with retention-delay=1s"),
 
   // Backup
   CHECK_OBJECT_STORE("check the object store, its credentials and the server's log"),
@@ -75,6 +77,8 @@ public enum Remedy {
   // Disk and keys
   CHECK_DISK("check the disk; the server retries by itself"),
   FREE_DISK("free up space, or lower a store's max-size or retention"),
+  RENEW_CERTIFICATE(
+      "put a renewed certificate in that file, or remove a CA that is no longer used; only the files for Kafka need a restart"),
   RESTORE_KEY("put back the key, or delete the secrets and store them again");
 
   private final String text;

@@ -1,7 +1,6 @@
 package io.heliograph.metricstore.state;
 
 import static java.util.Objects.requireNonNull;
-import static java.util.Objects.requireNonNullElse;
 
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.metricstore.compaction.Windows;
@@ -14,6 +13,7 @@ import io.heliograph.storage.Retention;
 import io.heliograph.storage.RetentionGuard;
 import io.heliograph.storage.lifetime.DropReason;
 import io.heliograph.storage.lifetime.Lifetime;
+import io.heliograph.storage.lifetime.LoweredLimits;
 import io.heliograph.storage.lifetime.SizeLimits;
 import io.heliograph.storage.lifetime.StoredUnit;
 import java.io.IOException;
@@ -41,6 +41,7 @@ final class ExpiredBlocks {
   private final Retention retention;
   private final RetentionGuard guard;
   private final SizeLimits<OpenBlock> sizeLimits;
+  private final LoweredLimits lowered;
 
   /** By tenant, the point time up to which the next run drops blocks. */
   private final Map<String, Long> cutoffs = new ConcurrentHashMap<>();
@@ -50,6 +51,12 @@ final class ExpiredBlocks {
     this.catalog = catalog;
     this.retention = retention;
     this.sizeLimits = new SizeLimits<>(guard, (_, _) -> false);
+    List<StoredUnit<OpenBlock>> units = new ArrayList<>();
+    for (Tenant tenant : catalog.tenants()) {
+      tenant.view().blocks().forEach(block -> units.add(unit(tenant, block)));
+    }
+    String signal = Signal.METRICS.label();
+    this.lowered = new LoweredLimits(guard, signal, signal, retention, units);
   }
 
   /**
@@ -72,7 +79,10 @@ final class ExpiredBlocks {
   private Lifetime lifetime() {
     RetentionState state = catalog.log().retention();
     return new Lifetime(
-        Signal.METRICS.label(), retention, guard.rules(), tenant -> state.of(tenant).extension());
+        Signal.METRICS.label(),
+        lowered.enforced(),
+        guard.rules(),
+        tenant -> state.of(tenant).extension());
   }
 
   private Predicate<BlockEntry> isOld(long logUnixNanos) {
@@ -134,7 +144,8 @@ final class ExpiredBlocks {
     Map<String, Long> due = new HashMap<>();
     List<StoredUnit<OpenBlock>> units = new ArrayList<>();
     for (Tenant tenant : catalog.tenants()) {
-      long cutoff = requireNonNullElse(cutoffs.remove(tenant.name()), Long.MIN_VALUE);
+      Long sent = cutoffs.remove(tenant.name());
+      long cutoff = sent == null || lowered.delaysSizeOf(tenant.name()) ? Long.MIN_VALUE : sent;
       due.put(tenant.name(), cutoff);
       tenant.view().sealed().stream()
           .filter(counts.or(block -> block.entry().greatestTimeUnixNanos() <= cutoff))
@@ -176,9 +187,9 @@ final class ExpiredBlocks {
     return totalBytes > retention.sizeBytes();
   }
 
-  /** See {@link SizeLimits#isWaiting()}. Thread-safe. */
+  /** Whether a limit waits before it drops blocks. Thread-safe. */
   boolean isWaiting() {
-    return sizeLimits.isWaiting();
+    return sizeLimits.isWaiting() || lowered.isDelaying();
   }
 
   private StoredUnit<OpenBlock> unit(Tenant tenant, OpenBlock block) {

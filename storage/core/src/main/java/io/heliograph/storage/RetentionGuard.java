@@ -1,17 +1,20 @@
 package io.heliograph.storage;
 
+import io.heliograph.base.blocker.Blocker;
+import io.heliograph.base.blocker.Remedy;
 import io.heliograph.base.file.DiskSpace;
 import io.heliograph.base.time.UnixNanos;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.LongSupplier;
 
 /**
- * The server state that retention depends on: the trusted time, the periods of retention rules and
- * the free disk space.
+ * The server state that retention depends on: the trusted time, the periods of retention rules, the
+ * limits in force and the free disk space.
  *
  * <p>Retention measures age by the log's time, so that replicas drop the same data. That time can
  * fail in two ways. One frame from a server with a wrong clock could make all data expire. And the
@@ -30,7 +33,13 @@ public final class RetentionGuard {
   /** The clock skew between servers that is tolerated without delaying retention. */
   private static final long SKEW_NANOS = Duration.ofMinutes(1).toNanos();
 
+  private record Lowered(String problem, long deadlineUnixNanos) {}
+
   private final LongSupplier trustedUnixNanos;
+  private final InstantSource wallClock;
+  private final Duration loweringDelay;
+  private final LimitsInForce limits = new LimitsInForce();
+  private final Map<String, Lowered> lowered = new ConcurrentSkipListMap<>();
   private final DiskSpace disk;
   private final Duration sizeDelay;
   private final Map<String, SizePressure> pressures = new ConcurrentSkipListMap<>();
@@ -42,11 +51,24 @@ public final class RetentionGuard {
    *
    * @param trustedUnixNanos a time that has passed even if the wall clock is wrong
    * @param sizeDelay how long a size limit waits before it drops data that rules keep
+   * @param loweringDelay how long a lowered limit waits before it drops most of the data
    */
-  public RetentionGuard(LongSupplier trustedUnixNanos, DiskSpace disk, Duration sizeDelay) {
+  public RetentionGuard(
+      LongSupplier trustedUnixNanos,
+      InstantSource wallClock,
+      DiskSpace disk,
+      Duration sizeDelay,
+      Duration loweringDelay) {
+    this.wallClock = wallClock;
+    this.loweringDelay = loweringDelay;
     this.trustedUnixNanos = trustedUnixNanos;
     this.disk = disk;
     this.sizeDelay = sizeDelay;
+  }
+
+  /** Creates a guard under which lowered limits apply at once. */
+  public RetentionGuard(LongSupplier trustedUnixNanos, DiskSpace disk, Duration sizeDelay) {
+    this(trustedUnixNanos, InstantSource.system(), disk, sizeDelay, Duration.ZERO);
   }
 
   /** Creates a guard for stores that do not wait for retention rules. */
@@ -70,6 +92,33 @@ public final class RetentionGuard {
 
   public Duration sizeDelay() {
     return sizeDelay;
+  }
+
+  public Duration loweringDelay() {
+    return loweringDelay;
+  }
+
+  public LimitsInForce limits() {
+    return limits;
+  }
+
+  /** The reading that the wall clock will have at a trusted time. */
+  public Instant wallTimeAt(long unixNanos) {
+    return wallClock.instant().plusNanos(unixNanos - trustedUnixNanos());
+  }
+
+  /** Replaces one store's part of {@link #loweredLimits}, which ends at a trusted time. */
+  public void reportLowered(String store, String problem, long deadlineUnixNanos) {
+    lowered.put(store, new Lowered(problem, deadlineUnixNanos));
+  }
+
+  /** The deletions that lowered limits have announced. */
+  public Optional<Blocker> loweredLimits() {
+    return lowered.values().stream()
+        .filter(it -> trustedUnixNanos() < it.deadlineUnixNanos)
+        .map(Lowered::problem)
+        .reduce((first, second) -> first + "; " + second)
+        .map(problem -> new Blocker(problem, Remedy.RESTORE_LIMIT));
   }
 
   public RulePeriods rules() {

@@ -49,6 +49,21 @@ public record OutageNotice(Kind kind, String subject, long startsAt, long resolv
         "server",
         "has no room for the data that retention rules keep",
         "A size limit drops that data after retention-rules.size-delay. Run heliograph servers, and raise the limit or shorten the rules."),
+    LIMIT_LOWERED(
+        "HeliographLimitLowered",
+        "server",
+        "will delete most of a store or of a tenant's data",
+        "A lowered size limit or retention period applies after retention-delay. Run heliograph servers for the setting and the time. To keep the data, correct the setting and restart."),
+    CERTIFICATE_EXPIRING(
+        "HeliographCertificateExpiring",
+        "server",
+        "has a certificate that must be renewed",
+        "TLS connections fail once it has expired. Run heliograph servers for the file and the time, and put a renewed certificate in that file."),
+    CERTIFICATE_INVALID(
+        "HeliographCertificateInvalid",
+        "server",
+        "has a TLS certificate that has expired or is not valid yet",
+        "Exporters and other clients that verify it cannot connect. Put a valid certificate chain in tls.certificate-file."),
     EXPIRY_PAUSED(
         "HeliographExpiryPaused",
         "server",
@@ -93,9 +108,10 @@ public record OutageNotice(Kind kind, String subject, long startsAt, long resolv
 
     /** All tenants get the alert, so one that may concern only another tenant is not critical. */
     private String severity() {
-      return this == CHECK_FAILING || this == HA_TABLE_FULL || this == HA_SCRAPE_GAPS
-          ? "warning"
-          : "critical";
+      return switch (this) {
+        case CHECK_FAILING, HA_TABLE_FULL, HA_SCRAPE_GAPS, CERTIFICATE_EXPIRING -> "warning";
+        default -> "critical";
+      };
     }
 
     /** Empty for an alert that only a later version has. */

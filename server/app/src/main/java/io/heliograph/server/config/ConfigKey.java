@@ -189,7 +189,7 @@ public enum ConfigKey {
       "retention-delay",
       Kind.DURATION,
       "1h",
-      "How long retention ignores downtime or a clock jump"),
+      "How long retention ignores downtime or a clock jump, and a lowered limit waits before it deletes most of the data"),
   RETENTION_RULES_DELAY(
       "retention-rules.delay",
       Kind.DURATION,

@@ -32,6 +32,7 @@ import io.heliograph.server.config.Settings;
 import io.heliograph.server.mode.Mode;
 import io.heliograph.server.storage.Storage;
 import io.heliograph.server.storage.StoreConfigs;
+import io.heliograph.storage.Retention;
 import io.heliograph.storage.RulePeriods;
 import io.heliograph.storage.SizePressure;
 import io.heliograph.storage.thinning.Thinning;
@@ -98,9 +99,10 @@ public final class ServerRetention implements RetentionHost {
   public RetentionLimits limits(String tenant) {
     return new RetentionLimits(
         Map.of(
-            RuleSignal.TRACES, StoreConfigs.tracesRetention(settings).ageOf(tenant),
-            RuleSignal.LOGS, StoreConfigs.logsRetention(settings).ageOf(tenant),
-            RuleSignal.METRICS, StoreConfigs.metricsRetention(settings).ageOf(tenant)),
+            RuleSignal.TRACES, age(Signal.TRACES, StoreConfigs.tracesRetention(settings), tenant),
+            RuleSignal.LOGS, age(Signal.LOGS, StoreConfigs.logsRetention(settings), tenant),
+            RuleSignal.METRICS,
+                age(Signal.METRICS, StoreConfigs.metricsRetention(settings), tenant)),
         settings
             .tenantDurations(ConfigKey.RETENTION_RULES_TENANT_MIN_PERIOD)
             .getOrDefault(tenant, settings.duration(ConfigKey.RETENTION_RULES_MIN_PERIOD)),
@@ -112,6 +114,11 @@ public final class ServerRetention implements RetentionHost {
             || !settings
                 .text(ConfigKey.RETENTION_RULES_MAX_PERIOD)
                 .equals(ConfigKey.RETENTION_RULES_MAX_PERIOD.defaultValue()));
+  }
+
+  /** Thinning must wait for a lowered period as long as expiry does. */
+  private Duration age(Signal signal, Retention configured, String tenant) {
+    return storage.guard().limits().withDelayedAges(signal.label(), configured).ageOf(tenant);
   }
 
   @Override

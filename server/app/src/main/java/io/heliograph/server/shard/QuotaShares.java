@@ -8,6 +8,7 @@ import io.heliograph.metricstore.manifest.SeriesAllowance;
 import io.heliograph.query.usage.QuotaUse;
 import io.heliograph.storage.TenantValues;
 import io.heliograph.storage.UnitSize;
+import io.heliograph.storage.lifetime.StoredUnit;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -89,6 +90,23 @@ final class QuotaShares {
               unixNanos -> cutoffs.add(new SizeCutoff(signal, tenant, unixNanos + slackNanos)));
     }
     return cutoffs;
+  }
+
+  /** The partitions or blocks of one signal in all shards. */
+  static List<StoredUnit<UnitSize>> units(
+      List<QuotaUse> uses, Function<QuotaUse, Map<String, List<UnitSize>>> sizes) {
+    List<StoredUnit<UnitSize>> units = new ArrayList<>();
+    for (QuotaUse use : uses) {
+      sizes.apply(use).forEach((tenant, own) -> own.forEach(size -> units.add(unit(tenant, size))));
+    }
+    return units;
+  }
+
+  private static StoredUnit<UnitSize> unit(String tenant, UnitSize size) {
+    long newest = size.newestUnixNanos();
+    StoredUnit.State state =
+        newest == Long.MAX_VALUE ? StoredUnit.State.OPEN : StoredUnit.State.SEALED;
+    return new StoredUnit<>(size, tenant, 0, newest, size.sizeBytes(), 0, state);
   }
 
   private static <T> Set<String> tenants(

@@ -10,6 +10,7 @@ import io.heliograph.cluster.Member;
 import io.heliograph.cluster.Membership;
 import io.heliograph.documentstore.ChangeResult;
 import io.heliograph.ingestlog.AppendResult;
+import io.heliograph.ingestlog.Signal;
 import io.heliograph.ingestlog.SizeCutoff;
 import io.heliograph.metricstore.MetricStoreConfig;
 import io.heliograph.metricstore.manifest.SeriesAllowance;
@@ -23,9 +24,14 @@ import io.heliograph.server.config.Settings;
 import io.heliograph.server.retention.RulePeriodsFeed;
 import io.heliograph.server.storage.StoreConfigs;
 import io.heliograph.storage.Retention;
+import io.heliograph.storage.RetentionGuard;
 import io.heliograph.storage.RulePeriods;
+import io.heliograph.storage.UnitSize;
+import io.heliograph.storage.lifetime.LoweredLimits;
+import io.heliograph.storage.lifetime.StoredUnit;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -61,6 +67,7 @@ public final class ShardMaintenance implements AutoCloseable {
   private final QuotaUse.SizeLimits sizeLimits;
   private final Thread thread = Thread.ofVirtual().name("shard-maintenance").unstarted(this::run);
   private volatile boolean isClosed;
+  private final Map<Signal, LoweredLimits> lowered = new EnumMap<>(Signal.class);
   private boolean isFailing;
 
   private ShardMaintenance(
@@ -200,7 +207,8 @@ public final class ShardMaintenance implements AutoCloseable {
         && StoredShardMap.write(next, "", changes) instanceof ChangeResult.Done;
   }
 
-  private static long expiry(Retention retention, RuleSignal signal, RulePeriods periods) {
+  private long expiry(Retention configured, RuleSignal signal, RulePeriods periods) {
+    Retention retention = guard().limits().withDelayedAges(signal.text(), configured);
     Duration longest =
         retention.tenantAges().values().stream()
             .reduce(
@@ -219,7 +227,7 @@ public final class ShardMaintenance implements AutoCloseable {
     List<SeriesAllowance> allowances =
         QuotaShares.allowances(
             uses, tenant -> metrics.maxSeriesOf(tenant).orElse(Integer.MAX_VALUE));
-    List<SizeCutoff> cutoffs = QuotaShares.cutoffs(uses, sizeLimits);
+    List<SizeCutoff> cutoffs = QuotaShares.cutoffs(uses, enforced(uses));
     long now = nowUnixNanos();
     List<Future<AppendResult>> results = new ArrayList<>();
     for (int i = 0; i < uses.size(); i++) {
@@ -233,6 +241,30 @@ public final class ShardMaintenance implements AutoCloseable {
             "a shard's topic rejected the write: " + rejected.reason(), null);
       }
     }
+  }
+
+  /** A lowered limit can delete most of a tenant's data although no shard exceeds it alone. */
+  private QuotaUse.SizeLimits enforced(List<QuotaUse> uses) {
+    return new QuotaUse.SizeLimits(
+        enforced(Signal.TRACES, sizeLimits.traces(), QuotaShares.units(uses, QuotaUse::traces)),
+        enforced(Signal.LOGS, sizeLimits.logs(), QuotaShares.units(uses, QuotaUse::logs)),
+        enforced(Signal.METRICS, sizeLimits.metrics(), QuotaShares.units(uses, QuotaUse::metrics)));
+  }
+
+  private Map<String, Long> enforced(
+      Signal signal, Map<String, Long> sizesBytes, List<StoredUnit<UnitSize>> units) {
+    Retention configured = new Retention(Duration.ZERO, 0, Map.of(), sizesBytes);
+    String name = signal.label();
+    return lowered
+        .computeIfAbsent(
+            signal,
+            _ -> new LoweredLimits(guard(), name, name + " in all shards", configured, units))
+        .enforced()
+        .tenantSizesBytes();
+  }
+
+  private RetentionGuard guard() {
+    return sharding.dependencies().storage().guard();
   }
 
   private long nowUnixNanos() {

@@ -53,8 +53,10 @@ public final class StorageThreads {
         remote,
         new RetentionGuard(
             () -> guarded.read().earliest(),
+            clock,
             disk,
-            settings.duration(ConfigKey.RETENTION_RULES_SIZE_DELAY)),
+            settings.duration(ConfigKey.RETENTION_RULES_SIZE_DELAY),
+            settings.duration(ConfigKey.RETENTION_DELAY)),
         guarded::receivedTime);
   }
 

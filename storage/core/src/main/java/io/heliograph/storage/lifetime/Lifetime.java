@@ -40,6 +40,11 @@ public record Lifetime(
             < RetentionGuard.limit(nowUnixNanos, rules.readUnixNanos()) - expiry(tenant).toNanos();
   }
 
+  /** A copy with other limits, such as those of {@link LoweredLimits#enforced}. */
+  public Lifetime with(Retention limits) {
+    return new Lifetime(signal, limits, rules, extensions);
+  }
+
   /** The period of the items that no rule matches. */
   Duration retention(String tenant) {
     Duration age = configured.ageOf(tenant);

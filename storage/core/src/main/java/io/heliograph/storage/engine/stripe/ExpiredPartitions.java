@@ -6,12 +6,14 @@ import com.google.common.math.LongMath;
 import io.heliograph.storage.Retention;
 import io.heliograph.storage.lifetime.DropReason;
 import io.heliograph.storage.lifetime.Lifetime;
+import io.heliograph.storage.lifetime.LoweredLimits;
 import io.heliograph.storage.lifetime.SizeLimits;
 import io.heliograph.storage.lifetime.StoredUnit;
 import io.heliograph.storage.partition.PartitionReader;
 import io.heliograph.storage.partition.SealedPartition;
 import io.heliograph.storage.partition.format.PartitionFrames;
 import io.heliograph.storage.thinning.ThinningStatus;
+import io.heliograph.storage.view.StripeView;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -61,6 +63,7 @@ public final class ExpiredPartitions {
   private final SizeLimits<Candidate> sizeLimits;
   private final Map<String, Long> cutoffs = new HashMap<>();
   private long lastRunNanos;
+  private @Nullable LoweredLimits lowered;
 
   public ExpiredPartitions(
       PageStoreEnvironment environment,
@@ -83,9 +86,17 @@ public final class ExpiredPartitions {
    */
   public boolean drop(
       Collection<? extends Stripe<?>> stripes,
-      Lifetime lifetime,
+      Lifetime configured,
       long nowUnixNanos,
       boolean includesUnsealed) {
+    if (lowered == null) {
+      String signal = configured.signal();
+      lowered =
+          new LoweredLimits(
+              environment.guard(), signal, signal, configured.configured(), allPartitions(stripes));
+    }
+    Lifetime lifetime = configured.with(lowered.enforced());
+    cutoffs.keySet().removeIf(lowered::delaysSizeOf);
     long nanos = environment.nanoTime().getAsLong();
     if (sizeLimits.isWaiting() && nanos - lastRunNanos < WAITING_INTERVAL_NANOS) {
       return false;
@@ -135,6 +146,28 @@ public final class ExpiredPartitions {
       }
     }
     return totalBytes <= limits.sizeBytesOfAll();
+  }
+
+  /** Includes those that are being sealed: a lowered limit ends the open partitions early. */
+  private static List<StoredUnit<PartitionReader>> allPartitions(
+      Collection<? extends Stripe<?>> stripes) {
+    List<StoredUnit<PartitionReader>> units = new ArrayList<>();
+    for (Stripe<?> stripe : stripes) {
+      StripeView view = requireNonNull(stripe.view());
+      try {
+        view.forEachPartition(partition -> {
+          long newest = stripe.lastReceivedUnixNanos(partition);
+          StoredUnit.State state =
+              stripe.isLive(partition) ? StoredUnit.State.OPEN : StoredUnit.State.SEALED;
+          units.add(
+              new StoredUnit<>(
+                  partition, stripe.tenant(), 0, newest, partition.sizeBytes(), 0, state));
+        });
+      } finally {
+        view.release();
+      }
+    }
+    return units;
   }
 
   private List<StoredUnit<Candidate>> units(Collection<? extends Stripe<?>> stripes) {
