@@ -4,6 +4,7 @@ import com.linecorp.armeria.common.TlsKeyPair;
 import com.linecorp.armeria.server.ServerBuilder;
 import io.grpc.netty.NettyServerBuilder;
 import java.net.InetSocketAddress;
+import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,6 +53,21 @@ public final class IncomingTls implements AutoCloseable {
     return tls;
   }
 
+  /** Reads the files now. Returns the error if they are unusable. */
+  public Optional<String> reload() {
+    return contexts.reload();
+  }
+
+  /** The chain in use. */
+  public List<X509Certificate> chain() {
+    return contexts.current().identity.chain();
+  }
+
+  /** The CA certificates in use for clients; empty without mutual TLS. */
+  public List<X509Certificate> clientAuthorities() {
+    return contexts.current().authorities;
+  }
+
   private void poll() {
     contexts.poll();
     warnOfExpiry();
@@ -59,7 +75,7 @@ public final class IncomingTls implements AutoCloseable {
 
   private void warnOfExpiry() {
     expiry
-        .warning(contexts.current().identity.chain(), clock.instant())
+        .warning(chain(), clock.instant())
         .ifPresent(text -> LOG.warn("{}: {}", certificate.setting(), text));
   }
 

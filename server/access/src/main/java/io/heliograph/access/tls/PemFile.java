@@ -9,6 +9,9 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * A file of certificates or a key.
@@ -19,6 +22,25 @@ public record PemFile(String setting, Path path) {
 
   /** Ten times the size of a system's CA bundle. */
   private static final int BYTES_MAX = 4 << 20;
+
+  /**
+   * Reads the file's certificates.
+   *
+   * @throws TlsFileException if it has none, or is unusable
+   */
+  public List<X509Certificate> certificates() {
+    return read().certificates();
+  }
+
+  /** Likewise, for a setting that has the content instead of a path. */
+  public List<X509Certificate> certificatesIn(String text) {
+    return new Pem(this, text).certificates();
+  }
+
+  /** Supplies the file's current certificates, or else the last usable ones. */
+  public Supplier<List<X509Certificate>> latestCertificates() {
+    return new Reloaded<>(List.of(this), pem -> pem.get(0).certificates()).onDemand(false);
+  }
 
   /** Reads the current content, following symbolic links. */
   Pem read() {

@@ -1,6 +1,7 @@
 package io.heliograph.access.tls;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +57,12 @@ final class Reloaded<T> {
         LOG.warn("{}; the previously loaded TLS files stay in use", failure);
       }
     }
+  }
+
+  /** Applies the current content at once. Returns the error if it is unusable. */
+  synchronized Optional<String> reload() {
+    lastRead = read();
+    return Optional.ofNullable(rebuild(lastRead));
   }
 
   /**

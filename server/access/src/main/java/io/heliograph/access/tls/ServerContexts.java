@@ -26,6 +26,7 @@ final class ServerContexts {
   record Use(boolean isGrpc, boolean requestsClientCertificate) {}
 
   final KeyAndChain identity;
+  final List<X509Certificate> authorities;
   private final Map<Use, SslContext> contexts = new HashMap<>();
 
   /**
@@ -33,7 +34,7 @@ final class ServerContexts {
    */
   ServerContexts(List<Pem> files) {
     identity = KeyAndChain.of(files.get(0), files.get(1));
-    List<X509Certificate> authorities = files.size() > 2 ? files.get(2).certificates() : List.of();
+    authorities = files.size() > 2 ? files.get(2).certificates() : List.of();
     try {
       for (boolean isGrpc : new boolean[] {false, true}) {
         contexts.put(new Use(isGrpc, false), builder(identity, isGrpc).build());

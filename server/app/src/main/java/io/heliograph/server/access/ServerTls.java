@@ -6,6 +6,7 @@ import io.heliograph.access.tls.IncomingTls;
 import io.heliograph.access.tls.OutgoingTls;
 import io.heliograph.access.tls.PemFile;
 import io.heliograph.access.tls.TlsFileException;
+import io.heliograph.access.tls.Validity;
 import io.heliograph.receiver.connection.FailedHandshakes;
 import io.heliograph.receiver.connection.PortGuard;
 import io.heliograph.server.config.ConfigException;
@@ -15,9 +16,13 @@ import java.net.InetSocketAddress;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.security.NoSuchAlgorithmException;
+import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -30,8 +35,15 @@ public final class ServerTls implements AutoCloseable {
   private final @Nullable IncomingTls tls;
   private final Set<Port> encrypted;
   private final Set<Port> certificatePorts;
+  private final Optional<Supplier<List<X509Certificate>>> outgoingAuthorities;
 
-  private ServerTls(@Nullable IncomingTls tls, Set<Port> encrypted, Set<Port> certificatePorts) {
+  private ServerTls(
+      Settings settings,
+      @Nullable IncomingTls tls,
+      Set<Port> encrypted,
+      Set<Port> certificatePorts) {
+    this.outgoingAuthorities =
+        file(settings, ConfigKey.TLS_CA_FILE).map(file -> checked(file::latestCertificates));
     this.tls = tls;
     this.encrypted = encrypted;
     this.certificatePorts = certificatePorts;
@@ -52,7 +64,7 @@ public final class ServerTls implements AutoCloseable {
     }
     var _ = trustedPem(settings);
     if (serverCertificate.isEmpty()) {
-      return new ServerTls(null, Set.of(), Set.of());
+      return new ServerTls(settings, null, Set.of(), Set.of());
     }
     IncomingTls tls =
         checked(() ->
@@ -61,7 +73,8 @@ public final class ServerTls implements AutoCloseable {
                 serverCertificate.get().key(),
                 clientCaFile,
                 InstantSource.system()));
-    return new ServerTls(tls, encrypted, clientCaFile.isPresent() ? certificatePorts : Set.of());
+    return new ServerTls(
+        settings, tls, encrypted, clientCaFile.isPresent() ? certificatePorts : Set.of());
   }
 
   /** The TLS context for outgoing connections. */
@@ -159,6 +172,33 @@ public final class ServerTls implements AutoCloseable {
     } catch (TlsFileException e) {
       throw new ConfigException(String.valueOf(e.getMessage()));
     }
+  }
+
+  /**
+   * Reads the files of the ports now. Each outgoing connection reads its files itself.
+   *
+   * @throws ConfigException if they are unusable; the previous ones then stay in use
+   */
+  public void reload() {
+    Optional<String> failure = tls == null ? Optional.empty() : tls.reload();
+    if (failure.isPresent()) {
+      throw new ConfigException(failure.get());
+    }
+  }
+
+  /** The certificates in use, by their setting. Reads a file. */
+  Map<String, Validity> certificates() {
+    Map<String, Validity> all = new HashMap<>();
+    if (tls != null) {
+      all.put(ConfigKey.TLS_CERTIFICATE_FILE.key(), new Validity(tls.chain()));
+      if (!certificatePorts.isEmpty()) {
+        all.put(
+            ConfigKey.TLS_CLIENT_CA_FILE.key(), Validity.ofAuthorities(tls.clientAuthorities()));
+      }
+    }
+    outgoingAuthorities.ifPresent(
+        file -> all.put(ConfigKey.TLS_CA_FILE.key(), Validity.ofAuthorities(file.get())));
+    return all;
   }
 
   PortGuard guard(Port port) {
