@@ -43,6 +43,7 @@ run_demo() {
   server=
   load=
   trap stop_demo EXIT
+  trap 'exit 129' HUP
   trap 'exit 130' INT
   trap 'exit 143' TERM
   start_server
@@ -112,7 +113,7 @@ watch_demo() {
 
 # Stop the load first, so that it can flush its telemetry.
 stop_demo() {
-  trap '' INT TERM
+  trap '' HUP INT TERM
   for process in $load $server; do
     kill "$process" 2>/dev/null || continue
     wait "$process" 2>/dev/null || true

@@ -84,7 +84,8 @@ record Backend(
     Optional<ArchiveReport> archive,
     Optional<Sharding> sharding,
     ServerProblems problems,
-    ServerLimits limits) {
+    ServerLimits limits,
+    Reloads reloads) {
 
   /**
    * @param consumers replaces the consumers that the agents feed
@@ -114,6 +115,7 @@ record Backend(
     Storage.Environment environment =
         StorageThreads.environment(
             settings, lanes.workers(), clock, host.clock(), host.disk(), remote, open);
+    environment.guard().limits().load(directory.root().resolve("limits"));
     Mode mode = Mode.open(settings, directory, environment, source, open);
     Storage storage = mode.storage();
     host.start(storage);
@@ -170,7 +172,8 @@ record Backend(
             archive,
             sharding,
             new ServerProblems(Role.shardOf(settings), running),
-            open.add(new ServerLimits()));
+            open.add(new ServerLimits()),
+            new Reloads(settings));
     backend.limits.register(backend.meter());
     if (role != Role.RECEIVER) {
       backend.limits.add(storage.documents()::limitUses);

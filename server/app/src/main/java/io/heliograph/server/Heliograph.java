@@ -7,7 +7,6 @@ import io.heliograph.server.config.Settings;
 import io.heliograph.server.warmup.WarmUp;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,6 +43,9 @@ public final class Heliograph implements Runnable {
   private @Nullable String queryAddress;
 
   @Mixin private final SettingOptions options = new SettingOptions();
+
+  /** Listens from the start. A signal during startup causes a reload once the server is ready. */
+  private final Hangups hangups = Hangups.listen();
 
   private Heliograph() {}
 
@@ -83,7 +85,6 @@ public final class Heliograph implements Runnable {
     HeliographServer server = HeliographServer.start(settings);
     HeapGrowth.limit(server.columnCache()::sizeBytes);
     WarmUp warmUp = server.newWarmUp(settings);
-    CountDownLatch stopped = new CountDownLatch(1);
     Runtime.getRuntime()
         .addShutdownHook(
             Thread.ofPlatform()
@@ -91,13 +92,15 @@ public final class Heliograph implements Runnable {
                 .unstarted(() -> {
                   warmUp.close();
                   int status = stop(server);
-                  stopped.countDown();
                   // The JVM would report the signal that ended it; a clean stop is a success.
                   Runtime.getRuntime().halt(status);
                 }));
     warmUp.start(IdleMemory.start(server.columnCache()::sizeBytes)::release);
     try {
-      stopped.await();
+      while (true) {
+        hangups.await();
+        server.reload(() -> options.resolve(commandLineKeys()));
+      }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

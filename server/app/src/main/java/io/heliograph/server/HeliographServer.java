@@ -30,6 +30,7 @@ import io.heliograph.receiver.ha.HaTracker;
 import io.heliograph.receiver.ingest.IngestPolicy;
 import io.heliograph.retention.RetentionApi;
 import io.heliograph.server.access.Access;
+import io.heliograph.server.access.CertificateWatch;
 import io.heliograph.server.access.Port;
 import io.heliograph.server.access.ServerTls;
 import io.heliograph.server.access.SiteSettings;
@@ -105,6 +106,7 @@ public final class HeliographServer implements WarmUp.ScratchServer {
   private final QueryPort queryPort;
   private final StatusReport status;
   private final Optional<Channel> api;
+  private final Reloads reloads;
 
   /** The query port, and on a front server the in-process channel to its native API. */
   private record Queries(QueryPort port, Optional<Channel> api) {}
@@ -114,11 +116,12 @@ public final class HeliographServer implements WarmUp.ScratchServer {
 
   private HeliographServer(
       Closeables open,
-      Storage storage,
+      Backend backend,
       Optional<OtlpReceiver> receiver,
       Queries queries,
       StatusReport status) {
-    this.storage = storage;
+    this.storage = backend.storage();
+    this.reloads = open.add(backend.reloads());
     this.open = open;
     this.receiver = receiver;
     this.queryPort = queries.port;
@@ -190,6 +193,7 @@ public final class HeliographServer implements WarmUp.ScratchServer {
     Instant startTime = clock.instant();
     ServerTls tls = open.add(ServerTls.open(settings));
     Backend backend = Backend.open(settings, consumers, clock, bucket, open);
+    watchCertificates(settings, tls, backend, open);
     Access access = open.add(Access.open(settings, tls, dependencies(backend)));
     Optional<Ingest> ingest =
         backend.role() == Role.SHARD
@@ -230,10 +234,9 @@ public final class HeliographServer implements WarmUp.ScratchServer {
     status.queryPort(queryPort.port());
     backend.running().announce(queryPort.port(), backend::details);
     if (backend.role() == Role.FRONT) {
-      open.add(dashboardFiles(settings, backend));
+      backend.reloads().add("dashboards", open.add(dashboardFiles(settings, backend))::reload);
     }
-    HeliographServer server =
-        new HeliographServer(open, backend.storage(), receiver, queries, status);
+    HeliographServer server = new HeliographServer(open, backend, receiver, queries, status);
     log.atInfo()
         .addKeyValue("otlp_grpc", server.otlpGrpcPort())
         .addKeyValue("otlp_http", server.otlpHttpPort())
@@ -243,6 +246,15 @@ public final class HeliographServer implements WarmUp.ScratchServer {
             "start_millis", Duration.between(startTime, backend.clock().instant()).toMillis())
         .log("ready");
     return server;
+  }
+
+  private static void watchCertificates(
+      Settings settings, ServerTls tls, Backend backend, Closeables open) {
+    CertificateWatch watch =
+        open.add(new CertificateWatch(settings, tls, backend.clock(), backend.meter()));
+    backend.problems().add(OutageNotice.Kind.CERTIFICATE_EXPIRING, watch::due);
+    backend.problems().add(OutageNotice.Kind.CERTIFICATE_INVALID, watch::invalid);
+    backend.reloads().add("certificates", tls::reload);
   }
 
   private static Access.Dependencies dependencies(Backend backend) {
@@ -328,6 +340,7 @@ public final class HeliographServer implements WarmUp.ScratchServer {
     Alerting alerting =
         Alerting.open(settings, dependencies(backend, shards, secrets), backend.meter(), open);
     backend.problems().add(OutageNotice.Kind.CHECK_FAILING, alerting.health()::problem);
+    backend.reloads().add("rule files", alerting.rules()::reload);
     alerting.limits().forEach(backend.limits()::add);
     QueryService.ServerView view =
         new QueryService.ServerView(
@@ -449,6 +462,9 @@ public final class HeliographServer implements WarmUp.ScratchServer {
     ServerRetention retention =
         new ServerRetention(settings, backend.storage(), backend.running(), backend.clock());
     backend.problems().add(OutageNotice.Kind.KEPT_DATA_AT_RISK, retention::sizeRisk);
+    backend
+        .problems()
+        .add(OutageNotice.Kind.LIMIT_LOWERED, backend.storage().guard()::loweredLimits);
     backend.problems().add(OutageNotice.Kind.EXPIRY_PAUSED, retention::expiryProblem);
     return retention;
   }
@@ -529,6 +545,11 @@ public final class HeliographServer implements WarmUp.ScratchServer {
         .plus(settings.duration(ConfigKey.QUERY_MAX_WAIT))
         .plus(settings.duration(ConfigKey.QUERY_TIMEOUT))
         .plusSeconds(5);
+  }
+
+  /** See {@link Reloads#run}. */
+  void reload(Supplier<Settings> configured) {
+    reloads.run(configured);
   }
 
   /** A warm-up that yields to this server's work. The caller starts and closes it. */

@@ -52,7 +52,7 @@ public final class DashboardFiles implements AutoCloseable {
   private final CountDownLatch closing = new CountDownLatch(1);
   private final Thread watcher;
 
-  /** The files at the last check. Confined to the thread. */
+  /** The files at the last check. Guarded by this. */
   private Map<Path, FileState> lastStates = Map.of();
 
   private record FileState(FileTime time, long sizeBytes, boolean isReadable) {}
@@ -104,7 +104,19 @@ public final class DashboardFiles implements AutoCloseable {
     }
   }
 
-  private void poll() throws InterruptedException {
+  /** Reads all files now, even if their times and sizes are unchanged. */
+  public synchronized void reload() {
+    lastStates = Map.of();
+    try {
+      if (isReady.getAsBoolean()) {
+        poll();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private synchronized void poll() throws InterruptedException {
     Map<Path, FileState> found = new HashMap<>();
     Map<String, Path> names = new HashMap<>();
     for (String pattern : patterns) {

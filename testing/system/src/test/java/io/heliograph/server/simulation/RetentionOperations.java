@@ -107,6 +107,33 @@ final class RetentionOperations {
       world.servers.set(World.nameOf(signal) + ".max-size", size);
       world.model.sizeLimited.add(signal);
       world.start();
+      // A limit that would take most of the store waits for retention-delay.
+      new PassTime("1h").apply(world);
+    }
+  }
+
+  /**
+   * Runs for half an hour with a size limit that holds nothing, and then restores the default. The
+   * model is unchanged, so any loss fails the checks. The signal must have data and no limit.
+   */
+  record MistypeLimit(Signal signal) implements Operation {
+    @Override
+    public void apply(World world) {
+      restart(world, "100B");
+      new PassTime("30m").apply(world);
+      Waits.until(
+          "the alert",
+          () -> {
+            world.runRounds(1);
+            return world.alerts().contains("HeliographLimitLowered");
+          });
+      restart(world, "100GiB");
+    }
+
+    private void restart(World world, String size) {
+      world.servers.stop();
+      world.servers.set(World.nameOf(signal) + ".max-size", size);
+      world.start();
     }
   }
 
