@@ -1,5 +1,7 @@
 package io.heliograph.storage.lifetime;
 
+import com.google.common.collect.Table;
+import com.google.common.collect.TreeBasedTable;
 import com.google.common.math.LongMath;
 import io.heliograph.base.file.HumanUnits;
 import io.heliograph.base.time.UnixNanos;
@@ -14,7 +16,9 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,18 +42,22 @@ import org.slf4j.LoggerFactory;
 public final class LoweredLimits {
   private static final Logger LOG = LoggerFactory.getLogger(LoweredLimits.class);
   private static final String MORE = ", and also data of other tenants";
+  private static final long REPLAY_NANOS = Duration.ofMinutes(1).toNanos();
 
   private final RetentionGuard guard;
   private final String signal;
   private final String store;
   private final Retention configured;
+  private final Retention previous;
+  private final long sinceUnixNanos;
   private final long deadlineUnixNanos;
+  private final long replayEndUnixNanos;
 
   /** The time of the deletion by the wall clock, which differs after downtime. */
   private final Instant announced;
 
-  /** By the setting's name, so that the status has one sentence for many tenants. */
-  private final Map<String, String> problems = new TreeMap<>();
+  /** By setting and tenant. */
+  private final Table<String, String, String> problems = TreeBasedTable.create();
 
   private volatile Retention enforced;
 
@@ -72,16 +80,36 @@ public final class LoweredLimits {
     this.configured = configured;
     long now = guard.trustedUnixNanos();
     Retention unlimited = new Retention(configured.age(), 0, configured.tenantAges(), Map.of());
-    Entry before = guard.limits().of(store).orElse(new Entry(unlimited, unlimited, now));
-    long since =
+    Optional<Entry> recorded = guard.limits().of(store);
+    Entry before = recorded.orElse(new Entry(unlimited, unlimited, now));
+    previous = before.enforced();
+    sinceUnixNanos =
         before.configured().equals(configured) ? Math.min(before.sinceUnixNanos(), now) : now;
-    deadlineUnixNanos = LongMath.saturatedAdd(since, guard.loweringDelay().toNanos());
+    deadlineUnixNanos = LongMath.saturatedAdd(sinceUnixNanos, guard.loweringDelay().toNanos());
     announced = guard.wallTimeAt(deadlineUnixNanos).truncatedTo(ChronoUnit.SECONDS);
-    enforced = isOver() ? configured : delay(before.enforced(), units);
-    guard.limits().put(store, new Entry(configured, enforced, isDelaying() ? since : 0));
-    if (isDelaying()) {
-      guard.reportLowered(store, String.join("; ", problems.values()), deadlineUnixNanos);
+    replayEndUnixNanos = recorded.isPresent() ? LongMath.saturatedAdd(now, REPLAY_NANOS) : now;
+    enforced = configured;
+    decide(units);
+  }
+
+  /**
+   * Repeats the decision shortly after the start. After a crash, most data of a young store can be
+   * in the ingest log, and reach the store only later.
+   *
+   * @param units the data that was received before the start
+   */
+  public void reconsider(Supplier<List<? extends StoredUnit<?>>> units) {
+    if (guard.trustedUnixNanos() < replayEndUnixNanos
+        && !previous.equals(configured)
+        && !isOver()) {
+      decide(units.get());
     }
+  }
+
+  private void decide(List<? extends StoredUnit<?>> units) {
+    enforced = isOver() ? configured : delay(previous, units);
+    guard.limits().put(store, new Entry(configured, enforced, isDelaying() ? sinceUnixNanos : 0));
+    guard.reportLowered(store, summary(), isDelaying() ? deadlineUnixNanos : Long.MIN_VALUE);
   }
 
   /** The limits to enforce now. */
@@ -92,7 +120,7 @@ public final class LoweredLimits {
       guard.reportLowered(store, "", Long.MIN_VALUE);
       LOG.warn(
           "enforcing the lowered {}, because {}",
-          String.join(" and ", problems.keySet()),
+          String.join(" and ", problems.rowKeySet()),
           guard.disk().isFull() ? "the disk is full" : "retention-delay has passed");
     }
     return enforced;
@@ -108,14 +136,21 @@ public final class LoweredLimits {
     return enforced.sizeBytesOf(tenant) != configured.sizeBytesOf(tenant);
   }
 
+  /** One sentence for each setting, however many tenants it affects. */
+  private String summary() {
+    return problems.rowMap().values().stream()
+        .map(byTenant -> byTenant.values().iterator().next() + (byTenant.size() > 1 ? MORE : ""))
+        .collect(Collectors.joining("; "));
+  }
+
   private boolean isOver() {
     return guard.trustedUnixNanos() >= deadlineUnixNanos || guard.disk().isFull();
   }
 
-  /** The configured limits, with the previous value of each one that has to wait. */
+  /** The enforced limits, with the previous value of each further one that has to wait. */
   private Retention delay(Retention before, List<? extends StoredUnit<?>> units) {
-    Map<String, Duration> ages = new HashMap<>(configured.tenantAges());
-    Map<String, Long> sizes = new HashMap<>(configured.tenantSizesBytes());
+    Map<String, Duration> ages = new HashMap<>(enforced.tenantAges());
+    Map<String, Long> sizes = new HashMap<>(enforced.tenantSizesBytes());
     units.stream()
         .collect(Collectors.groupingBy(StoredUnit::tenant, TreeMap::new, Collectors.toList()))
         .forEach((tenant, own) -> {
@@ -128,7 +163,7 @@ public final class LoweredLimits {
         });
     boolean isDelayed = delaysSize("", before.sizeBytesOfAll(), configured.sizeBytesOfAll(), units);
     return new Retention(
-        configured.age(), (isDelayed ? before : configured).sizeBytes(), ages, sizes);
+        configured.age(), (isDelayed ? before : enforced).sizeBytes(), ages, sizes);
   }
 
   /** Whole units go, oldest first, so a limit can delete much more than the excess. */
@@ -179,8 +214,9 @@ public final class LoweredLimits {
                 HumanUnits.size(sizeBytes),
                 store,
                 announced);
-    problems.merge(name, problem, (first, _) -> first.endsWith(MORE) ? first : first + MORE);
-    (tenant.isEmpty() ? LOG.atWarn() : LOG.atWarn().addKeyValue("tenant", tenant)).log(problem);
+    if (problems.put(name, tenant, problem) == null) {
+      (tenant.isEmpty() ? LOG.atWarn() : LOG.atWarn().addKeyValue("tenant", tenant)).log(problem);
+    }
     return true;
   }
 

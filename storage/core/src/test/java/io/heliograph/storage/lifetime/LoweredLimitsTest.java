@@ -115,6 +115,23 @@ class LoweredLimitsTest {
   }
 
   @Test
+  void dataThatIsReplayedAfterACrash_counts_butOnlyShortlyAfterTheStart() {
+    List<StoredUnit<Integer>> replayed = List.copyOf(units);
+    units.clear();
+    LoweredLimits limits = start(size(300));
+    assertThat(limits.isDelaying()).isFalse();
+    limits.reconsider(() -> replayed);
+    limits.reconsider(List::of);
+    assertThat(limits.enforced()).isEqualTo(FIRST);
+    assertThat(problem()).endsWith("13:00:00Z");
+
+    limits = start(size(200));
+    now = now.plus(ofMinutes(1));
+    limits.reconsider(() -> replayed);
+    assertThat(limits.enforced()).isEqualTo(size(200));
+  }
+
+  @Test
   void afterDowntime_theTimeIsThatOfTheWallClock() {
     downtime = ofDays(2);
     assertThat(start(size(1)).isDelaying()).isTrue();

@@ -3,6 +3,7 @@ package io.heliograph.storage.engine.stripe;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.math.LongMath;
+import io.heliograph.base.time.UnixNanos;
 import io.heliograph.storage.Retention;
 import io.heliograph.storage.lifetime.DropReason;
 import io.heliograph.storage.lifetime.Lifetime;
@@ -62,6 +63,7 @@ public final class ExpiredPartitions {
   private final Function<SealedPartition, ThinningStatus.Partition> statuses;
   private final SizeLimits<Candidate> sizeLimits;
   private final Map<String, Long> cutoffs = new HashMap<>();
+  private final long startUnixNanos;
   private long lastRunNanos;
   private @Nullable LoweredLimits lowered;
 
@@ -70,6 +72,7 @@ public final class ExpiredPartitions {
       Function<SealedPartition, ThinningStatus.Partition> statuses) {
     this.environment = environment;
     this.statuses = statuses;
+    this.startUnixNanos = UnixNanos.of(environment.clock().instant());
     this.sizeLimits = new SizeLimits<>(environment.guard(), Candidate::isDroppedWith);
   }
 
@@ -95,6 +98,8 @@ public final class ExpiredPartitions {
           new LoweredLimits(
               environment.guard(), signal, signal, configured.configured(), allPartitions(stripes));
     }
+    lowered.reconsider(
+        () -> allPartitions(stripes).stream().filter(this::isFromBeforeStart).toList());
     Lifetime lifetime = configured.with(lowered.enforced());
     cutoffs.keySet().removeIf(lowered::delaysSizeOf);
     long nanos = environment.nanoTime().getAsLong();
@@ -146,6 +151,10 @@ public final class ExpiredPartitions {
       }
     }
     return totalBytes <= limits.sizeBytesOfAll();
+  }
+
+  private boolean isFromBeforeStart(StoredUnit<PartitionReader> unit) {
+    return unit.id().state().frames().minUnixNanos() < startUnixNanos;
   }
 
   /** Includes those that are being sealed: a lowered limit ends the open partitions early. */
