@@ -96,6 +96,8 @@ final class RetentionOperations {
       world.model.expire(world.now());
       world.setRetention(period);
       world.start();
+      // A period that would take most of a tenant's data waits for retention-delay.
+      new PassTime("1h").apply(world);
     }
   }
 
