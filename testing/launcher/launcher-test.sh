@@ -126,6 +126,13 @@ run_passes_arguments_on() {
 }
 test_that "run passes its arguments on as they are" run_passes_arguments_on
 
+run_survives_a_hangup() (
+  stub_java "$work/jdk hangup" 25.0.1
+  printf '#!/bin/sh\nkill -s HUP $$\necho survived\n' >"$work/jdk hangup/bin/java"
+  HELIOGRAPH_JAVA_HOME="$work/jdk hangup" heliograph run | grep -qx survived
+)
+test_that "run ignores SIGHUP until the server handles it" run_survives_a_hangup
+
 client_commands_keep_their_name() {
   heliograph logs 'severity>=WARN "late"' >"$work/out"
   [ "$(tail -n 3 "$work/out" | tr '\n' '|')" = \
