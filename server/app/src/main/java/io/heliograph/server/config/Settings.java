@@ -29,7 +29,10 @@ public final class Settings {
 
   /** The only sizes that may be 0. */
   private static final Set<ConfigKey> DISABLED_BY_ZERO =
-      Set.of(ConfigKey.QUERY_COLUMN_CACHE_SIZE, ConfigKey.QUERY_RESULT_CACHE_SIZE);
+      Set.of(
+          ConfigKey.INGEST_LOG_BUSY_TENANT_SIZE,
+          ConfigKey.QUERY_COLUMN_CACHE_SIZE,
+          ConfigKey.QUERY_RESULT_CACHE_SIZE);
 
   /** The only durations that may be 0s. */
   private static final Set<ConfigKey> DELAYS =

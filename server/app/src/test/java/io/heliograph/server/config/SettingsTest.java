@@ -36,6 +36,14 @@ class SettingsTest {
   }
 
   @Test
+  void busy_tenant_size_may_be_zero() throws IOException {
+    assertThat(
+            fromFile("ingest-log.busy-tenant-size: 0")
+                .sizeBytes(ConfigKey.INGEST_LOG_BUSY_TENANT_SIZE))
+        .isZero();
+  }
+
+  @Test
   void zero_disables_the_query_caches() throws IOException {
     Settings settings = fromFile("query.column-cache-size: 0\nquery.result-cache-size: 0");
 
