@@ -166,7 +166,7 @@ final class GarbageCollectorTest extends TwoServers {
 
     assertThat(bucket.get(ORPHAN)).isPresent();
     assertThat(holder.progress().errors().get("cleaning"))
-        .returns("java.nio.file.NoSuchFileException: " + snapshot, Blocker::problem);
+        .returns(snapshot + ": no such file or directory", Blocker::problem);
   }
 
   @Test
