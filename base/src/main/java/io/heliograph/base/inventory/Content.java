@@ -1,0 +1,27 @@
+package io.heliograph.base.inventory;
+
+/**
+ * The telemetry in a partition or block, as far as it must be known once the files are gone.
+ * Immutable.
+ *
+ * @param firstUnixNanos the earliest event time
+ * @param lastUnixNanos the latest event time, inclusive
+ * @param agedFromUnixNanos the time from which retention measures the age
+ * @param unit the name of its copy in the object store; empty if it is not sealed
+ * @param items the number of rows or points
+ */
+public record Content(
+    String tenant,
+    long firstUnixNanos,
+    long lastUnixNanos,
+    long agedFromUnixNanos,
+    String unit,
+    long items) {
+
+  /** For a file that belongs to no tenant. */
+  public static final Content NONE = new Content("", 0, 0, 0, "", 0);
+
+  boolean overlaps(String of, long startUnixNanos, long endUnixNanos) {
+    return tenant.equals(of) && firstUnixNanos < endUnixNanos && lastUnixNanos >= startUnixNanos;
+  }
+}
