@@ -2,6 +2,7 @@ package io.heliograph.kafkalog;
 
 import com.google.common.base.Throwables;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
@@ -54,6 +55,14 @@ public final class TopicProbe implements AutoCloseable {
   /** The topic's ID, which is the incarnation of its log. */
   public UUID id() {
     return id;
+  }
+
+  /** Whether a data directory has followed this topic, and the topic still has a record. */
+  public boolean isFollowedBy(Path bookmarkFile) {
+    return TopicBookmark.read(bookmarkFile)
+            .filter(bookmark -> bookmark.topicId().equals(id))
+            .isPresent()
+        && isInitialized();
   }
 
   public String name() {

@@ -5,6 +5,8 @@ import static java.util.Objects.requireNonNull;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.heliograph.base.file.DurableFiles;
 import io.heliograph.base.file.StorageUnavailableException;
+import io.heliograph.base.inventory.Entry;
+import io.heliograph.base.inventory.Inventory;
 import io.heliograph.ingestlog.AppendListener;
 import io.heliograph.ingestlog.AppendResult;
 import io.heliograph.ingestlog.AppendResult.Reason;
@@ -13,7 +15,9 @@ import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.LogReader;
 import io.heliograph.ingestlog.LogStatistics;
+import io.heliograph.ingestlog.file.chain.Segment;
 import io.heliograph.ingestlog.file.chain.SegmentChain;
+import io.heliograph.ingestlog.file.chain.SegmentProbe;
 import io.heliograph.ingestlog.file.chain.SpareFiles;
 import io.heliograph.ingestlog.file.excerpt.Excerpts;
 import io.heliograph.ingestlog.file.segment.Quarantine;
@@ -22,6 +26,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.LongSupplier;
@@ -41,6 +46,7 @@ public final class FileIngestLog implements IngestLog {
 
   private final FileIngestLogConfig config;
   private final SegmentChain chain;
+  private final Inventory inventory;
   private final Quarantine quarantine;
   private final AppendQueue queue = new AppendQueue();
   private final PayloadEncoder encoder;
@@ -58,11 +64,14 @@ public final class FileIngestLog implements IngestLog {
       Recovery.Recovered recovered,
       Quarantine quarantine,
       ByteBuffer staging,
-      FileStore store) {
+      FileStore store,
+      Inventory inventory) {
+    this.inventory = inventory;
     this.config = setup.config();
     this.quarantine = quarantine;
     this.chain =
-        new SegmentChain(setup.directory(), recovered.segments(), new SpareFiles(setup.nanoTime()));
+        new SegmentChain(
+            setup.directory(), recovered.segments(), new SpareFiles(setup.nanoTime()), inventory);
     this.encoder = new PayloadEncoder(config.compression());
     this.writer = new LogWriter(setup, chain, queue, recovered.writer(), staging, store);
     this.shippingRetention = new ShippingRetention(config, chain, writer::usableBytes);
@@ -88,6 +97,22 @@ public final class FileIngestLog implements IngestLog {
       long nextOffsetMin,
       RandomGenerator random,
       LongSupplier nanoTime) {
+    return open(config, directory, nextOffsetMin, random, nanoTime, Inventory.NONE);
+  }
+
+  /**
+   * Opens a log that records its segments in an inventory. The caller has checked that no needed
+   * frame is {@linkplain SegmentProbe#lostFrom lost}.
+   */
+  public static FileIngestLog open(
+      FileIngestLogConfig config,
+      Path directory,
+      long nextOffsetMin,
+      RandomGenerator random,
+      LongSupplier nanoTime,
+      Inventory inventory) {
+    // Recovery replaces segments.
+    inventory.forget(inventory.entries().stream().map(Entry::path).toList());
     LogSetup setup = new LogSetup(directory, config, random, nanoTime);
     Quarantine quarantine = new Quarantine(directory, config.segmentBytes());
     ByteBuffer staging = ByteBuffer.allocateDirect(Math.min(STAGING_BYTES, config.groupBytesMax()));
@@ -95,7 +120,10 @@ public final class FileIngestLog implements IngestLog {
       DurableFiles.createDirectories(directory);
       FileStore store = Files.getFileStore(directory);
       Recovery.Recovered recovered = new Recovery(setup, staging, quarantine, nextOffsetMin).run();
-      FileIngestLog log = new FileIngestLog(setup, recovered, quarantine, staging, store);
+      FileIngestLog log =
+          new FileIngestLog(setup, recovered, quarantine, staging, store, inventory);
+      log.chain.record();
+      inventory.save();
       log.thread.start();
       return log;
     } catch (IOException e) {
@@ -163,7 +191,25 @@ public final class FileIngestLog implements IngestLog {
   @Override
   public void truncateBefore(int partition, long offset) {
     requirePartition(partition);
-    chain.truncateBefore(shippingRetention.dropsBefore(offset));
+    // A lost segment cannot be shipped either.
+    long lostEnd = chain.lastLost().map(Segment::endOffset).orElse(0L);
+    chain.truncateBefore(
+        Math.max(shippingRetention.dropsBefore(offset), Math.min(offset, lostEnd)));
+  }
+
+  /**
+   * Checks the segments' files, and records their lengths. If the one being written is lost, the
+   * next append starts a new one. Call this from one thread, about once per second.
+   *
+   * @return whether a segment is lost. Its frames are safe again once all consumers have
+   *     checkpointed them
+   */
+  public boolean watch() {
+    inventory.watch(Integer.MAX_VALUE);
+    Optional<Segment> lost = chain.lastLost();
+    lost.ifPresent(writer::abandon);
+    chain.record();
+    return lost.isPresent();
   }
 
   /**
@@ -208,6 +254,8 @@ public final class FileIngestLog implements IngestLog {
     queue.close();
     Uninterruptibles.joinUninterruptibly(thread);
     chain.spares().deleteAll();
+    chain.record();
+    inventory.save();
     encoder.close();
   }
 }

@@ -1,6 +1,7 @@
 package io.heliograph.ingestlog.file;
 
 import io.heliograph.base.file.DiskSpace;
+import io.heliograph.base.file.DurableFiles;
 import io.heliograph.base.file.HumanUnits;
 import io.heliograph.base.log.LogPosition;
 import io.heliograph.ingestlog.AppendResult;
@@ -15,6 +16,7 @@ import io.heliograph.ingestlog.file.segment.SegmentLayout;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.FileStore;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -74,6 +76,9 @@ final class LogWriter implements Runnable {
 
   private volatile boolean failing;
 
+  /** The sequence of the newest segment whose file was found to be missing or replaced. */
+  private volatile long lostSequence;
+
   /**
    * @param writer the writer of the chain's last segment, which this object now owns; null if that
    *     segment is sealed
@@ -110,6 +115,11 @@ final class LogWriter implements Runnable {
   /** Whether the disk had bandwidth and space to spare at the last group. Thread-safe. */
   boolean hasHeadroom() {
     return headroom.isLeft();
+  }
+
+  /** Makes the next group start a new segment, if it would go to this one. Thread-safe. */
+  void abandon(Segment lost) {
+    lostSequence = lost.sequence();
   }
 
   FsyncLatency forceLatency() {
@@ -271,6 +281,12 @@ final class LogWriter implements Runnable {
 
   /** A segment with room for {@code bytes}; null if none could be created. */
   private @Nullable SegmentWriter writable(long bytes) {
+    if (writer != null && segment.sequence() == lostSequence) {
+      LOG.error("ingest log segment {} is missing or replaced; starting a new one", segment.path());
+      segment.seal();
+      closeWriter();
+      chain.spares().deleteAll();
+    }
     SegmentWriter activeWriter = writer;
     if (activeWriter != null
         && !segment.isEmpty()
@@ -291,6 +307,9 @@ final class LogWriter implements Runnable {
             segment.asPredecessor());
     SegmentWriter created = null;
     try {
+      if (!Files.isDirectory(setup.directory())) {
+        DurableFiles.createDirectories(setup.directory());
+      }
       created = SegmentWriter.create(setup.directory(), header, chain.spares().take(), staging);
       created.publish();
     } catch (IOException e) {

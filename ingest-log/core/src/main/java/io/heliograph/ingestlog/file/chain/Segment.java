@@ -20,6 +20,7 @@ public final class Segment {
   private final SegmentHeader header;
   private volatile long durablePosition;
   private volatile long endOffset;
+  private volatile long lastGroupPosition;
   private volatile boolean sealed;
   private volatile boolean reusable;
 
@@ -60,6 +61,11 @@ public final class Segment {
     return durablePosition;
   }
 
+  /** The byte position of the last group's first frame; 0 if none was written since startup. */
+  long lastGroupPosition() {
+    return lastGroupPosition;
+  }
+
   public long endOffset() {
     return endOffset;
   }
@@ -91,6 +97,7 @@ public final class Segment {
    */
   public void publish(long newDurablePosition, long newEndOffset, Set<FrameKind> kinds) {
     kinds.forEach(kind -> endOf(kind).set(newEndOffset));
+    lastGroupPosition = durablePosition;
     durablePosition = newDurablePosition;
     endOffset = newEndOffset;
   }

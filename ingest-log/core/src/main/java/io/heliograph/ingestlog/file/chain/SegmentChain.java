@@ -1,6 +1,10 @@
 package io.heliograph.ingestlog.file.chain;
 
+import static java.util.stream.Collectors.toSet;
+
 import io.heliograph.base.file.DurableFiles;
+import io.heliograph.base.inventory.Finding;
+import io.heliograph.base.inventory.Inventory;
 import io.heliograph.ingestlog.FrameKind;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,6 +13,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -45,8 +50,11 @@ public final class SegmentChain {
   private final ArrayDeque<Segment> pendingDeletion = new ArrayDeque<>();
 
   private final SpareFiles spares;
+  private final Inventory inventory;
 
-  public SegmentChain(Path directory, List<Segment> segments, SpareFiles spares) {
+  public SegmentChain(
+      Path directory, List<Segment> segments, SpareFiles spares, Inventory inventory) {
+    this.inventory = inventory;
     this.spares = spares;
     this.directory = directory;
     this.segments = List.copyOf(segments);
@@ -167,6 +175,7 @@ public final class SegmentChain {
   private void markForDeletion(List<Segment> dropped) {
     deletion.lock();
     try {
+      inventory.forget(dropped.stream().map(Segment::path).toList());
       pendingDeletion.addAll(dropped);
       while (!pendingDeletion.isEmpty()) {
         remove(pendingDeletion.getFirst());
@@ -195,6 +204,24 @@ public final class SegmentChain {
     if (isSpare) {
       spares.add(spare);
     }
+  }
+
+  /** Records the segments and their durable lengths in the inventory. */
+  public void record() {
+    deletion.lock();
+    try {
+      segments.forEach(segment -> inventory.expect(SegmentProbe.entryOf(segment)));
+    } finally {
+      deletion.unlock();
+    }
+  }
+
+  /** The newest segment whose file is missing or replaced. */
+  public Optional<Segment> lastLost() {
+    Set<Path> lost = inventory.findings().stream().map(Finding::path).collect(toSet());
+    return segments.reversed().stream()
+        .filter(segment -> lost.contains(segment.path()))
+        .findFirst();
   }
 
   public SpareFiles spares() {
