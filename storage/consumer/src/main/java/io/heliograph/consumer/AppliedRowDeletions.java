@@ -82,11 +82,18 @@ final class AppliedRowDeletions {
     }
     CompletableFuture<DeletedRows> running =
         store
-            .delete(deletion.frame().tenant(), deletion.position(), edit, () -> forget(deletion))
+            .delete(deletion.frame().tenant(), deletion.position(), edit, () -> finish(deletion))
             .whenComplete((rows, failure) -> report(deletion, rows, failure));
     if (!outcomes.isAwaited(deletion.frame().requestId())) {
       replayed.put(deletion, running);
       var _ = running.whenComplete((_, _) -> replayed.remove(deletion));
+    }
+  }
+
+  /** A partition that is missing may return with the rows. The deletion then runs again. */
+  private void finish(PendingDeletion deletion) {
+    if (!store.inventory().lacksDataOf(deletion.frame().tenant())) {
+      forget(deletion);
     }
   }
 

@@ -338,6 +338,7 @@ public final class PageStoreConsumer<R extends StripeRows> implements LogConsume
       store.work();
       logState.retries().checkpointed(partition, checkpointedOffset(partition));
     });
+    RollBackException.throwIfChanged(store.inventory(), name());
     if (store.needsSealingRetry()) {
       throw new RollBackException(
           "store of " + name() + " must be reopened to retry sealing its partitions",

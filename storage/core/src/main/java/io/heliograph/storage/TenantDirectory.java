@@ -1,10 +1,13 @@
 package io.heliograph.storage;
 
+import io.heliograph.base.file.FileLinks;
 import io.heliograph.base.file.StorageUnavailableException;
+import io.heliograph.base.tenant.TenantName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -42,6 +45,13 @@ public final class TenantDirectory {
     return characters
         .matcher(tenant)
         .replaceAll(found -> "%%%02x".formatted((int) found.group().charAt(0)));
+  }
+
+  /** The tenants' directories in a store's directory, without others such as {@code lost+found}. */
+  public static List<Path> all(Path store) throws IOException {
+    return FileLinks.children(store).stream()
+        .filter(child -> Files.isDirectory(child) && TenantName.isValid(tenant(child)))
+        .toList();
   }
 
   /** The tenant that a directory belongs to. */

@@ -4,12 +4,14 @@ import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.base.file.DiskSpace;
 import io.heliograph.base.file.FileLinks;
 import io.heliograph.base.file.StoreSnapshot;
+import io.heliograph.base.inventory.Inventory;
 import io.heliograph.base.log.LogPosition;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.LogConsumer;
 import io.heliograph.ingestlog.LogEntry;
 import io.heliograph.ingestlog.Outcomes;
+import io.heliograph.ingestlog.RollBackException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -37,6 +39,7 @@ final class DocumentConsumer implements LogConsumer {
   private final Path directory;
   private final LongSupplier nanoTime;
   private final DiskSpace disk;
+  private final Inventory inventory;
   private final DocumentFeed feed;
   private final DeletionMasks masks;
   private final Outcomes<ChangeResult> outcomes = new Outcomes<>();
@@ -62,14 +65,16 @@ final class DocumentConsumer implements LogConsumer {
       DocumentFeed feed,
       DiskSpace disk,
       DocumentFilter filter,
-      DeletionMasks masks) {
+      DeletionMasks masks,
+      Inventory inventory) {
+    this.inventory = inventory;
     this.masks = masks;
     this.disk = disk;
     this.directory = directory;
     this.nanoTime = nanoTime;
     this.feed = feed;
     this.documents = new DocumentState(filter);
-    this.files = DocumentFiles.open(directory, documents);
+    this.files = DocumentFiles.open(directory, documents, inventory);
     this.committed = documents.log().ends();
     this.committedNanos = nanoTime.getAsLong();
   }
@@ -162,6 +167,17 @@ final class DocumentConsumer implements LogConsumer {
 
   @Override
   public void tick(int partition, long appliedOffset) {
+
+    if (inventory.isRestored()) {
+      throw new RollBackException(
+          "store of documents must open its files again", new IOException("a file has returned"));
+    }
+    if (inventory.hasChanged()) {
+      // Reopening would forget what only the memory still knows, such as the revocation of a token.
+      synchronized (filesLock) {
+        files.continueAfterLoss();
+      }
+    }
     documents.log().advance(partition, appliedOffset);
     if (nanoTime.getAsLong() - committedNanos >= COMMIT_INTERVAL_NANOS
         && hasChanges()
@@ -228,7 +244,7 @@ final class DocumentConsumer implements LogConsumer {
   public void rollBack() {
     DocumentState last = new DocumentState(documents.filter());
     synchronized (filesLock) {
-      files = DocumentFiles.open(directory, last);
+      files = DocumentFiles.open(directory, last, inventory);
     }
     committed = last.log().ends();
     timeFrames = 0;

@@ -5,6 +5,7 @@ import io.heliograph.base.file.DurableFiles;
 import io.heliograph.base.file.FileLinks;
 import io.heliograph.base.file.StorageException;
 import io.heliograph.base.file.StorageUnavailableException;
+import io.heliograph.base.inventory.Inventory;
 import io.heliograph.documentstore.DocumentFile.Span;
 import io.heliograph.documentstore.FileCatalogue.Entry;
 import io.heliograph.documentstore.FileCatalogue.Forgotten;
@@ -47,6 +48,7 @@ final class DocumentFiles {
   private static final long LARGE_BYTES = 16 << 20;
 
   private final Path directory;
+  private final Inventory inventory;
 
   /** Readable files in the order of their commits. */
   private final List<DocumentFile> files = new ArrayList<>();
@@ -59,10 +61,14 @@ final class DocumentFiles {
 
   private long nextCommit = 1;
 
+  /** Files before this commit are not merged, because one of them was lost while the store ran. */
+  private long firstMergedCommit;
+
   /** The file written last, if it is unknown whether it exists. */
   private @Nullable Path uncertainFile;
 
-  private DocumentFiles(Path directory) {
+  private DocumentFiles(Path directory, Inventory inventory) {
+    this.inventory = inventory;
     this.directory = directory;
   }
 
@@ -80,32 +86,49 @@ final class DocumentFiles {
    * @throws io.heliograph.base.file.UnknownVersionException if another version of the program wrote
    *     one of them
    */
-  static DocumentFiles open(Path directory, DocumentState documents) {
-    DocumentFiles opened = new DocumentFiles(directory);
+  static DocumentFiles open(Path directory, DocumentState documents, Inventory inventory) {
+    DocumentFiles opened = new DocumentFiles(directory, inventory);
     try {
       DurableFiles.createDirectories(directory);
       // The last file may not have been fsynced. Make it durable before relying on it.
       DurableFiles.forceDirectory(directory);
-      for (Path path : paths(directory)) {
-        opened.load(path, documents);
+      List<Path> paths = list(directory, DocumentFile.SUFFIX);
+      List<Path> merged = contained(paths);
+      for (Path path : paths) {
+        if (!merged.contains(path)) {
+          opened.load(path, documents);
+        }
       }
-      opened.skipTo(NewestCommit.read(directory) + 1, "missing newest file in " + directory);
+      long recorded = inventory.entry(directory).map(entry -> entry.revision().extent()).orElse(0L);
+      opened.skipTo(
+          Math.max(recorded, NewestCommit.read(directory)) + 1,
+          "missing newest file in " + directory);
+      opened.deleteLeftovers(merged);
+      opened.record();
+      inventory.afterOpening(inventory.beforeOpening());
       return opened;
     } catch (IOException e) {
       throw new StorageUnavailableException("cannot open document store: " + directory, e);
     }
   }
 
-  /** Returns the valid files in commit order, and deletes the others. */
-  private static List<Path> paths(Path directory) throws IOException {
-    List<Path> paths = list(directory, DocumentFile.SUFFIX);
-    List<Path> contained = contained(paths);
-    for (Path leftover :
-        Stream.concat(contained.stream(), list(directory, DurableFiles.TEMPORARY_SUFFIX).stream())
-            .toList()) {
-      Files.delete(leftover);
+  /** The inputs of a merge are deleted only if its result is readable. */
+  private void deleteLeftovers(List<Path> merged) throws IOException {
+    for (Path path : merged) {
+      if (files.stream().anyMatch(file -> file.span().contains(Span.of(path)))) {
+        Files.delete(path);
+      }
     }
-    return paths.stream().filter(path -> !contained.contains(path)).toList();
+    for (Path temporary : list(directory, DurableFiles.TEMPORARY_SUFFIX)) {
+      Files.delete(temporary);
+    }
+  }
+
+  private void record() {
+    if (nextCommit > 1) {
+      inventory.expect(DocumentProbe.entryOf(directory, nextCommit - 1));
+    }
+    inventory.save();
   }
 
   /** Lists the files with a suffix, sorted by name. */
@@ -132,6 +155,17 @@ final class DocumentFiles {
     skipTo(span.first(), "missing file before " + path);
     nextCommit = span.last() + 1;
     read(path, documents, true);
+  }
+
+  /** Lets commits continue after a file was lost, by leaving all present files alone. */
+  void continueAfterLoss() {
+    firstMergedCommit = nextCommit;
+    try {
+      DurableFiles.createDirectories(directory);
+    } catch (IOException e) {
+      throw new StorageUnavailableException("cannot create document store: " + directory, e);
+    }
+    inventory.afterOpening(inventory.beforeOpening());
   }
 
   /** Records the commits before {@code commit} that no file has as lost. */
@@ -169,7 +203,7 @@ final class DocumentFiles {
     files.add(DocumentFile.of(path, catalogue, versions));
   }
 
-  private static boolean isTruncated(Path path, FileCatalogue catalogue, int catalogueBytes) {
+  static boolean isTruncated(Path path, FileCatalogue catalogue, int catalogueBytes) {
     long contentBytes = catalogue.entries().stream().mapToLong(Entry::length).sum();
     try {
       return Files.size(path) < FileLayout.contentStart(catalogueBytes) + contentBytes;
@@ -242,6 +276,7 @@ final class DocumentFiles {
     publish(path, empty.encode(), List.of());
     files.add(index, DocumentFile.of(path, empty, List.of()));
     losses = losses.stream().filter(other -> !other.equals(loss)).toList();
+    inventory.afterOpening(inventory.beforeOpening());
     log.warn("accepted the document loss with ID {}", loss.id());
     return true;
   }
@@ -265,6 +300,7 @@ final class DocumentFiles {
       throw new CorruptFileException(
           directory, 0, "document loss with ID " + losses.getFirst().id());
     }
+    inventory.checkFitToCopy(directory);
     links.discard(directory);
     for (DocumentFile file : files) {
       links.link(file.path());
@@ -285,6 +321,7 @@ final class DocumentFiles {
     }
     write(from, files.size(), added);
     NewestCommit.write(directory, nextCommit - 1);
+    record();
     try {
       compactSparseFile(added);
     } catch (StorageUnavailableException e) {
@@ -302,7 +339,8 @@ final class DocumentFiles {
   /** Whether no corrupt or missing file follows the file before {@code index}. */
   private boolean isContiguous(int index) {
     long next = index == files.size() ? nextCommit : files.get(index).span().first();
-    return files.get(index - 1).span().last() + 1 == next;
+    Span before = files.get(index - 1).span();
+    return before.last() + 1 == next && before.first() >= firstMergedCommit;
   }
 
   /** Merges the first old file that consists mostly of dropped versions with its successor. */
@@ -327,7 +365,7 @@ final class DocumentFiles {
     long last = isNewest ? nextCommit : replaced.getLast().span().last();
     Span span = new Span(replaced.isEmpty() ? last : replaced.getFirst().span().first(), last);
     List<Forgotten> forgotten =
-        from == 0
+        span.first() == 1
             ? List.of()
             : join(replaced.stream().map(DocumentFile::forgotten), added.forgotten());
     List<StoredVersion> versions =

@@ -1,6 +1,7 @@
 package io.heliograph.documentstore;
 
 import io.heliograph.base.file.DiskSpace;
+import io.heliograph.base.inventory.Inventory;
 import io.heliograph.base.limit.LimitUse;
 import io.heliograph.consumer.RowDeletion;
 import io.heliograph.ingestlog.LogConsumer;
@@ -28,9 +29,10 @@ public final class DocumentStore implements AutoCloseable {
       LongSupplier nanoTime,
       DiskSpace disk,
       DocumentFilter filter,
-      DeletionMasks masks) {
+      DeletionMasks masks,
+      Inventory inventory) {
     this.masks = masks;
-    this.consumer = new DocumentConsumer(directory, nanoTime, feed, disk, filter, masks);
+    this.consumer = new DocumentConsumer(directory, nanoTime, feed, disk, filter, masks, inventory);
   }
 
   /**
@@ -56,7 +58,19 @@ public final class DocumentStore implements AutoCloseable {
       DiskSpace disk,
       DocumentFilter filter,
       Function<RowDeletion, DocumentFilter> deletions) {
-    return new DocumentStore(directory, nanoTime, disk, filter, new DeletionMasks(deletions));
+    return open(directory, nanoTime, disk, filter, deletions, Inventory.NONE);
+  }
+
+  /** Opens a store that records its newest commit in an inventory. */
+  public static DocumentStore open(
+      Path directory,
+      LongSupplier nanoTime,
+      DiskSpace disk,
+      DocumentFilter filter,
+      Function<RowDeletion, DocumentFilter> deletions,
+      Inventory inventory) {
+    return new DocumentStore(
+        directory, nanoTime, disk, filter, new DeletionMasks(deletions), inventory);
   }
 
   /** The effects of deletions of telemetry. */

@@ -11,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -101,6 +102,15 @@ final class FileLayout {
       }
     }
     return bytes.array();
+  }
+
+  /** Whether the file ends with a copy of its header, as every whole one does. */
+  static boolean hasEqualHeaders(Path path) throws IOException {
+    try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
+      byte[] first = read(path, channel, 0, HEADER_BYTES);
+      return new ByteInput(first).u32() == MAGIC
+          && Arrays.equals(first, read(path, channel, channel.size() - HEADER_BYTES, HEADER_BYTES));
+    }
   }
 
   private static void require(Path path, long offset, String subject, int found, int expected) {

@@ -8,6 +8,7 @@ import io.heliograph.base.file.DiskSpace;
 import io.heliograph.base.file.FileLinks;
 import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.base.file.StoreSnapshot;
+import io.heliograph.base.inventory.Inventory;
 import io.heliograph.base.log.LaneRule;
 import io.heliograph.base.log.LogEnds;
 import io.heliograph.base.log.LogPosition;
@@ -145,10 +146,8 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
     this.lanes =
         new StoreLanes<>(
             environment.threads(), position, environment.memory().limitBytes() / WRITER_DIVISOR);
-    this.views =
-        new StoreViews<>(
-            stripes, position, notes, environment.pagesAtOnce(), environment.columnCache());
-    this.ledger = new ThinningLedger(setup.directory());
+    this.views = new StoreViews<>(stripes, position, notes, environment);
+    this.ledger = new ThinningLedger(setup.directory(), environment.inventory());
     this.thinnings = new Thinnings(ledger, views::stripesOf, deletions, environment);
     this.expired = new ExpiredPartitions(environment, thinnings::status);
     this.lastMaintenanceNanos = environment.nanoTime().getAsLong();
@@ -170,17 +169,28 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
       IntFunction<R> rows,
       ConsumerState notes) {
     PageStore<R> store = new PageStore<>(signal, directory, config, environment, rows, notes);
-    store.thinnings.reload();
-    store.adopt(StoreDirectory.open(directory, store.setup.remote()));
+
+    store.inventory().afterOpening(store.openFiles());
     return store;
   }
 
-  private void adopt(StoreDirectory found) {
+  /** Returns the partitions that the inventory withholds. */
+  private Set<Path> openFiles() {
+    Set<Path> withheld = inventory().beforeOpening();
+    thinnings.reload();
+    StoreDirectory found =
+        StoreDirectory.open(setup.directory(), setup.remote(), inventory(), withheld);
     views.found(found.corrupt(), StoreManifest.corruption(setup.directory()));
     position.restore(found.manifest());
     lanes.clear();
     found.stripes().forEach(this::adopt);
     lanes.followPosition();
+    return found.withheld();
+  }
+
+  /** The record of the store's files. May be called from any thread. */
+  public Inventory inventory() {
+    return environment.inventory();
   }
 
   /**
@@ -205,11 +215,11 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
     Map<StripeKey, Stripe<R>> before = new TreeMap<>(stripes);
     abandoned.addAll(before.values());
     closeAll(abandoned, Stripe::abandon);
-    thinnings.reload();
-    adopt(StoreDirectory.open(setup.directory(), setup.remote()));
+    Set<Path> withheld = openFiles();
     before.forEach(stripes::remove);
     abandoned.forEach(Stripe::endViews);
     abandoned.clear();
+    inventory().afterOpening(withheld);
     needsSealingRetry = false;
   }
 
@@ -490,7 +500,12 @@ public final class PageStore<R extends StripeRows> implements AutoCloseable {
             new DeletedRows(
                 rows,
                 Stream.concat(
-                        views.missing(tenant).stream().map(Warning::text),
+                        Stream.concat(
+                                views.missing(tenant).stream(),
+                                inventory()
+                                    .warnings(tenant, Long.MIN_VALUE, Long.MAX_VALUE)
+                                    .stream())
+                            .map(Warning::text),
                         deletion.warnings().stream())
                     .toList()));
   }

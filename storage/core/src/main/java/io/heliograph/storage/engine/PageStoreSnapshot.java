@@ -4,6 +4,7 @@ import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.base.file.FileLinks;
 import io.heliograph.base.file.StorageException;
 import io.heliograph.base.file.StoreSnapshot;
+import io.heliograph.storage.TenantDirectory;
 import io.heliograph.storage.engine.directory.StoreManifest;
 import io.heliograph.storage.engine.lane.Lane;
 import io.heliograph.storage.engine.lane.LaneFailedException;
@@ -46,11 +47,10 @@ final class PageStoreSnapshot implements StoreSnapshot {
 
   @Override
   public void prepare() throws IOException {
-    for (Path tenant : FileLinks.children(directory)) {
-      if (Files.isDirectory(tenant)) {
-        for (Lane lane : Lane.in(tenant)) {
-          prepareLane(lane.directory(tenant));
-        }
+    store.inventory().checkFitToCopy(directory);
+    for (Path tenant : TenantDirectory.all(directory)) {
+      for (Lane lane : Lane.in(tenant)) {
+        prepareLane(lane.directory(tenant));
       }
     }
   }

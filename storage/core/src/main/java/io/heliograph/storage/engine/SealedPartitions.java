@@ -2,16 +2,13 @@ package io.heliograph.storage.engine;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import com.google.common.base.Strings;
 import io.heliograph.storage.engine.deletion.Deletions;
-import io.heliograph.storage.engine.lane.Lane;
 import io.heliograph.storage.engine.stripe.Stripe;
 import io.heliograph.storage.engine.thinning.Thinnings;
 import io.heliograph.storage.partition.PackedPartition;
 import io.heliograph.storage.partition.SealedPartition;
 import io.heliograph.storage.partition.Stubs;
 import io.heliograph.storage.partition.format.PartitionManifest;
-import io.heliograph.storage.partition.format.Thinned;
 import io.heliograph.storage.remote.PackedUnit;
 import io.heliograph.storage.remote.RemoteObject;
 import io.heliograph.storage.remote.SealedStore;
@@ -32,8 +29,6 @@ import java.util.Optional;
  * Thread-safe.
  */
 final class SealedPartitions implements SealedStore {
-
-  private static final int OFFSET_DIGITS = 20;
 
   private record Found(Stripe<?> stripe, SealedPartition partition) {}
 
@@ -73,7 +68,7 @@ final class SealedPartitions implements SealedStore {
     PartitionManifest manifest = partition.manifest();
     return new SealedUnit(
         stripe.tenant(),
-        name(stripe.lane(), manifest),
+        stripe.lane().unitName(manifest),
         manifest.state().rows(),
         manifest.id().startOffset(),
         manifest.state().endOffset(),
@@ -82,21 +77,6 @@ final class SealedPartitions implements SealedStore {
         partition.reader().directory(),
         !thinnings.isNear(partition),
         manifest.remote());
-  }
-
-  private static String name(Lane lane, PartitionManifest manifest) {
-    String name =
-        manifest.id().logPartition()
-            + ("-"
-                + digits(manifest.id().startOffset())
-                + "-"
-                + digits(manifest.state().endOffset()))
-            + ("-lane-" + lane.index() + "-of-" + lane.count());
-    return Thinned.edited(name, manifest.thinned().map(Thinned::editOffset).orElse(0L));
-  }
-
-  private static String digits(long offset) {
-    return Strings.padStart(Long.toString(offset), OFFSET_DIGITS, '0');
   }
 
   /**
@@ -112,7 +92,7 @@ final class SealedPartitions implements SealedStore {
         PartitionManifest manifest = partition.manifest();
         if (manifest.id().startOffset() == unit.startOffset()
             && stripe.tenant().equals(unit.tenant())
-            && name(stripe.lane(), manifest).equals(unit.name())
+            && stripe.lane().unitName(manifest).equals(unit.name())
             && manifest.state().rows() == unit.items()
             && manifest.remote().equals(unit.remote())) {
           return isUnit(partition) ? Optional.of(new Found(stripe, partition)) : Optional.empty();

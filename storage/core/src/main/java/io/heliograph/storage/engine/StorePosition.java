@@ -1,5 +1,6 @@
 package io.heliograph.storage.engine;
 
+import io.heliograph.base.inventory.Inventory;
 import io.heliograph.base.log.LaneRule;
 import io.heliograph.base.log.LogEnds;
 import io.heliograph.base.log.LogPosition;
@@ -118,7 +119,13 @@ final class StorePosition {
         ends.merge(partition, Math.min(end, firstUncommitted.applyAsLong(partition)), Math::max));
     LogEnds now = ends(ends);
     if (areNotesStale || !now.equals(committed)) {
-      new StoreManifest(now, lanes, notes.encode()).write(setup.directory());
+      StoreManifest manifest = new StoreManifest(now, lanes, notes.encode());
+      Inventory inventory = setup.environment().inventory();
+      // The partitions are recorded first: their frames are not replayed after this manifest.
+      inventory.save();
+      inventory.expectManifest(
+          manifest.entry(setup.directory()), () -> manifest.write(setup.directory()));
+      inventory.save();
       committed = now;
     }
     isStale = false;

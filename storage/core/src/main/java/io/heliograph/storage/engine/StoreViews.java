@@ -3,6 +3,7 @@ package io.heliograph.storage.engine;
 import static com.google.common.base.Preconditions.checkState;
 
 import com.google.common.collect.Lists;
+import io.heliograph.base.inventory.Inventory;
 import io.heliograph.base.log.LogEnds;
 import io.heliograph.base.log.LogPosition;
 import io.heliograph.base.tenant.TenantScope;
@@ -10,11 +11,13 @@ import io.heliograph.base.warning.Warning;
 import io.heliograph.base.warning.WarningKind;
 import io.heliograph.storage.engine.directory.QuarantinedPartition;
 import io.heliograph.storage.engine.lane.Lane;
+import io.heliograph.storage.engine.stripe.PageStoreEnvironment;
 import io.heliograph.storage.engine.stripe.Stripe;
 import io.heliograph.storage.engine.stripe.StripeKey;
 import io.heliograph.storage.engine.stripe.StripeRows;
 import io.heliograph.storage.page.ColumnCache;
 import io.heliograph.storage.search.SearchSnapshot;
+import io.heliograph.storage.search.TimeRange;
 import io.heliograph.storage.view.StripeView;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -24,6 +27,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The read side of a store: snapshots of its stripes, and their known gaps. The store reports
@@ -46,6 +50,7 @@ final class StoreViews<R extends StripeRows> {
   private final ConsumerState notes;
   private final int pagesAtOnce;
   private final ColumnCache columnCache;
+  private final Inventory inventory;
 
   /** The backlog of each log partition since the store was opened. */
   private final Map<Integer, Backlog> backlogs = new ConcurrentHashMap<>();
@@ -62,13 +67,13 @@ final class StoreViews<R extends StripeRows> {
       ConcurrentNavigableMap<StripeKey, Stripe<R>> stripes,
       StorePosition position,
       ConsumerState notes,
-      int pagesAtOnce,
-      ColumnCache columnCache) {
+      PageStoreEnvironment environment) {
     this.stripes = stripes;
     this.position = position;
     this.notes = notes;
-    this.pagesAtOnce = pagesAtOnce;
-    this.columnCache = columnCache;
+    this.pagesAtOnce = environment.pagesAtOnce();
+    this.columnCache = environment.columnCache();
+    this.inventory = environment.inventory();
   }
 
   /** Records the corruption found when the store was opened or rolled back. */
@@ -136,7 +141,7 @@ final class StoreViews<R extends StripeRows> {
         scope.services(),
         ends,
         missing,
-        notes::missing,
+        range -> missing(tenant, range),
         List.copyOf(views.values()),
         pagesAtOnce,
         columnCache);
@@ -161,6 +166,12 @@ final class StoreViews<R extends StripeRows> {
       checkState(!closed, "store is closed");
       Thread.onSpinWait();
     }
+  }
+
+  private List<Warning> missing(String tenant, TimeRange range) {
+    List<Warning> lost = inventory.warnings(tenant, range.startUnixNanos(), range.endUnixNanos());
+    List<Warning> gaps = notes.missing(range);
+    return lost.isEmpty() ? gaps : Stream.concat(gaps.stream(), lost.stream()).toList();
   }
 
   /** The warnings that every result for a tenant carries. */

@@ -26,8 +26,13 @@ public sealed interface OpenedPartition {
   /** A partition that was being written, rolled back to its last commit. */
   record Live(LivePartition partition) implements OpenedPartition {}
 
-  /** A corrupt partition. It was quarantined by renaming, and stays on disk. */
-  record Corrupt(Path directory, String reason) implements OpenedPartition {}
+  /** A corrupt partition. */
+  record Corrupt(Path directory, String reason) implements OpenedPartition {
+    /** Renames the partition, so that it stays on disk without being opened again. */
+    public Path quarantine() throws IOException {
+      return PartitionFiles.quarantine(directory);
+    }
+  }
 
   /** A partition without committed rows. It was deleted, and its rows are replayed from the log. */
   record Uncommitted() implements OpenedPartition {}
@@ -43,12 +48,12 @@ public sealed interface OpenedPartition {
       try {
         return openIntact(directory, id, remote);
       } catch (CorruptFileException e) {
-        return new Corrupt(PartitionFiles.quarantine(directory), String.valueOf(e.getMessage()));
+        return new Corrupt(directory, String.valueOf(e.getMessage()));
       } catch (IndexFormatTooOldException | IndexFormatTooNewException e) {
         throw new UnknownVersionException(directory.resolve(LivePartition.INDEX), e);
       } catch (IOException e) {
         if (isCorruption(e)) {
-          return new Corrupt(PartitionFiles.quarantine(directory), String.valueOf(e.getMessage()));
+          return new Corrupt(directory, String.valueOf(e.getMessage()));
         }
         throw e;
       }
@@ -82,7 +87,8 @@ public sealed interface OpenedPartition {
   /** Whether no page was ever written, so that nothing can have been lost. */
   static boolean isNeverWritten(Path directory) throws IOException {
     Path pages = directory.resolve(PageFileLayout.FILE_NAME);
-    return Files.notExists(pages) || Files.size(pages) <= PageFileLayout.FILE_HEADER_LENGTH;
+    return !Stubs.isStub(directory)
+        && (Files.notExists(pages) || Files.size(pages) <= PageFileLayout.FILE_HEADER_LENGTH);
   }
 
   /** Whether a file is missing or invalid, rather than unreadable for now. */

@@ -121,7 +121,7 @@ class LivePartitionTest {
     Files.write(pages, java.util.Arrays.copyOf(content, content.length - 1));
     OpenedPartition.Corrupt corrupt = (OpenedPartition.Corrupt) reopen();
     assertThat(corrupt.reason()).contains("pages at offset " + (content.length - 1));
-    assertThat(corrupt.directory()).isDirectory();
+    assertThat(corrupt.quarantine()).isDirectory();
     assertThat(directory).doesNotExist();
   }
 

@@ -1,8 +1,12 @@
 package io.heliograph.storage.engine.directory;
 
+import static java.util.Objects.requireNonNull;
+
 import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.base.file.DurableFiles;
 import io.heliograph.base.file.StorageUnavailableException;
+import io.heliograph.base.inventory.Entry;
+import io.heliograph.base.inventory.Inventory;
 import io.heliograph.base.log.LaneRule;
 import io.heliograph.base.log.LogEnds;
 import io.heliograph.storage.TenantDirectory;
@@ -18,13 +22,14 @@ import io.heliograph.storage.partition.RemotePartitions;
 import io.heliograph.storage.partition.SealedPartition;
 import io.heliograph.storage.partition.format.PartitionId;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -66,19 +71,36 @@ public final class StoreDirectory {
     }
 
     private void add(SealedPartition partition) {
+      closeLiveBefore(partition.manifest().id());
       sealed.add(partition);
       reach(partition.manifest().state().endOffset());
     }
 
     private void add(LivePartition partition) {
+      closeLiveBefore(partition.id());
       reach(partition.state().endOffset());
       if (partition.state().isClosed()) {
         closed.add(partition);
-      } else if (live == null) {
-        live = partition;
       } else {
-        throw new IllegalStateException(
-            "two live partitions: %s and %s".formatted(live.directory(), partition.directory()));
+        live = partition;
+      }
+    }
+
+    /**
+     * A live partition has a successor only if it was missing for a while, and was put back. After
+     * a crash, the inventory may not have known its last commit. The successor then has those
+     * frames too.
+     */
+    private void closeLiveBefore(PartitionId successor) {
+      if (live != null) {
+        long end = Math.min(live.state().endOffset(), successor.startOffset());
+        live.remove(
+            live.reader().pages().stream()
+                .filter(page -> page.summary().minLogOffset() >= end)
+                .toList());
+        live.commit(end, live.state().frames(), true);
+        closed.add(live);
+        live = null;
       }
     }
 
@@ -90,27 +112,32 @@ public final class StoreDirectory {
   private final SortedMap<StripeKey, FoundStripe> stripes = new TreeMap<>();
   private final List<QuarantinedPartition> corrupt = new ArrayList<>();
   private final RemotePartitions remote;
+  private final Inventory inventory;
+  private final Set<Path> withheld;
   private Optional<StoreManifest> manifest = Optional.empty();
 
-  private StoreDirectory(RemotePartitions remote) {
+  private StoreDirectory(RemotePartitions remote, Inventory inventory, Set<Path> withheld) {
+    this.inventory = inventory;
+    this.withheld = new HashSet<>(withheld);
     this.remote = remote;
   }
 
   /**
    * Opens everything in {@code directory}, creating it if necessary.
    *
+   * @param withheld the result of {@link Inventory#beforeOpening}
    * @throws io.heliograph.base.file.UnknownVersionException if another version of the program wrote
    *     a file; nothing is changed in that case
    */
-  public static StoreDirectory open(Path directory, RemotePartitions remote) {
-    StoreDirectory found = new StoreDirectory(remote);
+  public static StoreDirectory open(
+      Path directory, RemotePartitions remote, Inventory inventory, Set<Path> withheld) {
+    StoreDirectory found = new StoreDirectory(remote, inventory, withheld);
     try {
       DurableFiles.createDirectories(directory);
       // The manifest may not have been fsynced. Make it durable before relying on it.
       DurableFiles.forceDirectory(directory);
       boolean isManifestIntact = found.openManifest(directory);
-      List<Path> tenants =
-          PartitionDirectories.children(directory).stream().filter(Files::isDirectory).toList();
+      List<Path> tenants = TenantDirectory.all(directory);
       for (Path tenant : tenants) {
         found.inspect(tenant);
       }
@@ -120,6 +147,8 @@ public final class StoreDirectory {
       for (Path tenant : tenants) {
         found.openTenant(tenant);
       }
+      found.withheld.forEach(path -> inventory.entry(path).ifPresent(found::skipFramesOf));
+      found.manifest.ifPresent(read -> inventory.expectManifest(read.entry(directory), () -> {}));
     } catch (IOException e) {
       throw new StorageUnavailableException("cannot open store directory: " + directory, e);
     }
@@ -190,6 +219,9 @@ public final class StoreDirectory {
       PartitionDirectories.recover(directory);
       for (Path child : PartitionDirectories.children(directory)) {
         Optional<PartitionId> id = PartitionId.ofDirectoryName(child.getFileName().toString());
+        if (withheld.contains(child)) {
+          continue;
+        }
         if (id.isPresent()) {
           openPartition(new StripeKey(tenant, id.get().logPartition(), lane), child, id.get());
         } else if (PartitionDirectories.isQuarantined(child)) {
@@ -208,20 +240,25 @@ public final class StoreDirectory {
     }
   }
 
-  private void openPartition(StripeKey key, Path directory, PartitionId id) {
+  private void openPartition(StripeKey key, Path directory, PartitionId id) throws IOException {
     switch (OpenedPartition.open(directory, id, remote)) {
       case OpenedPartition.Sealed sealed -> stripe(key).add(sealed.partition());
       case OpenedPartition.Live live -> stripe(key).add(live.partition());
       case OpenedPartition.Uncommitted uncommitted -> {}
-      case OpenedPartition.Corrupt quarantined -> {
-        LOG.error(
-            "corrupt partition quarantined: directory={} reason={}",
-            quarantined.directory(),
-            quarantined.reason());
-        corrupt.add(
-            new QuarantinedPartition(key.tenant(), quarantined.directory(), quarantined.reason()));
-      }
+      case OpenedPartition.Corrupt found -> setAside(key, found);
     }
+  }
+
+  /** A partition that the inventory lists stays in place, so that its files can be put back. */
+  private void setAside(StripeKey key, OpenedPartition.Corrupt partition) throws IOException {
+    if (inventory.withholdCorrupt(partition.directory(), partition.reason())) {
+      withheld.add(partition.directory());
+      return;
+    }
+    Path quarantined = partition.quarantine();
+    LOG.error(
+        "corrupt partition quarantined: directory={} reason={}", quarantined, partition.reason());
+    corrupt.add(new QuarantinedPartition(key.tenant(), quarantined, partition.reason()));
   }
 
   private FoundStripe stripe(StripeKey key) {
@@ -230,6 +267,26 @@ public final class StoreDirectory {
 
   public Map<StripeKey, FoundStripe> stripes() {
     return stripes;
+  }
+
+  /**
+   * Keeps a stripe from applying the frames of a withheld partition again. Otherwise its rows would
+   * count twice when it returns.
+   */
+  private void skipFramesOf(Entry partition) {
+    Path directory = requireNonNull(partition.path().getParent());
+    Optional<PartitionId> id =
+        PartitionId.ofDirectoryName(partition.path().getFileName().toString());
+    if (id.isPresent()) {
+      Lane lane = Lane.named(directory).orElse(Lane.ONLY);
+      stripe(new StripeKey(partition.content().tenant(), id.get().logPartition(), lane))
+          .reach(partition.endOffset());
+    }
+  }
+
+  /** The partitions that are missing, incomplete or outdated, and were not opened. */
+  public Set<Path> withheld() {
+    return withheld;
   }
 
   /** The manifest, which holds the store's committed log position. */

@@ -9,6 +9,8 @@ import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.base.file.DurableFiles;
 import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.base.file.UnknownVersionException;
+import io.heliograph.base.inventory.Entry;
+import io.heliograph.base.inventory.Revision;
 import io.heliograph.base.log.LaneRule;
 import io.heliograph.base.log.LogEnds;
 import io.heliograph.base.log.LogPosition;
@@ -49,6 +51,15 @@ public record StoreManifest(LogEnds ends, LaneRouting lanes, byte[] notes) {
   /** The manifest path of the store in {@code directory}. The file may not exist. */
   public static Path file(Path directory) {
     return directory.resolve(NAME);
+  }
+
+  Revision revision() {
+    return Revision.of(ends.frames());
+  }
+
+  /** This manifest in the inventory of the store in {@code directory}. */
+  public Entry entry(Path directory) {
+    return Entry.manifest(file(directory), revision(), ends.end(0), 0);
   }
 
   /** Replaces the manifest of the store in {@code directory}. */

@@ -1,6 +1,7 @@
 package io.heliograph.storage.engine.directory;
 
 import io.heliograph.base.file.StorageException;
+import io.heliograph.storage.TenantDirectory;
 import io.heliograph.storage.engine.lane.Lane;
 import io.heliograph.storage.engine.stripe.StripeFloor;
 import io.heliograph.storage.engine.thinning.ThinningLedger;
@@ -37,11 +38,9 @@ public final class StoreVerifier {
     StoreVerifier verifier = new StoreVerifier(corruption);
     if (Files.isDirectory(directory)) {
       verifier.verifyManifest(directory);
-      for (Path tenant : PartitionDirectories.children(directory)) {
-        if (Files.isDirectory(tenant)) {
-          for (Lane lane : Lane.in(tenant)) {
-            verifier.verifyLane(lane.directory(tenant));
-          }
+      for (Path tenant : TenantDirectory.all(directory)) {
+        for (Lane lane : Lane.in(tenant)) {
+          verifier.verifyLane(lane.directory(tenant));
         }
       }
     }

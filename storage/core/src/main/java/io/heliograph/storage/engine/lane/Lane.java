@@ -2,12 +2,16 @@ package io.heliograph.storage.engine.lane;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import com.google.common.base.Strings;
 import io.heliograph.base.log.LaneRule;
 import io.heliograph.storage.partition.PartitionDirectories;
+import io.heliograph.storage.partition.format.PartitionManifest;
+import io.heliograph.storage.partition.format.Thinned;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -22,6 +26,7 @@ public record Lane(int index, int count) implements Comparable<Lane> {
   /** The lane of a log that has only one. */
   public static final Lane ONLY = new Lane(0, 1);
 
+  private static final int OFFSET_DIGITS = 20;
   private static final Pattern DIRECTORY = Pattern.compile("lane-(0|[1-9]\\d?)-of-([1-9]\\d?)");
 
   public Lane {
@@ -62,20 +67,44 @@ public record Lane(int index, int count) implements Comparable<Lane> {
     return count == 1 ? tenantDirectory : tenantDirectory.resolve("lane-" + index + "-of-" + count);
   }
 
+  /** The name of a sealed partition of this lane in the object store. */
+  public String unitName(PartitionManifest manifest) {
+    String name =
+        manifest.id().logPartition()
+            + "-"
+            + digits(manifest.id().startOffset())
+            + "-"
+            + digits(manifest.state().endOffset())
+            + "-lane-"
+            + index
+            + "-of-"
+            + count;
+    return Thinned.edited(name, manifest.thinned().map(Thinned::editOffset).orElse(0L));
+  }
+
+  private static String digits(long offset) {
+    return Strings.padStart(Long.toString(offset), OFFSET_DIGITS, '0');
+  }
+
   /** The lanes that may have partitions of a tenant; {@link #ONLY} is always among them. */
   public static List<Lane> in(Path tenantDirectory) throws IOException {
     List<Lane> lanes = new ArrayList<>(List.of(ONLY));
     for (Path child : PartitionDirectories.children(tenantDirectory)) {
-      Matcher name = DIRECTORY.matcher(child.getFileName().toString());
-      if (name.matches()) {
-        int index = Integer.parseInt(name.group(1));
-        int count = Integer.parseInt(name.group(2));
-        if (count > 1 && count <= LaneRule.COUNT_MAX && index < count) {
-          lanes.add(new Lane(index, count));
-        }
-      }
+      named(child).ifPresent(lanes::add);
     }
     return lanes;
+  }
+
+  /** The lane, of several, that has this directory. */
+  public static Optional<Lane> named(Path directory) {
+    Matcher name = DIRECTORY.matcher(String.valueOf(directory.getFileName()));
+    if (!name.matches()) {
+      return Optional.empty();
+    }
+    int index = Integer.parseInt(name.group(1));
+    int count = Integer.parseInt(name.group(2));
+    boolean isValid = count > 1 && count <= LaneRule.COUNT_MAX && index < count;
+    return isValid ? Optional.of(new Lane(index, count)) : Optional.empty();
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.heliograph.storage.engine.stripe;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.collect.Maps;
 import com.google.common.math.LongMath;
 import io.heliograph.base.time.UnixNanos;
 import io.heliograph.storage.Retention;
@@ -23,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -107,9 +109,15 @@ public final class ExpiredPartitions {
       return false;
     }
     lastRunNanos = nanos;
-    boolean isChanged = false;
+    environment
+        .inventory()
+        .dropExpired(
+            lost -> lifetime.isExpired(lost.tenant(), lost.agedFromUnixNanos(), nowUnixNanos));
+    List<Candidate> old =
+        stripes.stream().flatMap(stripe -> expired(stripe, lifetime, nowUnixNanos)).toList();
+    dropSealed(Maps.toMap(old, _ -> DropReason.AGE));
+    boolean isChanged = !old.isEmpty();
     for (Stripe<?> stripe : stripes) {
-      isChanged |= dropOld(stripe, lifetime, nowUnixNanos);
       isChanged |= includesUnsealed && UnsealedPartitions.dropOld(stripe, lifetime, nowUnixNanos);
     }
     Retention limits = lifetime.configured();
@@ -117,25 +125,22 @@ public final class ExpiredPartitions {
     Map<Candidate, DropReason> excess =
         sizeLimits.select(lifetime, fits ? List.of() : units(stripes), cutoffs);
     cutoffs.clear();
-    excess.forEach((candidate, reason) -> dropSealed(candidate.stripe, candidate.sealed(), reason));
+    dropSealed(excess);
     isChanged |=
         includesUnsealed
             && UnsealedPartitions.enforce(stripes, limits, sizeLimits, environment.guard().disk());
     return isChanged || !excess.isEmpty();
   }
 
-  private static boolean dropOld(Stripe<?> stripe, Lifetime lifetime, long nowUnixNanos) {
+  private static Stream<Candidate> expired(Stripe<?> stripe, Lifetime lifetime, long nowUnixNanos) {
     StripeHistory history = stripe.history();
     if (!lifetime.isExpired(stripe.tenant(), history.oldestUnixNanos(), nowUnixNanos)) {
-      return false;
+      return Stream.empty();
     }
-    for (SealedPartition partition : history.partitions()) {
-      long newest = partition.manifest().state().frames().maxUnixNanos();
-      if (lifetime.isExpired(stripe.tenant(), newest, nowUnixNanos)) {
-        dropSealed(stripe, partition, DropReason.AGE);
-      }
-    }
-    return true;
+    return history.partitions().stream()
+        .map(partition -> new Candidate(stripe, partition))
+        .filter(each ->
+            lifetime.isExpired(stripe.tenant(), each.frames().maxUnixNanos(), nowUnixNanos));
   }
 
   /** Called after each batch, so it uses only per-stripe totals. */
@@ -210,6 +215,15 @@ public final class ExpiredPartitions {
         status.sizeBytes(),
         status.ageNanos(),
         status.rows() == 0 ? StoredUnit.State.EMPTY : withRows);
+  }
+
+  /** The inventory is written once for all: a lowered limit can drop thousands. */
+  private void dropSealed(Map<Candidate, DropReason> dropped) {
+    environment
+        .inventory()
+        .forget(dropped.keySet().stream().map(each -> each.sealed().reader().directory()).toList());
+    dropped.forEach(
+        (candidate, reason) -> dropSealed(candidate.stripe, candidate.sealed(), reason));
   }
 
   private static void dropSealed(Stripe<?> stripe, SealedPartition partition, DropReason reason) {

@@ -1,5 +1,6 @@
 package io.heliograph.storage.engine.stripe;
 
+import io.heliograph.base.inventory.Inventory;
 import io.heliograph.storage.RetentionGuard;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.engine.lane.LaneThreads;
@@ -21,6 +22,7 @@ import java.util.function.LongSupplier;
  * @param remote reads the data of evicted partitions
  * @param guard the trusted time and the free disk space
  * @param columnCache the cache for the local pages that queries read
+ * @param inventory the record of the store's files
  */
 public record PageStoreEnvironment(
     InstantSource clock,
@@ -30,7 +32,21 @@ public record PageStoreEnvironment(
     int pagesAtOnce,
     RemoteObjects remote,
     RetentionGuard guard,
-    ColumnCache columnCache) {
+    ColumnCache columnCache,
+    Inventory inventory) {
+
+  /** Creates an environment without an inventory. */
+  public PageStoreEnvironment(
+      InstantSource clock,
+      LongSupplier nanoTime,
+      MemoryBudget memory,
+      LaneThreads threads,
+      int pagesAtOnce,
+      RemoteObjects remote,
+      RetentionGuard guard,
+      ColumnCache columnCache) {
+    this(clock, nanoTime, memory, threads, pagesAtOnce, remote, guard, columnCache, Inventory.NONE);
+  }
 
   /** Creates an environment that trusts the log's time, assumes unlimited disk and has no cache. */
   public PageStoreEnvironment(
@@ -70,6 +86,12 @@ public record PageStoreEnvironment(
   /** Returns a copy that reads evicted partitions from the given source. */
   public PageStoreEnvironment reading(RemoteObjects objects) {
     return new PageStoreEnvironment(
-        clock, nanoTime, memory, threads, pagesAtOnce, objects, guard, columnCache);
+        clock, nanoTime, memory, threads, pagesAtOnce, objects, guard, columnCache, inventory);
+  }
+
+  /** Returns a copy for the store that has this inventory. */
+  public PageStoreEnvironment with(Inventory files) {
+    return new PageStoreEnvironment(
+        clock, nanoTime, memory, threads, pagesAtOnce, remote, guard, columnCache, files);
   }
 }

@@ -90,6 +90,7 @@ public final class Stripe<R extends StripeRows> {
   private final R rows;
   private final Owner owner;
   private final PartitionBounds bounds;
+  private final StripeInventory inventory;
   private WrittenTimes written = new WrittenTimes();
   private final List<SealedPartition> sealed = new ArrayList<>();
   private final List<Sealing> sealing = new ArrayList<>();
@@ -128,6 +129,7 @@ public final class Stripe<R extends StripeRows> {
     this.rows = rows;
     this.owner = owner;
     this.bounds = new PartitionBounds(config, tenant);
+    this.inventory = new StripeInventory(environment.inventory(), tenant, lane);
     this.applied = applied;
     this.committed = applied;
     this.view =
@@ -325,6 +327,7 @@ public final class Stripe<R extends StripeRows> {
   private void commit(boolean closing) {
     cut();
     liveOrNew().commit(applied, bounds.frames(), closing);
+    inventory.expect(liveOrNew().reader());
     committed = applied;
     owner.committed();
     firstUncommitted = NONE;
@@ -382,6 +385,7 @@ public final class Stripe<R extends StripeRows> {
 
   /** Schedules the sealing of a closed partition. */
   public void resumeSealing(LivePartition partition) {
+    inventory.expect(partition.reader());
     Sealing task = new Sealing(partition, setup.signal(), tenant, environment.clock());
     sealing.add(task);
     isViewStale = true;
@@ -395,6 +399,7 @@ public final class Stripe<R extends StripeRows> {
       Optional<SealedPartition> result = task.poll();
       if (result.isPresent()) {
         sealed.add(result.get());
+        inventory.expect(result.get());
         done.add(task);
       }
     }
@@ -409,9 +414,11 @@ public final class Stripe<R extends StripeRows> {
   /** Installs the partitions that were found at startup. */
   public void adopt(List<SealedPartition> found, @Nullable LivePartition foundLive) {
     sealed.addAll(found);
+    found.forEach(inventory::expect);
     sealedChanged();
     live = foundLive;
     if (foundLive != null) {
+      inventory.expect(foundLive.reader());
       bounds.resume(foundLive.id().startOffset(), foundLive.state().frames());
       owner.partitionEndsAt(bounds.endUnixNanos());
     }
@@ -472,6 +479,7 @@ public final class Stripe<R extends StripeRows> {
   /** Drops a sealed partition. Its files are deleted once the last reader has finished. */
   public void drop(SealedPartition partition) {
     raiseFloor(partition.manifest().state().endOffset());
+    inventory.forget(partition.reader());
     sealed.remove(partition);
     sealedChanged();
     publish();
@@ -528,6 +536,7 @@ public final class Stripe<R extends StripeRows> {
 
   /** Deletes one of the {@link #unsealed} partitions. Needs no free space. */
   void dropUnsealed(PartitionReader partition) {
+    inventory.forget(partition);
     try {
       if (isLive(partition)) {
         closeLive();
@@ -584,6 +593,7 @@ public final class Stripe<R extends StripeRows> {
     if (position >= 0) {
       PartitionState before = partition.manifest().state();
       sealed.set(position, partition.replaceByRewritten(maintenance(), setup.remote()));
+      inventory.expect(sealed.get(position));
       sealedChanged();
       publish();
       if (sealed.get(position).manifest().state().rows() != before.rows()) {

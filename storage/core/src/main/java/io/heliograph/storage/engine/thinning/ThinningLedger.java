@@ -8,6 +8,9 @@ import io.heliograph.base.encoding.CorruptBytesException;
 import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.base.file.FileLinks;
 import io.heliograph.base.file.StorageUnavailableException;
+import io.heliograph.base.inventory.Entry;
+import io.heliograph.base.inventory.Inventory;
+import io.heliograph.base.inventory.Revision;
 import io.heliograph.storage.Retention;
 import io.heliograph.storage.thinning.DecisionPart;
 import io.heliograph.storage.thinning.Thinning;
@@ -19,6 +22,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -49,9 +53,11 @@ public final class ThinningLedger {
   private record State(long endOffset, TenantLedger others, Map<String, TenantLedger> tenants) {}
 
   private final Path directory;
+  private final Inventory inventory;
   private volatile State state = empty(0);
 
-  public ThinningLedger(Path directory) {
+  public ThinningLedger(Path directory, Inventory inventory) {
+    this.inventory = inventory;
     this.directory = directory;
   }
 
@@ -67,12 +73,30 @@ public final class ThinningLedger {
   public void load() {
     try {
       state = read(directory);
+      if (Files.exists(directory.resolve(NAME))) {
+        inventory.expectManifest(entryOf(state), () -> {});
+      }
     } catch (CorruptFileException e) {
       LOG.error(
           "corrupt thinning ledger; no data expires by age until the retention rules are sent again",
           e);
       state = empty(Long.MAX_VALUE);
     }
+  }
+
+  private Entry entryOf(State stored) {
+    return Entry.manifest(
+        directory.resolve(NAME), Revision.of(stored.endOffset()), stored.endOffset(), 0);
+  }
+
+  /** The revision of the ledger in a store's directory; empty if there is none. */
+  public static Optional<Revision> revisionIn(Path directory) {
+    return LEDGER.read(directory.resolve(NAME), in -> Revision.of(in.varint()));
+  }
+
+  /** Replaces a lost ledger by one with which nothing expires until an extension arrives. */
+  public static void reset(Path directory) {
+    LEDGER.write(directory.resolve(NAME), encode(empty(Long.MAX_VALUE)));
   }
 
   /** Reads the ledger of a store that is not open, and throws if it is corrupt. */
@@ -180,7 +204,9 @@ public final class ThinningLedger {
     Map<String, TenantLedger> tenants = new TreeMap<>(state.tenants());
     tenants.put(tenant, changed);
     State next = new State(endOffset, state.others(), tenants);
-    LEDGER.write(directory.resolve(NAME), encode(next));
+    inventory.expectManifest(
+        entryOf(next), () -> LEDGER.write(directory.resolve(NAME), encode(next)));
+    inventory.save();
     state = next;
     deleteUnusedParts();
   }
