@@ -3,6 +3,7 @@ package io.heliograph.metricstore;
 import com.google.common.collect.SetMultimap;
 import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.base.file.StorageUnavailableException;
+import io.heliograph.base.inventory.Inventory;
 import io.heliograph.base.limit.LimitSource;
 import io.heliograph.base.limit.LimitUse;
 import io.heliograph.base.warning.Warning;
@@ -73,6 +74,7 @@ public final class MetricStore extends StoredMetrics implements LimitSource, Aut
             new SelectionCache(config.indexCacheBytes() / 4),
             corruption,
             ingest.log()::gapWarnings,
+            catalog.inventory(),
             SeriesOwnership.ALL,
             Optional.empty(),
             Optional.empty()),
@@ -101,6 +103,7 @@ public final class MetricStore extends StoredMetrics implements LimitSource, Aut
           RemoteObjects.NONE,
           RetentionGuard.none(),
           RuleCompiler.NONE,
+          Inventory.NONE,
           background);
     } catch (RuntimeException e) {
       background.shutdown();
@@ -154,7 +157,20 @@ public final class MetricStore extends StoredMetrics implements LimitSource, Aut
       RemoteObjects remote,
       RetentionGuard guard,
       RuleCompiler compiler) {
-    return open(config, directory, clock, background, remote, guard, compiler, null);
+    return open(config, directory, clock, background, remote, guard, compiler, Inventory.NONE);
+  }
+
+  /** Opens a store that records its files in an inventory. */
+  public static MetricStore open(
+      MetricStoreConfig config,
+      Path directory,
+      InstantSource clock,
+      BlockThreads background,
+      RemoteObjects remote,
+      RetentionGuard guard,
+      RuleCompiler compiler,
+      Inventory inventory) {
+    return open(config, directory, clock, background, remote, guard, compiler, inventory, null);
   }
 
   private static MetricStore open(
@@ -165,6 +181,7 @@ public final class MetricStore extends StoredMetrics implements LimitSource, Aut
       RemoteObjects remote,
       RetentionGuard guard,
       RuleCompiler compiler,
+      Inventory inventory,
       @Nullable ExecutorService owned) {
     BlockCatalog catalog =
         BlockCatalog.open(
@@ -172,7 +189,8 @@ public final class MetricStore extends StoredMetrics implements LimitSource, Aut
             remote,
             new PageCache(config.indexCacheBytes()),
             config.capacity(),
-            compiler);
+            compiler,
+            inventory);
     PointIngest ingest = new PointIngest(config, clock, background, catalog, guard);
     return new MetricStore(config, owned, catalog, ingest);
   }

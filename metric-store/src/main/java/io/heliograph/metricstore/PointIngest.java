@@ -17,6 +17,7 @@ import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.LogConsumer;
 import io.heliograph.ingestlog.LogEntry;
 import io.heliograph.ingestlog.Outcomes;
+import io.heliograph.ingestlog.RollBackException;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.metricstore.state.BlockCatalog;
 import io.heliograph.metricstore.write.AppliedLog;
@@ -225,6 +226,7 @@ final class PointIngest implements LogConsumer {
   public void tick(int partition, long appliedOffset) {
     synchronized (applyLock) {
       checkHealthy();
+      RollBackException.throwIfChanged(catalog.inventory(), name());
       log.advance(partition, appliedOffset);
       log.retries().checkpointed(partition, checkpointedOffset(partition));
       Instant now = clock.instant();

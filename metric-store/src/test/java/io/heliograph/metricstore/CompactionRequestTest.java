@@ -3,6 +3,7 @@ package io.heliograph.metricstore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.base.file.DiskSpace;
+import io.heliograph.base.inventory.Inventory;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.ingestlog.SizeCutoff;
 import io.heliograph.metricstore.manifest.SeriesCapacity;
@@ -40,7 +41,8 @@ class CompactionRequestTest {
             RemoteObjects.NONE,
             new PageCache(1 << 20),
             SeriesCapacity.UNLIMITED,
-            ServiceRules.COMPILER)) {
+            ServiceRules.COMPILER,
+            Inventory.NONE)) {
       HeadWriter heads =
           new HeadWriter(
               1 << 20, StoreHarness.CONFIG.retention(), guard, catalog, runs::add, runs::add);

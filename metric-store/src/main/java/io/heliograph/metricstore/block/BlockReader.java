@@ -20,7 +20,6 @@ import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.Optional;
@@ -103,6 +102,11 @@ public final class BlockReader implements FrameSource {
     }
     file.close();
     return of(stub.get(), file.path(), objects, cache);
+  }
+
+  /** Reads only the header and the footer of a block that is not a stub. */
+  public static BlockSummary summaryOf(ReadableFile file) {
+    return BlockEnds.read(file).summary();
   }
 
   /** Opens the block for the stub at {@code path}. */
@@ -333,7 +337,7 @@ public final class BlockReader implements FrameSource {
 
   private static void delete(Path path) {
     try {
-      Files.deleteIfExists(path);
+      UnlistedBlocks.delete(path);
     } catch (IOException e) {
       throw new StorageUnavailableException("cannot delete metric block: " + path, e);
     }

@@ -18,6 +18,7 @@ import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -242,6 +243,7 @@ public final class BlockWriter implements AutoCloseable {
     timeSpill.close();
     file.force();
     file.close();
+    UnlistedBlocks.mark(List.of(target));
     Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE);
     Path directory = target.getParent();
     if (directory != null) {

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * The additions to a generation's index during one interval: new parts of each kind, and new series
@@ -111,8 +112,13 @@ public final class Definitions {
     visitor.accept(splitter.piece);
   }
 
+  /** The numbers of earlier parts of each kind, and of earlier series. */
+  public List<Integer> counts() {
+    return IntStream.concat(Arrays.stream(firstPart), IntStream.of(firstSeries)).boxed().toList();
+  }
+
   /** The empty definitions that follow these. */
-  private Definitions next() {
+  public Definitions next() {
     int[] next = new int[PartKind.COUNT];
     Arrays.setAll(next, kind -> firstPart[kind] + parts.get(kind).size());
     return new Definitions(next, firstSeries + series().size());

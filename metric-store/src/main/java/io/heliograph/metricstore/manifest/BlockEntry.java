@@ -56,6 +56,11 @@ public record BlockEntry(
     return with(generation, rank, frames, cleanSequence, true);
   }
 
+  /** Returns a copy that the next start tries to open. */
+  public BlockEntry unflagged() {
+    return with(generation, rank, frames, cleanSequence, false);
+  }
+
   /** Returns a copy to which deletions up to this sequence number need not be applied. */
   public BlockEntry clean(long sequenceOfDeletion) {
     return with(generation, rank, frames, Math.max(cleanSequence, sequenceOfDeletion), isCorrupt);
@@ -106,6 +111,13 @@ public record BlockEntry(
         pointCount,
         newClean,
         newCorrupt);
+  }
+
+  /** The warning about a block that the store lists, but does not serve. */
+  public String whyUnread() {
+    return isCorrupt
+        ? "corrupt block quarantined: " + fileName()
+        : "metric blocks of this period are not read until a missing one is restored";
   }
 
   public boolean overlaps(long startUnixNanos, long endUnixNanos) {

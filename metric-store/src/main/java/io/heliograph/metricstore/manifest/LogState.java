@@ -94,6 +94,21 @@ public record LogState(
         fixedMetadata);
   }
 
+  public LogState with(SeriesBudget other) {
+    return new LogState(
+        positions,
+        tenants,
+        log,
+        spans,
+        other,
+        retries,
+        backfills,
+        limits,
+        omissions,
+        retention,
+        fixedMetadata);
+  }
+
   public LogState with(RetentionState other) {
     return new LogState(
         positions,

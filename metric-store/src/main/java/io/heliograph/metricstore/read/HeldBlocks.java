@@ -55,9 +55,7 @@ final class HeldBlocks {
     count = held.size() + view.generations().size();
     view.corrupt().stream()
         .filter(this::overlaps)
-        .forEach(entry ->
-            session.warn(
-                WarningKind.UNREADABLE.warning("corrupt block quarantined: " + entry.fileName())));
+        .forEach(entry -> session.warn(WarningKind.UNREADABLE.warning(entry.whyUnread())));
     List<ReadSource> sources = new ArrayList<>();
     for (OpenBlock block : view.sealed()) {
       if (overlaps(block.entry()) && hasTimeFor(block)) {

@@ -1,6 +1,7 @@
 package io.heliograph.metricstore.read;
 
 import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.inventory.Inventory;
 import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.base.warning.Warning;
 import io.heliograph.metricstore.copy.SeriesCopies;
@@ -32,6 +33,7 @@ public final class ReadSession implements AutoCloseable {
    *
    * @param corruption notified of corrupt blocks
    * @param gapWarnings reports why points of any tenant may be missing
+   * @param inventory knows the blocks that are missing
    * @param ownership selects among the store's own series
    * @param copies series of other shards, which are read in addition
    * @param condition further restricts the store's own series
@@ -41,21 +43,31 @@ public final class ReadSession implements AutoCloseable {
       SelectionCache selections,
       Consumer<CorruptFileException> corruption,
       GapWarnings gapWarnings,
+      Inventory inventory,
       SeriesOwnership ownership,
       Optional<SeriesCopies> copies,
       Optional<Predicate<SeriesParts>> condition) {
 
     public Environment with(GapWarnings other) {
-      return new Environment(cache, selections, corruption, other, ownership, copies, condition);
+      return new Environment(
+          cache, selections, corruption, other, inventory, ownership, copies, condition);
     }
 
     public Environment with(SeriesOwnership own, Optional<SeriesCopies> others) {
-      return new Environment(cache, selections, corruption, gapWarnings, own, others, condition);
+      return new Environment(
+          cache, selections, corruption, gapWarnings, inventory, own, others, condition);
     }
 
     public Environment matching(Predicate<SeriesParts> other) {
       return new Environment(
-          cache, selections, corruption, gapWarnings, ownership, copies, Optional.of(other));
+          cache,
+          selections,
+          corruption,
+          gapWarnings,
+          inventory,
+          ownership,
+          copies,
+          Optional.of(other));
     }
   }
 
@@ -130,6 +142,11 @@ public final class ReadSession implements AutoCloseable {
 
   private ReadSession begin(Optional<Tenant> tenant, boolean withPoints) {
     environment.gapWarnings().in(startUnixNanos, endUnixNanos).forEach(warnings::add);
+    tenant.ifPresent(known ->
+        environment
+            .inventory()
+            .warnings(known.name(), startUnixNanos, endUnixNanos)
+            .forEach(warnings::add));
     try {
       tenant.ifPresent(known -> sources.addAll(blocks.sources(known, withPoints)));
       environment.copies().ifPresent(this::begin);

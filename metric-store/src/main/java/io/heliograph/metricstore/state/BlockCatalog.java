@@ -1,10 +1,13 @@
 package io.heliograph.metricstore.state;
 
+import com.google.common.collect.Maps;
 import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.base.file.DurableFiles;
 import io.heliograph.base.file.FileLinks;
 import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.base.file.StoreSnapshot;
+import io.heliograph.base.inventory.Finding;
+import io.heliograph.base.inventory.Inventory;
 import io.heliograph.metricstore.block.BlockReader;
 import io.heliograph.metricstore.block.BlockStub;
 import io.heliograph.metricstore.deletion.PointDeletion;
@@ -21,14 +24,9 @@ import io.heliograph.storage.TenantDirectory;
 import io.heliograph.storage.change.ChangeTracker;
 import io.heliograph.storage.remote.RemoteObjects;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -51,7 +49,8 @@ public final class BlockCatalog implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(BlockCatalog.class);
 
   private final Path directory;
-  private final ManifestFile manifestFile;
+  private final Inventory inventory;
+  private final BlockInventory files;
   private final RuleCompiler compiler;
   private final ConcurrentMap<String, Tenant> tenants = new ConcurrentHashMap<>();
   private final RemoteObjects objects;
@@ -75,7 +74,7 @@ public final class BlockCatalog implements AutoCloseable {
 
   private BlockCatalog(
       Path directory,
-      ManifestFile manifestFile,
+      Inventory inventory,
       Manifest manifest,
       RemoteObjects objects,
       PageCache cache,
@@ -87,7 +86,8 @@ public final class BlockCatalog implements AutoCloseable {
     this.capacity = capacity;
     this.postponed = manifest.postponed();
     this.directory = directory;
-    this.manifestFile = manifestFile;
+    this.inventory = inventory;
+    this.files = new BlockInventory(directory, inventory);
     this.log = manifest.log();
     this.settledWindow = manifest.settledWindow();
     this.nextFile = manifest.numbers().file();
@@ -96,7 +96,7 @@ public final class BlockCatalog implements AutoCloseable {
   }
 
   /**
-   * Opens the blocks listed in the manifest and deletes unlisted block files. Corrupt blocks are
+   * Opens the blocks listed in the manifest and deletes unfinished work. Corrupt blocks are
    * quarantined.
    *
    * @param capacity this server's series capacity
@@ -108,17 +108,19 @@ public final class BlockCatalog implements AutoCloseable {
       RemoteObjects objects,
       PageCache cache,
       SeriesCapacity capacity,
-      RuleCompiler compiler) {
+      RuleCompiler compiler,
+      Inventory inventory) {
+    Set<Path> withheld = inventory.beforeOpening();
     try {
       DurableFiles.createDirectories(directory);
-      ManifestFile manifestFile = new ManifestFile(directory);
-      Manifest manifest = read(directory, manifestFile, compiler);
+      Manifest manifest = read(directory, compiler);
       warnIfHeapShrank(manifest.log().series(), capacity);
       BlockCatalog catalog =
-          new BlockCatalog(directory, manifestFile, manifest, objects, cache, capacity, compiler);
-      catalog.tenants.putAll(BlockLoader.load(directory, manifest, objects, cache));
+          new BlockCatalog(directory, inventory, manifest, objects, cache, capacity, compiler);
+      catalog.tenants.putAll(BlockLoader.load(directory, manifest, objects, cache, withheld));
       try {
-        catalog.deleteLeftovers(manifest);
+        catalog.sortOutUnlisted(manifest);
+        catalog.opened(manifest, withheld);
         return catalog;
       } catch (IOException | RuntimeException e) {
         catalog.close();
@@ -139,11 +141,10 @@ public final class BlockCatalog implements AutoCloseable {
     }
   }
 
-  private static Manifest read(Path directory, ManifestFile file, RuleCompiler compiler)
-      throws IOException {
+  private static Manifest read(Path directory, RuleCompiler compiler) throws IOException {
     // The manifest may not be durable yet, and the store relies on it from here on.
     DurableFiles.forceDirectory(directory);
-    return file.read(compiler);
+    return new ManifestFile(directory).read(compiler);
   }
 
   /**
@@ -152,14 +153,17 @@ public final class BlockCatalog implements AutoCloseable {
    */
   public void rollBack() {
     synchronized (commitLock) {
+      Set<Path> withheld = inventory.beforeOpening();
       Manifest manifest;
       try {
-        manifest = read(directory, manifestFile, compiler);
+        DurableFiles.createDirectories(directory);
+        manifest = read(directory, compiler);
       } catch (IOException e) {
         throw new StorageUnavailableException(
             "cannot read metric store to roll back unpublished changes: " + directory, e);
       }
-      Map<String, Tenant> published = BlockLoader.load(directory, manifest, objects, cache);
+      Map<String, Tenant> published =
+          BlockLoader.load(directory, manifest, objects, cache, withheld);
       published.forEach((name, tenant) -> tenants.computeIfAbsent(name, this::newTenant));
       for (Tenant tenant : tenants.values()) {
         TenantView before = tenant.view();
@@ -170,6 +174,7 @@ public final class BlockCatalog implements AutoCloseable {
       log = manifest.log();
       settledWindow = manifest.settledWindow();
       postponed = manifest.postponed();
+      opened(manifest, withheld);
     }
   }
 
@@ -177,36 +182,23 @@ public final class BlockCatalog implements AutoCloseable {
     return new Tenant(name, TenantDirectory.of(directory, name));
   }
 
-  private void deleteLeftovers(Manifest manifest) throws IOException {
-    Set<Path> listed = new HashSet<>();
-    for (BlockEntry entry : manifest.blocks()) {
-      listed.add(TenantDirectory.of(directory, entry.tenant()).resolve(entry.fileName()));
-    }
-    List<Path> leftovers = new ArrayList<>();
-    try (DirectoryStream<Path> subdirectories = Files.newDirectoryStream(directory)) {
-      for (Path subdirectory : subdirectories) {
-        if (Files.isDirectory(subdirectory)) {
-          addLeftovers(subdirectory, listed, leftovers);
-        }
-      }
-    }
-    for (Path leftover : leftovers) {
-      Files.deleteIfExists(leftover);
+  /** Deletes unfinished work, and reports other unlisted blocks. Their numbers are not reused. */
+  private void sortOutUnlisted(Manifest manifest) throws IOException {
+    BlockFiles.deleteLeftovers(directory, manifest);
+    for (Path block : BlockFiles.unknown(directory, manifest)) {
+      inventory.report(Finding.unknown(block));
+      nextFile = Math.max(nextFile, BlockFiles.numberOf(block) + 1);
     }
   }
 
-  private static void addLeftovers(Path subdirectory, Set<Path> listed, List<Path> leftovers)
-      throws IOException {
-    try (DirectoryStream<Path> files = Files.newDirectoryStream(subdirectory)) {
-      for (Path file : files) {
-        String name = file.getFileName().toString();
-        boolean isStoreFile =
-            BlockEntry.isBlockFile(name) || name.endsWith(DurableFiles.TEMPORARY_SUFFIX);
-        if (isStoreFile && !listed.contains(file)) {
-          leftovers.add(file);
-        }
-      }
-    }
+  private void opened(Manifest manifest, Set<Path> withheld) {
+    files.opened(manifest, Maps.toMap(tenants.values(), Tenant::view));
+    inventory.afterOpening(withheld);
+  }
+
+  /** The record of the store's files. */
+  public Inventory inventory() {
+    return inventory;
   }
 
   /** The cache of the blocks' index pages. */
@@ -369,12 +361,12 @@ public final class BlockCatalog implements AutoCloseable {
    */
   void commit(Map<Tenant, UnaryOperator<TenantView>> edits, LogState newLog) {
     synchronized (commitLock) {
-      List<TenantView> views = new ArrayList<>();
+      Map<Tenant, TenantView> views = new LinkedHashMap<>();
       for (Tenant tenant : tenants.values()) {
         UnaryOperator<TenantView> edit = edits.getOrDefault(tenant, UnaryOperator.identity());
-        views.add(edit.apply(tenant.view()));
+        views.put(tenant, edit.apply(tenant.view()));
       }
-      manifestFile.publish(manifest(newLog, views));
+      files.publish(manifest(newLog, views.values()), views);
       log = newLog;
       edits.forEach(Tenant::update);
     }
@@ -390,7 +382,7 @@ public final class BlockCatalog implements AutoCloseable {
     commit(Map.of(tenant, edit));
   }
 
-  private Manifest manifest(LogState newLog, List<TenantView> views) {
+  private Manifest manifest(LogState newLog, Collection<TenantView> views) {
     synchronized (numberLock) {
       return new Manifest(
           newLog,
@@ -439,7 +431,7 @@ public final class BlockCatalog implements AutoCloseable {
 
   /** Starts a snapshot that links the published files. */
   public StoreSnapshot snapshot(FileLinks links) {
-    return new BlockSnapshot(directory, links);
+    return new BlockSnapshot(directory, links, inventory);
   }
 
   /** Closes all files. */

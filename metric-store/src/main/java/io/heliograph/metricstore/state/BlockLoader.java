@@ -1,5 +1,7 @@
 package io.heliograph.metricstore.state;
 
+import static java.util.stream.Collectors.toSet;
+
 import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.metricstore.block.BlockIndex;
 import io.heliograph.metricstore.block.BlockKind;
@@ -20,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,14 +54,19 @@ final class BlockLoader {
   /**
    * Loads the tenants by name. Leaves no files open on failure.
    *
+   * @param withheld the blocks that are missing or replaced
    * @throws io.heliograph.base.file.UnknownVersionException if a block's format version is not
    *     supported
    */
   static Map<String, Tenant> load(
-      Path directory, Manifest manifest, RemoteObjects objects, PageCache cache) {
+      Path directory,
+      Manifest manifest,
+      RemoteObjects objects,
+      PageCache cache,
+      Set<Path> withheld) {
     BlockLoader loader = new BlockLoader(directory, manifest, objects, cache);
     try {
-      loader.load();
+      loader.load(withheld);
       loader.sealed.forEach(
           (tenant, blocks) -> tenant.update(view -> view.withReplaced(List.of(), blocks)));
       return loader.tenants;
@@ -74,7 +82,7 @@ final class BlockLoader {
     tenants.forEach(tenant -> tenant.view().blocks().forEach(block -> block.reader().release()));
   }
 
-  private void load() {
+  private void load(Set<Path> withheld) {
     manifest.log().tenants().keySet().forEach(this::tenant);
     for (PointDeletion deletion : manifest.deletions()) {
       tenant(deletion.tenant()).update(view -> view.withDeletion(deletion));
@@ -84,8 +92,20 @@ final class BlockLoader {
             .map(this::reopenIfUncommitted)
             .sorted(Comparator.comparingLong(BlockEntry::sequence))
             .toList();
+    Set<Long> incomplete =
+        inOrder.stream()
+            .filter(entry -> entry.kind() == BlockKind.INCREMENT && isAmong(withheld, entry))
+            .filter(entry -> !entry.isCorrupt() || isNeeded(entry))
+            .map(BlockEntry::generation)
+            .collect(toSet());
     for (BlockEntry entry : inOrder) {
       Tenant tenant = tenant(entry.tenant());
+      if (entry.kind() == BlockKind.SEALED
+          ? isAmong(withheld, entry)
+          : incomplete.contains(entry.generation())) {
+        withhold(tenant, entry);
+        continue;
+      }
       Optional<BlockReader> reader =
           entry.isCorrupt()
               ? Optional.empty()
@@ -102,11 +122,31 @@ final class BlockLoader {
     }
   }
 
+  private boolean isAmong(Set<Path> paths, BlockEntry entry) {
+    return !paths.isEmpty() && paths.contains(BlockFiles.pathOf(directory, entry));
+  }
+
+  /**
+   * Keeps a block in the manifest without serving it, so that it can return.
+   *
+   * <p>The increments of a generation define each other's series. Without one of them, new series
+   * would take its numbers, and sealing would drop the others' points of its series. So the whole
+   * generation ends, and waits for the missing increment.
+   */
+  private void withhold(Tenant tenant, BlockEntry entry) {
+    FrameRange frames = entry.frames();
+    BlockEntry ended = frames.isOpen() ? entry.of(frames.endingAt(committedEnd(frames))) : entry;
+    tenant.update(view -> view.withCorrupt(ended.unflagged()));
+  }
+
+  private long committedEnd(FrameRange frames) {
+    return manifest.log().positions().getOrDefault(frames.partition(), 0L);
+  }
+
   /** Reopens a range that ends after the committed position: its last frames will be replayed. */
   private BlockEntry reopenIfUncommitted(BlockEntry entry) {
     FrameRange frames = entry.frames();
-    long end = manifest.log().positions().getOrDefault(frames.partition(), 0L);
-    return frames.to() > end ? entry.of(frames.endingAt(Long.MAX_VALUE)) : entry;
+    return frames.to() > committedEnd(frames) ? entry.of(frames.endingAt(Long.MAX_VALUE)) : entry;
   }
 
   private Tenant tenant(String name) {

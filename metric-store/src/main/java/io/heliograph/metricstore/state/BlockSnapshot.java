@@ -3,6 +3,7 @@ package io.heliograph.metricstore.state;
 import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.base.file.FileLinks;
 import io.heliograph.base.file.StoreSnapshot;
+import io.heliograph.base.inventory.Inventory;
 import io.heliograph.metricstore.manifest.BlockEntry;
 import io.heliograph.metricstore.manifest.ManifestFile;
 import io.heliograph.storage.TenantDirectory;
@@ -22,20 +23,23 @@ final class BlockSnapshot implements StoreSnapshot {
 
   private final Path directory;
   private final FileLinks links;
+  private final Inventory inventory;
   private final Set<Path> linked = new HashSet<>();
   private final Set<Path> listed = new HashSet<>();
 
-  BlockSnapshot(Path directory, FileLinks links) {
+  BlockSnapshot(Path directory, FileLinks links, Inventory inventory) {
+    this.inventory = inventory;
     this.directory = directory;
     this.links = links;
   }
 
   @Override
   public void prepare() throws IOException {
+    inventory.checkFitToCopy(directory);
     listed.clear();
     links.linkIfPresent(new ManifestFile(directory).path());
     for (BlockEntry entry : new ManifestFile(links.linkOf(directory)).read().blocks()) {
-      Path block = TenantDirectory.of(directory, entry.tenant()).resolve(entry.fileName());
+      Path block = BlockFiles.pathOf(directory, entry);
       if (entry.isCorrupt()) {
         throw new CorruptFileException(block, 0, "corrupt block quarantined");
       }
@@ -63,10 +67,8 @@ final class BlockSnapshot implements StoreSnapshot {
       }
     }
     // Every tenant in the manifest has a directory, even if it has no blocks.
-    for (Path tenant : FileLinks.children(directory)) {
-      if (Files.isDirectory(tenant)) {
-        Files.createDirectories(links.linkOf(tenant));
-      }
+    for (Path tenant : TenantDirectory.all(directory)) {
+      Files.createDirectories(links.linkOf(tenant));
     }
   }
 }

@@ -65,9 +65,7 @@ final class BlockUnits {
     BlockSummary held = block.reader().summary();
     return new SealedUnit(
         entry.tenant(),
-        entry.generation() == BlockEntry.WITHOUT_SOME_EXEMPLARS
-            ? name(entry) + "-e" + held.exemplarCount()
-            : name(entry),
+        nameOf(block),
         held.pointCount(),
         entry.frames().from(),
         entry.frames().to(),
@@ -76,6 +74,14 @@ final class BlockUnits {
         block.reader().path(),
         isFinal,
         block.reader().remote());
+  }
+
+  /** The name of a sealed block in the object store. */
+  static String nameOf(OpenBlock block) {
+    BlockEntry entry = block.entry();
+    return entry.generation() == BlockEntry.WITHOUT_SOME_EXEMPLARS
+        ? name(entry) + "-e" + block.reader().summary().exemplarCount()
+        : name(entry);
   }
 
   private static String name(BlockEntry entry) {

@@ -5,7 +5,6 @@ import io.heliograph.metricstore.block.BlockReader;
 import io.heliograph.metricstore.manifest.BlockEntry;
 import io.heliograph.metricstore.manifest.ManifestFile;
 import io.heliograph.metricstore.paged.PageCache;
-import io.heliograph.storage.TenantDirectory;
 import io.heliograph.storage.remote.RemoteObjects;
 import java.nio.file.Path;
 import java.util.List;
@@ -40,7 +39,7 @@ public final class BlockVerifier {
 
   private static void verify(Path directory, BlockEntry entry, Consumer<String> corruption) {
     if (entry.isCorrupt()) {
-      Path file = TenantDirectory.of(directory, entry.tenant()).resolve(entry.fileName());
+      Path file = BlockFiles.pathOf(directory, entry);
       corruption.accept("corrupt block quarantined: " + file);
       return;
     }

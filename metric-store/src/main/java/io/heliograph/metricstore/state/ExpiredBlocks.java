@@ -3,6 +3,7 @@ package io.heliograph.metricstore.state;
 import static java.util.Objects.requireNonNull;
 
 import io.heliograph.ingestlog.Signal;
+import io.heliograph.metricstore.block.UnlistedBlocks;
 import io.heliograph.metricstore.compaction.Windows;
 import io.heliograph.metricstore.deletion.SeriesRules;
 import io.heliograph.metricstore.manifest.BlockEntry;
@@ -17,7 +18,6 @@ import io.heliograph.storage.lifetime.LoweredLimits;
 import io.heliograph.storage.lifetime.SizeLimits;
 import io.heliograph.storage.lifetime.StoredUnit;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -94,6 +94,13 @@ final class ExpiredBlocks {
   /** Drops the candidates and quarantined blocks whose points have all expired at a given time. */
   void dropOld(Tenant tenant, List<OpenBlock> candidates, long logUnixNanos) {
     Predicate<BlockEntry> isOld = isOld(logUnixNanos);
+    Lifetime lifetime = lifetime();
+    catalog
+        .inventory()
+        .dropExpired(lost ->
+            lost.tenant().equals(tenant.name())
+                && lifetime.isExpired(
+                    lost.tenant(), lost.agedFromUnixNanos(), guard.limit(logUnixNanos)));
     List<OpenBlock> old = candidates.stream().filter(block -> isOld.test(block.entry())).toList();
     List<BlockEntry> corrupt = tenant.view().corrupt().stream().filter(isOld).toList();
     if (!old.isEmpty() || !corrupt.isEmpty()) {
@@ -119,7 +126,7 @@ final class ExpiredBlocks {
 
   private static void delete(Path path) {
     try {
-      Files.deleteIfExists(path);
+      UnlistedBlocks.delete(path);
     } catch (IOException e) {
       // The manifest no longer lists the file, so the next start deletes it.
       LOG.warn("cannot delete {}; it will be deleted at the next startup", path, e);

@@ -9,7 +9,6 @@ import io.heliograph.metricstore.manifest.BlockEntry;
 import io.heliograph.metricstore.manifest.FrameRange;
 import io.heliograph.metricstore.manifest.TenantDay;
 import io.heliograph.metricstore.paged.PageCache;
-import io.heliograph.storage.TenantDirectory;
 import io.heliograph.storage.remote.RemoteObjects;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,7 +58,7 @@ public record OpenBlock(BlockEntry entry, BlockReader reader) {
   /** Opens a block file even if its header does not match the manifest. */
   static BlockReader openAny(
       Path directory, BlockEntry entry, RemoteObjects objects, PageCache cache) {
-    Path path = TenantDirectory.of(directory, entry.tenant()).resolve(entry.fileName());
+    Path path = BlockFiles.pathOf(directory, entry);
     if (Files.notExists(path)) {
       throw new CorruptFileException(path, 0, "file is listed in the manifest but missing");
     }

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  *
  * @param sealed blocks by sequence, oldest first
  * @param generations oldest first; only the last one of each log partition may be open
- * @param corrupt quarantined blocks
+ * @param corrupt quarantined blocks, and those that wait for a missing file
  * @param deletions deletions that are not yet applied to all blocks, oldest first
  */
 public record TenantView(
@@ -182,12 +182,15 @@ public record TenantView(
     return (isAffected ? block.syncedWithObject() : block).clean(sequenceOfDeletion);
   }
 
-  /** Drops the deletions that are applied to all blocks. */
+  /** Drops the deletions that are applied to all blocks, including those that may return. */
   TenantView withoutSpentDeletions() {
     List<PointDeletion> rest =
         deletions.stream()
             .filter(deletion ->
-                blocks().anyMatch(block -> block.entry().cleanSequence() < deletion.sequence()))
+                Stream.concat(
+                        blocks().map(OpenBlock::entry),
+                        corrupt.stream().filter(entry -> !entry.isCorrupt()))
+                    .anyMatch(entry -> entry.cleanSequence() < deletion.sequence()))
             .toList();
     return new TenantView(sealed, generations, corrupt, rest);
   }

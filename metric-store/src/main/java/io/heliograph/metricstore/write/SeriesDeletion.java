@@ -78,6 +78,7 @@ final class SeriesDeletion {
     boolean isUncertain =
         !found.isDone()
             || hasFoundCorruption
+            || catalog.inventory().lacksDataOf(tenant.name())
             || (deletion.selectsExemplars()
                 && tenant.view().series().stream()
                     .anyMatch(it -> it.block().reader().summary().exemplarCount() > 0));
@@ -94,7 +95,7 @@ final class SeriesDeletion {
   private SeriesCount find(TenantView view, SeriesCount count) {
     view.corrupt().stream()
         .filter(entry -> entry.overlaps(deletion.startUnixNanos(), deletion.endUnixNanos()))
-        .forEach(entry -> count.addUnread("corrupt block quarantined: " + entry.fileName()));
+        .forEach(entry -> count.addUnread(entry.whyUnread()));
     for (BlockSeries block : view.series()) {
       try {
         find(block, view, count);
