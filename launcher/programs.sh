@@ -8,6 +8,7 @@ program_of() {
   case $1 in
     run) program=server:io.heliograph.server.Heliograph ;;
     verify) program=server:io.heliograph.server.Verify ;;
+    repair) program=server:io.heliograph.server.Repair ;;
     restore) program=server:io.heliograph.server.Restore ;;
     load) program=demo:io.heliograph.demo.Demo ;;
     analyze | apply | backtest | calendar | changes | clocks | compare | complete | completion | correlate | delete | dependencies | \

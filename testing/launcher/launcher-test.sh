@@ -63,7 +63,7 @@ stub_clone
 
 help_lists_the_commands() {
   heliograph help >"$work/out"
-  for word in demo run cluster servers test doctor package bench trace logs metrics services rules verify restore mcp tokens whoami \
+  for word in demo run cluster servers test doctor package bench trace logs metrics services rules verify repair restore mcp tokens whoami \
     apply export import retention usage; do
     grep -qw "$word" "$work/out" || return 1
   done

@@ -76,6 +76,8 @@ public enum Remedy {
 
   // Disk and keys
   CHECK_DISK("check the disk; the server retries by itself"),
+  RESTORE_FILES(
+      "put the files back, or restart to get them from a replica or the object store; to continue without them, stop the server and run heliograph repair"),
   FREE_DISK("free up space, or lower a store's max-size or retention"),
   RENEW_CERTIFICATE(
       "put a renewed certificate in that file, or remove a CA that is no longer used; only the files for Kafka need a restart"),

@@ -32,6 +32,7 @@ import io.heliograph.server.storage.Closeables;
 import io.heliograph.server.storage.ConsumerAgents;
 import io.heliograph.server.storage.DataDirectory;
 import io.heliograph.server.storage.DataSnapshots;
+import io.heliograph.server.storage.FileWatch;
 import io.heliograph.server.storage.HeapShares;
 import io.heliograph.server.storage.HostWatch;
 import io.heliograph.server.storage.LaneAnnouncer;
@@ -83,6 +84,7 @@ record Backend(
     LoggedDocuments documents,
     Optional<ArchiveReport> archive,
     Optional<Sharding> sharding,
+    FileWatch files,
     ServerProblems problems,
     ServerLimits limits,
     Reloads reloads) {
@@ -119,6 +121,9 @@ record Backend(
     Mode mode = Mode.open(settings, directory, environment, source, open);
     Storage storage = mode.storage();
     host.start(storage);
+    if (!storage.metrics().spanTenants().isEmpty()) {
+      SpanMetricsBackfill.none(directory.root());
+    }
     IngestLog log = storage.ingestLog();
     Optional<Archiving> archiving =
         source.map(found -> Archiving.prepare(settings, found, mode, clock.instant()));
@@ -129,6 +134,7 @@ record Backend(
     Mode.Running running =
         mode.follow(consumers.apply(Storage.consumersOf(role, storage.consumers())), open);
     host.follow(running::peerClocks);
+    FileWatch files = open.add(FileWatch.start(directory, storage, running.agents(), clock));
     ServerClock receivedClock =
         clock.withWallTime(() -> Instant.EPOCH.plusNanos(host.clock().read().latest()));
     Optional<ArchiveReport> archive =
@@ -171,6 +177,7 @@ record Backend(
             documents,
             archive,
             sharding,
+            files,
             new ServerProblems(Role.shardOf(settings), running),
             open.add(new ServerLimits()),
             new Reloads(settings));
@@ -183,6 +190,10 @@ record Backend(
     }
     StorageMetrics.register(backend.meter(), settings, storage, host);
     running.register(backend.meter());
+    files.register(backend.meter());
+    backend.problems.add(
+        OutageNotice.Kind.FILES_MISSING,
+        () -> files.problem(!settings.enabled(ConfigKey.AUTH_ENABLED)));
     archive.ifPresent(report -> {
       report.register(backend.meter());
       backend.problems.add(OutageNotice.Kind.BACKUP_STALE, report::staleness);

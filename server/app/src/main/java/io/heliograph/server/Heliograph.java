@@ -83,6 +83,8 @@ public final class Heliograph implements Runnable {
     Settings settings = options.resolve(commandLineKeys());
     PauseLog.start();
     HeliographServer server = HeliographServer.start(settings);
+    // A clean stop would write checkpoints over the files of the other process.
+    var _ = server.lockLost().thenRun(() -> Runtime.getRuntime().halt(EXIT_FAILED));
     HeapGrowth.limit(server.columnCache()::sizeBytes);
     WarmUp warmUp = server.newWarmUp(settings);
     Runtime.getRuntime()

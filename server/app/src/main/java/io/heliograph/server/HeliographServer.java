@@ -74,6 +74,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -102,6 +103,7 @@ public final class HeliographServer implements WarmUp.ScratchServer {
 
   private final Closeables open;
   private final Storage storage;
+  private final CompletableFuture<Void> lockLost;
   private final Optional<OtlpReceiver> receiver;
   private final QueryPort queryPort;
   private final StatusReport status;
@@ -122,6 +124,7 @@ public final class HeliographServer implements WarmUp.ScratchServer {
       StatusReport status) {
     this.storage = backend.storage();
     this.reloads = open.add(backend.reloads());
+    this.lockLost = backend.files().lockLost();
     this.open = open;
     this.receiver = receiver;
     this.queryPort = queries.port;
@@ -563,6 +566,11 @@ public final class HeliographServer implements WarmUp.ScratchServer {
   @Override
   public ColumnCache columnCache() {
     return storage.columnCache();
+  }
+
+  /** See {@link io.heliograph.server.storage.FileWatch#lockLost}. */
+  CompletableFuture<Void> lockLost() {
+    return lockLost;
   }
 
   /** The log that this server's stores consume, for tests. */

@@ -35,6 +35,7 @@ import io.heliograph.server.http.Readiness;
 import io.heliograph.server.mode.Mode;
 import io.heliograph.server.shard.Sharding;
 import io.heliograph.server.storage.ConsumerAgents;
+import io.heliograph.server.storage.FileWatch;
 import io.heliograph.server.storage.StoreConfigs;
 import io.heliograph.storage.view.StorageTotals;
 import java.net.InetSocketAddress;
@@ -45,6 +46,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The server's status and readiness. Thread-safe. */
 final class StatusReport implements ServerStatus, Readiness {
@@ -65,6 +67,7 @@ final class StatusReport implements ServerStatus, Readiness {
   private final boolean isShared;
   private final ServerProblems problems;
   private final ServerLimits limits;
+  private final FileWatch files;
   private final DocumentOwners owners;
 
   /** Set once the query port is open; opening that port requires this report. */
@@ -90,6 +93,7 @@ final class StatusReport implements ServerStatus, Readiness {
     this.isShared = backend.isShared();
     this.problems = backend.problems();
     this.limits = backend.limits();
+    this.files = backend.files();
     this.owners = new DocumentOwners(stores.documents());
   }
 
@@ -141,8 +145,11 @@ final class StatusReport implements ServerStatus, Readiness {
     if (settings.enabled(ConfigKey.AUTH_ENABLED)) {
       return List.of();
     }
-    return agents.setAside().entrySet().stream()
-        .flatMap(store -> store.getValue().stream().map(frame -> "set aside: " + frame))
+    return Stream.concat(
+            agents.setAside().values().stream()
+                .flatMap(List::stream)
+                .map(frame -> "set aside: " + frame),
+            files.notice().stream())
         .toList();
   }
 

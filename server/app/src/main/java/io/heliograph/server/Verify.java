@@ -55,7 +55,7 @@ public final class Verify implements Callable<Integer> {
     System.exit(command.execute(arguments));
   }
 
-  private static int reportUnreadable(Exception error) {
+  static int reportUnreadable(Exception error) {
     System.err.println("heliograph: " + ConfigException.describe(error));
     return EXIT_UNREADABLE;
   }

@@ -98,15 +98,24 @@ public final class SnapshotDownload {
               + formats.keySet()
               + ")");
     }
-    Path summary = Files.createTempFile(directory, "summary", DurableFiles.TEMPORARY_SUFFIX);
+    writeStub(store, format, unit, directory.resolve(name), directory);
+    return true;
+  }
+
+  /**
+   * @param scratch a directory for a temporary file
+   */
+  static void writeStub(
+      ObjectStore store, UnitFormat format, RemoteObject unit, Path target, Path scratch)
+      throws IOException {
+    Path summary = Files.createTempFile(scratch, "summary", DurableFiles.TEMPORARY_SUFFIX);
     try {
       try (OutputStream out = Files.newOutputStream(summary)) {
         UnitObject.readSummary(store, unit, out);
       }
       try (InputStream in = Files.newInputStream(summary)) {
-        format.writeStub(directory.resolve(name), unit, in);
+        format.writeStub(target, unit, in);
       }
-      return true;
     } finally {
       Files.delete(summary);
     }

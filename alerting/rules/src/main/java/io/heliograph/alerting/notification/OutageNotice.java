@@ -44,6 +44,11 @@ public record OutageNotice(Kind kind, String subject, long startsAt, long resolv
         "server",
         "has a full disk",
         "The server stores no new telemetry. Free disk space, or lower a store's max-size or retention."),
+    FILES_MISSING(
+        "HeliographFilesMissing",
+        "server",
+        "has lost files of its data directory",
+        "Queries over their periods are incomplete, and the server takes no snapshot. Run heliograph servers, and put the files back or accept their loss."),
     KEPT_DATA_AT_RISK(
         "HeliographKeptDataAtRisk",
         "server",
@@ -73,7 +78,7 @@ public record OutageNotice(Kind kind, String subject, long startsAt, long resolv
         "HeliographSecretsKeyMismatch",
         "server",
         "cannot decrypt the stored secrets",
-        "Notifications that use a secret fail. Put back the file of secrets.key-file, or store the secrets again."),
+        "Notifications that use a secret fail. Run heliograph servers for the cause and its remedy."),
     CHECK_FAILING(
         "HeliographCheckFailing",
         "server",

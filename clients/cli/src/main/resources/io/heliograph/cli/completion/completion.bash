@@ -4,6 +4,7 @@ _heliograph_commands='demo:
 run:
 doctor:
 verify:
+repair:
 restore:
 @COMMANDS@'
 

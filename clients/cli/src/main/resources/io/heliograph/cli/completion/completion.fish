@@ -4,6 +4,7 @@ set -g _heliograph_commands 'demo:
 run:
 doctor:
 verify:
+repair:
 restore:
 @COMMANDS@'
 

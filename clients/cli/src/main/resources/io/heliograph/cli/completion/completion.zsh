@@ -5,6 +5,7 @@ _heliograph_commands='demo:
 run:
 doctor:
 verify:
+repair:
 restore:
 @COMMANDS@'
 

@@ -19,7 +19,9 @@ import io.heliograph.server.storage.Closeables;
 import io.heliograph.server.storage.DataDirectory;
 import io.heliograph.server.storage.DataSnapshots;
 import io.heliograph.server.storage.DirectoryVerifier;
+import io.heliograph.server.storage.Inventories;
 import io.heliograph.server.storage.Storage;
+import io.heliograph.server.storage.StoreReplacement;
 import io.heliograph.storage.engine.directory.PartitionFormat;
 import io.heliograph.storage.remote.UnitFormat;
 import java.io.IOException;
@@ -95,6 +97,27 @@ public record ArchiveSource(
     } catch (IOException e) {
       throw ObjectStoreSettings.rejection(e);
     }
+  }
+
+  @Override
+  public void recoverUnits(Path root, boolean isShared) {
+    Inventories inventories = Inventories.check(root);
+    new FileRecovery(this, root, isShared)
+        .recoverUnits(store -> inventories.of(store).findings(), () -> false);
+  }
+
+  @Override
+  public StoreReplacement.Source ownStores(
+      Path root, Storage.Config config, Storage.Environment environment) {
+    return (scratch, stores) ->
+        new FileRecovery(this, root, false).rebuild(scratch, stores, config, environment);
+  }
+
+  @Override
+  public void replayShipped(
+      DataDirectory directory, Storage.Config config, Storage.Environment environment)
+      throws IOException, InterruptedException {
+    new FileRecovery(this, directory.root(), false).replayShipped(directory, config, environment);
   }
 
   @Override

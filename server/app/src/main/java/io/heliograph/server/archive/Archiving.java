@@ -17,6 +17,7 @@ import io.heliograph.kafkalog.Progress;
 import io.heliograph.server.config.ConfigKey;
 import io.heliograph.server.config.Settings;
 import io.heliograph.server.mode.Mode;
+import io.heliograph.server.storage.BackgroundRounds;
 import io.heliograph.server.storage.Closeables;
 import io.heliograph.server.storage.DataSnapshots;
 import io.heliograph.server.storage.Storage;
@@ -39,6 +40,7 @@ import org.slf4j.LoggerFactory;
 public final class Archiving {
 
   private static final Logger LOG = LoggerFactory.getLogger(Archiving.class);
+  private static final Duration RECOVERY_INTERVAL = Duration.ofSeconds(3);
   private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(30);
 
   private final Settings settings;
@@ -171,6 +173,15 @@ public final class Archiving {
   public ArchiveReport start(Mode.Running running, ServerClock clock, Closeables open) {
     ArchiveReport report =
         new ArchiveReport(source, archive, settings.enabled(ConfigKey.AUTH_ENABLED), clock, open);
+    FileRecovery recovery = new FileRecovery(source, storage.root(), isShared);
+    open.add(
+        BackgroundRounds.start(
+            "file-recovery",
+            clock,
+            RECOVERY_INTERVAL,
+            isCancelled ->
+                recovery.recoverUnits(
+                    store -> storage.inventories().of(store).withheld(), isCancelled)));
     if (archive.isPresent()) {
       RestoreGap.read(storage.root()).ifPresent(_ -> commitRestoreGap(running, clock));
       Snapshots snapshots =

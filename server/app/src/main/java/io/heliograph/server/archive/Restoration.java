@@ -23,18 +23,17 @@ import io.heliograph.kafkalog.Progress;
 import io.heliograph.server.config.ConfigException;
 import io.heliograph.server.config.ConfigKey;
 import io.heliograph.server.config.Settings;
-import io.heliograph.server.mode.Mode;
+import io.heliograph.server.mode.Replay;
 import io.heliograph.server.storage.Closeables;
-import io.heliograph.server.storage.ConsumerAgents;
 import io.heliograph.server.storage.DataDirectory;
 import io.heliograph.server.storage.DataSnapshots;
+import io.heliograph.server.storage.Inventories;
 import io.heliograph.server.storage.RoleFile;
 import io.heliograph.server.storage.Storage;
 import io.heliograph.server.storage.StorageThreads;
 import io.heliograph.server.storage.StoreConfigs;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -43,17 +42,12 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Restores a data directory from a snapshot and the shipped log. The data is assembled in a staging
  * directory, so a crash leaves the data directory either empty or complete. Confined to one thread.
  */
 public final class Restoration {
-
-  private static final Logger LOG = LoggerFactory.getLogger(Restoration.class);
-  private static final Duration REPLAY_STEP = Duration.ofSeconds(10);
 
   private final Storage.Config config;
   private final ArchiveSource source;
@@ -152,6 +146,7 @@ public final class Restoration {
             "data-dir: '" + root + "' is not empty (expected: an empty directory)");
       }
       RoleFile.claim(root, settings);
+      Inventories.delete(root);
       ArchiveSource source = open.add(ArchiveSource.open(settings, root).orElseThrow());
       GuardedClock guarded =
           new GuardedClock(clock, clock::nanoTime, settings.duration(ConfigKey.RETENTION_DELAY));
@@ -214,8 +209,8 @@ public final class Restoration {
       directory.delete(directory.cluster());
       open.add(() -> directory.delete(scratch));
       ShippedLog first = open.add(openLog(point.timeline(), neededOffset, scratch));
-      Storage storage = open.add(Storage.open(config, directory, environment, _ -> first));
-      replay(first, storage);
+      Storage storage = open.add(Storage.open(config, directory, environment, (_, _) -> first));
+      Replay.run(first, storage, storage.consumers());
       ShippedLog shipped = first;
       // A later timeline may have shipped frames before it had a snapshot.
       for (Timeline later :
@@ -223,7 +218,7 @@ public final class Restoration {
         long offset = Progress.of(storage.consumers()).checkpointedOffset();
         ShippedLog next = open.add(openLog(later, offset, scratch));
         if (next.lastReceivedUnixNanos().isPresent()) {
-          replay(next, storage);
+          Replay.run(next, storage, storage.consumers());
           shipped = next;
         }
       }
@@ -318,28 +313,12 @@ public final class Restoration {
         store.checkpoint(0, start);
       }
       storage.metrics().checkpoint();
-      replay(log, storage);
+      Replay.run(log, storage, storage.consumers());
       return log.endOffset(0);
     }
   }
 
-  /** Returns once the stores have durably applied the whole log. */
-  private void replay(IngestLog log, Storage storage) throws IOException, InterruptedException {
-    try (ConsumerAgents agents =
-        ConsumerAgents.startWithoutRetries(
-            log, storage.consumers(), Mode.setAside(storage), environment.nanoTime())) {
-      while (!agents.flush(REPLAY_STEP)) {
-        if (!agents.errors().isEmpty()) {
-          throw new IOException("cannot replay the uploaded ingest log: " + agents.errors());
-        }
-        long applied =
-            agents.stores().stream().mapToLong(store -> store.applied().end(0)).min().orElse(0);
-        LOG.atInfo().addKeyValue("frames_left", log.endOffset(0) - applied).log("replaying");
-      }
-    }
-  }
-
-  private static List<String> gaps(Storage storage, long fromOffset) {
+  static List<String> gaps(Storage storage, long fromOffset) {
     return Stream.of(
             storage.traces().consumer().gaps(),
             storage.logs().consumer().gaps(),

@@ -56,7 +56,7 @@ public sealed interface Mode permits SingleMode, ClusterMode {
     if (DataSnapshots.isEmpty(directory.root())) {
       archive.ifPresent(SnapshotSource::requireNone);
     }
-    return SingleMode.open(settings, directory, environment, open);
+    return SingleMode.open(settings, directory, environment, archive, open);
   }
 
   /** The dead-letter directory, for frames that a store fails to apply. */

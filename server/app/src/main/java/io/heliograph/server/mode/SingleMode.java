@@ -13,6 +13,7 @@ import io.heliograph.server.storage.StoreConfigs;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,11 +33,13 @@ record SingleMode(Storage storage, Duration drainTimeout, LongSupplier nanoTime)
       Settings settings,
       DataDirectory directory,
       Storage.Environment environment,
+      Optional<? extends SnapshotSource> archive,
       Closeables open) {
     if (Files.exists(directory.bookmark())) {
       leaveTopic(directory);
     }
     Storage.Config config = StoreConfigs.storage(settings);
+    new LostFiles(directory, config, environment, archive).recover();
     Storage.LogOpener log = Storage.localLog(config, directory, environment);
     return new SingleMode(
         open.add(Storage.open(config, directory, environment, log)),
@@ -50,7 +53,7 @@ record SingleMode(Storage storage, Duration drainTimeout, LongSupplier nanoTime)
         .addKeyValue("setting", ConfigKey.KAFKA_BROKERS.key())
         .log(
             "no Kafka brokers are configured: this server permanently leaves its topic and continues standalone");
-    directory.delete(directory.ingestLog());
+    directory.deleteIngestLog();
     directory.delete(directory.cluster());
   }
 

@@ -3,7 +3,10 @@ package io.heliograph.server.mode;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.kafkalog.TopicProbe;
 import io.heliograph.server.config.ConfigException;
+import io.heliograph.server.storage.DataDirectory;
 import io.heliograph.server.storage.Storage;
+import io.heliograph.server.storage.StoreReplacement;
+import java.io.IOException;
 import java.nio.file.Path;
 
 /** The archive operations that a server needs before it opens its log. */
@@ -15,6 +18,18 @@ public interface SnapshotSource {
    * @throws ConfigException if there is an archive
    */
   void requireNone();
+
+  /** Replaces the lost sealed partitions and blocks that have a copy. No store may be open. */
+  void recoverUnits(Path root, boolean isShared);
+
+  /** Applies the shipped copies of frames that a single server's log has lost. */
+  void replayShipped(
+      DataDirectory directory, Storage.Config config, Storage.Environment environment)
+      throws IOException, InterruptedException;
+
+  /** Provides copies of a single server's stores, from which its local log continues. */
+  StoreReplacement.Source ownStores(
+      Path root, Storage.Config config, Storage.Environment environment);
 
   /**
    * Restores an empty directory if the archive was written on an earlier topic.

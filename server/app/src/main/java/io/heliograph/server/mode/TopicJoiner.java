@@ -18,13 +18,17 @@ import io.heliograph.server.storage.Closeables;
 import io.heliograph.server.storage.ConsumerAgents;
 import io.heliograph.server.storage.DataDirectory;
 import io.heliograph.server.storage.DataSnapshots;
+import io.heliograph.server.storage.Inventories;
 import io.heliograph.server.storage.Storage;
+import io.heliograph.server.storage.StoreReplacement;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -71,6 +75,9 @@ final class TopicJoiner {
    */
   Storage openStorage() {
     try {
+      if (DataSnapshots.isEmpty(directory.root())) {
+        Inventories.delete(directory.root());
+      }
       prepareTopic();
       boolean hasHistory = true;
       if (DataSnapshots.isEmpty(directory.root())) {
@@ -78,9 +85,15 @@ final class TopicJoiner {
         SpanMetricsBackfill.none(directory.root());
       } else if (hasLocalLog()) {
         drainLocalLog();
+      } else {
+        archive.ifPresent(source -> source.recoverUnits(directory.root(), true));
+        StoreReplacement.run(directory, this::copyStores);
       }
       return Storage.open(
-          config, directory, environment, hasHistory ? this::join : this::joinWithoutHistory);
+          config,
+          directory,
+          environment,
+          hasHistory ? (stores, _) -> join(stores) : (stores, _) -> joinWithoutHistory(stores));
     } catch (TopicException | IOException e) {
       throw new ConfigException("ingest-log.kafka: " + e.getMessage());
     } catch (InterruptedException e) {
@@ -117,7 +130,7 @@ final class TopicJoiner {
   private IngestLog join(List<LogConsumer> stores) {
     return Closeables.opening(open -> {
       IngestLog log = open.add(openLog(Progress.of(Storage.consumersOf(settings.role(), stores))));
-      directory.delete(directory.ingestLog());
+      directory.deleteIngestLog();
       return log;
     });
   }
@@ -198,6 +211,36 @@ final class TopicJoiner {
           .log("no snapshot was fetched; reading the whole topic instead");
     }
     return hasFullHistory;
+  }
+
+  /** Copies some stores from the archive or from a peer. */
+  private boolean copyStores(Path scratch, Set<String> stores)
+      throws IOException, InterruptedException {
+    // Opening another topic without the stores' progress would claim it for an empty directory.
+    try (TopicProbe topic = TopicProbe.open(settings.kafka())) {
+      if (!topic.isFollowedBy(directory.bookmark())) {
+        return false;
+      }
+    }
+    List<URI> peers;
+    try (KafkaIngestLog log = openLog(Progress.NONE)) {
+      if (archive.isPresent() && archive.get().fill(scratch, log)) {
+        peers = List.of();
+      } else {
+        peers = Peers.listen(log).stream().map(URI::create).toList();
+        if (peers.isEmpty()) {
+          return false;
+        }
+      }
+    }
+    if (!peers.isEmpty()) {
+      var _ =
+          DataSnapshots.fetchOnly(
+              stores, scratch, peers, settings.credentials().get(), environment.nanoTime());
+    }
+    // The copies may be ahead of the bookmark. Opening the topic moves it to the end.
+    openLog(Progress.NONE).close();
+    return true;
   }
 
   private void fetch(List<URI> peers) throws IOException, InterruptedException {

@@ -1,5 +1,6 @@
 package io.heliograph.server.spanmetrics;
 
+import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.base.file.StorageException;
 import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.base.process.LowPriorityThreads;
@@ -86,14 +87,23 @@ public final class SpanMetricsBackfill implements AutoCloseable {
 
   /**
    * Records that no backfill is needed, unless progress is already recorded. For a server that
-   * starts empty on a shared log, which already has the span metrics. Call this before {@link
-   * #open}.
+   * starts empty on a shared log, or whose metric store has counted spans before: a second backfill
+   * would replace exact metrics with approximate ones. Call this before {@link #open}.
    *
    * @param directory the data directory
    */
   public static void none(Path directory) {
-    if (BackfillProgress.read(directory).isEmpty()) {
+    if (!hasProgress(directory)) {
       new BackfillProgress(0, Map.of()).write(directory);
+    }
+  }
+
+  private static boolean hasProgress(Path directory) {
+    try {
+      return BackfillProgress.read(directory).isPresent();
+    } catch (CorruptFileException e) {
+      LOG.warn("{}; the span metrics backfill does not continue", e.getMessage());
+      return false;
     }
   }
 

@@ -1,18 +1,14 @@
 package io.heliograph.server.storage;
 
-import static java.nio.file.StandardOpenOption.CREATE;
-import static java.nio.file.StandardOpenOption.READ;
-import static java.nio.file.StandardOpenOption.WRITE;
-
 import io.heliograph.base.file.DurableFiles;
+import io.heliograph.base.file.FileErrors;
 import io.heliograph.base.file.FileLinks;
 import io.heliograph.base.file.StorageUnavailableException;
 import io.heliograph.server.config.ConfigException;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * The directory that one server owns, and its layout.
@@ -33,14 +29,15 @@ public final class DataDirectory implements AutoCloseable {
   /** The cache of the object store. */
   public static final String CACHE = "cache";
 
-  private static final String LOCK_FILE = "LOCK";
+  /** Files that a repair or a recovery has taken out of use. Only an operator deletes them. */
+  public static final String REPLACED = "replaced";
 
   private final Path root;
-  private final FileChannel lockChannel;
+  private final DirectoryLock lock;
 
-  private DataDirectory(Path root, FileChannel lockChannel) {
+  private DataDirectory(Path root, DirectoryLock lock) {
     this.root = root;
-    this.lockChannel = lockChannel;
+    this.lock = lock;
   }
 
   /**
@@ -50,11 +47,14 @@ public final class DataDirectory implements AutoCloseable {
    */
   public static DataDirectory open(Path root) {
     try {
-      DurableFiles.createDirectories(root);
-      return lock(root, FileChannel.open(root.resolve(LOCK_FILE), CREATE, WRITE), false);
+      return lock(root, false);
     } catch (IOException e) {
       throw new ConfigException(
-          "data-dir: cannot use '" + root + "': " + e + " (expected: a writable directory)");
+          "data-dir: cannot use '"
+              + root
+              + "': "
+              + FileErrors.describe(e)
+              + " (expected: a writable directory)");
     }
   }
 
@@ -65,35 +65,39 @@ public final class DataDirectory implements AutoCloseable {
    */
   static DataDirectory openToRead(Path root) {
     try {
-      return lock(root, FileChannel.open(root.resolve(LOCK_FILE), READ), true);
+      return lock(root, true);
     } catch (IOException e) {
       throw new ConfigException(
           "data-dir: cannot read '"
               + root
               + "': "
-              + e
+              + FileErrors.describe(e)
               + " (expected: a directory with a LOCK file)");
     }
   }
 
-  private static DataDirectory lock(Path root, FileChannel channel, boolean isShared)
-      throws IOException {
-    if (!tryLock(channel, isShared)) {
-      channel.close();
+  private static DataDirectory lock(Path root, boolean isShared) throws IOException {
+    DirectoryLock lock = new DirectoryLock(root);
+    boolean isLocked = false;
+    try {
+      isLocked = isShared ? lock.share() : lock.renew();
+    } finally {
+      if (!isLocked) {
+        lock.close();
+      }
+    }
+    if (!isLocked) {
       throw new ConfigException(
           "data-dir: '"
               + root
               + "' is in use by another process (each server needs its own data directory)");
     }
-    return new DataDirectory(root, channel);
+    return new DataDirectory(root, lock);
   }
 
-  private static boolean tryLock(FileChannel channel, boolean isShared) throws IOException {
-    try {
-      return channel.tryLock(0, Long.MAX_VALUE, isShared) != null;
-    } catch (OverlappingFileLockException e) {
-      return false;
-    }
+  /** See {@link DirectoryLock#renew}. */
+  boolean renewLock() throws IOException {
+    return lock.renew();
   }
 
   public Path root() {
@@ -101,7 +105,7 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   public Path ingestLog() {
-    return root.resolve("ingest-log");
+    return root.resolve(DataSnapshots.INGEST_LOG);
   }
 
   /** The dead-letter directory. */
@@ -134,6 +138,29 @@ public final class DataDirectory implements AutoCloseable {
     }
   }
 
+  /** Deletes a local log that the stores no longer need. */
+  public void deleteIngestLog() {
+    Inventories.delete(root, DataSnapshots.INGEST_LOG);
+    delete(ingestLog());
+  }
+
+  /** Moves a file or subdirectory, if it exists, to the same place below {@link #REPLACED}. */
+  public Optional<Path> moveAside(Path part) throws IOException {
+    if (!Files.exists(part)) {
+      return Optional.empty();
+    }
+    Path first = root.resolve(REPLACED).resolve(root.relativize(part));
+    Path target = first;
+    for (int copy = 2; Files.exists(target); copy++) {
+      target = first.resolveSibling(first.getFileName() + "." + copy);
+    }
+    DurableFiles.createDirectories(target.resolveSibling(""));
+    Files.move(part, target);
+    DurableFiles.forceDirectory(target.resolveSibling(""));
+    DurableFiles.forceDirectory(part.toAbsolutePath().resolveSibling(""));
+    return Optional.of(target);
+  }
+
   Path traces() {
     return root.resolve("traces");
   }
@@ -150,13 +177,15 @@ public final class DataDirectory implements AutoCloseable {
     return root.resolve("documents");
   }
 
-  /** Removes the lock file from a directory whose content will be moved into another one. */
+  /** Removes the lock files from a directory whose content will be moved into another one. */
   public static void deleteLock(Path root) throws IOException {
-    Files.deleteIfExists(root.resolve(LOCK_FILE));
+    for (String name : DirectoryLock.FILES) {
+      Files.deleteIfExists(root.resolve(name));
+    }
   }
 
   @Override
   public void close() throws IOException {
-    lockChannel.close();
+    lock.close();
   }
 }

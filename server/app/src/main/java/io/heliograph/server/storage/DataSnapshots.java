@@ -1,6 +1,8 @@
 package io.heliograph.server.storage;
 
+import io.heliograph.base.file.FileLinks;
 import io.heliograph.base.file.StorageUnavailableException;
+import io.heliograph.base.inventory.Inventory;
 import io.heliograph.cluster.snapshot.PeerCredentials;
 import io.heliograph.cluster.snapshot.SnapshotFetcher;
 import io.heliograph.cluster.snapshot.SnapshotList;
@@ -28,7 +30,7 @@ public final class DataSnapshots {
   static final String DOCUMENTS = "documents";
 
   private static final String SPAN_HISTORY = "span-history";
-  private static final String INGEST_LOG = "ingest-log";
+  public static final String INGEST_LOG = "ingest-log";
 
   /** Files that are replaced atomically. They are linked after the stores, so are never older. */
   private static final List<String> PUBLISHED =
@@ -78,6 +80,7 @@ public final class DataSnapshots {
   public static void recover(Path root) {
     Snapshots.deleteLeftovers(root);
     try {
+      FileLinks.deleteTree(StoreReplacement.scratchOf(root));
       new Staging(root).recover();
     } catch (IOException e) {
       throw new StorageUnavailableException(
@@ -102,7 +105,7 @@ public final class DataSnapshots {
       return false;
     }
     try (Stream<Path> all = Files.walk(directory.toRealPath())) {
-      return all.anyMatch(path -> !Files.isDirectory(path));
+      return all.anyMatch(path -> !Files.isDirectory(path) && !path.endsWith(Inventory.MARKER));
     } catch (IOException e) {
       throw new StorageUnavailableException("cannot list files in directory: " + directory, e);
     }
@@ -126,7 +129,18 @@ public final class DataSnapshots {
   public static SnapshotList fetchDocuments(
       Path root, List<URI> peers, PeerCredentials credentials, LongSupplier nanoTime)
       throws IOException, InterruptedException {
-    SnapshotFetcher.Content content = CONTENT.only(Set.of(DOCUMENTS, DataDirectory.CLUSTER));
+    return fetchOnly(Set.of(DOCUMENTS, DataDirectory.CLUSTER), root, peers, credentials, nanoTime);
+  }
+
+  /** Like {@link #fetch}, for some of the subdirectories. */
+  public static SnapshotList fetchOnly(
+      Set<String> parts,
+      Path root,
+      List<URI> peers,
+      PeerCredentials credentials,
+      LongSupplier nanoTime)
+      throws IOException, InterruptedException {
+    SnapshotFetcher.Content content = CONTENT.only(parts);
     return new SnapshotFetcher(root, content, SnapshotFetcher.Options.DEFAULT, nanoTime)
         .fetch(peers, credentials);
   }

@@ -34,6 +34,7 @@ public final class DirectoryVerifier {
           lines.accept(line);
         };
     try (DataDirectory directory = DataDirectory.openToRead(root)) {
+      Inventories.check(root).problems().forEach(finding -> corruption.accept(finding.message()));
       long frames = LogVerifier.verify(directory.ingestLog(), corruption);
       DeadLetterDirectory.verify(directory.setAside(), corruption, corruption);
       verify(directory.bookmark(), KafkaIngestLog::verify, corruption);

@@ -4,6 +4,8 @@ import io.heliograph.alertingruntime.incident.DeletedQuotes;
 import io.heliograph.alertingruntime.rules.RuleFileFilter;
 import io.heliograph.analysis.Analyses;
 import io.heliograph.analysis.schedule.DeletedActivity;
+import io.heliograph.base.inventory.Finding;
+import io.heliograph.base.inventory.Inventory;
 import io.heliograph.base.log.LaneRule;
 import io.heliograph.consumer.RowDeletion;
 import io.heliograph.documentstore.DocumentFilter;
@@ -51,6 +53,7 @@ public final class Storage implements AutoCloseable {
 
   private final Closeables open;
   private final Path root;
+  private final Inventories inventories;
   private final TraceStore traces;
   private final LogIndex logs;
   private final MetricStore metrics;
@@ -125,7 +128,7 @@ public final class Storage implements AutoCloseable {
 
   private Storage(
       Closeables open,
-      Path root,
+      Inventories inventories,
       TraceStore traces,
       LogIndex logs,
       MetricStore metrics,
@@ -134,7 +137,8 @@ public final class Storage implements AutoCloseable {
       ColumnCache columnCache,
       Environment environment) {
     this.open = open;
-    this.root = root;
+    this.root = inventories.root();
+    this.inventories = inventories;
     this.traces = traces;
     this.logs = logs;
     this.metrics = metrics;
@@ -147,7 +151,7 @@ public final class Storage implements AutoCloseable {
 
   /** Opens the log once the stores are open. */
   public interface LogOpener {
-    IngestLog open(List<LogConsumer> stores);
+    IngestLog open(List<LogConsumer> stores, Inventories inventories);
   }
 
   /**
@@ -173,14 +177,29 @@ public final class Storage implements AutoCloseable {
   /** Opens the log in the directory's local files. */
   public static LogOpener localLog(
       Config config, DataDirectory directory, Environment environment) {
+    return (stores, inventories) -> {
+      inventories.requireNone(inventories.lostFrames(stores));
+      return openLog(
+          config, directory, environment, stores, inventories.of(DataSnapshots.INGEST_LOG));
+    };
+  }
+
+  /** Opens the local log, whatever it has lost. */
+  public static IngestLog openLog(
+      Config config,
+      DataDirectory directory,
+      Environment environment,
+      List<LogConsumer> stores,
+      Inventory inventory) {
     // No new frame may reuse an offset that a store has passed, even if the disk lost data.
-    return stores ->
-        FileIngestLog.open(
-            config.ingestLog(),
-            directory.ingestLog(),
-            stores.stream().mapToLong(store -> store.passedOffset(0)).max().orElse(0),
-            environment.random(),
-            environment.nanoTime());
+    long nextOffsetMin = stores.stream().mapToLong(store -> store.passedOffset(0)).max().orElse(0);
+    return FileIngestLog.open(
+        config.ingestLog(),
+        directory.ingestLog(),
+        nextOffsetMin,
+        environment.random(),
+        environment.nanoTime(),
+        inventory);
   }
 
   private static Storage open(
@@ -189,6 +208,8 @@ public final class Storage implements AutoCloseable {
       Environment environment,
       LogOpener log,
       Closeables open) {
+    Inventories inventories = Inventories.open(directory.root());
+    inventories.requireNone(inventories.problems().stream().filter(Finding::isOfManifest).toList());
     InstantSource clock = environment.clock();
     LongSupplier nanoTime = environment.nanoTime();
     PageStoreEnvironment pages =
@@ -201,8 +222,16 @@ public final class Storage implements AutoCloseable {
             environment.remote(),
             environment.guard(),
             new ColumnCache(config.columnCacheBytes()));
-    TraceStore traces = open.add(TraceStore.open(config.traces(), directory.traces(), pages));
-    LogIndex logs = open.add(LogIndex.open(config.logs(), directory.logs(), pages));
+    TraceStore traces =
+        open.add(
+            TraceStore.open(
+                config.traces(),
+                directory.traces(),
+                pages.with(inventories.of(DataSnapshots.TRACES))));
+    LogIndex logs =
+        open.add(
+            LogIndex.open(
+                config.logs(), directory.logs(), pages.with(inventories.of(DataSnapshots.LOGS))));
     traces.rollups().declare(Analyses.spanRollups());
     logs.rollups().declare(Analyses.logRollups());
     MetricStore metrics =
@@ -214,7 +243,8 @@ public final class Storage implements AutoCloseable {
                 environment.blocks(),
                 environment.remote(),
                 environment.guard(),
-                SeriesThinner.COMPILER));
+                SeriesThinner.COMPILER,
+                inventories.of(DataSnapshots.METRICS)));
     DocumentStore documents =
         open.add(
             DocumentStore.open(
@@ -222,11 +252,13 @@ public final class Storage implements AutoCloseable {
                 nanoTime,
                 environment.guard().disk(),
                 new RuleFileFilter(),
-                Storage::deletionInDocuments));
-    IngestLog ingestLog = open.add(log.open(consumers(traces, logs, metrics, documents)));
+                Storage::deletionInDocuments,
+                inventories.of(DataSnapshots.DOCUMENTS)));
+    IngestLog ingestLog =
+        open.add(log.open(consumers(traces, logs, metrics, documents), inventories));
     return new Storage(
         open,
-        directory.root(),
+        inventories,
         traces,
         logs,
         metrics,
@@ -246,6 +278,10 @@ public final class Storage implements AutoCloseable {
 
   public Path root() {
     return root;
+  }
+
+  public Inventories inventories() {
+    return inventories;
   }
 
   public IngestLog ingestLog() {

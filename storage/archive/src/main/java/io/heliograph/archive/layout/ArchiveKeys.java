@@ -1,6 +1,7 @@
 package io.heliograph.archive.layout;
 
 import com.google.common.base.Strings;
+import io.heliograph.base.inventory.Content;
 import io.heliograph.base.shard.Shard;
 import io.heliograph.objectstore.ObjectStore;
 import io.heliograph.objectstore.StoredObject;
@@ -69,23 +70,27 @@ public final class ArchiveKeys {
 
   /** The key prefix of all revisions of a unit. */
   public static String revisions(int timeline, String store, SealedUnit unit) {
+    return revisions(timeline, store, unit.tenant(), unit.endOffset(), unit.name());
+  }
+
+  private static String revisions(
+      int timeline, String store, String tenantName, long endOffset, String name) {
     String tenant =
         ESCAPED
-            .matcher(unit.tenant())
+            .matcher(tenantName)
             .replaceAll(found -> "%" + HexFormat.of().toHexDigits((byte) found.group().charAt(0)));
-    return units(timeline)
-        + store
-        + "/"
-        + tenant
-        + "/"
-        + unit.endOffset()
-        + "-"
-        + unit.name()
-        + "/";
+    return units(timeline) + store + "/" + tenant + "/" + endOffset + "-" + name + "/";
   }
 
   public static String unitCommit(int timeline, String store, SealedUnit unit) {
     return revisions(timeline, store, unit) + unit.items() + COMMIT;
+  }
+
+  /** The commit of a unit that only the inventory still knows. */
+  public static String unitCommit(int timeline, String store, Content unit, long endOffset) {
+    return revisions(timeline, store, unit.tenant(), endOffset, unit.unit())
+        + unit.items()
+        + COMMIT;
   }
 
   public static Optional<Unit> asUnit(String key) {
