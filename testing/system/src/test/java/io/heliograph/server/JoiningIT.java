@@ -5,10 +5,13 @@ import static io.heliograph.server.GatedServer.bearer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.heliograph.base.file.FileLinks;
 import io.heliograph.cluster.snapshot.SnapshotList;
 import io.heliograph.cluster.snapshot.SnapshotProtocol;
 import io.heliograph.kafkabrokers.LocalBrokers;
 import io.heliograph.server.config.ConfigException;
+import io.heliograph.server.storage.Inventories;
+import io.heliograph.storage.TenantDirectory;
 import io.heliograph.testkit.tls.TestCa;
 import io.heliograph.testkit.tls.TestCertificate;
 import java.net.http.HttpResponse;
@@ -108,6 +111,29 @@ class JoiningIT {
         checkAndSend(old);
       }
     }
+  }
+
+  @Test
+  void server_that_has_lost_files_gets_those_stores_from_a_peer() throws Exception {
+    Path data = directory.resolve("second");
+    try (HeliographServer first = cluster.start("first", ONE_REPLICA)) {
+      try (HeliographServer second = cluster.start("second", ONE_REPLICA)) {
+        checkAndSend(second);
+        checkAndSend(second);
+      }
+      checkAndSend(first);
+      FileLinks.deleteTree(TenantDirectory.all(data.resolve("logs")).getLast());
+      Files.delete(data.resolve("metrics/manifest"));
+
+      try (HeliographServer second = cluster.start("second", ONE_REPLICA)) {
+        checkAndSend(second);
+      }
+    }
+
+    assertThat(Inventories.check(data).problems()).isEmpty();
+    assertThat(FileLinks.children(data.resolve("replaced")))
+        .map(path -> path.getFileName().toString())
+        .containsExactly("logs", "metrics");
   }
 
   @Test

@@ -10,6 +10,7 @@ import io.heliograph.base.shard.ShardMap;
 import io.heliograph.base.shard.ShardMapJson;
 import io.heliograph.documentstore.DocumentKey;
 import io.heliograph.documentstore.DocumentStore;
+import io.heliograph.server.storage.DirectoryRepair;
 import io.heliograph.server.storage.DirectoryVerifier;
 import io.heliograph.testkit.Repository;
 import java.io.IOException;
@@ -101,6 +102,7 @@ class ReleasedDataIT {
     // The release was killed: its stores take what only its log has.
     data.start(stored, Map.of()).close();
     MoreFiles.deleteRecursively(stored.resolve("ingest-log"), RecursiveDeleteOption.ALLOW_INSECURE);
+    assertThat(DirectoryRepair.run(stored, _ -> {})).isZero();
     try (HeliographServer server = data.start(stored, Map.of())) {
       assertThat(answersThatDiffer(release, data, server)).allMatch(ReleasedDataIT::isOfTheGap);
       assertThat(post(server.otlpHttpPort(), "/v1/traces", TRACE)).isEqualTo("{}");

@@ -50,6 +50,9 @@ final class Checks {
       model.tokens.forEach((number, token) -> checkToken(front.as(token.secret()), number));
     }
     searchedChanges = world.changes;
+    world.clock.runFileWatches();
+    String problems = world.client().call("AdminService/GetStatus", "").path("problems").toString();
+    Invariant.NO_FALSE_LOSS.require(!problems.contains(LoseFile.ALERT), "%s", problems);
     Invariant.ONE_WRITER.require(
         world.bucket.foreignWrites().isEmpty(),
         "a copy wrote to production's archive: %s",

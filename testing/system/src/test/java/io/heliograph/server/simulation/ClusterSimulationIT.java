@@ -5,6 +5,7 @@ import io.heliograph.server.simulation.AlertOperations.OpenIncident;
 import io.heliograph.server.simulation.Batch.Category;
 import io.heliograph.server.simulation.DataOperations.Send;
 import io.heliograph.server.simulation.DataOperations.SwitchTenant;
+import io.heliograph.server.simulation.RemovalOperations.CreateToken;
 import io.heliograph.server.simulation.RemovalOperations.Delete;
 import io.heliograph.server.simulation.RetentionOperations.ExpectRemoved;
 import io.heliograph.server.simulation.RetentionOperations.PassTime;
@@ -78,6 +79,21 @@ class ClusterSimulationIT {
             new StartReplica(),
             new StoreLags(Signal.LOGS, false),
             new StoreLags(Signal.TRACES, true));
+  }
+
+  @Test
+  void lost_files_of_a_replica_return() {
+    new Simulation(Optional.of(kafka))
+        .run(
+            new Send(1, Category.AUDIT, "0s"),
+            new PassTime("2d"),
+            new Send(2, Category.AUDIT, "0s"),
+            new StartReplica(),
+            new LoseFile(Mishap.REMOVE, "SIGNAL/TENANT/live", 0, false),
+            new LoseFile(Mishap.EMPTY, "metrics/manifest", 0, false),
+            new Delete(1),
+            new CreateToken(1),
+            new LoseFile(Mishap.REMOVE, "documents", 0, true));
   }
 
   @Test

@@ -155,6 +155,7 @@ final class Deployment implements AutoCloseable {
     if (isProduction) {
       clock.awaitTasks("log-shipper", servers.size());
       clock.awaitTasks("archive", servers.size());
+      clock.awaitTasks("file-watch", servers.size());
     }
   }
 
@@ -237,6 +238,11 @@ final class Deployment implements AutoCloseable {
   /** The directories of the running servers. */
   List<Path> runningDisks() {
     return servers.keySet().stream().map(this::diskOf).toList();
+  }
+
+  /** The directory of the front server that started last. */
+  Path diskOfFront() {
+    return diskOf(fronts.getLast());
   }
 
   private Path disks() {

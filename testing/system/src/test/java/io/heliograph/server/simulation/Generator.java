@@ -161,6 +161,16 @@ final class Generator {
       add(3, () -> new RunJob(++jobs));
       add(3, () -> new DeleteJob(jobs - random.nextInt(2)));
     }
+    if (percent(40)) {
+      add(
+          3,
+          () ->
+              new LoseFile(
+                  oneOf(Mishap.values()),
+                  oneOf(".*", "(SIGNAL|metrics|documents)(/.*)?"),
+                  random.nextInt(10_000),
+                  percent(50)));
+    }
   }
 
   private Operation sendToManyPartitions() {

@@ -13,6 +13,8 @@ enum Invariant {
 
   /** Data that was lost or may have returned is reported, with its range. */
   LOSS_REPORTED,
+  /** Retention, thinning, eviction, restores and kills report no missing file. */
+  NO_FALSE_LOSS,
   /** Only one cluster writes to an archive. */
   ONE_WRITER,
   /** An alert on a metric is notified, even while the indexing of another signal lags. */

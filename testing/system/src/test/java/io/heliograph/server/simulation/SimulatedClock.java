@@ -81,6 +81,13 @@ final class SimulatedClock implements ServerClock {
     run(_ -> true);
   }
 
+  /** Lets each server check all its files. */
+  void runFileWatches() {
+    for (int round = 0; round < 5; round++) {
+      run(task -> task.getName().equals("file-watch"));
+    }
+  }
+
   /** Lets each server send a heartbeat. Other tasks could wait for a lagging store. */
   void runHeartbeats() {
     run(task -> task.getName().equals("heartbeats"));

@@ -4,7 +4,9 @@ import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Maps;
+import io.heliograph.base.file.FileLinks;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.server.simulation.AlertOperations.AlertOnNewErrors;
 import io.heliograph.server.simulation.AlertOperations.OpenIncident;
@@ -13,11 +15,13 @@ import io.heliograph.server.simulation.DataOperations.Send;
 import io.heliograph.server.simulation.DataOperations.SendToManyPartitions;
 import io.heliograph.server.simulation.JobOperations.DeleteJob;
 import io.heliograph.server.simulation.JobOperations.RunJob;
+import io.heliograph.server.simulation.RemovalOperations.CreateToken;
 import io.heliograph.server.simulation.RemovalOperations.Delete;
 import io.heliograph.server.simulation.RetentionOperations.PassTime;
 import io.heliograph.server.simulation.ServerOperations.Disaster;
 import io.heliograph.server.simulation.ServerOperations.RestoreToEarlierTime;
 import io.heliograph.server.simulation.ServerOperations.SetLanes;
+import io.heliograph.server.storage.DirectoryRepair;
 import io.heliograph.testkit.Rounds;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -99,6 +103,61 @@ class SimulationIT {
         new Disaster(),
         new PassTime("1m"),
         new ExpectMergedRollups());
+  }
+
+  @Test
+  void lost_files_return_from_the_bucket() {
+    Simulation.SINGLE_SERVER.run(
+        new Send(1, Category.AUDIT, "0s"),
+        new PassTime("2d"),
+        new Send(2, Category.AUDIT, "0s"),
+        new LoseFile(Mishap.REMOVE, "SIGNAL/TENANT/live", 0, false),
+        new LoseFile(Mishap.EMPTY, "metrics/manifest", 0, false),
+        new Delete(1),
+        new CreateToken(1),
+        new LoseFile(Mishap.REMOVE, "documents", 0, true));
+  }
+
+  @Test
+  void sealed_data_returns_from_the_bucket_without_a_restart() {
+    Simulation.SINGLE_SERVER.run(
+        new Send(1, Category.AUDIT, "0s"),
+        new PassTime("2d"),
+        world -> {
+          Path root = world.servers.diskOfFront();
+          ListMultimap<String, Path> files = FileKinds.of(root);
+          for (String kind : List.of("SIGNAL/TENANT/sealed", "metrics/TENANT/N.block")) {
+            FileLinks.deleteTree(root.resolve(files.get(kind).getFirst()));
+          }
+          world.clock.runFileWatches();
+          assertThat(world.alerts()).contains(LoseFile.ALERT);
+          LoseFile.awaitRecovery(world, "sealed data");
+        });
+  }
+
+  @Test
+  void shipped_frames_of_a_lost_log_are_applied_after_a_repair() throws Exception {
+    try (World world = new World(Optional.empty())) {
+      world.start();
+      new Send(1, Category.AUDIT, "0s").apply(world);
+      Path root = world.servers.diskOfFront();
+      Path before = world.directory.resolve("before");
+      Disks.copyAtomically(root, before);
+      new Send(2, Category.AUDIT, "0s").apply(world);
+      world.runRounds(2);
+      world.servers.kill();
+      Disks.copyAtomically(before, root);
+      FileLinks.deleteTree(root.resolve("ingest-log"));
+
+      assertThatThrownBy(world::start).hasMessageContaining("heliograph repair");
+      assertThat(DirectoryRepair.run(root, _ -> {})).isZero();
+      world.start();
+
+      Contents logs = world.read(world.client(), Signal.LOGS);
+      assertThat(logs.values().keys()).containsExactlyInAnyOrder(1, 2);
+      assertThat(logs.warnings())
+          .anyMatch(warning -> warning.contains("no longer in the ingest log"));
+    }
   }
 
   private record ExpectMergedRollups() implements Operation {

@@ -142,6 +142,7 @@ final class PowerLossHistory {
     Path root = disk.path("/data");
     SteppedStorage opened = SteppedStorage.open(root, clock, random.split());
     storage = opened;
+    assertThat(opened.storage().inventories().problems()).as("reports after a crash").isEmpty();
     checkCheckpoints(opened);
     opened.settle();
   }
