@@ -73,6 +73,11 @@ public final class BlockWriter implements AutoCloseable {
   public static BlockWriter create(Path target, BlockKind kind, long sequence) {
     Path temporary = target.resolveSibling(target.getFileName() + DurableFiles.TEMPORARY_SUFFIX);
     try {
+      // A cleanup job may have removed the tenant's directory.
+      Path directory = target.toAbsolutePath().resolveSibling("");
+      if (Files.notExists(directory)) {
+        DurableFiles.createDirectories(directory);
+      }
       FrameWriter file = FrameWriter.create(temporary);
       BlockWriter writer = new BlockWriter(target, temporary, kind, sequence, file);
       writer.putHeader();
