@@ -43,7 +43,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Inventory {
 
-  /** The empty file in a directory that has an inventory. No tenant's name begins with a dot. */
+  /** The empty file in a directory that has an inventory. No tenant's directory has this name. */
   public static final String MARKER = ".inventoried";
 
   /** Records nothing, for a store that is opened on its own. */

@@ -12,6 +12,7 @@ import io.heliograph.ingestlog.LogConsumer;
 import io.heliograph.ingestlog.Signal;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.UnaryOperator;
@@ -69,6 +70,11 @@ public final class LaggingStores implements UnaryOperator<List<LogConsumer>>, Au
     @Override
     public StoreSnapshot snapshot(FileLinks links) {
       return store.snapshot(links);
+    }
+
+    @Override
+    public CompletableFuture<Void> replayedDeletions(String tenant) {
+      return store.replayedDeletions(tenant);
     }
 
     private void awaitGate() {

@@ -109,7 +109,7 @@ public record Inventories(Path root, SortedMap<String, Inventory> parts) {
   void requireNone(List<Finding> findings) {
     if (!findings.isEmpty()) {
       throw new ConfigException(
-          ("data-dir: %s. No data was changed. Put the file back or, if it is lost, run: heliograph repair %s")
+          "data-dir: %s. No data was changed. Put the file back or, if it is lost, run: heliograph repair %s"
               .formatted(
                   findings.stream().map(Finding::message).limit(5).collect(joining("; ")), root));
     }

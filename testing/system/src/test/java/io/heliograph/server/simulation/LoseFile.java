@@ -68,7 +68,7 @@ record LoseFile(Mishap mishap, String kinds, int choice, boolean isRunning) impl
       world.start();
     } catch (ConfigException e) {
       Invariant.LOSS_REPORTED.require(
-          e.getMessage().contains("ingest-log"),
+          String.valueOf(e.getMessage()).contains("ingest-log"),
           "the start failed after %s of %s: %s",
           mishap,
           name,

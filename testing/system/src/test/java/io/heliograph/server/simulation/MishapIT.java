@@ -27,6 +27,7 @@ import io.heliograph.server.simulation.RetentionOperations.PassTime;
 import io.heliograph.server.simulation.RetentionOperations.SaveRule;
 import io.heliograph.server.storage.DirectoryRepair;
 import io.heliograph.server.storage.DirectoryVerifier;
+import io.heliograph.server.storage.Inventories;
 import io.heliograph.testkit.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -64,6 +65,9 @@ class MishapIT {
 
   /** The batch that each trial sends after its mishap. */
   private static final int LATER = 99;
+
+  /** The batch that it sends after a repair. */
+  private static final int LATEST = 100;
 
   private World world;
   private Deployment server;
@@ -182,16 +186,11 @@ class MishapIT {
       return;
     }
     // The server must store new data, and must not lose it when the file returns.
-    for (Signal signal : Signal.values()) {
-      server
-          .client()
-          .send(
-              new Batch(LATER, World.FIRST_TENANT, AUDIT, world.now().minusSeconds(1))
-                  .request(signal, Item.FIRST_VALUE));
-    }
+    sendLater(LATER);
     if (isReported()) {
       awaitQueries();
       checkRightOrIncomplete(Set.of(LATER), false);
+      LoseFile.flush(server.client());
       if (!isRunning) {
         server.stop();
         checkRepair(name, Set.of(LATER));
@@ -207,6 +206,99 @@ class MishapIT {
       mishap.undo(path, older.resolve(name), saved.resolve(name));
     }
     awaitRightAnswers(Set.of(LATER));
+  }
+
+  /** After a kill, the inventory and the manifest may not know a partition's last commit. */
+  @Test
+  void frames_that_are_replayed_while_their_partition_is_missing_count_once() throws IOException {
+    reset();
+    for (String file : List.of("inventory/logs", "logs/manifest")) {
+      Mishap.putBack(older.resolve(file), root.resolve(file));
+    }
+    List<Path> live =
+        files.get("SIGNAL/TENANT/live").stream().filter(path -> path.startsWith("logs")).toList();
+    for (Path partition : live) {
+      FileLinks.deleteTree(root.resolve(partition));
+    }
+    start();
+    assertThat(isReported()).isTrue();
+    LoseFile.flush(server.client());
+
+    for (Path partition : live) {
+      Mishap.putBack(filled.resolve(partition), root.resolve(partition));
+    }
+
+    awaitRightAnswers(Set.of());
+  }
+
+  @Test
+  void deletion_reaches_files_that_return_later() throws IOException {
+    reset();
+    List<String> tenants = List.of("traces/default", "logs/default", "metrics/default");
+    for (String tenant : tenants) {
+      FileLinks.deleteTree(root.resolve(tenant));
+    }
+    start();
+    String filter =
+        "filter {condition {attribute: 'batch' comparison: COMPARISON_EQUAL value {string_value: '7'}}}";
+    var _ = server.client().call("AdminService/DeleteSpans", "%s", filter);
+    var _ = server.client().call("AdminService/DeleteDataPoints", "%s", filter);
+    var _ = server.client().call("AdminService/DeleteLogRecords", "query: 'batch:7'");
+    LoseFile.flush(server.client());
+    server.stop();
+
+    for (String tenant : tenants) {
+      Mishap.putBack(filled.resolve(tenant), root.resolve(tenant));
+    }
+    start();
+
+    for (Signal signal : Signal.values()) {
+      assertThat(Contents.read(server.client(), signal, world.now()).values().keySet())
+          .as("%s", signal)
+          .contains(5, 8)
+          .doesNotContain(7);
+    }
+  }
+
+  /** As for the directory of a release that had no inventory. */
+  @Test
+  void metric_manifest_is_rebuilt_from_the_blocks_alone() throws IOException {
+    reset();
+    start();
+    server.stop();
+    Inventories.delete(root);
+    Files.delete(root.resolve("metrics/manifest"));
+    // Otherwise a replay would bring back all points.
+    FileLinks.deleteTree(root.resolve("ingest-log"));
+    assertThat(starts("metrics/manifest")).isFalse();
+
+    assertThat(DirectoryRepair.run(root, _ -> {})).isZero();
+    start();
+
+    assertThat(Contents.read(server.client(), Signal.METRICS, world.now()).values().keys())
+        .containsExactlyInAnyOrderElementsOf(expected("default METRICS", Set.of()));
+  }
+
+  @Test
+  void foreign_files_are_kept() throws IOException {
+    reset();
+    Path block = root.resolve("metrics/default/0000000000001000.block");
+    Files.copy(filled.resolve(files.get("metrics/TENANT/N.block").getFirst()), block);
+    Path found = Files.createDirectories(root.resolve("logs/lost+found/0-00000000000000000001"));
+
+    start();
+
+    assertThat(status()).contains(ALERT);
+    assertThat(found).exists();
+    Files.delete(block);
+    awaitRightAnswers(Set.of());
+  }
+
+  private void sendLater(int number) {
+    Batch batch = new Batch(number, World.FIRST_TENANT, AUDIT, world.now().minusSeconds(1));
+    for (Signal signal : Signal.values()) {
+      server.client().send(batch.request(signal, Item.FIRST_VALUE));
+    }
   }
 
   private void reset() throws IOException {
@@ -274,6 +366,8 @@ class MishapIT {
       world.clock.runFileWatches();
       assertThat(status()).as("after %s", lines).doesNotContain(ALERT);
       checkRightOrIncomplete(later, lines.stream().anyMatch(line -> line.contains("returned")));
+      sendLater(LATEST);
+      LoseFile.flush(server.client());
       server.stop();
     } else {
       assertThat(name).startsWith("documents");
