@@ -95,6 +95,8 @@ final class FrameDispatch {
     SizeCutoff.in(frame, Signal.METRICS).ifPresent(heads::cutOff);
     decisions.apply(frame, position);
     CapacityAnnouncement.in(frame)
-        .ifPresentOrElse(found -> quotas.announce(found, position), log.spans()::endHistory);
+        .ifPresentOrElse(
+            found -> quotas.announce(found, position),
+            () -> log.spans().endHistory(frame.receivedUnixNanos()));
   }
 }

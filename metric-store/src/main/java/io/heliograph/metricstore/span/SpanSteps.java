@@ -38,6 +38,9 @@ public final class SpanSteps {
    */
   public static final Bytes HISTORY = Bytes.copyOf(new byte[1], 0, 1);
 
+  /** The size of a {@linkplain #historyUntil history with an end}: version 0, and that time. */
+  private static final int HISTORY_WITH_END_BYTES = 2 + Long.BYTES;
+
   /** The version of the encoded state. Version 1 has no header; later ones begin with a zero. */
   static final int VERSION = 4;
 
@@ -81,6 +84,22 @@ public final class SpanSteps {
   /** Whether incoming spans still belong to {@link #HISTORY}. */
   private boolean isHistory;
 
+  /** The receive time before which no time frame ends the history; 0 if any does. */
+  private long historyEndUnixNanos;
+
+  /**
+   * Replaces open steps that were lost. Replayed spans would give a step only some of its spans,
+   * and replace its stored points, so spans are not counted before a time frame of this time or
+   * later.
+   */
+  public static Bytes historyUntil(long unixNanos) {
+    ByteOutput out = new ByteOutput(HISTORY_WITH_END_BYTES);
+    out.u8(0);
+    out.varint(0);
+    out.u64(unixNanos);
+    return Bytes.copyOf(out.array(), 0, out.length());
+  }
+
   /**
    * Decodes the output of {@link #encode}. Empty input means that no step is open.
    *
@@ -97,6 +116,11 @@ public final class SpanSteps {
     if (hasVersion(encoded)) {
       var _ = in.u8();
       version = in.size("version of the span metric steps", VERSION);
+    }
+    if (version == 0) {
+      steps.isHistory = true;
+      steps.historyEndUnixNanos = in.u64();
+      return steps;
     }
     steps.second = in.varint();
     for (int remaining = in.count(); remaining > 0; remaining--) {
@@ -116,7 +140,8 @@ public final class SpanSteps {
   /** Encodes the open steps. */
   public Bytes encode() {
     if (tenants.isEmpty()) {
-      return isHistory ? HISTORY : Bytes.EMPTY;
+      Bytes history = historyEndUnixNanos == 0 ? HISTORY : historyUntil(historyEndUnixNanos);
+      return isHistory ? history : Bytes.EMPTY;
     }
     ByteOutput out = new ByteOutput(1 << 10);
     out.u8(0);
@@ -165,8 +190,8 @@ public final class SpanSteps {
   }
 
   /** Ends the history at a time frame. Versions without span metrics never write time frames. */
-  public void endHistory() {
-    isHistory = false;
+  public void endHistory(long receivedUnixNanos) {
+    isHistory &= receivedUnixNanos < historyEndUnixNanos;
   }
 
   /**

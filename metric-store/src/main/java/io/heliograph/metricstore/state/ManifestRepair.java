@@ -6,6 +6,7 @@ import io.heliograph.base.file.CorruptFileException;
 import io.heliograph.base.file.DurableFiles;
 import io.heliograph.base.inventory.Entry;
 import io.heliograph.base.inventory.Inventory;
+import io.heliograph.base.time.UnixNanos;
 import io.heliograph.ingestlog.ConsumerLogState;
 import io.heliograph.ingestlog.LogEntry;
 import io.heliograph.metricstore.block.BlockKind;
@@ -19,11 +20,12 @@ import io.heliograph.metricstore.manifest.ManifestFile;
 import io.heliograph.metricstore.manifest.SeriesBudget;
 import io.heliograph.metricstore.manifest.SeriesCapacity;
 import io.heliograph.metricstore.paged.PageCache;
+import io.heliograph.metricstore.span.SpanSteps;
 import io.heliograph.storage.TenantDirectory;
 import io.heliograph.storage.page.Bytes;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -46,9 +48,6 @@ public final class ManifestRepair {
   /** The range of blocks whose frames are unknown. Their generations count as ended. */
   private static final FrameRange UNKNOWN = new FrameRange(0, 0, 0, 0);
 
-  /** The time until the steps of span metrics that were open at a commit have closed. */
-  private static final Duration OPEN_STEPS = Duration.ofSeconds(30);
-
   private final List<BlockEntry> entries = new ArrayList<>();
 
   /** By tenant, the counts after its last increment. */
@@ -68,7 +67,8 @@ public final class ManifestRepair {
    * @param hadSpans whether that manifest may have held the open steps of span metrics
    * @return the number of listed blocks
    */
-  public static int rebuild(Path directory, Inventory inventory, Entry lost, boolean hadSpans)
+  public static int rebuild(
+      Path directory, Inventory inventory, Entry lost, boolean hadSpans, Instant now)
       throws IOException {
     List<Path> all = BlockFiles.unknown(directory, Manifest.EMPTY);
     boolean isKnown = inventory.findings().isEmpty() && !inventory.entries().isEmpty();
@@ -91,7 +91,7 @@ public final class ManifestRepair {
     new ManifestFile(directory)
         .publish(
             new Manifest(
-                stateAt(lost, hadSpans),
+                repair.stateAt(lost, hadSpans, UnixNanos.of(now)),
                 new Manifest.Numbers(nextFile, nextSequence, repair.nextGeneration),
                 0,
                 repair.entries,
@@ -99,22 +99,19 @@ public final class ManifestRepair {
     return repair.entries.size();
   }
 
-  private static LogState stateAt(Entry lost, boolean hadSpans) {
+  private LogState stateAt(Entry lost, boolean hadSpans, long nowUnixNanos) {
     ConsumerLogState log = new ConsumerLogState();
     long time = lost.content().agedFromUnixNanos();
     long offset = lost.endOffset();
     log.given(0, time);
-    if (hadSpans && offset > 0) {
-      String detail = "span metrics of the last seconds before the metric manifest was lost";
+    if (hadSpans) {
+      long newest = entries.stream().mapToLong(BlockEntry::greatestTimeUnixNanos).max().orElse(0);
+      long from = Math.min(nowUnixNanos, time == 0 ? newest : time);
+      long end = Math.max(1, offset);
+      String detail = "span metrics since the last commit of a metric manifest that was lost";
       log.missing(
           new LogEntry.Gap(
-              0,
-              offset - 1,
-              offset,
-              LogEntry.GapReason.TRUNCATED,
-              detail,
-              time,
-              time + OPEN_STEPS.toNanos()));
+              0, end - 1, end, LogEntry.GapReason.TRUNCATED, detail, from, nowUnixNanos));
     }
     // Without an announced capacity, the replay would apply the series limits of release 064b7a6.
     SeriesCapacity capacity =
@@ -122,7 +119,12 @@ public final class ManifestRepair {
     SeriesBudget budget =
         SeriesBudget.NONE.announce(
             SeriesBudget.SINGLE_SERVER, new SeriesBudget.Announced(capacity, time, true));
-    return new LogState(Map.of(0, offset), Map.of(), log, Bytes.EMPTY).with(budget);
+    return new LogState(
+            Map.of(0, offset),
+            Map.of(),
+            log,
+            hadSpans ? SpanSteps.historyUntil(nowUnixNanos) : Bytes.EMPTY)
+        .with(budget);
   }
 
   /** Empty for a corrupt block, which then stays unlisted. */

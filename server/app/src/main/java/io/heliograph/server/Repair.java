@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.heliograph.server.storage.DirectoryRepair;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -40,7 +41,7 @@ public final class Repair implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    return DirectoryRepair.run(requireNonNull(directory), System.out::println) == 0
+    return DirectoryRepair.run(requireNonNull(directory), Instant.now(), System.out::println) == 0
         ? EXIT_OK
         : EXIT_FINDINGS;
   }

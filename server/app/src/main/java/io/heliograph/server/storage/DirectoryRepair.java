@@ -10,10 +10,13 @@ import io.heliograph.metricstore.state.BlockFormat;
 import io.heliograph.metricstore.state.ManifestRepair;
 import io.heliograph.query.promql.SeriesThinner;
 import io.heliograph.server.config.ConfigException;
+import io.heliograph.storage.TenantDirectory;
 import io.heliograph.storage.engine.directory.PartitionFormat;
 import io.heliograph.storage.partition.PartitionVerifier;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -26,9 +29,11 @@ public final class DirectoryRepair {
 
   private final DataDirectory directory;
   private final Inventories inventories;
+  private final Instant now;
   private final Consumer<String> lines;
 
-  private DirectoryRepair(DataDirectory directory, Consumer<String> lines) {
+  private DirectoryRepair(DataDirectory directory, Instant now, Consumer<String> lines) {
+    this.now = now;
     this.directory = directory;
     this.inventories = Inventories.check(directory.root());
     this.lines = lines;
@@ -39,10 +44,10 @@ public final class DirectoryRepair {
    * @return the number of findings that remain
    * @throws ConfigException if a server uses the directory, or none ever has
    */
-  public static int run(Path root, Consumer<String> lines) throws IOException {
+  public static int run(Path root, Instant now, Consumer<String> lines) throws IOException {
     DataDirectory.openToRead(root).close();
     try (DataDirectory directory = DataDirectory.open(root)) {
-      DirectoryRepair repair = new DirectoryRepair(directory, lines);
+      DirectoryRepair repair = new DirectoryRepair(directory, now, lines);
       repair.findCorruptPartitions();
       int found = repair.inventories.problems().size();
       for (String part : repair.inventories.parts().keySet()) {
@@ -109,10 +114,10 @@ public final class DirectoryRepair {
           "rebuilt: the inventory begins again with the files that exist. Any file that was lost with it goes unnoticed");
     } else if (part.equals(DataSnapshots.METRICS)) {
       boolean hadSpans =
-          inventories.of(DataSnapshots.TRACES).entries().stream()
-              .anyMatch(each -> each.role() == Entry.Role.DATA);
+          Files.isDirectory(directory.traces())
+              && !TenantDirectory.all(directory.traces()).isEmpty();
       int blocks =
-          ManifestRepair.rebuild(directory.metrics(), inventory, finding.entry(), hadSpans);
+          ManifestRepair.rebuild(directory.metrics(), inventory, finding.entry(), hadSpans, now);
       note(
           "rebuilt from "
               + blocks
