@@ -20,6 +20,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -102,7 +103,7 @@ class ReleasedDataIT {
     // The release was killed: its stores take what only its log has.
     data.start(stored, Map.of()).close();
     MoreFiles.deleteRecursively(stored.resolve("ingest-log"), RecursiveDeleteOption.ALLOW_INSECURE);
-    assertThat(DirectoryRepair.run(stored, _ -> {})).isZero();
+    assertThat(DirectoryRepair.run(stored, Instant.EPOCH, _ -> {})).isZero();
     try (HeliographServer server = data.start(stored, Map.of())) {
       assertThat(answersThatDiffer(release, data, server)).allMatch(ReleasedDataIT::isOfTheGap);
       assertThat(post(server.otlpHttpPort(), "/v1/traces", TRACE)).isEqualTo("{}");
@@ -111,6 +112,23 @@ class ReleasedDataIT {
       assertThat(answersThatDiffer(release, data, server)).allMatch(ReleasedDataIT::isOfTheGap);
       assertThat(post(server.queryPort(), "/api/heliograph/v1/TraceService/ListServices", "{}"))
           .contains("\"name\":\"joined\"");
+    }
+  }
+
+  /** The log still has spans whose metrics are in blocks. A replay must not count them again. */
+  @Test
+  void lost_metric_manifest_is_rebuilt_with_the_same_points() throws Exception {
+    Path release = RELEASES.resolve("6fe9f85");
+    ReleasedData data = new ReleasedData(release);
+    data.unpack(directory);
+    Path stored = directory.resolve("data");
+    Files.delete(stored.resolve("metrics/manifest"));
+
+    assertThat(DirectoryRepair.run(stored, Instant.parse("2027-01-05T00:00:00Z"), _ -> {}))
+        .isZero();
+
+    try (HeliographServer server = data.start(stored, Map.of())) {
+      assertThat(answersThatDiffer(release, data, server)).allMatch(ReleasedDataIT::isOfTheGap);
     }
   }
 

@@ -272,7 +272,7 @@ class MishapIT {
     FileLinks.deleteTree(root.resolve("ingest-log"));
     assertThat(starts("metrics/manifest")).isFalse();
 
-    assertThat(DirectoryRepair.run(root, _ -> {})).isZero();
+    assertThat(DirectoryRepair.run(root, world.now(), _ -> {})).isZero();
     start();
 
     assertThat(Contents.read(server.client(), Signal.METRICS, world.now()).values().keys())
@@ -361,7 +361,7 @@ class MishapIT {
     Disks.copyAtomically(root, damaged);
 
     lines.clear();
-    if (DirectoryRepair.run(root, lines::add) == 0) {
+    if (DirectoryRepair.run(root, world.now(), lines::add) == 0) {
       start();
       world.clock.runFileWatches();
       assertThat(status()).as("after %s", lines).doesNotContain(ALERT);

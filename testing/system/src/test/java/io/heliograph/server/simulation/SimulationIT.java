@@ -150,7 +150,7 @@ class SimulationIT {
       FileLinks.deleteTree(root.resolve("ingest-log"));
 
       assertThatThrownBy(world::start).hasMessageContaining("heliograph repair");
-      assertThat(DirectoryRepair.run(root, _ -> {})).isZero();
+      assertThat(DirectoryRepair.run(root, world.now(), _ -> {})).isZero();
       world.start();
 
       Contents logs = world.read(world.client(), Signal.LOGS);
