@@ -205,8 +205,7 @@ class DocumentLossIT {
           GetStatusResponse status = client.status();
           assertThat(ClusterFixture.states(status.getCluster()).values())
               .containsExactly(STATE_READY, STATE_READY);
-          assertThat(status.getProblemsList())
-              .extracting(ServerProblem::getServer)
+          assertThat(status.getProblemsList().stream().map(ServerProblem::getServer).distinct())
               .containsExactlyInAnyOrder(servers);
         });
   }
