@@ -141,7 +141,7 @@ class FullDiskIT {
     var _ = fillDisk();
     assertThatThrownBy(() -> start("new", Map.of()))
         .isInstanceOf(ConfigException.class)
-        .hasMessageContaining("No space left");
+        .hasMessageContaining("no space left on device");
 
     try (HeliographServer server = start("data", Map.of());
         ServerClient client = ServerClient.of(server)) {
