@@ -67,6 +67,14 @@ describe.skipIf(!hasChromium)("servers", () => {
     await screenshot(page, "alerts-failing-check");
   });
 
+  test("missing files are named in the top bar, and their remedy is shown with the rules", async () => {
+    const message = "missing file logs/default/0-4; put the files back";
+    server.store.problems = [{ alert: "HeliographFilesMissing", server: "standalone", message }];
+    const page = await open("/alerts", undefined);
+    await page.getByTitle("Tenant").getByText("files missing").waitFor();
+    expect(await page.getByText("Server standalone:").textContent()).toContain(message);
+  });
+
   test("the keyboard leads from the top bar to them, and the page follows the loss of a zone", async () => {
     const page = await open("/settings/about", cluster(false));
     await page.getByRole("link", { name: "3 servers" }).waitFor();

@@ -14,3 +14,9 @@ test("the warning names each store that lags, and a log that rejects data", asyn
   expect(await warning({ stores })).toBe("traces 2 min behind");
   expect(await warning({ stores, ingestLog: {} })).toBe("rejecting new data, traces 2 min behind");
 });
+
+test("the warning names missing files and a lowered limit once for all servers", async () => {
+  const alerts = ["FilesMissing", "FilesMissing", "BackupStale", "LimitLowered"];
+  const problems = alerts.map((name) => ({ alert: `Heliograph${name}` }));
+  expect(await warning({ problems })).toBe("files missing, limit lowered");
+});

@@ -21,7 +21,7 @@ import { StatusBar } from "../controls/StatusBar";
 import { Tabs } from "../controls/Tabs";
 import { formatCount } from "../time/format";
 import css from "../alerts/alerts.module.css";
-import { FailingChecks } from "../servers/FailingChecks";
+import { ServerAlerts } from "../servers/ServerAlerts";
 
 const KEYS = [
   { keys: ["j", "k"], does: "move" },
@@ -125,7 +125,7 @@ function Alerts({ isRecording }: { readonly isRecording: boolean }) {
         </Link>
         <CreateAlert queries={NEW_RULE} />
       </Toolbar>
-      {!isRecording && <FailingChecks />}
+      {!isRecording && <ServerAlerts />}
       {all.length === 0 ? (
         isRecording ? (
           <Message title="No recording rules" />
