@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/klauspost/compress/zstd"
 	common "go.opentelemetry.io/proto/otlp/common/v1"
 	logs "go.opentelemetry.io/proto/otlp/logs/v1"
 	traces "go.opentelemetry.io/proto/otlp/trace/v1"
@@ -95,7 +96,7 @@ func cmdRows(_ context.Context, args []string) error {
 	fs := flags("rows")
 	in := fs.String("in", "", "data set")
 	name := fs.String("signal", "", "logs or traces")
-	out := fs.String("out", "", "file to write")
+	out := fs.String("out", "", "file to write, compressed with zstd")
 	if err := parse(fs, args); err != nil {
 		return err
 	}
@@ -115,11 +116,16 @@ func cmdRows(_ context.Context, args []string) error {
 	if err != nil {
 		return err
 	}
+	// Each row repeats its resource, so the plain rows are three times the size of the requests.
+	compressed, err := zstd.NewWriter(file, zstd.WithEncoderLevel(zstd.SpeedFastest))
+	if err != nil {
+		return errors.Join(err, file.Close())
+	}
 	for i := 0; i < data.n && err == nil; i++ {
 		var rows rowBinary
 		if rows, err = convert(data.payload(data.record(i))); err == nil {
-			_, err = file.Write(rows)
+			_, err = compressed.Write(rows)
 		}
 	}
-	return errors.Join(err, file.Close())
+	return errors.Join(err, compressed.Close(), file.Close())
 }

@@ -48,7 +48,7 @@ public record ClickHouse(Path python, Path script) {
   /** Inserts the data set in {@code requests}, and merges the table's parts. */
   static void load(Competitor server, Otlpload otlpload, Signal signal, Path requests)
       throws IOException, InterruptedException {
-    Path rows = requests.resolve("rows");
+    Path rows = requests.resolve("rows.zst");
     otlpload.run(
         List.of("rows", "-in=" + requests, "-signal=" + DataSet.nameOf(signal), "-out=" + rows));
     String url = server.root() + "/load?file=" + URLEncoder.encode(rows.toString(), UTF_8);
