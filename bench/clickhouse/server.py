@@ -18,18 +18,24 @@ COLUMNS = {
     "traces": "time DateTime64(9), trace_id String, span_id String, parent_id String, name LowCardinality(String), "
               f"kind UInt8, status UInt8, duration UInt64, {MAPS}",
 }[table]
-TUNED = ["app.account.id", "app.venue", "app.symbol", "app.side", "db.query.text", "http.response.status_code"]
+TUNED = {
+    "attributes": ["app.account.id", "app.venue", "app.symbol", "app.side", "app.swaps.order.router.tier", "cache.hit",
+                   "db.collection.name", "db.operation.name", "db.query.text", "db.system.name", "exception.type",
+                   "http.response.status_code", "http.route", "logger", "messaging.destination.name",
+                   "rpc.grpc.status_code", "server.address"],
+    "resource": ["cloud.availability_zone", "k8s.namespace.name", "k8s.node.name"],
+}
 session = Session(directory)
 session.query("CREATE DATABASE IF NOT EXISTS race")
 session.query("USE race")
 session.query(f"""CREATE TABLE IF NOT EXISTS {table} ({COLUMNS},
     service LowCardinality(String) MATERIALIZED resource['service.name'],
     pod LowCardinality(String) MATERIALIZED resource['k8s.pod.name'],
-    {''.join(f"`{key}` LowCardinality(String) MATERIALIZED attributes['{key}'], " for key in TUNED)}
+    {''.join(f"`{key}` LowCardinality(String) MATERIALIZED {source}['{key}'], " for source in TUNED for key in TUNED[source])}
     {"INDEX words body TYPE text(tokenizer = 'splitByNonAlpha')," if table == "logs" else ""}
     INDEX traces trace_id TYPE bloom_filter(0.001) GRANULARITY 1)
     ENGINE = MergeTree ORDER BY (service, time) SETTINGS default_compression_codec = 'ZSTD(1)'""")
-session.query("SET use_query_condition_cache = 0")
+session.query("SET use_query_condition_cache = 0, date_time_output_format = 'iso'")
 
 
 class Handler(BaseHTTPRequestHandler):
@@ -43,7 +49,7 @@ class Handler(BaseHTTPRequestHandler):
             elif url.path == "/query":
                 sql = parameters["sql"]
                 if parameters.get("tuned") == "1":
-                    sql = re.sub(r"attributes\['([^']+)'\]", lambda m: f"`{m[1]}`" if m[1] in TUNED else m[0], sql)
+                    sql = re.sub(r"(attributes|resource)\['([^']+)'\]", lambda m: f"`{m[2]}`" if m[2] in TUNED[m[1]] else m[0], sql)
                 body = session.query(sql, "JSONEachRow").bytes()
         except RuntimeError as error:
             print(error, file=sys.stderr)

@@ -2,6 +2,7 @@ package io.heliograph.bench;
 
 import io.heliograph.bench.data.DataSet;
 import io.heliograph.bench.race.ClickHouse;
+import io.heliograph.bench.race.FleetRace;
 import io.heliograph.bench.race.PercentileRace;
 import io.heliograph.bench.race.QueryRace;
 import io.heliograph.bench.race.RaceOptions;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -27,6 +29,9 @@ import picocli.CommandLine.Option;
 final class QueriesCommand implements Callable<Integer> {
 
   private static final double QUICK_SHARE = 0.02;
+
+  /** With less, some queries for quiet services would select nothing. */
+  private static final double QUICK_FLEET_SHARE = 0.2;
 
   @Mixin private BenchOptions options = new BenchOptions();
 
@@ -77,12 +82,26 @@ final class QueriesCommand implements Callable<Integer> {
       description = "instead, exact percentiles of spans against estimates and ClickHouse")
   private boolean isOfPercentiles;
 
+  @Option(
+      names = "--fleet",
+      description = "instead, logs and traces of 600 services at the full rate; scale 1 is 30 s")
+  private boolean isOfFleet;
+
   @Override
   public Integer call() throws Exception {
+    if (isOfFleet && (isOfPercentiles || signals.equals(List.of(Signal.METRICS)))) {
+      System.err.println(
+          "--fleet runs only its own queries of logs and traces: omit --percentiles and --signal metrics");
+      return ExitCode.USAGE;
+    }
     RaceOptions race =
         options.isQuick()
             ? new RaceOptions(
-                scale * QUICK_SHARE, options.seed(), only, Duration.ZERO, Duration.ZERO)
+                scale * (isOfFleet ? QUICK_FLEET_SHARE : QUICK_SHARE),
+                options.seed(),
+                only,
+                Duration.ZERO,
+                Duration.ZERO)
             : new RaceOptions(
                 scale,
                 options.seed(),
@@ -110,22 +129,43 @@ final class QueriesCommand implements Callable<Integer> {
           new PercentileRace(queries).run(directory(Signal.TRACES, scaleText)));
       return 0;
     }
+    boolean hasEqualValues = true;
     for (Signal signal : signals) {
-      String name = "queries-" + DataSet.nameOf(signal) + (isHeldOut ? "-held-out" : "");
-      QueryRace.Results results = queries.run(signal, isHeldOut, directory(signal, scaleText));
-      String result = scale == 1 ? name : name + "-x" + scaleText;
-      options.write(
-          "first-" + result,
-          "Each query once after a start, against the peers",
-          runEnvironment,
-          List.of(results.first()));
-      options.write(result, "Queries against the peers", runEnvironment, results.repeated());
+      if (!isOfFleet) {
+        write(
+            signal,
+            scaleText,
+            runEnvironment,
+            queries.run(signal, isHeldOut, directory(signal, scaleText)));
+      } else if (signal != Signal.METRICS) {
+        FleetRace.Results results =
+            new FleetRace(queries, race, signal).run(isHeldOut, directory(signal, scaleText));
+        write(signal, scaleText, runEnvironment, results.tables());
+        hasEqualValues &= results.hasEqualValues();
+      }
     }
-    return 0;
+    return hasEqualValues ? 0 : 1;
+  }
+
+  private void write(
+      Signal signal, String scaleText, RunEnvironment runEnvironment, QueryRace.Results results)
+      throws IOException {
+    String name = name(signal) + (isHeldOut ? "-held-out" : "");
+    String result = scale == 1 ? name : name + "-x" + scaleText;
+    options.write(
+        "first-" + result,
+        "Each query once after a start, against the peers",
+        runEnvironment,
+        List.of(results.first()));
+    options.write(result, "Queries against the peers", runEnvironment, results.repeated());
+  }
+
+  private String name(Signal signal) {
+    return "queries-" + (isOfFleet ? "fleet-" : "") + DataSet.nameOf(signal);
   }
 
   private Path directory(Signal signal, String scaleText) throws IOException {
-    String data = "queries-" + DataSet.nameOf(signal) + "-x" + scaleText + "-seed" + options.seed();
+    String data = name(signal) + "-x" + scaleText + "-seed" + options.seed();
     return reusesData ? options.keptDirectory(data) : options.workDirectory(data);
   }
 }

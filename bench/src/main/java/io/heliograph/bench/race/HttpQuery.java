@@ -38,15 +38,7 @@ public record HttpQuery(String url, String json, boolean bypassesCache) {
       case LOGS ->
           get(root + "/loki/loki/api/v1/" + endpoint(query, range) + "&limit=100&query=" + text);
       case TRACES ->
-          get(
-              root
-                  + "/tempo/api/metrics/"
-                  + (query.isInstant()
-                      ? "query?"
-                      : "query_range?step=" + query.stepSeconds() + "s&")
-                  + between(range)
-                  + "&q="
-                  + text);
+          get(root + "/tempo/api/" + tempoEndpoint(query) + between(range) + "&q=" + text);
     };
   }
 
@@ -72,7 +64,18 @@ public record HttpQuery(String url, String json, boolean bypassesCache) {
     return get(root + "/api/v1/" + endpoint(query, range) + "&query=" + encoded(query.text()));
   }
 
+  private static String tempoEndpoint(RaceQuery query) {
+    return switch (query.stepSeconds()) {
+      case RaceQuery.SEARCH -> "search?limit=20&";
+      case RaceQuery.INSTANT -> "metrics/query?";
+      default -> "metrics/query_range?step=" + query.stepSeconds() + "s&";
+    };
+  }
+
   private static String endpoint(RaceQuery query, SecondRange range) {
+    if (query.isSearch()) {
+      return "query_range?" + between(range);
+    }
     return query.isInstant()
         ? "query?time=" + range.last()
         : "query_range?" + between(range) + "&step=" + query.stepSeconds();

@@ -1,6 +1,7 @@
 package io.heliograph.bench.race;
 
 import com.google.common.math.Quantiles;
+import io.heliograph.bench.process.ThreadTimes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ final class Latencies {
   private final Competitor server;
   private final List<Long> nanos = new ArrayList<>();
   private long cpuNanos;
+  private long compilingNanos;
 
   Latencies(Competitor server) {
     this.server = server;
@@ -35,8 +37,17 @@ final class Latencies {
    * @throws IOException if a query fails, or its response is empty or partial
    */
   void record(List<HttpQuery> queries, Duration period) throws IOException, InterruptedException {
+    for (byte[] response : recordUnchecked(queries, period)) {
+      Responses.requireComplete(response);
+    }
+  }
+
+  /** Like {@link #record}, but returns the last responses, which may be empty. */
+  List<byte[]> recordUnchecked(List<HttpQuery> queries, Duration period)
+      throws IOException, InterruptedException {
     List<byte[]> responses;
     try (ExecutorService connections = Executors.newFixedThreadPool(CONNECTIONS)) {
+      ThreadTimes threadsBefore = server.process().threadTimes();
       long cpuBefore = server.cpuNanos();
       long start = System.nanoTime();
       do {
@@ -48,10 +59,11 @@ final class Latencies {
         nanos.add(System.nanoTime() - began);
       } while (System.nanoTime() - start < period.toNanos());
       cpuNanos += server.cpuNanos() - cpuBefore;
+      // A compiler thread that has ended makes the difference negative.
+      compilingNanos +=
+          Math.max(0, server.process().threadTimes().since(threadsBefore).compiling().nanos());
     }
-    for (byte[] response : responses) {
-      Responses.requireComplete(response);
-    }
+    return responses;
   }
 
   private static List<byte[]> sendAll(List<HttpQuery> queries, ExecutorService connections)
@@ -75,5 +87,9 @@ final class Latencies {
 
   double meanCpuMillis() {
     return cpuNanos / 1e6 / nanos.size();
+  }
+
+  double meanCpuMillisWithoutJit() {
+    return Math.max(0, cpuNanos - compilingNanos) / 1e6 / nanos.size();
   }
 }

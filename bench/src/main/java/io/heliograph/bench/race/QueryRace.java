@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongFunction;
 
 /**
  * Fills Heliograph and its peers with the same data, then runs the same queries on each in turn:
@@ -79,31 +80,58 @@ public final class QueryRace {
     T run(SecondRange range, List<Competitor> servers) throws IOException, InterruptedException;
   }
 
-  /** Starts the servers, fills and restarts them if they are empty, and runs a measurement. */
+  /**
+   * The data of a race.
+   *
+   * @param settings Heliograph's options
+   * @param queried the range of the queries, given the end of the data in Unix seconds
+   */
+  record Contents(List<String> settings, LongFunction<SecondRange> queried, Sender sender) {}
+
+  /** Sends data that ends at {@code end}, in Unix seconds, to empty servers. */
+  interface Sender {
+    void send(Workload workload, long end, List<Competitor> servers)
+        throws IOException, InterruptedException;
+  }
+
+  /** Runs a measurement on the data of 24 services, or on the hosts' metrics. */
   <T> T withServers(Signal signal, Path directory, Measurement<T> measurement)
+      throws IOException, InterruptedException {
+    Contents contents =
+        new Contents(
+            settings(signal),
+            end -> queried(signal, end),
+            (workload, end, servers) -> send(signal, workload, end, servers));
+    return withServers(signal, contents, directory, measurement);
+  }
+
+  /** Starts the servers, fills and restarts them if they are empty, and runs a measurement. */
+  <T> T withServers(Signal signal, Contents contents, Path directory, Measurement<T> measurement)
       throws IOException, InterruptedException {
     SecondRange range;
     try (Closer running = Closer.create()) {
-      List<Competitor> servers = start(signal, directory, running);
+      List<Competitor> servers = start(signal, contents.settings(), directory, running);
       long end =
           end(
               directory,
               Instant.now().truncatedTo(ChronoUnit.MINUTES).minus(Duration.ofMinutes(10)));
-      range = queried(signal, end);
-      if (!fill(signal, servers, end, directory)) {
+      range = contents.queried().apply(end);
+      if (!fill(signal, contents.sender(), servers, end, directory)) {
         return measurement.run(range, prepared(servers));
       }
     }
     try (Closer running = Closer.create()) {
-      return measurement.run(range, prepared(start(signal, directory, running)));
+      return measurement.run(
+          range, prepared(start(signal, contents.settings(), directory, running)));
     }
   }
 
   /** Starts Heliograph and the installed peers, and registers them with {@code running}. */
-  private List<Competitor> start(Signal signal, Path directory, Closer running)
+  private List<Competitor> start(
+      Signal signal, List<String> settings, Path directory, Closer running)
       throws IOException, InterruptedException {
     ServerUnderTest heliograph =
-        ServerUnderTest.start(command, directory.resolve("heliograph"), settings(signal));
+        ServerUnderTest.start(command, directory.resolve("heliograph"), settings);
     running.register(heliograph::close);
     heliograph.awaitCaughtUp();
     List<Competitor> servers = new ArrayList<>(List.of(Competitor.of(heliograph, signal)));
@@ -156,8 +184,12 @@ public final class QueryRace {
   }
 
   private RaceTable table(Signal signal, String queryTarget) {
-    RaceTable table = new RaceTable(queryTarget);
-    settings(signal).forEach(setting -> table.addNote("Heliograph ran with `" + setting + "`."));
+    return noted(new RaceTable(queryTarget), signal, settings(signal));
+  }
+
+  /** Adds notes on Heliograph's settings and on skipped peers to a table, and returns it. */
+  RaceTable noted(RaceTable table, Signal signal, List<String> settings) {
+    settings.forEach(setting -> table.addNote("Heliograph ran with `" + setting + "`."));
     for (PeerProgram peer : PeerProgram.of(signal)) {
       if (!peer.isInstalled()) {
         table.addNote(
@@ -188,7 +220,8 @@ public final class QueryRace {
   }
 
   /** Fills the servers that are still empty, and returns whether there were any. */
-  private boolean fill(Signal signal, List<Competitor> servers, long end, Path directory)
+  private boolean fill(
+      Signal signal, Sender sender, List<Competitor> servers, long end, Path directory)
       throws IOException, InterruptedException {
     List<Competitor> empty =
         servers.stream()
@@ -199,7 +232,16 @@ public final class QueryRace {
       return false;
     }
     System.err.println("queries: sending " + DataSet.nameOf(signal));
-    Workload workload = new Workload(otlpload, directory.resolve("requests"), options.seed());
+    sender.send(new Workload(otlpload, directory.resolve("requests"), options.seed()), end, empty);
+    for (Competitor server : empty) {
+      server.awaitIdle();
+      Files.createFile(filled(directory, server.title()));
+    }
+    return true;
+  }
+
+  private void send(Signal signal, Workload workload, long end, List<Competitor> empty)
+      throws IOException, InterruptedException {
     switch (signal) {
       case LOGS -> workload.sendLogs(size(signal), new SecondRange(end - HOUR, end), empty);
       case TRACES -> workload.sendTraces(size(signal), new SecondRange(end - HOUR, end), empty);
@@ -207,11 +249,6 @@ public final class QueryRace {
           workload.sendMetrics(
               size(signal), FILL_BATCH, new SecondRange(end - 4 * HOUR, end), empty);
     }
-    for (Competitor server : empty) {
-      server.awaitIdle();
-      Files.createFile(filled(directory, server.title()));
-    }
-    return true;
   }
 
   static Path filled(Path directory, String title) {
@@ -290,10 +327,7 @@ public final class QueryRace {
       }
     }
     Map<String, RaceTable.Cost> costs = new LinkedHashMap<>();
-    running.forEach((server, latencies) ->
-        costs.put(
-            server.title(),
-            new RaceTable.Cost(latencies.medianMillis(), latencies.meanCpuMillis())));
+    running.forEach((server, latencies) -> costs.put(server.title(), table.costOf(latencies)));
     return costs;
   }
 }

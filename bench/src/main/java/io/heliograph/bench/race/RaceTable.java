@@ -19,13 +19,30 @@ final class RaceTable {
   private final List<String> notes = new ArrayList<>();
   private final List<Double> speedups = new ArrayList<>();
   private final String queryTarget;
+  private final boolean comparesCpu;
   private boolean hasFailed;
 
   /**
    * @param queryTarget the target for the speedup of each query
    */
   RaceTable(String queryTarget) {
+    this(queryTarget, false);
+  }
+
+  private RaceTable(String queryTarget, boolean comparesCpu) {
     this.queryTarget = queryTarget;
+    this.comparesCpu = comparesCpu;
+  }
+
+  /** Returns a table whose speedups compare CPU time without JIT compilation, not latency. */
+  static RaceTable ofCpuTime() {
+    return new RaceTable("", true);
+  }
+
+  Cost costOf(Latencies latencies) {
+    return new Cost(
+        latencies.medianMillis(),
+        comparesCpu ? latencies.meanCpuMillisWithoutJit() : latencies.meanCpuMillis());
   }
 
   /**
@@ -42,13 +59,21 @@ final class RaceTable {
     OptionalDouble fastestPeer =
         costs.entrySet().stream()
             .filter(entry -> !entry.getKey().equals(Competitor.HELIOGRAPH))
-            .mapToDouble(entry -> entry.getValue().millis())
+            .mapToDouble(entry -> compared(entry.getValue()))
             .min();
     if (ours != null && fastestPeer.isPresent()) {
-      double speedup = fastestPeer.getAsDouble() / ours.millis();
+      double speedup = fastestPeer.getAsDouble() / compared(ours);
       speedups.add(speedup);
       figures.add(Figure.of(SPEEDUP, query, speedup, Figure.RATIO).withTarget(queryTarget));
     }
+  }
+
+  /** A CPU time of zero is below the kernel's resolution, and gives no speedup. */
+  private double compared(Cost cost) {
+    if (!comparesCpu) {
+      return cost.millis();
+    }
+    return cost.cpuMillis() > 0 ? cost.cpuMillis() : Double.NaN;
   }
 
   void addFailure(String query, String server, String reason) {

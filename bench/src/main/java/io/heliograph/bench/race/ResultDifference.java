@@ -10,8 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Compares two responses of the Prometheus API. Metric names are ignored, because MetricsQL keeps
- * them where PromQL drops them.
+ * The difference between the values of two responses.
  *
  * @param common the number of values that both have, for the same labels and time
  * @param unmatched the number of values that only one has
@@ -23,12 +22,18 @@ record ResultDifference(int common, int unmatched, double largest) {
 
   private record Key(Map<String, String> labels, double unixSeconds) {}
 
+  /**
+   * Compares two responses of the Prometheus API. Metric names are ignored, because MetricsQL keeps
+   * them where PromQL drops them.
+   */
   static ResultDifference of(byte[] first, byte[] second) throws IOException {
-    Map<Key, Double> some = values(first);
-    Map<Key, Double> others = values(second);
-    Sets.SetView<Key> common = Sets.intersection(some.keySet(), others.keySet());
+    return of(values(first), values(second));
+  }
+
+  static <K> ResultDifference of(Map<K, Double> some, Map<K, Double> others) {
+    Sets.SetView<K> common = Sets.intersection(some.keySet(), others.keySet());
     double largest = 0;
-    for (Key key : common) {
+    for (K key : common) {
       double a = some.getOrDefault(key, 0.0);
       double b = others.getOrDefault(key, 0.0);
       largest =

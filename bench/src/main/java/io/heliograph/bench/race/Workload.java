@@ -1,5 +1,6 @@
 package io.heliograph.bench.race;
 
+import com.google.common.collect.Lists;
 import io.heliograph.bench.data.DataSet;
 import io.heliograph.bench.data.Otlpload;
 import io.heliograph.bench.process.DirectoryTree;
@@ -12,6 +13,11 @@ import java.util.List;
 final class Workload {
 
   static final int SCRAPE_SECONDS = 15;
+
+  /** A trace has 30 spans on average, so this is 93,000 spans per second. */
+  private static final int FLEET_TRACES_PER_SECOND = 3_100;
+
+  private static final int FLEET_RECORDS_PER_SECOND = 35_000;
 
   private final Otlpload otlpload;
   private final Path directory;
@@ -29,20 +35,33 @@ final class Workload {
   /** Sends the same log records, with one trace per 1,000 records, to each server. */
   void sendLogs(long records, SecondRange range, List<Competitor> servers)
       throws IOException, InterruptedException {
-    send(Signal.LOGS, Math.max(1, records / 1000), records, range, servers);
+    generate(Math.max(1, records / 1000), records, range);
+    send(Signal.LOGS, servers);
   }
 
   /** Sends the same traces, of about 30 spans each, to each server. */
   void sendTraces(long traces, SecondRange range, List<Competitor> servers)
       throws IOException, InterruptedException {
-    send(Signal.TRACES, traces, 0, range, servers);
+    generate(traces, 0, range);
+    send(Signal.TRACES, servers);
   }
 
-  private void send(
-      Signal signal, long traces, long records, SecondRange range, List<Competitor> servers)
+  /**
+   * Sends the spans or log records of 600 services to each server, at the rates of the capacity
+   * plan. Each of the 5,000 pods exports every five seconds, or when it has 512 items.
+   */
+  void sendFleet(Signal signal, SecondRange range, List<Competitor> servers)
       throws IOException, InterruptedException {
-    otlpload.run(
-        List.of(
+    long traces = FLEET_TRACES_PER_SECOND * range.length();
+    long records = signal == Signal.LOGS ? FLEET_RECORDS_PER_SECOND * range.length() : 0;
+    generate(traces, records, range, "-desks=25", "-pods=5000", "-batch-delay=5s");
+    send(signal, servers);
+  }
+
+  private void generate(long traces, long records, SecondRange range, String... flags)
+      throws IOException, InterruptedException {
+    List<String> arguments =
+        Lists.newArrayList(
             "gen",
             "-seed=" + seed,
             "-traces=" + traces,
@@ -53,7 +72,13 @@ final class Workload {
             "-samples-per-series=1",
             "-span=" + range.length() + "s",
             "-start=" + range.first(),
-            "-out=" + directory));
+            "-out=" + directory);
+    arguments.addAll(List.of(flags));
+    otlpload.run(arguments);
+  }
+
+  private void send(Signal signal, List<Competitor> servers)
+      throws IOException, InterruptedException {
     for (Competitor server : servers) {
       if (server.title().equals(ClickHouse.PLAIN)) {
         ClickHouse.load(server, otlpload, signal, directory);

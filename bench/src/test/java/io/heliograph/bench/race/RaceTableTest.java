@@ -23,6 +23,15 @@ final class RaceTableTest {
   }
 
   @Test
+  void cpuTable_comparesWithThePeerThatUsesTheLeastCpu() {
+    RaceTable cpu = RaceTable.ofCpuTime();
+
+    cpu.add("a", Map.of(HELIOGRAPH, new Cost(10, 20), "x", new Cost(5, 90), "y", new Cost(70, 60)));
+
+    assertThat(cpu.section("", "").figures().getLast().value()).isCloseTo(3, within(1e-9));
+  }
+
+  @Test
   void failedQuery_isReported_andLeavesNoMean() {
     table.add("a", Map.of(HELIOGRAPH, new Cost(10, 0), "x", new Cost(80, 0)));
     table.addFailure("b", HELIOGRAPH, "status 504");
