@@ -211,6 +211,20 @@ public final class SeriesScan implements AutoCloseable {
     return count(SeriesSelector.of(filter));
   }
 
+  /**
+   * The largest number of matching series in any source. This is cheaper than {@link #count}, which
+   * has to recognize a series in several sources.
+   */
+  public int estimate(SeriesSelector selector) {
+    int[] count = {0};
+    forEachSource(source -> {
+      try (SearchBudget rows = memory.branch()) {
+        count[0] = Math.max(count[0], SelectedRows.find(session, source, selector, rows).length);
+      }
+    });
+    return count[0];
+  }
+
   /** As {@link #count(Filter)}. */
   public int count(SeriesSelector selector) {
     int[] count = {0};

@@ -61,6 +61,8 @@ class ResultCacheRandomizedTest {
           promql("absent(queue{job=\"search\"})"),
           promql("worker_queue"),
           promql("sum(rate(worker_requests_total[3m]))"),
+          promql("rate(requests_total[3m]) * on (job) group_left max by (job) (queue > 500)"),
+          promql("worker_queue and on (k8s_pod_name) topk(1, worker_requests_total)"),
           promql("sum by (k8s_pod_name) (worker_queue)"),
           promql("sum(increase(twin_requests_total[30m]))"),
           promql("target_info"),

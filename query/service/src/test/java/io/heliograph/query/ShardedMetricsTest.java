@@ -76,6 +76,7 @@ class ShardedMetricsTest {
           "rate(requests_total[5m])",
           "resets(requests_total[15m])",
           "sum by (job) (increase(requests_total[3m]))",
+          "requests_total and on (job) rate(requests_total{job=\"batch\"}[2m])",
           "sum by (service_version) (rate(requests_total[2m]))",
           "avg without (side) (rate(requests_total{job=\"batch\"}[2m]))",
           "stddev(queue_length) + max(queue_length) - min(queue_length) * count(queue_length)",

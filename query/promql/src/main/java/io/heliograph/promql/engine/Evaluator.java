@@ -62,6 +62,11 @@ final class Evaluator {
     return context;
   }
 
+  /** Whether an expression's series are kept for another occurrence in the query. */
+  boolean isRepeated(Expr bare) {
+    return repeated.isRepeated(bare);
+  }
+
   /** The parts evaluated so far. */
   List<EvaluatedPart> parts() {
     return plan.parts();

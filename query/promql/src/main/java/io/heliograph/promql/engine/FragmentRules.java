@@ -15,7 +15,7 @@ import java.util.Set;
 final class FragmentRules {
 
   /** Functions that need several series at once, or that can make labels collide. */
-  private static final Set<String> CROSS_SERIES_FUNCTIONS =
+  static final Set<String> CROSS_SERIES_FUNCTIONS =
       Set.of(
           "absent",
           "absent_over_time",

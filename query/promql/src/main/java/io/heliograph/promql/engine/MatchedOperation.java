@@ -3,10 +3,12 @@ package io.heliograph.promql.engine;
 import io.heliograph.promql.evaluation.EvaluationException;
 import io.heliograph.promql.evaluation.EvaluationSteps;
 import io.heliograph.promql.evaluation.QueryContext;
+import io.heliograph.promql.evaluation.SeriesSink;
 import io.heliograph.promql.evaluation.SeriesValues;
 import io.heliograph.promql.evaluation.StepValues;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.promql.syntax.BinaryOperator.Kind;
+import io.heliograph.promql.syntax.Expr;
 import io.heliograph.promql.syntax.Expr.Binary;
 import io.heliograph.promql.syntax.VectorMatching;
 import io.heliograph.promql.syntax.VectorMatching.Cardinality;
@@ -62,28 +64,58 @@ final class MatchedOperation {
   }
 
   void evaluate(Consumer<SeriesValues> sink) {
-    UnaryOperator<Labels> signature = Labels.projection(!matching.isOn(), matching.labels());
-    Map<Labels, Match> matches = new LinkedHashMap<>();
-    Function<SeriesValues, Match> match =
-        series -> matches.computeIfAbsent(signature.apply(series.labels()), Match::new);
-    evaluator.vector(
-        isManyRight ? binary.right() : binary.left(),
-        steps,
-        series -> match.apply(series).many.add(context.kept(series)));
-    if (matches.isEmpty() && matching.fillLeft().isEmpty()) {
-      return;
-    }
-    evaluator.vector(
-        isManyRight ? binary.left() : binary.right(),
-        steps,
-        series -> match.apply(series).one.add(context.kept(series)));
+    Expr many = isManyRight ? binary.right() : binary.left();
+    Expr one = isManyRight ? binary.left() : binary.right();
+    JoinPlan plan = new JoinPlan(evaluator, matching, steps);
+    Map<Labels, Match> matches =
+        plan.isSmaller(one, many, Integer.MAX_VALUE)
+            ? matchOneFirst(plan, many, one)
+            : matchManyFirst(plan, many, one);
     SeriesMerger results = new SeriesMerger(context);
     matches.values().forEach(each -> combine(each, results));
     results.give(sink);
   }
 
+  private Map<Labels, Match> matchManyFirst(JoinPlan plan, Expr many, Expr one) {
+    Map<Labels, Match> matches = new LinkedHashMap<>();
+    evaluator.vector(many, steps, addingTo(matches, Match::many));
+    if (!matches.isEmpty() || matching.fillLeft().isPresent()) {
+      plan.evaluateMatching(one, matches.keySet(), true, addingTo(matches, Match::one));
+    }
+    return matches;
+  }
+
+  /** Returns the groups in the same order as {@link #matchManyFirst}. */
+  private Map<Labels, Match> matchOneFirst(JoinPlan plan, Expr many, Expr one) {
+    Map<Labels, Match> ofOne = new LinkedHashMap<>();
+    evaluator.vector(one, steps, addingTo(ofOne, Match::one));
+    Map<Labels, Match> matches = new LinkedHashMap<>();
+    if (ofOne.values().stream().allMatch(match -> findDuplicate(match).isEmpty())) {
+      plan.evaluateMatching(many, ofOne.keySet(), false, addingTo(matches, Match::many));
+    } else {
+      // A duplicate is an error if the other side has any series, even one that does not match.
+      evaluator.vector(many, steps, addingTo(matches, Match::many));
+    }
+    if (!matches.isEmpty()) {
+      ofOne.forEach(
+          (shared, match) -> matches.computeIfAbsent(shared, Match::new).one.addAll(match.one));
+    }
+    return matches;
+  }
+
+  private SeriesSink addingTo(
+      Map<Labels, Match> matches, Function<Match, List<SeriesValues>> side) {
+    UnaryOperator<Labels> signature = Labels.projection(!matching.isOn(), matching.labels());
+    return series ->
+        side.apply(matches.computeIfAbsent(signature.apply(series.labels()), Match::new))
+            .add(context.kept(series));
+  }
+
   private void combine(Match match, SeriesMerger results) {
-    requireUnique(match);
+    Optional<EvaluationException> duplicate = findDuplicate(match);
+    if (duplicate.isPresent()) {
+      throw duplicate.get();
+    }
     // As in Prometheus, fill_left is for the side with many series even if that is the right-hand
     // side.
     List<SeriesValues> many = filled(match.many, match.one, match.shared, matching.fillLeft());
@@ -108,18 +140,19 @@ final class MatchedOperation {
     merger.give(results::add);
   }
 
-  private void requireUnique(Match match) {
+  private Optional<EvaluationException> findDuplicate(Match match) {
     for (int step = 0; match.one.size() > 1 && step < steps.count(); step++) {
       Optional<SeriesValues> first = Optional.empty();
       for (SeriesValues series : match.one) {
         if (series.values().isPresent(step)) {
           if (first.isPresent()) {
-            throw duplicate(match.shared, first.get().labels(), series.labels());
+            return Optional.of(duplicate(match.shared, first.get().labels(), series.labels()));
           }
           first = Optional.of(series);
         }
       }
     }
+    return Optional.empty();
   }
 
   private EvaluationException duplicate(Labels shared, Labels first, Labels second) {

@@ -140,7 +140,9 @@ final class RangeSelection {
     if (bounds.ends() == RangeEnds.PLAIN) {
       range = range.inSteps(steps.interval(), bounds.range());
     }
-    context.query().source().evaluate(matrix.series().matchers(), range, steps.count(), batches);
+    context
+        .source(matrix.series())
+        .evaluate(matrix.series().matchers(), range, steps.count(), batches);
   }
 
   /**

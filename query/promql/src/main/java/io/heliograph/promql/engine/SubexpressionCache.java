@@ -52,6 +52,10 @@ final class SubexpressionCache {
     }
   }
 
+  boolean isRepeated(Expr bare) {
+    return repeated.containsKey(bare);
+  }
+
   /** Emits an expression's cached series, or evaluates the expression. */
   void give(Expr expression, EvaluationSteps steps, Evaluation evaluation, SeriesSink sink) {
     String text = repeated.get(expression);

@@ -178,7 +178,7 @@ final class VectorSelection {
     if (lookaheadMillis == 0) {
       range = range.inSteps(steps.interval(), lookback + 1);
     }
-    SeriesSource source = context.query().source();
+    SeriesSource source = context.source(selector);
     source.evaluate(
         selector.matchers(),
         range,

@@ -1,13 +1,18 @@
 package io.heliograph.promql.evaluation;
 
+import io.heliograph.promql.series.JoinKeys;
 import io.heliograph.promql.series.KeptLabels;
 import io.heliograph.promql.series.Labels;
+import io.heliograph.promql.series.SeriesSource;
 import io.heliograph.promql.syntax.DurationExpr;
 import io.heliograph.promql.syntax.Expr;
 import io.heliograph.promql.syntax.Printer;
 import io.heliograph.promql.syntax.TimeShift;
 import io.heliograph.syntax.SourceRange;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 
@@ -22,6 +27,8 @@ public final class QueryContext {
   private final UsedLabels usedLabels;
   private final Annotations annotations;
   private final SampleCounts counts;
+  private final Map<Expr.VectorSelector, JoinKeys> restrictions =
+      Collections.synchronizedMap(new IdentityHashMap<>());
 
   public QueryContext(PromqlQuery query) {
     this.query = query;
@@ -37,6 +44,21 @@ public final class QueryContext {
 
   public EvaluationBudget budget() {
     return query.budget();
+  }
+
+  /** The source from which a selector reads. */
+  public SeriesSource source(Expr.VectorSelector selector) {
+    JoinKeys keys = restrictions.get(selector);
+    return keys == null ? query.source() : query.source().restrictedTo(keys);
+  }
+
+  /** Lets a selector omit the series that a join cannot use, until {@link #unrestrict}. */
+  public void restrict(Expr.VectorSelector selector, JoinKeys keys) {
+    restrictions.put(selector, keys);
+  }
+
+  public void unrestrict(Expr.VectorSelector selector) {
+    restrictions.remove(selector);
   }
 
   /** The labels that the query uses from a selector. */
@@ -114,7 +136,7 @@ public final class QueryContext {
   }
 
   /** A duration in milliseconds. */
-  long millis(DurationExpr duration) {
+  public long millis(DurationExpr duration) {
     return Math.round(duration.seconds(durations()) * 1e3);
   }
 

@@ -63,12 +63,17 @@ public final class RangeEvaluation {
   /** The summaries that may replace samples, if the function and the ranges allow it. */
   public Optional<Summaries> summaries() {
     return summaryFunction.isPresent() && bounds.isSummarizable(steps)
-        ? Optional.of(new Summaries(bounds.cuts(steps), isCounterFunction()))
+        ? Optional.of(new Summaries(bounds.cuts(steps), isCounterFunction(name)))
         : Optional.empty();
   }
 
-  private boolean isCounterFunction() {
-    return name.equals("rate") || name.equals("increase");
+  /** Whether a function expects a metric with the name of a counter. */
+  public static boolean isCounterFunction(String function) {
+    return function.equals("rate") || function.equals("increase");
+  }
+
+  public static boolean isCounterName(String metric) {
+    return COUNTER_SUFFIXES.stream().anyMatch(metric::endsWith);
   }
 
   /** A new operator that applies the function. */
@@ -137,7 +142,7 @@ public final class RangeEvaluation {
     int[] samples = new int[active.count()];
     boolean isSummarized = !series.summaries().isEmpty();
     SummaryRanges summaries =
-        new SummaryRanges(series.summaries(), isCounterFunction() && !series.areDeltas());
+        new SummaryRanges(series.summaries(), isCounterFunction(name) && !series.areDeltas());
     for (int step = active.from(); step < active.to(); step++) {
       boolean hasSamples = window.moveTo(step);
       if (isSummarized) {
@@ -160,9 +165,7 @@ public final class RangeEvaluation {
 
   /** Adds an annotation for a rate of a metric whose name does not suggest a counter. */
   private void checkName(String metric) {
-    if (isCounterFunction()
-        && !metric.isEmpty()
-        && COUNTER_SUFFIXES.stream().noneMatch(metric::endsWith)) {
+    if (isCounterFunction(name) && !metric.isEmpty() && !isCounterName(metric)) {
       notes.info(
           "metric might not be a counter, name does not end in _total/_sum/_count/_bucket: "
               + AnnotationReporter.quoted(metric));

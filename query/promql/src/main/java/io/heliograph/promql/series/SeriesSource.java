@@ -2,6 +2,7 @@ package io.heliograph.promql.series;
 
 import io.heliograph.promql.syntax.LabelMatcher;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -37,6 +38,20 @@ public interface SeriesSource {
     SerialBatches serial = new SerialBatches(batches, steps);
     select(matchers, range.from(), range.to(), serial);
     serial.flush();
+  }
+
+  /**
+   * The approximate number of matching series in an inclusive time range, from the index alone.
+   * Empty if the source ignores {@link #restrictedTo}.
+   */
+  default OptionalInt estimateSeries(
+      List<LabelMatcher> matchers, long fromUnixMillis, long toUnixMillis) {
+    return OptionalInt.empty();
+  }
+
+  /** Returns a source that may omit the series that a join cannot use. */
+  default SeriesSource restrictedTo(JoinKeys keys) {
+    return this;
   }
 
   /** Returns a source that also supplies these labels, as if each query used them. */

@@ -70,13 +70,15 @@ final class GroupReader implements AutoCloseable {
   }
 
   /**
-   * Reads the series of the groups {@code [from, to)}, ordered by labels within each group.
+   * Reads the series of the groups {@code groupNumbers[from, to)}, ordered by labels within each
+   * group.
    *
    * @param sink may use a series' samples only during the call
    */
-  void read(int from, int to, Consumer<StoredSeries> sink) {
+  void read(int[] groupNumbers, int from, int to, Consumer<StoredSeries> sink) {
     LabeledSeries series = groups.series();
-    for (int group = from; group < to; group++) {
+    for (int i = from; i < to; i++) {
+      int group = groupNumbers[i];
       int first = groups.order().first(group);
       MetricMatch match = series.metric(first);
       if (groups.order().memberCount(group) == 1 && match.isOfNumbers()) {

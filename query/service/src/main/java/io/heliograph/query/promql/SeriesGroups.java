@@ -4,6 +4,7 @@ import io.heliograph.metricstore.index.PartKind;
 import io.heliograph.metricstore.index.SeriesSelector;
 import io.heliograph.metricstore.read.SelectedSeries;
 import io.heliograph.metricstore.read.SeriesScan;
+import io.heliograph.promql.series.JoinKeys;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.promql.series.SampleRange;
 import io.heliograph.promql.syntax.LabelMatcher;
@@ -15,6 +16,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
@@ -27,7 +29,7 @@ final class SeriesGroups {
   /** The memory of a decoded series, without its labels and parts. */
   private static final int MEMBER_BYTES = 200;
 
-  private record Key(List<LabelMatcher> matchers, LabelRequest request) {}
+  private record Key(List<LabelMatcher> matchers, LabelRequest request, List<String> joined) {}
 
   /**
    * A series with all its labels.
@@ -45,7 +47,9 @@ final class SeriesGroups {
   private final Map<Owner, List<List<Member>>> collisions = new LinkedHashMap<>();
   private final boolean areNumbers;
 
-  private SeriesGroups(Decoder decoder, int[] positions) {
+  private final Optional<GroupKeys> keys;
+
+  private SeriesGroups(Decoder decoder, int[] positions, List<String> joined) {
     series = decoder.series;
     decoded = decoder.decoded;
     order = new GroupOrder(series, positions, decoder.memory);
@@ -57,12 +61,30 @@ final class SeriesGroups {
         addCollisions(Arrays.stream(order.members(group)).mapToObj(decoder::member).toList());
       }
     }
+    keys =
+        joined.isEmpty()
+            ? Optional.empty()
+            : Optional.of(new GroupKeys(joined, series, order, decoder.memory));
   }
 
   /** Selects and groups series, without {@link DistinguishingLabels}. */
   static SeriesGroups select(
       SeriesScan scan, StoreSelector selector, SeriesSelector rows, LabelRequest request) {
-    Key key = new Key(selector.matchers(), request);
+    return select(scan, selector, rows, request, List.of());
+  }
+
+  /**
+   * Also prepares {@link #needed}.
+   *
+   * @param joined the {@link JoinKeys#names}
+   */
+  static SeriesGroups select(
+      SeriesScan scan,
+      StoreSelector selector,
+      SeriesSelector rows,
+      LabelRequest request,
+      List<String> joined) {
+    Key key = new Key(selector.matchers(), request, joined);
     return scan.select(
         rows,
         key,
@@ -71,7 +93,8 @@ final class SeriesGroups {
           LabeledSeries series = SeriesLabeler.label(selection, selector, request, memory);
           return new SeriesGroups(
               new Decoder(series, new HashMap<>(), memory),
-              IntStream.range(0, series.size()).toArray());
+              IntStream.range(0, series.size()).toArray(),
+              joined);
         });
   }
 
@@ -131,7 +154,13 @@ final class SeriesGroups {
         decoder.series.hashes()[position] = LabelHash.of(shown);
       }
     }
-    return new SeriesGroups(decoder, order.all());
+    return new SeriesGroups(decoder, order.all(), keys.map(GroupKeys::names).orElse(List.of()));
+  }
+
+  /** The numbers of the groups to read, in ascending order. */
+  int[] needed(Optional<JoinKeys> join) {
+    return join.flatMap(wanted -> keys.map(known -> known.needed(wanted)))
+        .orElseGet(() -> IntStream.range(0, order.size()).toArray());
   }
 
   LabeledSeries series() {

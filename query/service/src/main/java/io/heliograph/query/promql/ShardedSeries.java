@@ -5,6 +5,7 @@ import io.heliograph.base.warning.Warning;
 import io.heliograph.promql.engine.FragmentResult;
 import io.heliograph.promql.engine.QueryFragment;
 import io.heliograph.promql.engine.ShardedSource;
+import io.heliograph.promql.series.JoinKeys;
 import io.heliograph.promql.series.SampleRange;
 import io.heliograph.promql.series.SeriesBatch;
 import io.heliograph.promql.series.StoredSeries;
@@ -17,6 +18,7 @@ import io.heliograph.query.shard.LocalShard;
 import io.heliograph.query.shard.ShardCall;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -84,6 +86,20 @@ public final class ShardedSeries implements ShardedSource {
   public ShardedSeries withLabels(Set<String> more) {
     return new ShardedSeries(
         metrics, call, decisions, Sets.union(labels, more).immutableCopy(), gathered);
+  }
+
+  /** Shards evaluate the operands of a join in full: none of them could find all duplicates. */
+  @Override
+  public OptionalInt estimateSeries(
+      List<LabelMatcher> matchers, long fromUnixMillis, long toUnixMillis) {
+    return isSharded()
+        ? OptionalInt.empty()
+        : gathered.estimateSeries(matchers, fromUnixMillis, toUnixMillis);
+  }
+
+  @Override
+  public ShardedSeries restrictedTo(JoinKeys keys) {
+    return new ShardedSeries(metrics, call, decisions, labels, gathered.restrictedTo(keys));
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.heliograph.metricstore.StoredMetrics;
 import io.heliograph.metricstore.copy.CopyDetail;
 import io.heliograph.metricstore.read.KeyedSelector;
 import io.heliograph.metricstore.read.SeriesScan;
+import io.heliograph.promql.series.JoinKeys;
 import io.heliograph.promql.series.SampleRange;
 import io.heliograph.promql.series.SeriesBatch;
 import io.heliograph.promql.series.SeriesSource;
@@ -18,6 +19,8 @@ import io.heliograph.storage.budget.Truncation;
 import io.heliograph.storage.search.TimeRange;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -49,9 +52,17 @@ final class StoreSeries implements SeriesSource {
   private final OwnedSeries owned;
   private final SearchBudget budget;
   private final RangeDecisions decisions;
-  private final Set<Warning> warnings = new ConcurrentSkipListSet<>();
+  private final Set<Warning> warnings;
+  private final Optional<JoinKeys> join;
 
   StoreSeries(OwnedSeries owned, RangeDecisions decisions) {
+    this(owned, decisions, new ConcurrentSkipListSet<>(), Optional.empty());
+  }
+
+  private StoreSeries(
+      OwnedSeries owned, RangeDecisions decisions, Set<Warning> warnings, Optional<JoinKeys> join) {
+    this.warnings = warnings;
+    this.join = join;
     this.owned = owned;
     this.budget = owned.call().budget();
     this.decisions = decisions;
@@ -75,6 +86,25 @@ final class StoreSeries implements SeriesSource {
       }
     }
     warnings.addAll(others);
+  }
+
+  /** Counts the series of this server alone. */
+  @Override
+  public OptionalInt estimateSeries(
+      List<LabelMatcher> matchers, long fromUnixMillis, long toUnixMillis) {
+    try (SeriesScan scan =
+        owned.survey(owned.shard().metrics(), times(fromUnixMillis, toUnixMillis))) {
+      StoreSelector selector = new StoreSelector(matchers);
+      // The series of target_info are not in the index, and could be duplicates of any other.
+      return selector.wantsTargetInfo()
+          ? OptionalInt.empty()
+          : OptionalInt.of(scan.estimate(new KeyedSelector(matchers, selector.series())));
+    }
+  }
+
+  @Override
+  public StoreSeries restrictedTo(JoinKeys keys) {
+    return new StoreSeries(owned, decisions, warnings, Optional.of(keys));
   }
 
   @Override
@@ -128,7 +158,8 @@ final class StoreSeries implements SeriesSource {
             scan,
             selector,
             new KeyedSelector(selector.matchers(), selection),
-            LabelRequest.of(range));
+            LabelRequest.of(range),
+            join.map(JoinKeys::names).orElse(List.of()));
     return groups.splitBy(
         decisions
             .labels(selector.matchers())
@@ -144,7 +175,8 @@ final class StoreSeries implements SeriesSource {
       int steps,
       Supplier<SeriesBatch<StoredSeries>> batches) {
     SeriesGroups groups = groups(scan, selector, range);
-    int count = groups.order().size();
+    int[] needed = groups.needed(join);
+    int count = needed.length;
     int batchSize = batchSize(groups, range, steps);
     int threads = ProcessBudget.OF_THIS_PROCESS.threads();
     long groupsInFlight =
@@ -160,6 +192,7 @@ final class StoreSeries implements SeriesSource {
                   : known;
           SeriesBatch<StoredSeries> batch = batches.get();
           reader.read(
+              needed,
               from,
               Math.min(count, from + batchSize),
               series -> {

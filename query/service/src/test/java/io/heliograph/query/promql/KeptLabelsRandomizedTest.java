@@ -24,6 +24,7 @@ import io.heliograph.query.series.OneStore;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
+import io.heliograph.testkit.Rounds;
 import io.heliograph.testkit.Seeds;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.common.v1.InstrumentationScope;
@@ -114,6 +115,35 @@ class KeptLabelsRandomizedTest {
     }
   }
 
+  @Test
+  void joins_withFewerSeries_haveTheSameResultsErrorsAndAnnotations() {
+    try (MetricQueries stored = filled()) {
+      ShardedSeries source =
+          new ShardedSeries(
+              OneStore.metrics(stored.store),
+              new Call(TenantScope.all(MetricQueries.TENANT), budget()));
+      RandomJoins joins = new RandomJoins(random, NAMES);
+      int rounds = Rounds.of(200, 10_000);
+      int withFewerSeries = 0;
+      for (int round = 0; round < rounds; round++) {
+        String query = joins.next();
+        RandomJoins.Outcome found =
+            RandomJoins.evaluate(query, RandomJoins.withRandomEstimates(source, round, true));
+        RandomJoins.Outcome expected = RandomJoins.evaluate(query, new AllLabels(source));
+        assertThat(found.result()).as(query).isEqualTo(expected.result());
+        // The order matters here: the "one" side is skipped if it comes after an empty side.
+        assertThat(found.annotations())
+            .as(query)
+            .isEqualTo(
+                RandomJoins.evaluate(query, RandomJoins.withRandomEstimates(source, round, false))
+                    .annotations());
+        withFewerSeries += found.series() < expected.series() ? 1 : 0;
+      }
+      assertThat(withFewerSeries).isGreaterThan(rounds / 25);
+    }
+  }
+
+  /** Also ignores the keys of joins. */
   private record AllLabels(SeriesSource source) implements SeriesSource {
     @Override
     public void select(
