@@ -75,10 +75,19 @@ public record LabelMatcher(String name, Kind kind, String value) {
     };
   }
 
+  /**
+   * The value as a regular expression.
+   *
+   * @throws IllegalArgumentException if it is invalid
+   */
+  public Regex compiled() {
+    return CompiledRegexes.of(value);
+  }
+
   private Predicate<String> regex() {
     return LiteralAlternation.of(value)
         .<Predicate<String>>map(texts -> texts::contains)
-        .orElseGet(() -> rememberingLast(Regex.compile(value)));
+        .orElseGet(() -> rememberingLast(compiled()));
   }
 
   /**

@@ -51,7 +51,7 @@ record ValueMatcher(
           "",
           namespace);
     }
-    Regex regex = Regex.compile(matcher.value());
+    Regex regex = matcher.compiled();
     RegexMatcher automaton = regex.matcher();
     boolean hasTerms = isPositive && namespace.isEmpty();
     return new ValueMatcher(
