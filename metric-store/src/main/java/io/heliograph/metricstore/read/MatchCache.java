@@ -6,8 +6,6 @@ import com.google.common.primitives.Ints;
 import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.metricstore.index.PartKind;
 import io.heliograph.metricstore.index.SeriesIndex;
-import java.util.List;
-import java.util.function.Function;
 
 /**
  * An LRU cache of the rows that match a selector in one index, at any time. Dashboards and rules
@@ -28,20 +26,18 @@ final class MatchCache {
   @SuppressWarnings("ArrayRecordComponent")
   private record Matches(int[] rows, int seriesCount) {}
 
-  /** The names that a selector matches among the first {@code metricCount} metrics. */
-  private record Names(List<String> names, int metricCount) {}
-
   private final Cache<Key, Matches> entries;
-  private final Cache<Key, Names> names;
+
+  /** The number of metrics that an index had when a selector's names were last searched. */
+  private final Cache<Key, Integer> searchedMetrics;
 
   MatchCache(long limitBytes) {
     long nameBytes = limitBytes / 4;
-    names =
+    searchedMetrics =
         CacheBuilder.newBuilder()
             .concurrencyLevel(1)
             .maximumWeight(nameBytes)
-            .weigher((Key key, Names found) ->
-                ENTRY_BYTES * (1 + found.names.size()) + 2 * key.selector.toString().length())
+            .weigher((Key key, Integer _) -> ENTRY_BYTES + 2 * key.selector.toString().length())
             .build();
     entries =
         CacheBuilder.newBuilder()
@@ -77,23 +73,18 @@ final class MatchCache {
   }
 
   /**
-   * Searches an index for names, unless it has no new metric since the last search with that key.
+   * Runs a search for names, unless the index has no new metric since the last one with that key.
    */
-  List<String> names(
-      ReadSource source,
-      SeriesIndex index,
-      Object selector,
-      Function<SeriesIndex, List<String>> search) {
+  void searchNames(ReadSource source, SeriesIndex index, Object selector, Runnable search) {
     Key key = new Key(selector, ServiceScope.ALL, IndexVersion.of(source));
-    Names known = names.getIfPresent(key);
+    Integer known = searchedMetrics.getIfPresent(key);
     int metricCount = index.partCount(PartKind.METRIC);
-    if (known == null || known.metricCount != metricCount) {
-      known = new Names(search.apply(index), metricCount);
+    if (known == null || known != metricCount) {
+      search.run();
       // Copies exist for one query only.
       if (!(source instanceof CopiedSource)) {
-        names.put(key, known);
+        searchedMetrics.put(key, metricCount);
       }
     }
-    return known.names;
   }
 }

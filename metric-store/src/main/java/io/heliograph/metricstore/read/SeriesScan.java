@@ -250,14 +250,17 @@ public final class SeriesScan implements AutoCloseable {
 
   /**
    * Records metrics as read even if none of their series is: a rule that waits for a series to
-   * appear also needs the metric.
+   * appear also needs the metric. A record lasts until a restart, so a repeated search is skipped.
+   * Do not call this in a survey, which records nothing.
    *
    * @param key equal only for searches that find the same names, whatever the caller's scope
    */
   public void noteRead(Object key, Function<SeriesIndex, List<String>> search) {
     MatchCache cache = session.selections().matches();
     forEachSource(source ->
-        source.withIndex(index -> cache.names(source, index, key, search).forEach(session::note)));
+        source.withIndex(index ->
+            cache.searchNames(
+                source, index, key, () -> search.apply(index).forEach(session::note))));
   }
 
   /** Runs part of the scan. If the budget runs out, the scan gets a warning instead of failing. */

@@ -7,6 +7,7 @@ import static io.heliograph.query.promql.MetricQueries.point;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.collect.Lists;
 import com.google.common.reflect.Reflection;
 import io.heliograph.base.file.CapacityExceededException;
 import io.heliograph.base.tenant.TenantScope;
@@ -126,6 +127,27 @@ class SelectionCostTest {
         }
       }
       assertThat(calls).isEqualTo(2);
+    }
+  }
+
+  @Test
+  void metricNames_ofARepeatedSelector_areNotRecordedAgain() {
+    List<String> names =
+        Lists.transform(
+            List.of("cpu", "memory"),
+            name -> {
+              calls++;
+              return name;
+            });
+    try (MetricQueries cluster = cluster(1, true, false)) {
+      for (int query = 0; query < 3; query++) {
+        try (SeriesScan scan =
+            cluster.store.scanSeries(
+                TenantScope.all(MetricQueries.TENANT), 0, Long.MAX_VALUE, budget(1 << 30))) {
+          scan.noteRead("a selector", _ -> names);
+        }
+      }
+      assertThat(calls).isEqualTo(names.size());
     }
   }
 
