@@ -44,6 +44,10 @@ final class RowList implements IntConsumer {
     return toArray();
   }
 
+  int size() {
+    return size;
+  }
+
   int[] toArray() {
     return Arrays.copyOf(rows, size);
   }

@@ -44,13 +44,19 @@ public final class SelectedRows {
    */
   static int[] find(
       ReadSession session, ReadSource source, SeriesSelector selector, SearchBudget memory) {
+    return findAtAnyTime(session, source, selector, memory).inRange(source);
+  }
+
+  /** As {@link #find}, but with the rows that have no points in the range or are excluded. */
+  static RowList findAtAnyTime(
+      ReadSession session, ReadSource source, SeriesSelector selector, SearchBudget memory) {
     RowList found = new RowList(memory);
     if (selector instanceof KeyedSelector keyed && !(source instanceof CopiedSource)) {
       session.selections().matches().find(session, source, keyed, found);
     } else {
       source.withIndex(index -> selector.forEach(index, session.budget(), found));
     }
-    return found.inRange(source);
+    return found;
   }
 
   /** Selects the series for each resource filter in one pass, and returns them in filter order. */

@@ -212,14 +212,15 @@ public final class SeriesScan implements AutoCloseable {
   }
 
   /**
-   * The largest number of matching series in any source. This is cheaper than {@link #count}, which
-   * has to recognize a series in several sources.
+   * The largest number of matching series in any source, even outside the range. Unlike {@link
+   * #count}, it visits no series if the matches are cached.
    */
   public int estimate(SeriesSelector selector) {
     int[] count = {0};
     forEachSource(source -> {
       try (SearchBudget rows = memory.branch()) {
-        count[0] = Math.max(count[0], SelectedRows.find(session, source, selector, rows).length);
+        count[0] =
+            Math.max(count[0], SelectedRows.findAtAnyTime(session, source, selector, rows).size());
       }
     });
     return count[0];

@@ -61,18 +61,19 @@ final class JoinPlan {
    */
   void evaluateMatching(
       Expr operand, Collection<Labels> groups, boolean mustBeUnique, SeriesSink sink) {
-    Optional<JoinOperand> filtered =
+    Optional<Side> filtered =
         groups.size() > GROUPS_MAX
             ? Optional.empty()
-            : side(operand).filter(side -> side.series > groups.size()).map(Side::operand);
+            : side(operand).filter(side -> side.series > groups.size());
     filtered.ifPresent(one ->
-        keys(one, groups, mustBeUnique).ifPresent(keys -> context.restrict(one.selector(), keys)));
+        keys(one, groups, mustBeUnique)
+            .ifPresent(keys -> context.restrict(one.operand.selector(), keys)));
     evaluator.vector(operand, steps, sink);
-    filtered.ifPresent(one -> context.unrestrict(one.selector()));
+    filtered.ifPresent(one -> context.unrestrict(one.operand.selector()));
   }
 
-  private Optional<JoinKeys> keys(
-      JoinOperand operand, Collection<Labels> groups, boolean mustBeUnique) {
+  private Optional<JoinKeys> keys(Side side, Collection<Labels> groups, boolean mustBeUnique) {
+    JoinOperand operand = side.operand;
     Set<String> names = new HashSet<>();
     if (matching.isOn()) {
       names.addAll(matching.labels());
@@ -87,7 +88,8 @@ final class JoinPlan {
         new JoinKeys(
             List.copyOf(names),
             groups.stream().map(group -> group.only(names)).collect(Collectors.toSet()),
-            mustBeUnique && !operand.isUnique(this::isMatched)));
+            mustBeUnique && !operand.isUnique(this::isMatched),
+            side.series));
   }
 
   /** Excludes the labels that functions remove. */

@@ -14,8 +14,10 @@ import java.util.Set;
  * @param wanted the keys that the other side of the join has
  * @param keepsDuplicates whether series that share a key must be supplied too. In {@code a{pod="x"}
  *     * on (pod) b}, two series {@code b{pod="y"}} at one step are an error, as in Prometheus
+ * @param selected the {@linkplain SeriesSource#estimateSeries estimate} for the whole selector
  */
-public record JoinKeys(List<String> names, Set<Labels> wanted, boolean keepsDuplicates) {
+public record JoinKeys(
+    List<String> names, Set<Labels> wanted, boolean keepsDuplicates, int selected) {
 
   public JoinKeys {
     names = names.stream().sorted().toList();

@@ -3,6 +3,7 @@ package io.heliograph.promql.syntax;
 import io.heliograph.regex.Regex;
 import io.heliograph.syntax.Literals;
 import io.heliograph.syntax.Token;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,6 +49,11 @@ public record LabelMatcher(String name, Kind kind, String value) {
     public String text() {
       return text;
     }
+  }
+
+  /** A matcher for any of these values. */
+  public static LabelMatcher oneOf(String name, Collection<String> values) {
+    return new LabelMatcher(name, Kind.REGEX, LiteralAlternation.pattern(values));
   }
 
   /**

@@ -1,8 +1,12 @@
 package io.heliograph.promql.syntax;
 
+import com.google.common.escape.Escaper;
+import com.google.common.escape.Escapers;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Recognizes regular expressions that are only a list of literals, such as {@code
@@ -13,7 +17,20 @@ final class LiteralAlternation {
 
   private static final String SPECIAL = ".+*?()[]{}^$";
 
+  private static final Escaper ESCAPER = escaper();
+
   private LiteralAlternation() {}
+
+  private static Escaper escaper() {
+    Escapers.Builder builder = Escapers.builder();
+    (SPECIAL + "|\\").chars().forEach(c -> builder.addEscape((char) c, "\\" + (char) c));
+    return builder.build();
+  }
+
+  /** The inverse of {@link #of}. Without any strings, the pattern matches the empty one. */
+  static String pattern(Collection<String> texts) {
+    return texts.stream().map(ESCAPER::escape).collect(Collectors.joining("|"));
+  }
 
   /** The strings that a pattern matches, if it is such a list. */
   static Optional<Set<String>> of(String pattern) {

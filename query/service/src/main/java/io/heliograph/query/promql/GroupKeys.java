@@ -89,7 +89,7 @@ final class GroupKeys {
    * A histogram or summary becomes several series when it is read. They share a key unless it has
    * {@code le} or {@code quantile}, and the one without a suffix can be a native histogram.
    */
-  private static boolean canOmit(MetricMatch metric, JoinKeys keys) {
+  static boolean canOmit(MetricMatch metric, JoinKeys keys) {
     return metric.isOfNumbers()
         || (!keys.keepsDuplicates()
             && !metric.suffixes().contains("")

@@ -33,20 +33,33 @@ import java.util.stream.Stream;
 final class IndexSelection implements SeriesSelector {
 
   private final MetricMatcher metrics;
+  private final boolean isExact;
   private final List<ValueMatcher> onSeries = new ArrayList<>();
   private final List<ValueMatcher> onParts = new ArrayList<>();
 
   IndexSelection(List<LabelMatcher> matchers, Predicate<Metric> isEligible) {
-    this(matchers, isEligible, "");
+    this(matchers, isEligible, "", true);
   }
 
   /** Selects among the metrics with one OTLP name, without decoding all the others. */
   static IndexSelection ofMetric(List<LabelMatcher> matchers, String name) {
-    return new IndexSelection(matchers, metric -> metric.name().equals(name), name);
+    return new IndexSelection(matchers, metric -> metric.name().equals(name), name, true);
+  }
+
+  /**
+   * Selects at least the series that have each matcher's value anywhere, even in a resource
+   * attribute that a point's attribute hides.
+   */
+  static IndexSelection candidates(List<LabelMatcher> matchers) {
+    return new IndexSelection(matchers, _ -> true, "", false);
   }
 
   private IndexSelection(
-      List<LabelMatcher> matchers, Predicate<Metric> isEligible, String otlpPrefix) {
+      List<LabelMatcher> matchers,
+      Predicate<Metric> isEligible,
+      String otlpPrefix,
+      boolean isExact) {
+    this.isExact = isExact;
     List<ValueMatcher> onName = new ArrayList<>();
     for (LabelMatcher matcher : matchers) {
       List<ValueMatcher> onLabel =
@@ -85,6 +98,10 @@ final class IndexSelection implements SeriesSelector {
           first == 0
               ? narrow(required, labels)
               : new CandidateSeries.Found(added.length, IntStream.of(added));
+      if (!isExact) {
+        candidates.series().forEach(visitor);
+        return;
+      }
       Stream.of(ofSeries).forEach(condition -> condition.expect(candidates.count()));
       candidates
           .series()

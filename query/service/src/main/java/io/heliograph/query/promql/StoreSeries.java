@@ -153,11 +153,17 @@ final class StoreSeries implements SeriesSource {
       scan.noteRead(
           selector.nameMatchers(), index -> selection.metrics().names(index, scan.budget()));
     }
+    List<LabelMatcher> narrowed =
+        join.map(keys -> JoinTargets.matchers(scan, selector, keys)).orElse(selector.matchers());
     SeriesGroups groups =
         SeriesGroups.select(
             scan,
             selector,
-            new KeyedSelector(selector.matchers(), selection),
+            new KeyedSelector(
+                narrowed,
+                narrowed.equals(selector.matchers())
+                    ? selection
+                    : new StoreSelector(narrowed).series()),
             LabelRequest.of(range),
             join.map(JoinKeys::names).orElse(List.of()));
     return groups.splitBy(

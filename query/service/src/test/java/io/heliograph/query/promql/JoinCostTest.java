@@ -5,13 +5,17 @@ import static io.heliograph.query.promql.MetricQueries.counter;
 import static io.heliograph.query.promql.MetricQueries.gauge;
 import static io.heliograph.query.promql.MetricQueries.point;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.heliograph.base.file.CapacityExceededException;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.series.OneStore;
 import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
+import io.opentelemetry.proto.metrics.v1.NumberDataPoint;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -93,12 +97,57 @@ class JoinCostTest {
         .contains("might not be a counter");
   }
 
+  /** Each series that is selected takes memory for its labels, whether or not it is read. */
+  @Test
+  void largeSide_decodesOnlyTheTargetsThatCanMatch() {
+    sendPools();
+    long memory = 200_000;
+
+    assertThat(evaluate("pool * on (pod) group_left rss{pod='p7'}", memory).result()).hasSize(50);
+    assertThatThrownBy(() -> evaluate("rss{pod='p7'} * on (pod, id) pool", memory))
+        .as("the search for duplicates needs all targets")
+        .isInstanceOf(CapacityExceededException.class);
+  }
+
+  @Test
+  void largeSide_stillEndsASeriesWhereItsSuccessorBegins() {
+    sendPools();
+    cluster.send(
+        attributes("service.name", "db", "service.instance.id", "0", "pod", "p8"),
+        gauge("pool", point(0, 200, 1), point(0, 170, 1)));
+    cluster.send(
+        attributes("service.name", "db", "service.instance.id", "0", "pod", "next"),
+        gauge("pool", point(0, 140, 1), point(0, 110, 1)));
+
+    assertThat(evaluate("pool * on (pod) group_left rss{pod='p8'}").result())
+        .hasSize(50)
+        .noneMatch(series -> series.contains("job=\"db\""));
+  }
+
+  /** The job has characters that a regular expression must escape. */
+  private void sendPools() {
+    for (int i = 0; i < 40; i++) {
+      String pod = "p" + i;
+      cluster.send(
+          attributes("service.name", "a|p.p", "service.instance.id", pod),
+          gauge(
+              "pool",
+              IntStream.range(0, 50)
+                  .mapToObj(id -> point(0, 0, 1, "pod", pod, "id", "" + id))
+                  .toArray(NumberDataPoint[]::new)));
+    }
+  }
+
   private void sendInfo(String pod, int secondsAgo) {
     cluster.send(List.of(), gauge("info", point(0, secondsAgo, 1, "pod", pod, "node", "new")));
   }
 
   private RandomJoins.Outcome evaluate(String query) {
-    SearchBudget budget = SearchBudget.unlimited(new MemoryBudget(1L << 30), () -> 0);
+    return evaluate(query, 1L << 30);
+  }
+
+  private RandomJoins.Outcome evaluate(String query, long memoryBytes) {
+    SearchBudget budget = SearchBudget.unlimited(new MemoryBudget(memoryBytes), () -> 0);
     Call call = new Call(TenantScope.all(MetricQueries.TENANT), budget);
     return RandomJoins.evaluate(query, new ShardedSeries(OneStore.metrics(cluster.store), call));
   }

@@ -118,14 +118,14 @@ class KeptLabelsRandomizedTest {
   @Test
   void joins_withFewerSeries_haveTheSameResultsErrorsAndAnnotations() {
     try (MetricQueries stored = filled()) {
-      ShardedSeries source =
-          new ShardedSeries(
-              OneStore.metrics(stored.store),
-              new Call(TenantScope.all(MetricQueries.TENANT), budget()));
       RandomJoins joins = new RandomJoins(random, NAMES);
       int rounds = Rounds.of(200, 10_000);
       int withFewerSeries = 0;
       for (int round = 0; round < rounds; round++) {
+        ShardedSeries source =
+            new ShardedSeries(
+                OneStore.metrics(stored.store),
+                new Call(TenantScope.all(MetricQueries.TENANT), budget()));
         String query = joins.next();
         RandomJoins.Outcome found =
             RandomJoins.evaluate(query, RandomJoins.withRandomEstimates(source, round, true));

@@ -142,7 +142,7 @@ final class RandomJoins {
       @Override
       public OptionalInt estimateSeries(List<LabelMatcher> matchers, long from, long to) {
         return source.estimateSeries(matchers, from, to).stream()
-            .map(_ -> 200 << (2 * random.nextInt(3)))
+            .map(_ -> 200 << (3 * random.nextInt(3)))
             .findFirst();
       }
 
