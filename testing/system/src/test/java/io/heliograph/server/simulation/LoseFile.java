@@ -67,12 +67,13 @@ record LoseFile(Mishap mishap, String kinds, int choice, boolean isRunning) impl
     try {
       world.start();
     } catch (ConfigException e) {
+      String message = String.valueOf(e.getMessage());
       Invariant.LOSS_REPORTED.require(
-          String.valueOf(e.getMessage()).contains("ingest-log"),
+          message.contains("ingest-log"),
           "the start failed after %s of %s: %s",
           mishap,
           name,
-          e.getMessage());
+          message);
       mishap.undo(root.resolve(name), older.resolve(name), saved.resolve(name));
       world.start();
     }
