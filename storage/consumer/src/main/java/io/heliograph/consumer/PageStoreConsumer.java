@@ -330,6 +330,7 @@ public final class PageStoreConsumer<R extends StripeRows> implements LogConsume
 
   @Override
   public void tick(int partition, long appliedOffset) {
+    RollBackException.throwIfChanged(store.inventory(), name());
     change(() -> {
       publishApplied(partition, appliedOffset);
       if (store.canWrite()) {
@@ -338,7 +339,6 @@ public final class PageStoreConsumer<R extends StripeRows> implements LogConsume
       store.work();
       logState.retries().checkpointed(partition, checkpointedOffset(partition));
     });
-    RollBackException.throwIfChanged(store.inventory(), name());
     if (store.needsSealingRetry()) {
       throw new RollBackException(
           "store of " + name() + " must be reopened to retry sealing its partitions",
@@ -356,6 +356,8 @@ public final class PageStoreConsumer<R extends StripeRows> implements LogConsume
 
   @Override
   public void checkpoint(int partition, long appliedOffset) {
+    // A commit to an index that has lost a file could delete others, which the lost one refers to.
+    RollBackException.throwIfChanged(store.inventory(), name());
     change(() -> {
       publishApplied(partition, appliedOffset);
       store.checkpoint();

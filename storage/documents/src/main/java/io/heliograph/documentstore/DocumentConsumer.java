@@ -167,22 +167,25 @@ final class DocumentConsumer implements LogConsumer {
 
   @Override
   public void tick(int partition, long appliedOffset) {
-
     if (inventory.isRestored()) {
       throw new RollBackException(
           "store of documents must open its files again", new IOException("a file has returned"));
     }
-    if (inventory.hasChanged()) {
-      // Reopening would forget what only the memory still knows, such as the revocation of a token.
-      synchronized (filesLock) {
-        files.continueAfterLoss();
-      }
-    }
+    continueAfterLoss();
     documents.log().advance(partition, appliedOffset);
     if (nanoTime.getAsLong() - committedNanos >= COMMIT_INTERVAL_NANOS
         && hasChanges()
         && !disk.isExhausted()) {
       commit();
+    }
+  }
+
+  /** Reopening would forget what only the memory still knows, such as the revocation of a token. */
+  private void continueAfterLoss() {
+    if (inventory.hasChanged() && !inventory.isRestored()) {
+      synchronized (filesLock) {
+        files.continueAfterLoss();
+      }
     }
   }
 
@@ -204,6 +207,7 @@ final class DocumentConsumer implements LogConsumer {
   }
 
   private void commit() {
+    continueAfterLoss();
     Map<Integer, Long> ends = documents.log().ends();
     if (!ends.equals(committed)) {
       synchronized (filesLock) {
