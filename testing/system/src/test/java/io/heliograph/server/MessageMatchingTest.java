@@ -30,7 +30,12 @@ class MessageMatchingTest {
 
   /** The adapter for older shards, and readers of other programs' messages. */
   private static final Set<String> EXEMPT =
-      Set.of("ReleaseErrors.java", "Events.java", "PrometheusHistory.java", "TopicException.java");
+      Set.of(
+          "ReleaseErrors.java",
+          "Events.java",
+          "PrometheusHistory.java",
+          "TopicException.java",
+          "BackChannel.java");
 
   private static final Set<String> SKIPPED_DIRECTORIES =
       Set.of("target", "node_modules", "generated", "test", "testing", "bench", "evaluation");

@@ -81,6 +81,7 @@ final class BackChannel {
       if (cause instanceof ConnectException) {
         return "connection failed";
       }
+      // The JDK's client reports a proxy's rejection only as this text.
       if (String.valueOf(cause.getMessage()).matches("Tunnel failed, got: \\d+")) {
         return "CONNECT failed with status "
             + String.valueOf(cause.getMessage()).replaceAll("\\D", "");
