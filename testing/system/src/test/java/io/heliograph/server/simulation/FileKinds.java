@@ -29,7 +29,7 @@ final class FileKinds {
     return kinds;
   }
 
-  private static String kindOf(Path root, Path relative) {
+  static String kindOf(Path root, Path relative) {
     StringJoiner kind = new StringJoiner("/");
     Path path = root;
     for (Path name : relative) {

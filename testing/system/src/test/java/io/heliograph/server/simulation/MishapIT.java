@@ -43,7 +43,6 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -172,8 +171,16 @@ class MishapIT {
       start();
     }
     Path path = root.resolve(name);
-    Assumptions.assumeTrue(Files.exists(path), "the start has replaced this file");
     Disks.copyAtomically(root, saved);
+    if (Files.notExists(saved.resolve(name))) {
+      // The start has deleted a scratch file. Its successors, if any, have other names.
+      for (Path successor : FileKinds.of(saved).get(FileKinds.kindOf(filled, Path.of(name)))) {
+        mishap.apply(root.resolve(successor), older.resolve(name));
+      }
+      sendLater(LATER);
+      awaitRightAnswers(Set.of(LATER));
+      return;
+    }
     mishap.apply(path, older.resolve(name));
 
     if (isRunning) {
