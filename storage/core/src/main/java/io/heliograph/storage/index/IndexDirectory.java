@@ -4,7 +4,10 @@ import io.heliograph.base.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Path;
+import org.apache.lucene.codecs.CodecUtil;
 import org.apache.lucene.index.IndexFileNames;
+import org.apache.lucene.index.IndexFormatTooNewException;
+import org.apache.lucene.index.IndexFormatTooOldException;
 import org.apache.lucene.index.SegmentInfos;
 import org.apache.lucene.store.Directory;
 import org.apache.lucene.store.FSDirectory;
@@ -14,6 +17,7 @@ import org.apache.lucene.store.IndexInput;
 import org.apache.lucene.store.MMapDirectory;
 import org.apache.lucene.store.NIOFSDirectory;
 import org.apache.lucene.store.NoLockFactory;
+import org.apache.lucene.util.IOSupplier;
 
 /**
  * A Lucene directory that reports a failed directory fsync, which Lucene's own implementation
@@ -64,6 +68,23 @@ final class IndexDirectory extends FilterDirectory {
       if (file.startsWith(IndexFileNames.SEGMENTS) && !file.equals(last)) {
         deleteFile(file);
       }
+    }
+  }
+
+  /**
+   * Runs an operation that reads the last commit. Lucene checks the version in a commit's header
+   * before the checksum, so a flipped bit there looks like another version. That would stop the
+   * server, whereas corruption only quarantines the partition.
+   */
+  <T> T readCommit(IOSupplier<T> operation) throws IOException {
+    try {
+      return operation.get();
+    } catch (IndexFormatTooOldException | IndexFormatTooNewException e) {
+      String commit = SegmentInfos.getLastCommitSegmentsFileName(this);
+      try (IndexInput input = openInput(commit, IOContext.READONCE)) {
+        CodecUtil.checksumEntireFile(input);
+      }
+      throw e;
     }
   }
 

@@ -65,7 +65,7 @@ public final class PageIndexReader implements Closeable {
   public static PageIndexReader open(Path path) throws IOException {
     IndexDirectory directory = IndexDirectory.open(path);
     try {
-      DirectoryReader reader = DirectoryReader.open(directory);
+      DirectoryReader reader = directory.readCommit(() -> DirectoryReader.open(directory));
       return new PageIndexReader(reader, sizeBytes(reader), directory);
     } catch (IOException | RuntimeException e) {
       directory.close();
@@ -89,18 +89,17 @@ public final class PageIndexReader implements Closeable {
    * @throws org.apache.lucene.index.IndexFormatTooOldException if an older one did
    */
   public static Map<String, String> lastCommit(Path path) throws IOException {
-    if (!hasCommit(path)) {
-      return Map.of();
-    }
-    try (IndexDirectory directory = IndexDirectory.open(path)) {
-      return SegmentInfos.readLatestCommit(directory).getUserData();
-    }
+    return hasCommit(path) ? readLastCommit(path).getUserData() : Map.of();
   }
 
   /** Names of the files that the last commit consists of. */
   public static Set<String> filesOfLastCommit(Path path) throws IOException {
+    return Set.copyOf(readLastCommit(path).files(true));
+  }
+
+  private static SegmentInfos readLastCommit(Path path) throws IOException {
     try (IndexDirectory directory = IndexDirectory.open(path)) {
-      return Set.copyOf(SegmentInfos.readLatestCommit(directory).files(true));
+      return directory.readCommit(() -> SegmentInfos.readLatestCommit(directory));
     }
   }
 

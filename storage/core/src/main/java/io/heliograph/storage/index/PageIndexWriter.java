@@ -55,7 +55,8 @@ public final class PageIndexWriter implements Closeable {
     IndexDirectory directory = IndexDirectory.open(path);
     try {
       directory.deleteOlderCommits();
-      return new PageIndexWriter(directory, new IndexWriter(directory.forWriter(), config()));
+      return new PageIndexWriter(
+          directory, directory.readCommit(() -> new IndexWriter(directory.forWriter(), config())));
     } catch (IOException | RuntimeException e) {
       directory.close();
       throw e;

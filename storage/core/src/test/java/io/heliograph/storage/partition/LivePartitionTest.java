@@ -21,6 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LivePartitionTest {
 
@@ -131,6 +133,21 @@ class LivePartitionTest {
     for (Path file : PartitionDirectories.children(directory.resolve("index"))) {
       if (file.getFileName().toString().startsWith("segments_")) {
         Files.delete(file);
+      }
+    }
+    assertThat(reopen()).isInstanceOf(OpenedPartition.Corrupt.class);
+  }
+
+  /** Lucene reports the magic number as too old, and the version as too new. */
+  @ParameterizedTest
+  @ValueSource(ints = {0, 13})
+  void flipped_bit_in_the_header_of_the_index_is_quarantined(int offset) throws IOException {
+    TestPartitions.live(parent, 3).close();
+    for (Path file : PartitionDirectories.children(directory.resolve("index"))) {
+      if (file.getFileName().toString().startsWith("segments_")) {
+        byte[] content = Files.readAllBytes(file);
+        content[offset] ^= 1;
+        Files.write(file, content);
       }
     }
     assertThat(reopen()).isInstanceOf(OpenedPartition.Corrupt.class);
