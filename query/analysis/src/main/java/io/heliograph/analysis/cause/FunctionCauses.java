@@ -4,7 +4,6 @@ import io.heliograph.analysis.cause.evidence.Wording;
 import io.heliograph.analysis.profile.FunctionChanges;
 import io.heliograph.api.text.CauseSentence;
 import io.heliograph.api.v1.Evidence;
-import io.heliograph.api.v1.GetProfileResponse.Basis;
 import io.heliograph.api.v1.RootCause;
 import io.heliograph.api.v1.Suspect;
 import io.heliograph.base.warning.Warning;
@@ -25,22 +24,18 @@ import java.util.Set;
  * however certain its change is.
  */
 final class FunctionCauses {
-  private static final int EXPLAINED_SUSPECTS = 3;
-
   /** The types of profiles that measure time, the most specific first. */
   private enum Time {
-    CPU("cpu", "CPU time", false),
-    LOCK("mutex_duration", "lock delay", false),
-    WALL("wall", "wall time", true),
-    BLOCKED("block_duration", "blocked time", true);
+    CPU("cpu", false),
+    LOCK("mutex_duration", false),
+    WALL("wall", true),
+    BLOCKED("block_duration", true);
 
     private final String type;
-    private final String label;
     private final boolean includesIdleThreads;
 
-    Time(String type, String label, boolean includesIdleThreads) {
+    Time(String type, boolean includesIdleThreads) {
       this.type = type;
-      this.label = label;
       this.includesIdleThreads = includesIdleThreads;
     }
 
@@ -67,7 +62,7 @@ final class FunctionCauses {
   Found<RootCause> explain(RootCause cause) {
     RootCause.Builder result = cause.toBuilder();
     result.getSuspectsBuilderList().stream()
-        .limit(EXPLAINED_SUSPECTS)
+        .limit(RootCauses.EXPLAINED_SUSPECTS)
         .filter(suspect -> !suspect.getWeak())
         .forEach(this::explain);
     return Found.of(
@@ -94,20 +89,23 @@ final class FunctionCauses {
 
   private Optional<Evidence> function(String service) {
     double addedSelfNanos = findings.addedSelfNanos().applyAsDouble(service);
-    for (Time time : addedSelfNanos > 0 ? List.of(Time.values()) : List.<Time>of()) {
-      FunctionChanges changes =
-          FunctionChanges.compare(
-              shards, call, service, time.type, query.range(), findings.samples().baseline());
-      warnings.addAll(changes.warnings());
-      if (changes.basis() == Basis.BASIS_REQUEST && changes.unit().equals("nanoseconds")) {
-        for (FunctionChanges.Change function : changes.higher()) {
+    if (!(addedSelfNanos > 0)) {
+      return Optional.empty();
+    }
+    FunctionChanges changes =
+        new FunctionChanges(shards, call, service, query.range(), findings.samples().baseline());
+    try {
+      for (Time time : Time.values()) {
+        for (FunctionChanges.Change function : changes.slower(time.type)) {
           if (time.explains(function, addedSelfNanos)) {
             return Optional.of(evidence(service, time, function));
           }
         }
       }
+      return Optional.empty();
+    } finally {
+      warnings.addAll(changes.warnings());
     }
-    return Optional.empty();
   }
 
   private static Evidence evidence(String service, Time time, FunctionChanges.Change function) {
@@ -117,14 +115,7 @@ final class FunctionCauses {
         .setFunction(function.name())
         .setProfileType(time.type)
         .setText(
-            "%s takes %s of %s per request, %s"
-                .formatted(
-                    Wording.quoted(function.name()),
-                    Wording.duration(Math.round(function.value())),
-                    time.label,
-                    function.baselineValue() == 0
-                        ? "and had no samples before"
-                        : "up from " + Wording.duration(Math.round(function.baselineValue()))))
+            Wording.quoted(function.name()) + " " + FunctionChanges.describe(time.type, function))
         .build();
   }
 }

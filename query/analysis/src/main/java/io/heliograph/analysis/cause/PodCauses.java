@@ -35,8 +35,6 @@ import java.util.stream.Stream;
  * if no suspect is strong. Confined to the call's thread.
  */
 final class PodCauses {
-  private static final int EXPLAINED_SUSPECTS = 3;
-
   /** The pods of a longer range are judged in its last part. */
   private static final long READ_NANOS_MAX = Duration.ofHours(3).toNanos();
 
@@ -81,7 +79,7 @@ final class PodCauses {
     List<Explained> all = new ArrayList<>();
     for (Suspect suspect : cause.getSuspectsList()) {
       all.add(
-          all.size() < EXPLAINED_SUSPECTS
+          all.size() < RootCauses.EXPLAINED_SUSPECTS
               ? explained(suspect)
               : new Explained(suspect, Optional.empty()));
     }

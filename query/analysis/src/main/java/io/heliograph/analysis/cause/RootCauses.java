@@ -37,6 +37,8 @@ import java.util.stream.Collectors;
 
 /** Runs root-cause analyses. Thread-safe. */
 public final class RootCauses {
+  /** Profiles and the conditions of pods are read for this many of the first suspects. */
+  static final int EXPLAINED_SUSPECTS = 3;
 
   private static final int DEFAULT_SUSPECTS = 3;
   private static final int SUSPECTS_MAX = 20;

@@ -1,7 +1,9 @@
 package io.heliograph.analysis.profile;
 
-import io.heliograph.api.v1.GetProfileResponse;
+import io.heliograph.api.v1.GetProfileResponse.Basis;
 import io.heliograph.base.warning.Warning;
+import io.heliograph.profilestore.query.TypeScan;
+import io.heliograph.profilestore.request.ProfileType;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.storage.search.TimeRange;
@@ -9,49 +11,61 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The functions of a service that changed between two ranges, as the Profiles page compares them.
- *
- * @param basis what the values are divided by. Only with {@code BASIS_REQUEST} are they per
- *     request. Unspecified if a range has no profiles, or a read was incomplete
- * @param unit such as {@code nanoseconds}; empty without a basis
- * @param higher the functions that take more, the largest increase first
- * @param lower those that take less
- * @param summary one sentence with the result, or with the reason why there is none
+ * Finds the functions of a service that take more time per request than in a baseline, as the
+ * Profiles page compares them. It reads within the call's budget. Confined to the call's thread.
  */
-public record FunctionChanges(
-    GetProfileResponse.Basis basis,
-    String unit,
-    List<Change> higher,
-    List<Change> lower,
-    String summary,
-    List<Warning> warnings) {
+public final class FunctionChanges {
   /**
    * @param file empty if unknown
    * @param value of the function with its callees, per request or other basis
    */
   public record Change(String name, String file, double value, double baselineValue) {}
 
+  private final ProfileReads reads;
+  private final String service;
+  private final TimeRange range;
+  private final TimeRange baseline;
+  private final List<ProfileType> types;
+
+  /** Lists the service's types. For a service without profiles, nothing else is ever read. */
+  public FunctionChanges(
+      Shards shards, Call call, String service, TimeRange range, TimeRange baseline) {
+    this.reads = new ProfileReads(shards, call);
+    this.service = service;
+    this.range = range;
+    this.baseline = baseline;
+    this.types = reads.typesIfSupported(service, range).stream().map(TypeScan.Entry::type).toList();
+  }
+
   /**
-   * Reads both ranges within the call's budget. It reads no spans for a service without profiles.
+   * The largest increase is first, in nanoseconds per request. Empty if a range has no such
+   * profiles or no requests, or a read was incomplete.
    *
    * @param type such as {@code cpu}
    */
-  public static FunctionChanges compare(
-      Shards shards, Call call, String service, String type, TimeRange range, TimeRange baseline) {
-    ProfileReads reads = new ProfileReads(shards, call);
-    ProfileQuery query =
-        new ProfileQuery(
+  public List<Change> slower(String type) {
+    if (types.stream()
+        .noneMatch(one -> one.name().equals(type) && one.unit().equals(ProfileType.NANOSECONDS))) {
+      return List.of();
+    }
+    return new ProfileQuery(
             reads,
             Selection.of(service, type, range),
             Optional.of(Selection.of(service, type, baseline)),
-            0);
-    Optional<Comparison> result = query.comparison();
-    return new FunctionChanges(
-        result.map(Comparison::basis).orElse(GetProfileResponse.Basis.BASIS_UNSPECIFIED),
-        result.map(one -> one.current().type().unit()).orElse(""),
-        result.map(Comparison::higher).orElse(List.of()),
-        result.map(Comparison::lower).orElse(List.of()),
-        query.summary(),
-        reads.warnings());
+            0)
+        .comparison()
+        .filter(comparison -> comparison.basis() == Basis.BASIS_REQUEST)
+        .map(Comparison::higher)
+        .orElse(List.of());
+  }
+
+  /** A result of {@link #slower}, in the words and with the rounding of the Profiles page. */
+  public static String describe(String type, Change change) {
+    return Summaries.change(
+        ProfileType.sum(type, ProfileType.NANOSECONDS), Basis.BASIS_REQUEST, change);
+  }
+
+  public List<Warning> warnings() {
+    return reads.warnings();
   }
 }

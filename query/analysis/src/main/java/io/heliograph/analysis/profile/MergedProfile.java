@@ -47,10 +47,9 @@ record MergedProfile(
     if (!selection.type().isEmpty()) {
       return readType(reads, selection, stepNanos);
     }
-    return reads.types(selection.service(), sampleRange(selection)).stream()
-        .findFirst()
-        .flatMap(first ->
-            readType(reads, selection.withType(first.type().name(), selection.unit()), stepNanos));
+    return reads
+        .defaultType(selection.service(), sampleRange(selection))
+        .flatMap(type -> readType(reads, selection.withType(type, selection.unit()), stepNanos));
   }
 
   /** A sample without a time counts at the start of its profile, which is before its span. */

@@ -98,10 +98,7 @@ public final class ProfileApi implements BindableService {
     ProfileReads reads = new ProfileReads(context.shards(), call);
     String type =
         selection.type().isEmpty()
-            ? reads.types(selection.service(), selection.range()).stream()
-                .findFirst()
-                .map(first -> first.type().name())
-                .orElse("")
+            ? reads.defaultType(selection.service(), selection.range()).orElse("")
             : selection.type();
     SortedMap<String, Map<TypedValue, Long>> merged = new TreeMap<>();
     AttributeScan scan =

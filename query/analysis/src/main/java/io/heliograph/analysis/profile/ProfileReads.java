@@ -89,13 +89,37 @@ final class ProfileReads {
       lacks(List.of(Warning.other("a shard runs a release without profiles; upgrade all servers")));
       return List.of();
     }
-    lacksData |= !found.get().missing().isEmpty();
-    found.get().values().forEach(part -> lacks(warningsOf.apply(part)));
-    return found.get().values();
+    return values(found.get(), warningsOf);
+  }
+
+  private <R> List<R> values(Partials<R> found, Function<R, List<Warning>> warningsOf) {
+    lacksData |= !found.missing().isEmpty();
+    found.values().forEach(part -> lacks(warningsOf.apply(part)));
+    return found.values();
   }
 
   List<TypeScan.Entry> types(String service, TimeRange range) {
-    return all(TYPES, new TypeScan(service, range), TypeScan.Result::warnings).stream()
+    return sorted(all(TYPES, new TypeScan(service, range), TypeScan.Result::warnings));
+  }
+
+  /**
+   * For a query that is not about profiles, and should not warn about an older shard. A cluster
+   * with such a shard accepts no profiles, so none are missing.
+   */
+  List<TypeScan.Entry> typesIfSupported(String service, TimeRange range) {
+    return shards
+        .allIfKnown(call, TYPES, new TypeScan(service, range))
+        .map(found -> sorted(values(found, TypeScan.Result::warnings)))
+        .orElse(List.of());
+  }
+
+  /** The name of the type that a query without one reads; empty if there are no profiles. */
+  Optional<String> defaultType(String service, TimeRange range) {
+    return types(service, range).stream().findFirst().map(first -> first.type().name());
+  }
+
+  private static List<TypeScan.Entry> sorted(List<TypeScan.Result> parts) {
+    return parts.stream()
         .flatMap(part -> part.entries().stream())
         .distinct()
         .sorted(Comparator.comparing(TypeScan.Entry::type, TYPE_ORDER))

@@ -2,6 +2,7 @@ package io.heliograph.analysis.profile;
 
 import com.google.common.base.Ascii;
 import io.heliograph.analysis.profile.FunctionChanges.Change;
+import io.heliograph.api.v1.GetProfileResponse.Basis;
 import io.heliograph.profilestore.query.MergedStacks;
 import io.heliograph.profilestore.request.ProfileType;
 import io.heliograph.storage.filter.Filter;
@@ -105,21 +106,13 @@ final class Summaries {
 
   private static String finding(Comparison comparison) {
     ProfileType type = comparison.current().type();
-    String measure =
-        noun(type) + " per " + Ascii.toLowerCase(comparison.basis().name().replace("BASIS_", ""));
+    String measure = measure(type, comparison.basis());
     double total = comparison.current().stacks().total() / comparison.divisor();
     double baselineTotal = comparison.baseline().stacks().total() / comparison.baselineDivisor();
     Optional<Change> first =
         Stream.concat(comparison.higher().stream(), comparison.lower().stream()).findFirst();
     if (first.isPresent()) {
-      Change change = first.get();
-      return "%s takes %s of %s, %s from %s"
-          .formatted(
-              shortened(change.name()),
-              quantity(change.value(), type),
-              measure,
-              comparison.higher().isEmpty() ? "down" : "up",
-              quantity(change.baselineValue(), type));
+      return shortened(first.get().name()) + " " + change(type, comparison.basis(), first.get());
     }
     if (comparison.background().isPresent()) {
       return "%s takes more %s, but not more per second, which is normal for background work when the traffic is lower"
@@ -133,6 +126,22 @@ final class Summaries {
         ? "There are too few samples to compare: %d, and %d in the baseline"
             .formatted(comparison.current().sampleCount(), comparison.baseline().sampleCount())
         : "No function's " + measure + " has changed beyond normal variation";
+  }
+
+  /** For example, {@code takes 4.2 ms of CPU time per request, up from 1.4 ms}. */
+  static String change(ProfileType type, Basis basis, Change change) {
+    String before =
+        (change.value() > change.baselineValue() ? "up from " : "down from ")
+            + quantity(change.baselineValue(), type);
+    return "takes %s of %s, %s"
+        .formatted(
+            quantity(change.value(), type),
+            measure(type, basis),
+            change.baselineValue() == 0 ? "and had no samples before" : before);
+  }
+
+  private static String measure(ProfileType type, Basis basis) {
+    return noun(type) + " per " + Ascii.toLowerCase(basis.name().replace("BASIS_", ""));
   }
 
   private static String noun(ProfileType type) {

@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
  */
 final class Suspects {
   /**
-   * What the baseline's values are multiplied by if nothing has changed.
+   * The expected ratios of the current values to the baseline's if nothing has changed.
    *
    * @param ofWork for work that grows with the traffic
    * @param ofBackground for work that does not, such as timers

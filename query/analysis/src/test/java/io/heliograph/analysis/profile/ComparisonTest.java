@@ -141,17 +141,16 @@ final class ComparisonTest {
     assertThat(response.getSummary())
         .matches("Risk.stressLoss takes 1[789].* ms of CPU time per request, up from [56].* ms\\.");
     FunctionChanges changes =
-        FunctionChanges.compare(
+        new FunctionChanges(
             sent.cluster.front().shards(),
             new Call(
                 TenantScope.all(QueryFixture.TENANT),
                 SearchBudget.unlimited(new MemoryBudget(1 << 30), () -> 0)),
             service,
-            "cpu",
             new TimeRange(at(60), at(120)),
             new TimeRange(at(0), at(60)));
-    assertThat(changes.basis()).isEqualTo(Basis.BASIS_REQUEST);
-    assertThat(changes.higher().getFirst().value())
+    assertThat(changes.slower("wall")).isEmpty();
+    assertThat(changes.slower("cpu").getFirst().value())
         .isEqualTo(response.getFunctions(0).getTotal() / 400);
   }
 

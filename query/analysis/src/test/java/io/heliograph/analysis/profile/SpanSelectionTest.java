@@ -122,7 +122,7 @@ final class SpanSelectionTest {
     assertThat(response.getCurrent().getDurationBoundNanos()).isBetween(180_500_000L, 181_000_000L);
     assertThat(changes(response)).containsExactly("+reload");
     assertThat(response.getSummary())
-        .isEqualTo("reload takes 50 ms of CPU time per span, up from 0 ns.");
+        .isEqualTo("reload takes 50 ms of CPU time per span, and had no samples before.");
   }
 
   @Test
