@@ -269,6 +269,16 @@ describe.skipIf(!hasChromium || url === "")("profiles on a running server", () =
     await textOf("Finding").toMatch(/^cache takes 10 MB .* 1 MB/);
   });
 
+  test("another type whose query fails is listed as not checked", async () => {
+    await page.route("**/GetProfile", (route) =>
+      route.request().postData()?.includes("alloc_space")
+        ? route.fulfill({ status: 403, json: {} })
+        : route.fallback(),
+    );
+    await page.goto(address({ service: "report", from: iso(DEPLOY), baseline: "previous" }));
+    await textOf("Finding").toContain("Not checked: alloc_space");
+  });
+
   test("each reason to doubt a result is named", async () => {
     await page.goto(address({ service: "report", from: iso(DEPLOY), baseline: "previous" }));
     await page.getByRole("button", { name: "Per second" }).waitFor();

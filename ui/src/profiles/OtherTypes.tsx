@@ -1,4 +1,5 @@
 import { useQueries } from "@tanstack/react-query";
+import { Fragment } from "react";
 import type { Profile } from "../api/profiles";
 import { BACKGROUND } from "../app/queries";
 import { useSession } from "../app/session";
@@ -25,9 +26,9 @@ export function OtherTypes({ profile }: { readonly profile: Profile }) {
       ({ name, unit, aggregation }) =>
         name !== profile.type.name && unit !== "count" && aggregation === "sum",
     )
-    .slice(0, TYPES_MAX);
+    .map(({ name }) => name);
   const results = useQueries({
-    queries: others.map(({ name: type }) => ({
+    queries: others.slice(0, TYPES_MAX).map((type) => ({
       ...profileQuery(session, {
         selection: { ...selection, type },
         baseline: { ...baseline, type },
@@ -39,21 +40,35 @@ export function OtherTypes({ profile }: { readonly profile: Profile }) {
       meta: BACKGROUND,
     })),
   });
-  return results.map(
-    ({ data }) =>
-      data &&
-      hasIncrease(data) && (
-        <p key={data.type.name} className="text2">
-          In{" "}
-          <button
-            type="button"
-            className={latency.link}
-            onClick={() => change({ type: data.type.name, zoom: undefined, fn: undefined })}
-          >
-            {plainText(data.type.name)}
-          </button>
-          : {plainText(data.summary)}
+  const link = (type: string) => (
+    <button
+      type="button"
+      className={latency.link}
+      onClick={() => change({ type, zoom: undefined, fn: undefined })}
+    >
+      {plainText(type)}
+    </button>
+  );
+  const unchecked = others.filter((_, index) => results[index]?.isError ?? true);
+  return (
+    <>
+      {results.map(
+        ({ data }) =>
+          data &&
+          hasIncrease(data) && (
+            <p key={data.type.name} className="text2">
+              In {link(data.type.name)}: {plainText(data.summary)}
+            </p>
+          ),
+      )}
+      {unchecked.length > 0 && !session.live && (
+        <p className="text2">
+          Not checked:
+          {unchecked.map((type) => (
+            <Fragment key={type}> {link(type)}</Fragment>
+          ))}
         </p>
-      ),
+      )}
+    </>
   );
 }
