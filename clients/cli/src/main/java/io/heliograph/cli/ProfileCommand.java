@@ -17,8 +17,9 @@ import io.heliograph.cli.option.ServerCommand;
 import io.heliograph.cli.query.ProfileRequests;
 import io.heliograph.cli.view.ProfileView;
 import io.heliograph.client.HeliographClient;
+import java.io.FileOutputStream;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -158,17 +159,15 @@ final class ProfileCommand extends ServerCommand {
         client
             .downloadProfile(DownloadProfileRequest.newBuilder().setSelection(selection).build())
             .getPprof();
-    try {
-      Files.write(target, pprof.toByteArray());
+    // Unlike those of Files, this stream's exceptions state the reason in words.
+    try (OutputStream out = new FileOutputStream(target.toFile())) {
+      pprof.writeTo(out);
       return ExitStatus.FOUND;
     } catch (IOException e) {
       command
           .commandLine()
           .getErr()
-          .println(
-              "cannot write "
-                  + target
-                  + "; check that its directory exists, is writable and has space");
+          .println("cannot write the profile: " + e.getMessage() + "; choose another file");
       return ExitStatus.FAILED;
     }
   }
