@@ -36,6 +36,12 @@ record ProfileIntake(ProfileStoreConfig config) implements PageStoreConsumer.Int
     return false;
   }
 
+  /** Releases without profiles reject a snapshot that has their directory. */
+  @Override
+  public boolean isOptional() {
+    return true;
+  }
+
   @Override
   public List<LanePart<OpenProfiles>> distribute(
       IngestFrame frame, LogPosition position, int lanes, FrameReader reader) {

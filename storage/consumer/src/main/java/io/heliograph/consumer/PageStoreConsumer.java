@@ -73,6 +73,11 @@ public final class PageStoreConsumer<R extends StripeRows> implements LogConsume
       return true;
     }
 
+    /** Whether snapshots omit the store while it is empty. */
+    default boolean isOptional() {
+      return false;
+    }
+
     /**
      * Divides a frame among the lanes.
      *
@@ -198,10 +203,9 @@ public final class PageStoreConsumer<R extends StripeRows> implements LogConsume
     return CpuPriority.INDEXING;
   }
 
-  /** Releases without profiles reject a snapshot that has their directory. */
   @Override
   public boolean isUnused() {
-    return signal == Signal.PROFILES && store.isEmpty() && gaps().isEmpty();
+    return intake.isOptional() && store.isEmpty() && gaps().isEmpty();
   }
 
   Signal signal() {

@@ -19,8 +19,8 @@ public final class ProfileExporter implements Consumer<CpuProfile>, AutoCloseabl
   private boolean isFailing;
 
   /**
-   * @param warnings is told when exports begin to fail. That does not end the demo, because an
-   *     endpoint such as a Collector accepts only the other signals
+   * @param warnings receives a message when exports begin to fail. That does not end the demo,
+   *     because an endpoint such as a Collector accepts only the other signals
    */
   public ProfileExporter(List<URI> endpoints, Consumer<String> warnings) {
     this.endpoints = endpoints;
