@@ -3,6 +3,7 @@ import { gunzipSync } from "node:zlib";
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { hasChromium, openBrowser, settle, type OpenBrowser } from "./support/browser";
+import { allowStatus } from "./support/console";
 import { drawnText, recordDrawnText } from "./support/drawnText";
 import { testPage } from "./support/pageCheck";
 import { sendProfile, type Sample } from "./support/profiles";
@@ -270,6 +271,7 @@ describe.skipIf(!hasChromium || url === "")("profiles on a running server", () =
   });
 
   test("another type whose query fails is listed as not checked", async () => {
+    allowStatus(403);
     await page.route("**/GetProfile", (route) =>
       route.request().postData()?.includes("alloc_space")
         ? route.fulfill({ status: 403, json: {} })
