@@ -42,7 +42,11 @@ public final class Incidents implements LimitSource {
 
   private static final Duration RETENTION = Duration.ofDays(90);
 
-  private static final int KEPT_MAX = 6_000;
+  /**
+   * Fits 5,000 resolved alerts and the 1,500 of a wide outage. Twice this number stays below 80 %
+   * of the limit on incident documents, which would raise an alert.
+   */
+  private static final int KEPT_MAX = 7_500;
 
   /** The length of a history. */
   public static final int EVENTS_MAX = 200;
