@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.heliograph.api.v1.CorrelationServiceGrpc;
 import io.heliograph.api.v1.Evidence;
 import io.heliograph.api.v1.FindRootCauseRequest;
+import io.heliograph.api.v1.FindRootCauseResponse;
 import io.heliograph.api.v1.RootCause;
 import io.heliograph.profilestore.request.ProfileType;
 import io.opentelemetry.proto.resource.v1.Resource;
@@ -64,7 +65,7 @@ final class FunctionAsCauseTest {
     }
   }
 
-  private static RootCause analyse(String service) {
+  private static FindRootCauseResponse respond(String service) {
     for (int period : List.of(0, 1)) {
       int count = REQUESTS * (period + 1);
       sent.sendSpans(
@@ -75,15 +76,17 @@ final class FunctionAsCauseTest {
               .toList());
     }
     sent.cluster.tick();
-    RootCause cause =
-        CorrelationServiceGrpc.newBlockingStub(sent.cluster.front().channel())
-            .findRootCause(
-                FindRootCauseRequest.newBuilder()
-                    .setService(service)
-                    .setRange(range(600, 1_200))
-                    .setBaseline(range(0, 600))
-                    .build())
-            .getRootCause();
+    return CorrelationServiceGrpc.newBlockingStub(sent.cluster.front().channel())
+        .findRootCause(
+            FindRootCauseRequest.newBuilder()
+                .setService(service)
+                .setRange(range(600, 1_200))
+                .setBaseline(range(0, 600))
+                .build());
+  }
+
+  private static RootCause analyse(String service) {
+    RootCause cause = respond(service).getRootCause();
     assertThat(cause.getSummary())
         .startsWith("The likely root cause is version 1.1 of " + service + ": ");
     return cause;
@@ -132,6 +135,16 @@ final class FunctionAsCauseTest {
 
     assertThat(functions(analyse("blocked"))).containsExactly("blocked block_duration work");
     assertThat(functions(analyse("idle"))).isEmpty();
+  }
+
+  @Test
+  void shardOfAnOlderRelease_doesNotMakeTheCausePartial() {
+    sent.cluster.startWithout(1, "profiles.types", "profiles.samples");
+    try {
+      assertThat(respond("upgrading").getStatistics().getWarningsList()).isEmpty();
+    } finally {
+      sent.cluster.startWithout(1);
+    }
   }
 
   @Test
