@@ -94,18 +94,21 @@ final class FunctionCauses {
     }
     FunctionChanges changes =
         new FunctionChanges(shards, call, service, query.range(), findings.samples().baseline());
-    try {
-      for (Time time : Time.values()) {
-        for (FunctionChanges.Change function : changes.slower(time.type)) {
-          if (time.explains(function, addedSelfNanos)) {
-            return Optional.of(evidence(service, time, function));
-          }
+    Optional<Evidence> found = firstThatExplains(service, changes, addedSelfNanos);
+    warnings.addAll(changes.warnings());
+    return found;
+  }
+
+  private static Optional<Evidence> firstThatExplains(
+      String service, FunctionChanges changes, double addedSelfNanos) {
+    for (Time time : Time.values()) {
+      for (FunctionChanges.Change function : changes.slower(time.type)) {
+        if (time.explains(function, addedSelfNanos)) {
+          return Optional.of(evidence(service, time, function));
         }
       }
-      return Optional.empty();
-    } finally {
-      warnings.addAll(changes.warnings());
     }
+    return Optional.empty();
   }
 
   private static Evidence evidence(String service, Time time, FunctionChanges.Change function) {

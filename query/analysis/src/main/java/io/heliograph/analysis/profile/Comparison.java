@@ -153,7 +153,6 @@ record Comparison(
         .map(i ->
             new Change(
                 pair.current().names().get(i),
-                pair.current().files().get(i),
                 totals[i] / divisors.current,
                 baselineTotals[i] / divisors.baseline))
         .filter(change -> size.applyAsDouble(change) > 0)

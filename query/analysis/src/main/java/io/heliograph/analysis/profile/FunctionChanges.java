@@ -16,10 +16,9 @@ import java.util.Optional;
  */
 public final class FunctionChanges {
   /**
-   * @param file empty if unknown
    * @param value of the function with its callees, per request or other basis
    */
-  public record Change(String name, String file, double value, double baselineValue) {}
+  public record Change(String name, double value, double baselineValue) {}
 
   private final ProfileReads reads;
   private final String service;
