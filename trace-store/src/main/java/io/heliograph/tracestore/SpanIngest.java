@@ -20,6 +20,7 @@ import io.heliograph.tracestore.search.SpanDeletion;
 import io.heliograph.wire.validation.ItemValidator;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -92,7 +93,7 @@ final class SpanIngest implements PageStoreConsumer.Intake<LiveSpans> {
         parts.add(new LanePart<>(lane, payloadBytes, stripe -> add(spans, stripe)));
       }
     }
-    return parts;
+    return Collections.unmodifiableList(parts);
   }
 
   private void add(SpanRouter.Spans routed, Stripe<LiveSpans> stripe) {

@@ -13,6 +13,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -223,7 +224,7 @@ public final class Inventory {
         paths.add(finding.path());
       }
     }
-    return paths;
+    return Collections.unmodifiableSet(paths);
   }
 
   /**

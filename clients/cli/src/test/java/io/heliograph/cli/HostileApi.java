@@ -29,6 +29,7 @@ import io.heliograph.api.v1.StateServiceGrpc;
 import io.heliograph.api.v1.TraceServiceGrpc;
 import io.heliograph.client.FakeApi;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /** Responses for every RPC, whose strings try to control a terminal or mislead a model. */
@@ -94,7 +95,7 @@ public final class HostileApi {
     for (int i = 0; i < VARIANTS; i++) {
       answers.add(filled(prototype.newBuilderForType(), i, 0));
     }
-    return answers;
+    return Collections.unmodifiableList(answers);
   }
 
   private static Message filled(Message.Builder message, int variant, int depth) {

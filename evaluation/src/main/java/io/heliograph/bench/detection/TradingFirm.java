@@ -9,6 +9,7 @@ import io.heliograph.detection.calendar.LocalStep;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -110,7 +111,7 @@ final class TradingFirm {
       return List.of(total);
     }
     parts.add(total);
-    return parts;
+    return Collections.unmodifiableList(parts);
   }
 
   private Step.Counts part(String service, int instance, int calls, double median) {

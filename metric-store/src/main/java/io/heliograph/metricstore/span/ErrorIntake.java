@@ -12,6 +12,7 @@ import io.heliograph.wire.log.LogRecordView;
 import io.heliograph.wire.log.LogVisitor;
 import io.heliograph.wire.trace.SpanView;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -83,7 +84,7 @@ final class ErrorIntake implements LogVisitor {
         keys.add(new RequestKey<>(service, environment, 0, type));
       }
     }
-    return keys;
+    return Collections.unmodifiableList(keys);
   }
 
   @Override

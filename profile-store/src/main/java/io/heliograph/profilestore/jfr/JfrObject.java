@@ -2,6 +2,7 @@ package io.heliograph.profilestore.jfr;
 
 import io.heliograph.profilestore.wire.Limit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -63,7 +64,7 @@ public final class JfrObject {
       }
       field.skipElement(in.at(start), 0);
     }
-    return elements;
+    return Collections.unmodifiableList(elements);
   }
 
   /**

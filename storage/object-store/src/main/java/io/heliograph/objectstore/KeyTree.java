@@ -12,6 +12,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 
@@ -134,7 +135,7 @@ final class KeyTree {
     } catch (DirectoryIteratorException e) {
       throw e.getCause();
     }
-    return names;
+    return Collections.unmodifiableList(names);
   }
 
   /** The directories of a file, innermost first, without the root. */

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.URLEncoder;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -115,7 +116,7 @@ final class AccessTokens {
         }
         in.skipChildren();
       }
-      return fields;
+      return Collections.unmodifiableMap(fields);
     } catch (IOException e) {
       return Map.of();
     }

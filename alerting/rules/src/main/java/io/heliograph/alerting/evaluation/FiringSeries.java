@@ -11,6 +11,7 @@ import io.heliograph.promql.series.Labels;
 import io.heliograph.promql.series.Staleness;
 import io.heliograph.promql.syntax.LabelMatcher;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -90,7 +91,7 @@ final class FiringSeries {
             new Alert(
                 labels, new TreeMap<>(), values.getOrDefault(labels, 0.0), phase.since(), phase));
       });
-      return alerts;
+      return Collections.unmodifiableList(alerts);
     }
   }
 

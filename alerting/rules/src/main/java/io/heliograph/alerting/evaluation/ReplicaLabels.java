@@ -3,6 +3,7 @@ package io.heliograph.alerting.evaluation;
 import io.heliograph.alerting.query.VectorSample;
 import io.heliograph.promql.series.Labels;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -136,7 +137,7 @@ final class ReplicaLabels {
         Comparator.comparingDouble(Match::distance)
             .thenComparing(Match::gone)
             .thenComparing(Match::appeared));
-    return matches;
+    return Collections.unmodifiableList(matches);
   }
 
   /** A series that has gained labels must have had them before, although they were not shown. */

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /** File name glob patterns, with the wildcards {@code *}, {@code ?} and {@code [a-z]}. */
@@ -50,7 +51,7 @@ public final class FilePattern {
       children.forEach(sorted::add);
       sorted.removeIf(FilePattern::belongsToVolume);
       sorted.sort(null);
-      return sorted;
+      return Collections.unmodifiableList(sorted);
     } catch (NoSuchFileException e) {
       return List.of();
     } catch (IOException e) {

@@ -5,6 +5,7 @@ import com.github.difflib.UnifiedDiffUtils;
 import io.heliograph.api.v1.CheckDocumentRequest;
 import io.heliograph.api.v1.DocumentInfo;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -45,7 +46,7 @@ record Change(
     List<String> rules = new ArrayList<>(RuleNames.of(id, storedText));
     definition.ifPresent(
         one -> RuleNames.of(id, id.kind().comparable(one.json())).forEach(rules::remove));
-    return rules;
+    return Collections.unmodifiableList(rules);
   }
 
   /** A line for the change, and one for each rule that it removes. */

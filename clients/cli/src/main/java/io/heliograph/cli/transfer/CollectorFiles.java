@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -61,7 +62,7 @@ final class CollectorFiles {
         files.addAll(files(entry));
       }
     }
-    return files;
+    return Collections.unmodifiableList(files);
   }
 
   private static Map<Signal, CollectorFiles> count(Path file, Consumer<String> bad)

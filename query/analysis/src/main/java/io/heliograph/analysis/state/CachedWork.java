@@ -15,6 +15,7 @@ import io.heliograph.tracestore.read.ReadOutcome;
 import io.heliograph.tracestore.red.Steps;
 import io.heliograph.wire.trace.SpanWork;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -79,7 +80,7 @@ final class CachedWork implements WorkSource {
       boolean isFixed = !steps.equals(timeline.recent) && at + steps.stepNanos() <= end;
       ids.add(SliceId.of(at, Math.min(end, at + (isFixed ? steps.stepNanos() : Timeline.SLICE))));
     }
-    return ids;
+    return Collections.unmodifiableList(ids);
   }
 
   @Override

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
@@ -95,7 +96,7 @@ final class ZipkinTracePaths {
         SearchTracesRequest.newBuilder().setFilter(filter).build(),
         TRACE_IDS_MAX,
         trace -> same.add(trace.getTraceId()));
-    return same;
+    return Collections.unmodifiableList(same);
   }
 
   /** Writes a trace as an array of its spans, or nothing if there is no such trace. */

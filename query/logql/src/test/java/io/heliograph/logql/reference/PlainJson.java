@@ -84,20 +84,21 @@ final class PlainJson {
     space();
     int start = at;
     char first = next();
-    if (first == '"') {
-      store.accept(string());
-    } else if (first == '{') {
-      Map<String, Object> inner = new LinkedHashMap<>();
-      store.accept(inner);
-      members(inner);
-      store.accept(new Written(inner, text.substring(start, at)));
-    } else if (first == '[') {
-      List<Object> array = new ArrayList<>();
-      store.accept(array);
-      elements(array);
-      store.accept(new Written(array, text.substring(start, at)));
-    } else {
-      store.accept(word(start));
+    switch (first) {
+      case '"' -> store.accept(string());
+      case '{' -> {
+        Map<String, Object> inner = new LinkedHashMap<>();
+        store.accept(inner);
+        members(inner);
+        store.accept(new Written(inner, text.substring(start, at)));
+      }
+      case '[' -> {
+        List<Object> array = new ArrayList<>();
+        store.accept(array);
+        elements(array);
+        store.accept(new Written(array, text.substring(start, at)));
+      }
+      default -> store.accept(word(start));
     }
   }
 

@@ -5,6 +5,7 @@ import static io.heliograph.query.cache.StepTimes.NANOS_PER_MILLI;
 import com.google.common.collect.Range;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -73,7 +74,7 @@ record WindowBuckets(long startUnixNanos, StepTimes ends, long endUnixNanos) {
         start += ends.intervalNanos()) {
       buckets.add(Range.closed(start, start + ends.intervalNanos() - 1));
     }
-    return buckets;
+    return Collections.unmodifiableList(buckets);
   }
 
   /** The end of the remainder before the buckets. */

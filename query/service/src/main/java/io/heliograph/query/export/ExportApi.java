@@ -40,6 +40,7 @@ import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.search.TimeRange;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -145,7 +146,7 @@ public final class ExportApi implements BindableService {
               .setEndUnixNano(bounds.get(i))
               .build());
     }
-    return slices;
+    return Collections.unmodifiableList(slices);
   }
 
   private void read(ReadExportRequest request, StreamObserver<ReadExportResponse> observer) {

@@ -22,6 +22,7 @@ import io.heliograph.storage.budget.Reservation;
 import io.heliograph.storage.budget.SearchBudget;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -168,7 +169,7 @@ final class GroupReader implements AutoCloseable {
               summary.sum(),
               summary.fallen()));
     }
-    return found;
+    return Collections.unmodifiableList(found);
   }
 
   @Override

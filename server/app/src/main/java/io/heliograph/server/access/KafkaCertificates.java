@@ -77,6 +77,6 @@ final class KafkaCertificates {
         }
       }
     }
-    return all;
+    return Collections.unmodifiableList(all);
   }
 }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Properties;
@@ -46,6 +47,6 @@ public final class PropertiesFile {
       values.put(TextFiles.strip(name), TextFiles.strip(properties.getProperty(name)));
     }
     values.remove("");
-    return values;
+    return Collections.unmodifiableMap(values);
   }
 }

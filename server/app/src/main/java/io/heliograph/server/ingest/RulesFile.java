@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -186,7 +187,7 @@ final class RulesFile {
     }
     List<T> elements = new ArrayList<>();
     nodes.forEach(item -> elements.add(element.apply(item)));
-    return elements;
+    return Collections.unmodifiableList(elements);
   }
 
   private <T> T oneOf(YamlValue node, String field, T[] values, Function<T, String> label) {

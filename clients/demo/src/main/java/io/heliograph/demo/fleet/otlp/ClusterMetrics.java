@@ -9,6 +9,7 @@ import io.heliograph.demo.fleet.Pod;
 import io.heliograph.wire.OtlpTag;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -77,7 +78,7 @@ final class ClusterMetrics {
       out.resource(() -> out.describeNode(node), () -> gauge("k8s.node.condition_ready", "", 1));
     }
     requests.add(out.finish());
-    return requests;
+    return Collections.unmodifiableList(requests);
   }
 
   private void writeDeployment(Deployment deployment, List<Pod> pods) {

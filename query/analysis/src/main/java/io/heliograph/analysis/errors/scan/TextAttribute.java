@@ -13,6 +13,7 @@ import io.heliograph.wire.AnyValueView;
 import io.heliograph.wire.ArrayView;
 import io.heliograph.wire.Slice;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -56,7 +57,7 @@ final class TextAttribute {
         elements.add(new String(text.array(), text.offset(), text.length(), UTF_8));
       }
     }
-    return elements;
+    return Collections.unmodifiableList(elements);
   }
 
   boolean isAbsent() {
