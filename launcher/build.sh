@@ -159,13 +159,12 @@ ui_sources() {
   [ $# -gt 0 ] || sed -n '/<opentelemetry-proto.version>/p' "$root/pom.xml"
 }
 
-node_advice="install Node 20.19 or newer with npm, such as from https://nodejs.org"
+node_advice="install Node 26 or newer with npm, such as from https://nodejs.org"
 
 # Whether node is new enough.
 has_node() {
   command -v npm >/dev/null 2>&1 && command -v node >/dev/null 2>&1 || return 1
-  node -e 'const [a, b] = process.versions.node.split(".").map(Number);
-    process.exit(a > 20 || (a === 20 && b >= 19) ? 0 : 1)'
+  node -e 'process.exit(parseInt(process.versions.node) >= 26 ? 0 : 1)'
 }
 
 has_ui() {
@@ -186,7 +185,7 @@ is_ui_installed() {
 
 # The UI's libraries, as package-lock.json has them.
 install_ui() {
-  has_node || fail "no Node 20.19 or newer with npm found: $node_advice"
+  has_node || fail "no Node 26 or newer with npm found: $node_advice"
   if ! is_ui_installed; then
     say "installing the UI's libraries"
     npm --prefix "$root/ui" ci --prefer-offline --no-audit --no-fund --loglevel=error >&2 ||

@@ -47,7 +47,7 @@ check_node() {
   if has_node; then
     check ok node "$(node --version) with npm $(npm --version)"
   else
-    check fail node "none of version 20.19 or newer with npm: $node_advice"
+    check fail node "none of version 26 or newer with npm: $node_advice"
   fi
 }
 

@@ -10,7 +10,7 @@ import {
   type GetQueryPlanResponse as QueryPlan,
   type SlowQuery,
 } from "./generated/readers/admin";
-export type { QueryPlan, SlowQuery };
+export type { SlowQuery };
 
 export type PlannedLanguage = "search" | "traceql" | "logql" | "promql";
 

@@ -16,7 +16,7 @@ import { readAttributeKey, type AttributeKey as KnownKey } from "./generated/rea
 import type { HttpClient } from "./http";
 import { readCount, readText } from "./wire";
 
-export type { KnownKey, Services };
+export type { KnownKey };
 
 export interface TraceSummary extends Omit<
   TraceSummaryMessage,

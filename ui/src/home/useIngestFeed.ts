@@ -72,7 +72,7 @@ export function useIngestFeed(paused: boolean): Feed {
       }
     }
     // Reconnect when the tenant changes, not for every new session object.
-    // oxlint-disable-next-line react-hooks/exhaustive-deps
+    // oxlint-disable-next-line react-hooks/exhaustive-deps, react/exhaustive-effect-dependencies
   }, [http.tenant, paused]);
   return feed;
 }

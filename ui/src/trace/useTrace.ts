@@ -70,13 +70,15 @@ export function useCalls(trace: LoadedTrace) {
  */
 export function useWaterfallView(trace: LoadedTrace, search: TraceSearch): WaterfallView {
   // From here on the view leads and the URL follows.
-  // oxlint-disable-next-line react-hooks/exhaustive-deps
+  // oxlint-disable-next-line react-hooks/exhaustive-deps, react/memo-dependencies
   const view = useMemo(() => new WaterfallView(trace, viewFromUrl(trace, search)), [trace]);
   const navigate = useNavigate();
   const router = useRouter();
-  const written = useMemo(() => ({ search: search as ViewSearch }), [view]); // oxlint-disable-line react-hooks/exhaustive-deps
+  // oxlint-disable-next-line react-hooks/exhaustive-deps, react/memo-dependencies
+  const written = useMemo(() => ({ search: search as ViewSearch }), [view]);
   useEffect(() => {
     if (viewKey(search) !== viewKey(written.search)) {
+      // oxlint-disable-next-line react/immutability -- a ref that is replaced with its view
       written.search = search;
       view.restore(viewFromUrl(trace, search));
     }
