@@ -52,8 +52,8 @@ func main() {
     }
 }
 END
-go get github.com/grafana/pyroscope-go@v1.5.0 github.com/grafana/otel-profiling-go@v0.7.0
-go get go.opentelemetry.io/otel/exporters/otlp/otlptrace/otlptracehttp@v1.47.0
+go get github.com/grafana/pyroscope-go@v1.5.1 github.com/grafana/otel-profiling-go@v0.7.0
+go get go.opentelemetry.io/otel/exporters/otlp/otlptrace/otlptracehttp@v1.48.0
 go build
 
 export OTEL_SERVICE_NAME=hello-go

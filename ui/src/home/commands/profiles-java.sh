@@ -1,6 +1,6 @@
 mkdir -p hello-java && cd hello-java
 copy() { mvn -q dependency:copy -Dartifact="$1" -DoutputDirectory=. -Dmdep.stripVersion; }
-copy io.opentelemetry.javaagent:opentelemetry-javaagent:2.20.1
+copy io.opentelemetry.javaagent:opentelemetry-javaagent:2.34.0
 copy io.pyroscope:agent:2.9.2
 copy io.pyroscope:otel:1.0.2
 cat > Hello.java <<'END'

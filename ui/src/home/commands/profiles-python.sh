@@ -1,6 +1,6 @@
 mkdir -p hello-python && cd hello-python
 python3 -m venv .venv
-.venv/bin/pip install pyroscope-io==1.4.0 pyroscope-otel==1.1.0 opentelemetry-exporter-otlp-proto-http
+.venv/bin/pip install pyroscope-io==2.0.1 pyroscope-otel==1.1.1 opentelemetry-exporter-otlp-proto-http
 cat > hello.py <<'END'
 import os
 import pyroscope
