@@ -62,24 +62,24 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
-    <armeria.version>1.36.0</armeria.version>
-    <aws-sdk.version>2.59.7</aws-sdk.version>
-    <errorprone.version>2.52.0</errorprone.version>
+    <armeria.version>1.43.1</armeria.version>
+    <aws-sdk.version>2.61.10</aws-sdk.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <google-java-format.version>2.0.0</google-java-format.version>
-    <grpc.version>1.85.1</grpc.version>
-    <jackson.version>2.23.0</jackson.version>
+    <grpc.version>1.86.0</grpc.version>
+    <jackson.version>2.23.1</jackson.version>
     <junit.version>6.1.3</junit.version>
-    <kafka.version>4.3.1</kafka.version>
-    <lucene.version>10.5.1</lucene.version>
-    <netty.version>4.2.18.Final</netty.version>
-    <netty-tcnative.version>2.0.84.Final</netty-tcnative.version>
-    <nullaway.version>0.14.3</nullaway.version>
-    <opentelemetry.version>1.68.0</opentelemetry.version>
-    <opentelemetry-instrumentation.version>2.31.1-alpha</opentelemetry-instrumentation.version>
+    <kafka.version>4.4.0</kafka.version>
+    <lucene.version>10.6.1</lucene.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <netty-tcnative.version>2.0.87.Final</netty-tcnative.version>
+    <nullaway.version>0.14.4</nullaway.version>
+    <opentelemetry.version>1.69.0</opentelemetry.version>
+    <opentelemetry-instrumentation.version>2.34.0-alpha</opentelemetry-instrumentation.version>
     <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
-    <protobuf.version>4.36.2</protobuf.version>
-    <protoc.version>4.35.1</protoc.version>
-    <protoc-gen-grpc.version>1.83.1</protoc-gen-grpc.version>
+    <protobuf.version>4.37.1</protobuf.version>
+    <protoc.version>4.37.1</protoc.version>
+    <protoc-gen-grpc.version>1.86.0</protoc-gen-grpc.version>
     <slf4j.version>2.0.20</slf4j.version>
     <!-- What every JVM of this project runs with, tests included. launcher/programs.sh explains Brotli. -->
     <jvm.options>--enable-native-access=ALL-UNNAMED -Dbrotli4j.library.path=none</jvm.options>
@@ -116,25 +116,25 @@
 
       <!-- Pins a dependency of Kafka's client, whose own version has CVE-2026-59949. -->
       <dependency><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId><version>1.17.1</version></dependency>
-      <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>1.6.6</version></dependency>
+      <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>1.6.10</version></dependency>
       <!-- Pins a dependency of Kafka's brokers. -->
       <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId><version>3.3.1</version></dependency>
-      <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>1.5.7-28</version></dependency>
-      <dependency><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>1.1.10.12</version></dependency>
+      <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>1.6.0-3</version></dependency>
+      <dependency><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>1.1.10.13</version></dependency>
       <dependency><groupId>com.google.cloud.tools</groupId><artifactId>jib-core</artifactId><version>0.28.1</version></dependency>
       <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId><version>33.8.0-jre</version></dependency>
-      <dependency><groupId>com.google.api.grpc</groupId><artifactId>proto-google-common-protos</artifactId><version>2.64.1</version></dependency>
-      <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>1.8</version></dependency>
+      <dependency><groupId>com.google.api.grpc</groupId><artifactId>proto-google-common-protos</artifactId><version>2.85.0</version></dependency>
+      <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>1.9</version></dependency>
       <dependency><groupId>io.github.java-diff-utils</groupId><artifactId>java-diff-utils</artifactId><version>4.18</version></dependency>
       <dependency><groupId>com.linecorp.armeria</groupId><artifactId>armeria</artifactId><version>${armeria.version}</version></dependency>
       <dependency><groupId>com.linecorp.armeria</groupId><artifactId>armeria-grpc</artifactId><version>${armeria.version}</version></dependency>
       <dependency><groupId>com.linecorp.armeria</groupId><artifactId>armeria-grpc-protocol</artifactId><version>${armeria.version}</version></dependency>
-      <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId><version>10.10</version></dependency>
-      <dependency><groupId>com.nimbusds</groupId><artifactId>oauth2-oidc-sdk</artifactId><version>11.39</version></dependency>
+      <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId><version>10.11.2</version></dependency>
+      <dependency><groupId>com.nimbusds</groupId><artifactId>oauth2-oidc-sdk</artifactId><version>11.39.1</version></dependency>
       <dependency><groupId>jakarta.mail</groupId><artifactId>jakarta.mail-api</artifactId><version>2.1.5</version></dependency>
       <dependency><groupId>org.eclipse.angus</groupId><artifactId>angus-mail</artifactId><version>2.0.5</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>4.7.7</version></dependency>
-      <dependency><groupId>io.modelcontextprotocol.sdk</groupId><artifactId>mcp</artifactId><version>2.2.0</version></dependency>
+      <dependency><groupId>io.modelcontextprotocol.sdk</groupId><artifactId>mcp</artifactId><version>2.2.1</version></dependency>
       <dependency><groupId>io.netty</groupId><artifactId>netty-tcnative-boringssl-static</artifactId><version>${netty-tcnative.version}</version></dependency>
       <dependency><groupId>io.opentelemetry.instrumentation</groupId><artifactId>opentelemetry-logback-appender-1.0</artifactId><version>${opentelemetry-instrumentation.version}</version></dependency>
       <dependency><groupId>io.opentelemetry.instrumentation</groupId><artifactId>opentelemetry-runtime-telemetry</artifactId><version>${opentelemetry-instrumentation.version}</version></dependency>
@@ -146,25 +146,25 @@
       <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-server-common</artifactId><version>${kafka.version}</version></dependency>
       <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId><version>${kafka.version}</version></dependency>
       <dependency><groupId>org.apache.lucene</groupId><artifactId>lucene-core</artifactId><version>${lucene.version}</version></dependency>
-      <dependency><groupId>org.bitbucket.b_c</groupId><artifactId>jose4j</artifactId><version>0.9.6</version></dependency>
+      <dependency><groupId>org.bitbucket.b_c</groupId><artifactId>jose4j</artifactId><version>0.9.7</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><version>1.87</version></dependency>
-      <dependency><groupId>org.cyclonedx</groupId><artifactId>cyclonedx-core-java</artifactId><version>12.2.0</version></dependency>
+      <dependency><groupId>org.cyclonedx</groupId><artifactId>cyclonedx-core-java</artifactId><version>13.5.0</version></dependency>
       <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><version>2.2.2</version></dependency>
       <dependency><groupId>com.cronutils</groupId><artifactId>cron-utils</artifactId><version>9.2.1</version></dependency>
       <dependency><groupId>org.dmfs</groupId><artifactId>lib-recur</artifactId><version>0.17.1</version></dependency>
       <dependency><groupId>org.dmfs</groupId><artifactId>rfc5545-datetime</artifactId><version>0.3</version></dependency>
       <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>1.0.1</version></dependency>
-      <dependency><groupId>org.roaringbitmap</groupId><artifactId>RoaringBitmap</artifactId><version>1.6.29</version></dependency>
+      <dependency><groupId>org.roaringbitmap</groupId><artifactId>RoaringBitmap</artifactId><version>2.0.0</version></dependency>
       <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId><version>3.2</version></dependency>
 
-      <dependency><groupId>com.adobe.testing</groupId><artifactId>s3mock</artifactId><version>5.0.0</version></dependency>
+      <dependency><groupId>com.adobe.testing</groupId><artifactId>s3mock</artifactId><version>5.2.0</version></dependency>
       <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer-junit</artifactId><version>0.30.0</version></dependency>
-      <dependency><groupId>com.github.siom79.japicmp</groupId><artifactId>japicmp</artifactId><version>0.27.0</version></dependency>
-      <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>1.5.0</version></dependency>
+      <dependency><groupId>com.github.siom79.japicmp</groupId><artifactId>japicmp</artifactId><version>1.1.0</version></dependency>
+      <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>1.5.1</version></dependency>
       <!-- Tests run it on Netty; its other server needs JUnit 4. -->
       <dependency><groupId>no.nav.security</groupId><artifactId>mock-oauth2-server</artifactId><version>6.0.2</version><exclusions><exclusion><groupId>junit</groupId><artifactId>junit</artifactId></exclusion></exclusions></dependency>
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>3.27.7</version></dependency>
-      <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><version>4.3.0</version></dependency>
+      <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><version>4.4.1</version></dependency>
       <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><version>1.37</version></dependency>
       <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-generator-annprocess</artifactId><version>1.37</version></dependency>
     </dependencies>
@@ -180,12 +180,12 @@
     <pluginManagement>
       <plugins>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-install-plugin</artifactId><version>3.1.4</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-deploy-plugin</artifactId><version>3.1.4</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-site-plugin</artifactId><version>3.21.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-install-plugin</artifactId><version>3.2.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-deploy-plugin</artifactId><version>3.2.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-site-plugin</artifactId><version>3.22.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-assembly-plugin</artifactId><version>3.8.0</version></plugin>
-        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.6.4</version></plugin>
+        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.8.1</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId><version>3.5.1</version>
@@ -204,7 +204,8 @@
             <showWarnings>true</showWarnings>
             <compilerArgs>
               <!-- Without "path", because the manifest of cron-utils names a jar that is not beside it. -->
-              <arg>-Xlint:all,-path,-processing,-serial,-classfile,-requires-automatic,-requires-transitive-automatic,-try</arg>
+              <!-- Without "fallthrough", because protoc's code falls through. Error Prone checks that in ours. -->
+              <arg>-Xlint:all,-fallthrough,-path,-processing,-serial,-classfile,-requires-automatic,-requires-transitive-automatic,-try</arg>
               <arg>-Werror</arg>
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
@@ -218,7 +219,7 @@
           </configuration>
         </plugin>
         <plugin>
-          <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.6.1</version>
+          <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.7.0</version>
           <configuration>
             <argLine>${jvm.options} ${test.jvm.options} @{coverage.agent}</argLine>
             <forkCount>${test.forks}</forkCount>
@@ -228,7 +229,7 @@
           </configuration>
         </plugin>
         <plugin>
-          <groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId><version>3.6.1</version>
+          <groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId><version>3.7.0</version>
           <configuration>
             <argLine>${jvm.options} ${test.jvm.options} @{coverage.agent}</argLine>
             <forkCount>${test.forks}</forkCount>
@@ -238,7 +239,7 @@
           <executions><execution><goals><goal>integration-test</goal><goal>verify</goal></goals></execution></executions>
         </plugin>
         <plugin>
-          <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>3.11.0</version>
+          <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>3.12.0</version>
           <configuration>
             <java>
               <includes><include>src/*/java/**/*.java</include></includes>
@@ -252,7 +253,7 @@
     </pluginManagement>
     <plugins>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-enforcer-plugin</artifactId><version>3.6.2</version>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-enforcer-plugin</artifactId><version>3.8.0</version>
         <executions>
           <execution>
             <id>jdk</id>
@@ -263,6 +264,10 @@
                   <version>[25,)</version>
                   <message>Maven must run on JDK 25 or newer: use ./heliograph, which finds one, or set JAVA_HOME</message>
                 </requireJavaVersion>
+                <requireMavenVersion>
+                  <version>[3.10,)</version>
+                  <message>Maven 3.10 or newer is needed: use ./mvnw, which downloads it</message>
+                </requireMavenVersion>
               </rules>
             </configuration>
           </execution>
@@ -279,7 +284,7 @@
             <phase>pre-integration-test</phase>
             <goals><goal>unpack</goal></goals>
             <configuration>
-              <artifactItems><artifactItem><groupId>io.zipkin</groupId><artifactId>zipkin-lens</artifactId><version>3.5.1</version></artifactItem></artifactItems>
+              <artifactItems><artifactItem><groupId>io.zipkin</groupId><artifactId>zipkin-lens</artifactId><version>3.6.1</version></artifactItem></artifactItems>
               <outputDirectory>${project.build.directory}</outputDirectory>
               <includes>zipkin-lens/**</includes>
             </configuration>

@@ -28,7 +28,7 @@
     <dependency><groupId>io.heliograph</groupId><artifactId>heliograph-testkit</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>com.linecorp.armeria</groupId><artifactId>armeria-grpc</artifactId><scope>test</scope></dependency>
     <!-- Zipkin's tests of stores. -->
-    <dependency><groupId>io.zipkin.zipkin2</groupId><artifactId>zipkin-tests</artifactId><version>3.5.0</version><scope>test</scope></dependency>
+    <dependency><groupId>io.zipkin.zipkin2</groupId><artifactId>zipkin-tests</artifactId><version>3.6.0</version><scope>test</scope></dependency>
     <!-- Jaeger's client. Its annotations and transport are others than ours. -->
     <dependency>
       <groupId>io.jaegertracing</groupId><artifactId>jaeger-proto</artifactId><version>0.7.0</version><scope>test</scope>

@@ -7,7 +7,7 @@
 
   <dependencies>
     <!-- The version that maven-compiler-plugin brings. -->
-    <dependency><groupId>org.codehaus.plexus</groupId><artifactId>plexus-compiler-javac</artifactId><version>2.17.0</version><scope>provided</scope></dependency>
+    <dependency><groupId>org.codehaus.plexus</groupId><artifactId>plexus-compiler-javac</artifactId><version>2.20.1</version><scope>provided</scope></dependency>
     <dependency><groupId>javax.inject</groupId><artifactId>javax.inject</artifactId><version>1</version><scope>provided</scope></dependency>
   </dependencies>
 

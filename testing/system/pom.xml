@@ -58,7 +58,7 @@
       <id>duckdb</id>
       <activation><property><name>maven.test.skip</name><value>!true</value></property></activation>
       <dependencies>
-        <dependency><groupId>org.duckdb</groupId><artifactId>duckdb_jdbc</artifactId><version>1.5.6.0</version><scope>test</scope></dependency>
+        <dependency><groupId>org.duckdb</groupId><artifactId>duckdb_jdbc</artifactId><version>2.0.1.0</version><scope>test</scope></dependency>
       </dependencies>
     </profile>
   </profiles>

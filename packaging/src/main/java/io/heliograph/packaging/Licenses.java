@@ -44,7 +44,7 @@ final class Licenses {
       return named(List.of(new Declared(text, "")));
     }
     LicenseChoice choice = new LicenseChoice();
-    choice.setExpression(new Expression(text));
+    choice.addExpression(new Expression(text));
     return choice;
   }
 
@@ -56,8 +56,9 @@ final class Licenses {
         text,
         key ->
             Optional.ofNullable(LicenseResolver.resolve(key, false))
-                .map(LicenseChoice::getLicenses)
+                .map(LicenseChoice::getItems)
                 .filter(licenses -> licenses.size() == 1)
-                .map(licenses -> licenses.getFirst().getId()));
+                .map(licenses -> licenses.getFirst().getLicense())
+                .map(License::getId));
   }
 }

@@ -11,6 +11,7 @@ import org.cyclonedx.Version;
 import org.cyclonedx.exception.ParseException;
 import org.cyclonedx.model.Component;
 import org.cyclonedx.model.License;
+import org.cyclonedx.model.LicenseItem;
 import org.cyclonedx.parsers.JsonParser;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,7 +68,8 @@ class BillsTest {
   void jar_has_its_checksum_and_the_licences_of_its_parent() throws IOException {
     Component component = JavaLibraries.component(library(), "1");
 
-    List<License> licenses = component.getLicenses().getLicenses();
+    List<License> licenses =
+        component.getLicenses().getItems().stream().map(LicenseItem::getLicense).toList();
     assertThat(licenses).extracting(License::getId).containsExactly("Apache-2.0", null);
     assertThat(licenses.getLast().getName()).isEqualTo("Our own terms");
     assertThat(component.getHashes().getFirst().getValue())

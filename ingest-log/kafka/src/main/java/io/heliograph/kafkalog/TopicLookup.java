@@ -21,8 +21,8 @@ import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.requests.MetadataRequest;
 import org.apache.kafka.common.requests.MetadataResponse;
-import org.apache.kafka.common.utils.LogContext;
 import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.common.utils.internals.LogContext;
 
 /**
  * Finds out whether a topic ID still exists.
@@ -68,6 +68,7 @@ final class TopicLookup {
         NetworkClient client =
             ClientUtils.createNetworkClient(
                 new AdminClientConfig(KafkaClients.adminProperties(config)),
+                config.brokers(),
                 "heliograph",
                 metrics,
                 "topic-lookup",
