@@ -4,9 +4,9 @@
 // usage: node checkout.js VERSION SECONDS_AGO [SUCCESSFUL_ORDERS]
 //     The exporter is configured with the OTEL_EXPORTER_OTLP_* variables, and the resource with OTEL_RESOURCE_ATTRIBUTES.
 
-import { SpanKind, SpanStatusCode, trace } from "@opentelemetry/api";
-import { logs, SeverityNumber } from "@opentelemetry/api-logs";
-import { NodeSDK, resources } from "@opentelemetry/sdk-node";
+import { logs, SeverityNumber, SpanKind, SpanStatusCode, trace } from "@opentelemetry/api";
+import { resourceFromAttributes } from "@opentelemetry/resources";
+import { NodeSDK } from "@opentelemetry/sdk-node";
 
 const [version, secondsAgo, successes = "0"] = process.argv.slice(2);
 const time = new Date(Date.now() - Number(secondsAgo) * 1000);
@@ -17,7 +17,7 @@ Object.assign(process.env, {
   OTEL_NODE_RESOURCE_DETECTORS: "env",
 });
 const sdk = new NodeSDK({
-  resource: resources.resourceFromAttributes({
+  resource: resourceFromAttributes({
     "service.name": "checkout",
     "service.version": version,
   }),

@@ -13,9 +13,9 @@ import { readFileSync } from "node:fs";
 import http from "node:http";
 import https from "node:https";
 import { text as textOf } from "node:stream/consumers";
-import { metrics, SpanKind, SpanStatusCode, trace } from "@opentelemetry/api";
-import { logs, SeverityNumber } from "@opentelemetry/api-logs";
-import { NodeSDK, resources } from "@opentelemetry/sdk-node";
+import { logs, metrics, SeverityNumber, SpanKind, SpanStatusCode, trace } from "@opentelemetry/api";
+import { resourceFromAttributes } from "@opentelemetry/resources";
+import { NodeSDK } from "@opentelemetry/sdk-node";
 import { sendBacklog, SPANS } from "./backlog.js";
 
 const SCOPE = "heliograph.clients.javascript";
@@ -34,7 +34,7 @@ async function send(resource, protocol, endpoint) {
     OTEL_METRICS_EXPORTER: "otlp",
     OTEL_NODE_RESOURCE_DETECTORS: "none",
   });
-  const sdk = new NodeSDK({ resource: resources.resourceFromAttributes(resource) });
+  const sdk = new NodeSDK({ resource: resourceFromAttributes(resource) });
   sdk.start();
   const tracer = trace.getTracer(SCOPE);
   const meter = metrics.getMeter(SCOPE);
