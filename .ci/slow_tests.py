@@ -85,7 +85,7 @@ def head(history: list[Commit]) -> str:
 def read_results(file: Path) -> dict[str, Result]:
     try:
         return {name: Result(**fields) for name, fields in json.loads(file.read_text()).items()}
-    except (OSError, ValueError, TypeError, AttributeError):
+    except OSError, ValueError, TypeError, AttributeError:
         return {}
 
 

@@ -79,5 +79,5 @@ jobs:
           tar -xOf "$archive" --wildcards '*/sbom.cdx.json' >"$RUNNER_TEMP/sbom.cdx.json"
       - name: Scan for known vulnerabilities
         run: |
-          go run github.com/google/osv-scanner/v2/cmd/osv-scanner@v2.2.2 scan source \
+          go run github.com/google/osv-scanner/v2/cmd/osv-scanner@v2.7.1 scan source \
             --lockfile "$RUNNER_TEMP/sbom.cdx.json" --lockfile ui/package-lock.json

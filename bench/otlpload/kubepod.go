@@ -84,7 +84,7 @@ func (k *kubeConfig) newPod(slot, born int) *kubePod {
 
 	add := func(to *kubeTarget, pairs []string, prefix, suffixes string, values func() curve) {
 		labels := k.seriesLabels(to, pairs)
-		for _, suffix := range strings.Fields(suffixes) {
+		for suffix := range strings.FieldsSeq(suffixes) {
 			to.series = append(to.series, kubeSeries{prefix + suffix, labels, values()})
 		}
 	}
@@ -135,7 +135,7 @@ func (k *kubeConfig) newPod(slot, born int) *kubePod {
 	states(s, "reason", "reason", "Evicted NodeAffinity NodeLost Shutdown UnexpectedAdmissionError")
 	states(s, "ready scheduled", "condition", "true false unknown")
 
-	for _, route := range strings.Fields("orders orders/{id} cart cart/items users/{id} search health") {
+	for route := range strings.FieldsSeq("orders orders/{id} cart cart/items users/{id} search health") {
 		r, count := []string{"method", "GET", "code", "200", "route", "/api/v1/" + route}, counter(50, 1)
 		slowness := 0.3 + 0.4*random.Float64()
 		for i, le := range strings.Fields("0.005 0.01 0.025 0.05 0.1 0.25 0.5 1.0 2.5 5.0 10.0 +Inf") {

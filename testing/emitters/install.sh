@@ -20,7 +20,7 @@ micromamba "$action" -q -y -p "$packages" -c conda-forge traefik=3.7.1 libopente
 ln -sf "$packages/bin/traefik" ../traefik
 
 # The SDK needs the newer C++ runtime of its own packages.
-"${CXX:-c++}" -std=c++20 -isystem "$packages/include" "$sources/server.cc" -o ../emitter-cpp \
+"${CXX:-c++}" -std=c++23 -isystem "$packages/include" "$sources/server.cc" -o ../emitter-cpp \
   -L "$packages/lib" "-Wl,-rpath,$packages/lib" -lopentelemetry_trace -lopentelemetry_logs \
   -lopentelemetry_exporter_otlp_http -lopentelemetry_exporter_otlp_http_log
 

@@ -32,8 +32,8 @@ else
 fi
 
 if command -v python3 >/dev/null && install_python_tools >&2; then
-  check "lint: ruff check" "$tools/bin/ruff" check --quiet --no-cache --line-length 100 "$@" .ci/*_test.py
-  check "lint: ruff format" "$tools/bin/ruff" format --quiet --no-cache --line-length 100 --diff "$@" .ci/*_test.py
+  check "lint: ruff check" "$tools/bin/ruff" check --quiet --no-cache --target-version py315 --line-length 100 "$@" .ci/*_test.py
+  check "lint: ruff format" "$tools/bin/ruff" format --quiet --no-cache --target-version py315 --line-length 100 --diff "$@" .ci/*_test.py
   check "lint: mypy" "$tools/bin/mypy" --strict --no-error-summary --cache-dir "$tools/cache" "$@"
 else
   echo "skipped: lint: no python3 with venv"

@@ -1,6 +1,6 @@
 module heliograph.io/testing/otelcol-k8s
 
-go 1.26.8
+go 1.27.0
 
 tool k8s.io/kube-state-metrics/v2
 

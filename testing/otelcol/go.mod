@@ -1,6 +1,6 @@
 module heliograph.io/testing/otelcol
 
-go 1.26.8
+go 1.27.0
 
 require (
 	github.com/open-telemetry/opentelemetry-collector-contrib/processor/resourcedetectionprocessor v0.160.0

@@ -120,8 +120,8 @@ lint_modules() {
 
 # Whether Python is new enough. If not, reports the tests $1 as skipped.
 has_python_for() {
-  python3 -c 'import sys; sys.exit(sys.version_info < (3, 10))' 2>/dev/null && return
-  echo "skipped: $1: no Python 3.10 or newer"
+  python3 -c 'import sys; sys.exit(sys.version_info < (3, 15))' 2>/dev/null && return
+  echo "skipped: $1: no Python 3.15 or newer"
   return 1
 }
 

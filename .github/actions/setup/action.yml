@@ -1,5 +1,5 @@
 name: Set up
-description: Installs Java, Node and Go, with their package caches.
+description: Installs Java, Node, Go and Python, with their package caches.
 
 runs:
   using: composite
@@ -11,10 +11,13 @@ runs:
         cache: maven
     - uses: actions/setup-node@v5
       with:
-        node-version: 22
+        node-version: 26
         cache: npm
         cache-dependency-path: ui/package-lock.json
+    - uses: actions/setup-python@v6
+      with:
+        python-version-file: .python-version
     - uses: actions/setup-go@v6
       with:
-        go-version: stable
+        go-version: "1.27"
         cache-dependency-path: "**/go.sum"
