@@ -1,7 +1,7 @@
 package io.heliograph.access.tls;
 
-import com.linecorp.armeria.common.TlsKeyPair;
 import com.linecorp.armeria.server.ServerBuilder;
+import com.linecorp.armeria.server.ServerTlsProvider;
 import io.grpc.netty.NettyServerBuilder;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
@@ -82,22 +82,16 @@ public final class IncomingTls implements AutoCloseable {
   /** Makes an HTTP server listen on the address with TLS, for HTTP/2 and HTTP/1.1. */
   public void listen(
       ServerBuilder builder, InetSocketAddress address, boolean requestsClientCertificate) {
-    ServerContexts.Use use = new ServerContexts.Use(false, requestsClientCertificate);
-    KeyAndChain first = contexts.current().identity;
-    // Armeria requires a key, and would choose a context by host name. We replace its SNI handler
-    // with our own TLS handler; if there were none to replace, the connection would be closed.
     builder
         .https(address)
-        .tls(TlsKeyPair.of(first.key(), first.chain()))
-        .childChannelPipelineCustomizer(pipeline ->
-            SniHandlers.replace(
-                pipeline, contexts.current().of(use).newHandler(pipeline.channel().alloc())));
+        .tlsProvider(
+            ServerTlsProvider.of(_ -> contexts.current().of(requestsClientCertificate).http()));
   }
 
   /** Enables TLS on a gRPC server. */
   public void protect(NettyServerBuilder builder, boolean requestsClientCertificate) {
-    ServerContexts.Use use = new ServerContexts.Use(true, requestsClientCertificate);
-    builder.sslContext(new CurrentContext(() -> contexts.current().of(use)));
+    builder.sslContext(
+        new CurrentContext(() -> contexts.current().of(requestsClientCertificate).grpc()));
   }
 
   @Override

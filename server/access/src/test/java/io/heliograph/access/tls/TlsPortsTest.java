@@ -138,7 +138,7 @@ final class TlsPortsTest {
         new ServerContexts(List.of(own.certificate().read(), own.key().read()));
 
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> contexts.of(new ServerContexts.Use(true, true)))
+        .isThrownBy(() -> contexts.of(true))
         .withMessageContaining("at least one CA certificate is required");
   }
 
