@@ -2,9 +2,11 @@ package io.heliograph.gateway.bridge;
 
 import com.linecorp.armeria.common.HttpHeaderNames;
 import com.linecorp.armeria.common.HttpResponse;
+import com.linecorp.armeria.common.MediaType;
 import com.linecorp.armeria.server.HttpService;
 import com.linecorp.armeria.server.encoding.EncodingService;
 import com.linecorp.armeria.unsafe.PooledObjects;
+import java.util.List;
 
 /**
  * Compresses HTTP responses. Use this instead of {@link EncodingService} itself.
@@ -16,11 +18,24 @@ import com.linecorp.armeria.unsafe.PooledObjects;
  */
 public final class ResponseCompression {
 
+  private static final List<MediaType> TEXT =
+      List.of(
+          MediaType.ANY_TEXT_TYPE,
+          MediaType.APPLICATION_XML_UTF_8,
+          MediaType.JAVASCRIPT_UTF_8,
+          MediaType.JSON_UTF_8);
+
   private ResponseCompression() {}
 
-  /** Compresses the common types of text, such as JSON and scripts. */
+  /**
+   * Compresses the common types of text, such as scripts. JSON without a charset is left out,
+   * because Prometheus's routes send it from the event loop of their connection.
+   */
   public static HttpService ofText(HttpService service) {
-    return copyingChunks(EncodingService.builder().build(service));
+    return copyingChunks(
+        EncodingService.builder()
+            .encodableContentTypes(type -> TEXT.stream().anyMatch(type::belongsTo))
+            .build(service));
   }
 
   /** Compresses all content types. */
