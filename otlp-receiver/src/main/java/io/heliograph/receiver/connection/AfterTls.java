@@ -4,8 +4,9 @@ import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
+import io.netty.handler.ssl.SslClientHelloHandler;
 import io.netty.handler.ssl.SslHandler;
-import java.util.Objects;
+import java.util.Optional;
 
 /**
  * Installs a handler where it sees the client's plaintext: after the TLS handler if there is one,
@@ -25,9 +26,16 @@ public final class AfterTls extends ChannelInboundHandlerAdapter {
   @Override
   public void channelRead(ChannelHandlerContext context, Object message) {
     ChannelPipeline pipeline = context.pipeline();
-    ChannelHandlerContext before =
-        Objects.requireNonNullElse(pipeline.context(SslHandler.class), context);
-    pipeline.addAfter(before.name(), null, handler).remove(this);
+    pipeline.addAfter(tlsHandler(pipeline).orElse(context).name(), null, handler).remove(this);
     context.fireChannelRead(message);
+  }
+
+  /**
+   * The place of the TLS handler; empty without TLS. Until Armeria has read the ClientHello,
+   * another handler holds that place.
+   */
+  public static Optional<ChannelHandlerContext> tlsHandler(ChannelPipeline pipeline) {
+    return Optional.ofNullable(pipeline.context(SslHandler.class))
+        .or(() -> Optional.ofNullable(pipeline.context(SslClientHelloHandler.class)));
   }
 }

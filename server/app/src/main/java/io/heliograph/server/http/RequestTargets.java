@@ -1,5 +1,6 @@
 package io.heliograph.server.http;
 
+import io.heliograph.receiver.connection.AfterTls;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
@@ -10,7 +11,6 @@ import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2FrameListener;
 import io.netty.handler.codec.http2.Http2FrameListenerDecorator;
 import io.netty.handler.codec.http2.Http2Headers;
-import io.netty.handler.ssl.SslHandler;
 import java.util.function.UnaryOperator;
 
 /**
@@ -33,8 +33,8 @@ final class RequestTargets extends ChannelInboundHandlerAdapter {
 
   /** Adds the handler to a pipeline that has its TLS handler and {@link DeclinedUpgrades}. */
   static void rewrite(ChannelPipeline pipeline, UnaryOperator<String> rewrite) {
-    ChannelHandlerContext tls = pipeline.context(SslHandler.class);
-    ChannelHandlerContext before = tls == null ? pipeline.context(DeclinedUpgrades.class) : tls;
+    ChannelHandlerContext before =
+        AfterTls.tlsHandler(pipeline).orElseGet(() -> pipeline.context(DeclinedUpgrades.class));
     pipeline.addAfter(before.name(), null, new RequestTargets(rewrite));
   }
 
