@@ -41,13 +41,14 @@ describe.skipIf(!hasChromium || !hasServer)("silences on a real server", () => {
     const headers = { "x-scope-orgid": tenant };
     const put = (document: string, json: object) =>
       request("PUT", `${api}/documents/${document}`, json, { ...headers, "if-none-match": "*" });
-    await put("alert-rule/feed", RULE);
+    // The SLO is first, so that its rules are loaded once the rule's alerts appear.
     await put("slo/orders", {
       title: "Orders",
       service: "orders",
       requests: {},
       targetPercent: 99,
     });
+    await put("alert-rule/feed", RULE);
     const incidents = async () =>
       (
         await request<{ incidents?: { silence?: string }[] }>(
