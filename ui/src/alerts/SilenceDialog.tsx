@@ -82,7 +82,7 @@ export default function SilenceDialog({
   return (
     <Dialog label="Create a silence" close={close} isWide>
       <form
-        className={form.form}
+        className={`${form.form} ${css.dialog}`}
         onSubmit={(event) => {
           event.preventDefault();
           save.mutate();
