@@ -333,6 +333,42 @@ describe.skipIf(!hasChromium)("the tools of the waterfall", () => {
     expect(end - start).toBeCloseTo(4_500, -1);
   });
 
+  test("a closed menu returns the focus to its button, unless another control has it", async () => {
+    await open();
+    const menu = page.getByRole("dialog", { name: "View" });
+    const openMenu = async () => {
+      await button("View").press("Enter");
+      await menu.locator(":focus").waitFor();
+    };
+    // The focus returns in a timer, which runs before this one.
+    const closeMenu = async () => {
+      await press("Escape");
+      await menu.waitFor({ state: "detached" });
+      await page.evaluate(() => new Promise((done) => setTimeout(done)));
+    };
+    const hasFocus = (name: string) =>
+      button(name).evaluate((one) => one === document.activeElement);
+
+    await openMenu();
+    await closeMenu();
+    expect(await hasFocus("View")).toBe(true);
+
+    await openMenu();
+    // Like input on a busy page, the observer runs before that timer.
+    await menu.evaluate((element) => {
+      const legend = document.querySelector<HTMLElement>("button[aria-label=Legend]")!;
+      const observer = new MutationObserver(() => {
+        if (!element.isConnected) {
+          observer.disconnect();
+          legend.focus();
+        }
+      });
+      observer.observe(document.body, { childList: true, subtree: true });
+    });
+    await closeMenu();
+    expect(await hasFocus("Legend")).toBe(true);
+  });
+
   test.each(["dark", "light"] as const)(
     "all tools pass axe in the %s theme",
     async (colorScheme) => {

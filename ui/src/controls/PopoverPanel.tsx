@@ -36,7 +36,8 @@ export function PopoverPanel(properties: PopoverPanelProps) {
         }}
         onCloseAutoFocus={(event) => {
           event.preventDefault();
-          if (!hasInteractedOutside.current) {
+          // Radix calls this in a timer. On a busy page, a key can move the focus before it runs.
+          if (!hasInteractedOutside.current && document.activeElement === document.body) {
             button.current?.focus();
           }
         }}
