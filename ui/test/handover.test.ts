@@ -80,6 +80,7 @@ describe.skipIf(!hasChromium || !hasServer)(
         await bob.getByRole("link", { name: /assigned to Bob/ }).click();
         await bob.getByLabel("Your name").fill("Bob");
         const comment = timeline(bob).locator("[data-kind=comment]");
+        await comment.waitFor();
         expect(await comment.locator("b, p").allInnerTexts()).toEqual(["Anna", COMMENT]);
         expect(await comment.locator("img, a, strong, button").count()).toBe(0);
         await button(bob, "Resolve").press("Enter");
