@@ -203,7 +203,11 @@ describe.skipIf(!hasChromium)("logs", () => {
     await expect.poll(() => query().textContent()).toBe('{service_name="ledger"} |~ "(?i)outbox"');
     await query().fill('{service_name="ledger"} |= "outbox"');
     await page.keyboard.press("Enter");
-    await rows().first().waitFor();
+    // The rows of the earlier query stay until the response arrives.
+    await rows()
+      .first()
+      .filter({ hasText: /outbox/ })
+      .waitFor();
     await page.getByLabel("Fields of the record").first().click();
     await page.getByText("order.id", { exact: true }).waitFor();
     expectRejection(/\|="/);
