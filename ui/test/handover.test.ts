@@ -186,9 +186,12 @@ describe.skipIf(!hasChromium || !hasServer)(
       await page.getByText("Matches 1 firing").waitFor();
       await page.keyboard.press("Escape");
 
-      for (const [symptom, confirmation] of [
-        [/^Detach gateway/, "Detach the service"],
-        [/^Detach Backlog/, "Detach the alert"],
+      // Not the title of the gateway's incident, which names ledger once the analysis has run.
+      const finding = button(page, /^gateway POST \/orders/);
+      const alert = page.getByRole("heading", { level: 1, name: /Backlog/ });
+      for (const [symptom, confirmation, entry, moved] of [
+        [/^Detach gateway/, "Detach the service", /^detached gateway/, finding],
+        [/^Detach Backlog/, "Detach the alert", /^detached an alert/, alert],
       ] as const) {
         await button(page, symptom).first().press("Enter");
         await inDialog(page, confirmation).waitFor();
@@ -197,12 +200,9 @@ describe.skipIf(!hasChromium || !hasServer)(
         await expect.poll(() => button(page, symptom).count()).toBe(0);
         await vi.waitUntil(async () => (await outage.incidents()).length === 2, WAIT);
 
-        await timeline(page)
-          .getByRole("link", { name: /^detached/ })
-          .last()
-          .click();
+        await timeline(page).getByRole("link", { name: entry }).click();
         await page.waitForURL((url) => !url.pathname.endsWith(id));
-        await page.getByRole("heading", { level: 1, name: /gateway|Backlog/ }).waitFor();
+        await moved.waitFor();
         await button(page, "Merge").press("Enter");
         await page.getByRole("radio", { name: /^ledger/ }).press("Space");
         await audit(page, "merge");
