@@ -147,6 +147,7 @@ cat >"$root/failed.xml" <<'END'
 <failure message="too slow" type="Error">
 <testcase name="d" classname="CTest">
 <error message="closed">
+ ❯ audit test/d.test.ts:26:3
 END
 printf '%s\n' '# reason' '' 'BTest:' >"$root/allowed"
 
@@ -158,8 +159,8 @@ prints "an unknown slow test is rejected" "status 1" summary . "$passing" --slow
 prints "a skip that is not allowed fails" "not ok unexpectedly skipped: ATest: a 5 passed, 1 failed, 2 skipped status 1" \
   summary '^not ok|passed' "$passing" --slow AIT --allowed-skips "$root/allowed"
 prints "failed tests are named" \
-  "not ok proto: CTest: c: too slow not ok proto: CTest: d: closed 1 passed, 2 failed, 0 skipped status 1" \
-  summary '^not ok|passed' "cp '$root/failed.xml' TEST-c.xml" --slow AIT
+  "not ok proto: CTest: c: too slow not ok proto: CTest: d: closed at test/d.test.ts:26:3 1 passed, 2 failed, 0 skipped status 1" \
+  summary '^not ok|^  at |passed' "cp '$root/failed.xml' TEST-c.xml" --slow AIT
 prints "a JVM that dies fails the run, with Maven's error and the crash file" \
   "Failed to execute goal crashed failed stage: java 0 passed, 1 failed, 0 skipped status 1" \
   summary 'unrelated|ailed|crashed' "echo unrelated; echo Failed to execute goal; echo crashed >1.dump" --slow AIT

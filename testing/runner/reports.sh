@@ -65,13 +65,15 @@ current_test='
   /<testcase / { test = value("classname") ": " value("name") }'
 
 # Lists every failed test at the end of the output: the lines of scripts in
-# the files given, and the cases of JUnit reports.
+# the files given, and the cases of JUnit reports. The message of a timeout in the UI's tests does not
+# say which wait failed, so their lines follow.
 repeat_failed_tests() {
   for report in "$@"; do
     module=${report#"$root"/}
     module=${module%/*/*}
     [ ! -e "$report" ] || awk "$current_test"'
       FILENAME !~ /\.xml$/ && /^not ok / { print }
+      /^ ❯ .*\.test\.tsx?:[0-9]/ { print "  at " $NF }
       /<(failure|error)[ >]/ { print "not ok " module ": " test ": " substr(value("message"), 1, 200) }' \
       "module=${module%/target}" "$report"
   done
