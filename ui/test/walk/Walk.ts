@@ -76,7 +76,8 @@ export class Walk {
     const own = controls.filter((one) => !one.isShared);
     const candidates = kind < 3 || own.length === 0 ? controls : own;
     if (kind === 3 && this.steps.length > 1 && !this.steps[0].endsWith(page.url())) {
-      return ["go back", () => page.evaluate(() => history.back())];
+      // If the steps only replaced the URL, the previous page is the blank one.
+      return ["go back", () => page.evaluate(() => navigation.canGoBack && history.back())];
     }
     if (kind === 4 || candidates.length === 0) {
       const key = KEYS[this.random("key", KEYS.length)];
@@ -130,16 +131,13 @@ export class Walk {
     }
   }
 
-  /** Takes a step and checks the result. Returns undefined after a problem, or outside the UI. */
+  /** Takes a step and checks the result. Returns undefined after a problem. */
   private async step(name: string, act: () => Promise<unknown>): Promise<PageState | undefined> {
     this.steps.push(`${++this.stepCount}: ${name}`);
     let state: PageState | undefined;
     let problems: readonly string[];
     try {
       await act();
-      if (this.page.url() === "about:blank") {
-        return undefined;
-      }
       await this.waitUntilLoaded();
       await this.page.clock.fastForward(DEBOUNCE_MILLIS);
       await this.waitUntilLoaded();
