@@ -173,6 +173,18 @@ describe.skipIf(!hasChromium)("incidents", () => {
     await page.waitForURL(/\/errors\/0+a1\?from=\d{4}-/);
   });
 
+  test("the links to the evidence omit the selected environment", async () => {
+    await page.goto(`${server.url}/incidents/ledger-1?env=staging`);
+    const target = (region: string, name: string | RegExp) =>
+      page.getByRole("region", { name: region }).getByRole("link", { name }).getAttribute("href");
+    expect(await target("Error groups", /PSQLException/)).not.toContain("env=");
+    expect(await target("Root cause", "Logs")).not.toContain("env=");
+    expect(await target("Log records", /^all$/)).not.toContain("env=");
+    expect(await header().getByRole("link", { name: "All incidents" }).getAttribute("href")).toBe(
+      "/incidents?env=staging",
+    );
+  });
+
   test("the root cause links to its evidence, and can be confirmed or corrected", async () => {
     await openIncident();
     const cause = page.getByRole("region", { name: "Root cause" });

@@ -139,8 +139,10 @@ function Shown({ incident, nowMillis, shared }: ShownProps) {
       range={around}
     />
   );
+  // The evidence ignores the selected environment, which may have none of it. So do its links.
+  const everywhere = { ...shared, env: undefined };
   // Links keep the incident's time range.
-  const then = { ...shared, from: formatIso(during.start), to: formatIso(during.end) };
+  const then = { ...everywhere, from: formatIso(during.start), to: formatIso(during.end) };
   const choose = (next: number) =>
     void navigate({ search: (before) => ({ ...before, finding: String(next) }), replace: true });
   const explain = (on: boolean) =>
@@ -201,7 +203,7 @@ function Shown({ incident, nowMillis, shared }: ShownProps) {
               detach={detach}
               shared={shared}
             />
-            {rootCause && <IncidentCause cause={rootCause} shared={shared} />}
+            {rootCause && <IncidentCause cause={rootCause} shared={everywhere} />}
             {services.length > 0 && (
               <IncidentErrorGroups result={errors} service={services[0]} shared={then} />
             )}
