@@ -67,7 +67,7 @@ describe.skipIf(!hasChromium)("flows", () => {
 
   test("facets write the query, Back takes it away again", async () => {
     await page.goto(`${server.url}/traces`);
-    await page.getByLabel("error").first().check();
+    await page.getByRole("checkbox", { name: /^error/ }).check();
     await expect.poll(() => query().inputValue()).toBe("status:error");
     await expect.poll(() => results().count()).toBeLessThan(30);
     await page.goBack();

@@ -100,7 +100,7 @@ describe.skipIf(!hasChromium)("jobs", () => {
       expect(new URL(page.url()).pathname, path).toBe(path);
     }
     await page.goto(`${server.url}/traces`);
-    await page.getByLabel("error").first().check();
+    await page.getByRole("checkbox", { name: /^error/ }).check();
     await page.keyboard.press("?");
     await page.getByRole("dialog", { name: "Help" }).waitFor();
   });
