@@ -1,5 +1,5 @@
 #!/bin/sh
-# Generates the query API's code for a language from proto/.
+# Generates the query API's code for a language from proto/. Other files in the directory stay.
 #
 # usage: clients/generate.sh python|go DIRECTORY
 #     python needs grpcio-tools in $PYTHON (python3), go needs protoc-gen-go and protoc-gen-go-grpc on the PATH
@@ -12,7 +12,6 @@ set -eu
 }
 root=$(dirname -- "$(dirname -- "$(readlink -f -- "$0")")")
 proto=$root/proto
-rm -rf "$2"
 mkdir -p "$2"
 
 # Maven fetches protoc and the files that ours import, OTLP's own among them.

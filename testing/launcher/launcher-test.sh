@@ -89,6 +89,13 @@ documented_scripts_are_executable() {
 }
 test_that "the scripts that the docs run are executable" documented_scripts_are_executable
 
+generating_a_client_keeps_other_files() {
+  mkdir -p "$work/notebooks" && echo kept >"$work/notebooks/orders.ipynb"
+  PROTO_IS_BUILT=yes PYTHON=true "$repository/clients/generate.sh" python "$work/notebooks" 2>/dev/null &&
+    grep -qx kept "$work/notebooks/orders.ipynb"
+}
+test_that "generating a client keeps the other files in its directory" generating_a_client_keeps_other_files
+
 guards_stop_the_demo_and_the_cluster() {
   for command in demo cluster; do
     for guard in HELIOGRAPH_AUTH_ENABLED HELIOGRAPH_TLS_CERTIFICATE_FILE; do
