@@ -1,6 +1,7 @@
 package io.heliograph.logindex;
 
 import io.heliograph.base.log.LogPosition;
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.consumer.RowDeletion;
 import io.heliograph.ingestlog.FrameKind;
@@ -12,7 +13,6 @@ import io.heliograph.logindex.result.ResultStatistics;
 import io.heliograph.logindex.search.PageMatcher;
 import io.heliograph.logindex.search.RecordsInOrder;
 import io.heliograph.storage.RetentionGuard;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.deletion.DeletedRows;
 import io.heliograph.storage.engine.lane.LaneThreads;

@@ -1,5 +1,6 @@
 package io.heliograph.logindex;
 
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.base.warning.Warning;
 import io.heliograph.ingestlog.IngestFrame;
@@ -8,7 +9,6 @@ import io.heliograph.ingestlog.LogConsumerContractTest;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.logindex.result.LogBatch;
 import io.heliograph.logindex.result.LogSearchResult;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.stripe.PageStoreEnvironment;
 import io.heliograph.storage.filter.Filter;

@@ -2,13 +2,13 @@ package io.heliograph.metricstore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.metricstore.read.SelectedSeries;
 import io.heliograph.metricstore.read.SeriesScan;
 import io.heliograph.metricstore.series.NumberBuffer;
 import io.heliograph.metricstore.series.TimeWindows;
 import io.heliograph.storage.Retention;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;

@@ -3,11 +3,11 @@ package io.heliograph.metricstore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.metricstore.read.ReadMetricNames;
 import io.heliograph.metricstore.read.SeriesScan;
 import io.heliograph.metricstore.read.UsageSink;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;

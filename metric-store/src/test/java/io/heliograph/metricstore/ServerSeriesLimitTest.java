@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.heliograph.base.file.CapacityExceededException;
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.Signal;
@@ -13,7 +14,6 @@ import io.heliograph.metricstore.manifest.SeriesBudget;
 import io.heliograph.metricstore.manifest.SeriesCapacity;
 import io.heliograph.storage.Retention;
 import io.heliograph.storage.UnitSize;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;

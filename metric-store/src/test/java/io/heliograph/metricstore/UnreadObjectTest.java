@@ -5,6 +5,7 @@ import static io.heliograph.metricstore.StoreHarness.budget;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.base.warning.Warning;
 import io.heliograph.base.warning.WarningKind;
@@ -16,7 +17,6 @@ import io.heliograph.metricstore.series.Series;
 import io.heliograph.metricstore.series.SeriesPoints;
 import io.heliograph.metricstore.write.DeletedSeries;
 import io.heliograph.storage.attribute.Level;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;

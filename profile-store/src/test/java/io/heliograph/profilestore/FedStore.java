@@ -3,6 +3,7 @@ package io.heliograph.profilestore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.base.log.LogPosition;
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.consumer.RowDeletion;
 import io.heliograph.ingestlog.FrameKind;
@@ -16,7 +17,6 @@ import io.heliograph.profilestore.request.ProfileType;
 import io.heliograph.profilestore.request.RequestEncoder;
 import io.heliograph.profilestore.request.Sample;
 import io.heliograph.storage.aggregate.Accumulator;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.stripe.PageStoreEnvironment;
 import io.heliograph.storage.filter.Filter;

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.ingestlog.FrameKind;
@@ -15,7 +16,6 @@ import io.heliograph.profilestore.request.Profile;
 import io.heliograph.profilestore.request.ProfileType;
 import io.heliograph.profilestore.request.Sample;
 import io.heliograph.profilestore.request.Stack;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;

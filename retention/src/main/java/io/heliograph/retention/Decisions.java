@@ -1,6 +1,7 @@
 package io.heliograph.retention;
 
 import io.heliograph.api.v1.KeptTrace;
+import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.metricstore.SeriesThinningStatus;
 import io.heliograph.metricstore.deletion.SeriesThinning;
@@ -11,7 +12,6 @@ import io.heliograph.query.shard.Shards;
 import io.heliograph.retention.Policy.Stage;
 import io.heliograph.retention.RetentionPlanner.Decision;
 import io.heliograph.retention.Schedule.Run;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.storage.thinning.Selection;
@@ -87,7 +87,7 @@ final class Decisions {
   static SearchBudget budget(BooleanSupplier isLeader) {
     return new SearchBudget(
         LIMITS,
-        new MemoryBudget(LIMITS.memoryBytes()),
+        ProcessBudget.MEMORY.part(LIMITS.memoryBytes()),
         System::nanoTime,
         () -> !isLeader.getAsBoolean(),
         Runnable::run);

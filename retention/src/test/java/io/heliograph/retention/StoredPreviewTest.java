@@ -6,13 +6,13 @@ import static io.heliograph.retention.RuleSignal.TRACES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.query.ShardedFixture;
 import io.heliograph.query.Telemetry;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.Shards;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.span.TraceId;

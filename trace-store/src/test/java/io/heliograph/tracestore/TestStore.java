@@ -2,6 +2,7 @@ package io.heliograph.tracestore;
 
 import com.google.protobuf.ByteString;
 import io.heliograph.base.log.LogPosition;
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.process.Workers;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.consumer.RowDeletion;
@@ -10,7 +11,6 @@ import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.Lanes;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.storage.Retention;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.deletion.DeletedRows;
 import io.heliograph.storage.engine.stripe.PageStoreConfig;

@@ -1,12 +1,12 @@
 package io.heliograph.tracestore;
 
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.base.warning.Warning;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.LogConsumer;
 import io.heliograph.ingestlog.LogConsumerContractTest;
 import io.heliograph.ingestlog.Signal;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.stripe.PageStoreEnvironment;
 import io.heliograph.storage.filter.Filter;

@@ -18,6 +18,9 @@ public record ProcessBudget(long heapBytes, int processors) {
       new ProcessBudget(
           Runtime.getRuntime().maxMemory(), Runtime.getRuntime().availableProcessors());
 
+  /** The memory from which all work and all state of this process reserves. */
+  public static final MemoryBudget MEMORY = MemoryBudget.shared(OF_THIS_PROCESS.memoryBytes());
+
   /** Covers one thread in each pool: a request, two queries, and half a lane's page builders. */
   private static final long HEAP_BYTES_PER_THREAD = 120L << 20;
 
@@ -41,6 +44,14 @@ public record ProcessBudget(long heapBytes, int processors) {
 
   private static final long HEAP_BYTES_PER_OPEN_PARTITION = 15 << 10;
   private static final int MAPPINGS_PER_OPEN_PARTITION = 6;
+
+  /**
+   * The size of {@link #MEMORY}. The rest of the heap is for the garbage collector, and for objects
+   * that do not grow with the input. Caches use whatever is free, and the collector takes it back.
+   */
+  public long memoryBytes() {
+    return heapBytes / 4 * 3;
+  }
 
   /**
    * The number of concurrent queries. Two per thread use all CPU. But on two cores, three slow

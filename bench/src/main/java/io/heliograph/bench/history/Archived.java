@@ -3,6 +3,7 @@ package io.heliograph.bench.history;
 import static com.google.common.base.Preconditions.checkState;
 
 import io.heliograph.base.log.LogPosition;
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.bench.data.DataSet;
 import io.heliograph.bench.data.Requests;
@@ -16,7 +17,6 @@ import io.heliograph.objectstore.ObjectStore;
 import io.heliograph.objectstore.RequestCounts;
 import io.heliograph.objectstore.cache.BlockCache;
 import io.heliograph.storage.Retention;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.directory.PartitionFormat;
 import io.heliograph.storage.engine.stripe.PageStoreConfig;

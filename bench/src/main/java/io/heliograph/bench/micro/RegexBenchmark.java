@@ -1,10 +1,10 @@
 package io.heliograph.bench.micro;
 
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.bench.data.Signal;
 import io.heliograph.bench.data.TelemetryGenerator;
 import io.heliograph.storage.attribute.ValueRows;
 import io.heliograph.storage.attribute.Values;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.ColumnResolver;
 import io.heliograph.storage.filter.Field;

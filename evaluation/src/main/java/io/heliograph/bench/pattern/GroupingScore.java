@@ -3,6 +3,7 @@ package io.heliograph.bench.pattern;
 import static com.google.common.base.Preconditions.checkState;
 
 import io.heliograph.base.log.LogPosition;
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.base.time.UnixNanos;
 import io.heliograph.ingestlog.IngestFrame;
@@ -14,7 +15,6 @@ import io.heliograph.logindex.pattern.MessagePattern;
 import io.heliograph.logindex.search.RecordPredicate;
 import io.heliograph.logindex.search.Sampling;
 import io.heliograph.logindex.search.TimeBuckets;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.stripe.PageStoreEnvironment;
 import io.heliograph.storage.filter.Filter;

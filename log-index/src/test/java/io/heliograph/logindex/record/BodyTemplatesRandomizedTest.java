@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.heliograph.base.file.ReadableFile;
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.logindex.LogFields;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.filter.PageFilter;

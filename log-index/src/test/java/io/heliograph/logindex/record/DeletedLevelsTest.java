@@ -2,10 +2,10 @@ package io.heliograph.logindex.record;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.logindex.search.RecordDeletion;
 import io.heliograph.logindex.searchbox.SearchBox;
 import io.heliograph.logindex.searchbox.SearchBoxException;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.TextRules;
 import io.heliograph.storage.page.PageBuilder;

@@ -1,13 +1,13 @@
 package io.heliograph.metricstore.write;
 
 import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.metricstore.block.BlockReader;
 import io.heliograph.metricstore.deletion.DeletedPoints;
 import io.heliograph.metricstore.deletion.PointDeletion;
 import io.heliograph.metricstore.read.DistinctSeries;
 import io.heliograph.metricstore.state.BlockSeries;
 import io.heliograph.metricstore.state.Tenant;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.remote.RemoteReadException;
 import java.util.ArrayDeque;

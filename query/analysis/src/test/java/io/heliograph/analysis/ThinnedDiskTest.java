@@ -2,11 +2,11 @@ package io.heliograph.analysis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.ingestlog.RetentionExtension;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.query.QueryFixture;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.testkit.Rounds;

@@ -3,6 +3,8 @@ package io.heliograph.query;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Streams;
+import io.heliograph.base.process.MemoryBudget;
+import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.query.admin.AdminApi;
 import io.heliograph.query.admin.DeletionBackups;
 import io.heliograph.query.admin.DeletionRequests;
@@ -34,7 +36,6 @@ import io.heliograph.query.shard.ShardWatermark;
 import io.heliograph.query.shard.Shards;
 import io.heliograph.query.trace.TraceApi;
 import io.heliograph.query.usage.QuotaReads;
-import io.heliograph.storage.budget.MemoryBudget;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -75,7 +76,7 @@ public final class ShardQueries implements AutoCloseable {
       LongSupplier nanoTime) {
     InstantSource clock = server.clock;
     QueryThreads threads = QueryThreads.open();
-    MemoryBudget memory = new MemoryBudget(config.maxMemoryBytes());
+    MemoryBudget memory = ProcessBudget.MEMORY.part(config.maxMemoryBytes());
     Budgets budgets = new Budgets(config.limits(), memory, nanoTime, threads::part);
     this.shards = shards;
     this.backgroundBudgets =

@@ -5,6 +5,7 @@ import static io.heliograph.query.Telemetry.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.promql.engine.QueryEvaluation;
@@ -19,7 +20,6 @@ import io.heliograph.query.call.Call;
 import io.heliograph.query.promql.ShardedSeries;
 import io.heliograph.query.series.Metrics;
 import io.heliograph.query.shard.Shards;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.testkit.Rounds;
 import io.opentelemetry.proto.common.v1.KeyValue;

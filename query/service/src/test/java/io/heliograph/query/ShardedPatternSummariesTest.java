@@ -3,6 +3,7 @@ package io.heliograph.query;
 import static io.heliograph.query.QueryFixture.TENANT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.logindex.pattern.LogPatterns;
@@ -12,7 +13,6 @@ import io.heliograph.logindex.search.Sampling;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.records.Logs;
 import io.heliograph.query.records.PatternSearch;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;

@@ -26,6 +26,7 @@ import io.heliograph.analysis.state.WorkHistories;
 import io.heliograph.analysis.state.WorkStates;
 import io.heliograph.base.limit.LimitSource;
 import io.heliograph.base.log.LogEnds;
+import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.cluster.Lease;
 import io.heliograph.incidents.cause.IncidentCauses;
@@ -54,7 +55,6 @@ import io.heliograph.server.storage.DataDirectory;
 import io.heliograph.server.storage.HeapShares;
 import io.heliograph.server.storage.Storage;
 import io.heliograph.server.telemetry.Published;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.opentelemetry.api.metrics.Meter;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -187,7 +187,7 @@ record Alerting(
         new LeaderChecks.Leader(
             dependencies::leadsWithAllStores,
             config.limits(),
-            new MemoryBudget(HeapShares.ofThisProcess().checkBytes(settings)),
+            ProcessBudget.MEMORY.part(HeapShares.ofThisProcess().checkBytes(settings)),
             health,
             clock);
     ErrorAlerts errors =

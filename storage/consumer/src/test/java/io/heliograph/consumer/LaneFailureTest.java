@@ -3,6 +3,7 @@ package io.heliograph.consumer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.base.log.LogPosition;
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.ingestlog.Checkpoints;
 import io.heliograph.ingestlog.DeadLetterStore;
 import io.heliograph.ingestlog.FrameDelivery;
@@ -13,7 +14,6 @@ import io.heliograph.ingestlog.file.FileIngestLog;
 import io.heliograph.ingestlog.file.FileIngestLogConfig;
 import io.heliograph.ingestlog.file.PayloadCompression;
 import io.heliograph.storage.Retention;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.engine.LanePart;
 import io.heliograph.storage.engine.lane.LaneThreads;
 import io.heliograph.storage.engine.stripe.PageStoreConfig;

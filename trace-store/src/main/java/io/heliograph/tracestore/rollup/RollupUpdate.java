@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.common.util.concurrent.AtomicLongMap;
 import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.process.Workers;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.lane.Lane;
 import io.heliograph.storage.index.PageAddress;

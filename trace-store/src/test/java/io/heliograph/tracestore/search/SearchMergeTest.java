@@ -3,7 +3,7 @@ package io.heliograph.tracestore.search;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.base.log.LogEnds;
-import io.heliograph.storage.budget.MemoryBudget;
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;

@@ -20,7 +20,6 @@ import io.heliograph.query.call.CallShards;
 import io.heliograph.query.call.ReadWatermark;
 import io.heliograph.query.document.Notes;
 import io.heliograph.query.shard.ShardWatermark;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import java.time.Duration;
 import java.util.Map;
@@ -109,7 +108,7 @@ public final class StoredCauses implements IncidentCauses.Analysis {
     // Notes get the current names of their services from the scope.
     TenantScope scope = new TenantScope(tenant, ServiceScope.ALL.knowing(() -> names(tenant)));
     try (SearchBudget budget =
-        new SearchBudget(LIMITS, new MemoryBudget(MEMORY_BYTES), System::nanoTime)) {
+        new SearchBudget(LIMITS, ProcessBudget.MEMORY.part(MEMORY_BYTES), System::nanoTime)) {
       RootCause cause =
           new RootCauses(stores.shards(), new Notes(stores.documents()))
               .explain(new Call(scope, budget, false, shards), request, expected);

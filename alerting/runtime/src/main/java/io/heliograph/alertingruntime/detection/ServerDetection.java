@@ -18,6 +18,7 @@ import io.heliograph.base.file.DurableFiles;
 import io.heliograph.base.limit.LimitSource;
 import io.heliograph.base.limit.LimitUse;
 import io.heliograph.base.process.CpuPriority;
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.detection.ServiceHealth;
 import io.heliograph.detection.detector.Detector;
@@ -28,7 +29,6 @@ import io.heliograph.incidents.store.Incidents;
 import io.heliograph.incidents.tracking.Trackers;
 import io.heliograph.query.document.DocumentChanges;
 import io.heliograph.query.series.Metrics;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.opentelemetry.api.metrics.Meter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -63,7 +63,7 @@ public final class ServerDetection implements LimitSource, AutoCloseable {
   private final ThresholdLearning learning;
   private final Retraining retraining;
   private final MemoryBudget memory =
-      new MemoryBudget(ProcessBudget.OF_THIS_PROCESS.detectionReadBytes());
+      ProcessBudget.MEMORY.part(ProcessBudget.OF_THIS_PROCESS.detectionReadBytes());
   private final BaselineShares shares =
       new BaselineShares(ProcessBudget.OF_THIS_PROCESS.baselineBytes());
   private final Map<String, TenantDetection> tenants = new ConcurrentSkipListMap<>();

@@ -31,6 +31,7 @@ import io.heliograph.analysis.clock.ClockOffsets;
 import io.heliograph.api.v1.ServerProblem;
 import io.heliograph.base.file.FileErrors;
 import io.heliograph.base.limit.LimitSource;
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.base.tenant.ServiceScope;
@@ -44,7 +45,6 @@ import io.heliograph.query.alert.AlertTester;
 import io.heliograph.query.call.Budgets;
 import io.heliograph.query.team.Teams;
 import io.heliograph.receiver.ingest.Tenants;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.opentelemetry.api.metrics.Meter;
 import java.time.InstantSource;
@@ -255,7 +255,7 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
   }
 
   private static Budgets budgets(SearchBudget.Limits limits) {
-    MemoryBudget memory = new MemoryBudget(limits.memoryBytes());
+    MemoryBudget memory = ProcessBudget.MEMORY.part(limits.memoryBytes());
     return new Budgets(limits, memory, System::nanoTime, SearchBudget.THREAD_EACH);
   }
 

@@ -2,12 +2,12 @@ package io.heliograph.alertingruntime.detection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.detection.Operation;
 import io.heliograph.detection.Step;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.detection.ExpectationQuery;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.opentelemetry.proto.trace.v1.Span.SpanKind;
 import java.nio.file.Path;

@@ -9,12 +9,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.analysis.AnalysisFixture;
 import io.heliograph.analysis.dependency.CallSpans.Draft;
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.query.QueryFixture;
 import io.heliograph.query.Telemetry;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.TraceStore;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.profilestore.query.MergedStacks;
 import io.heliograph.profilestore.query.StackTree;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.testkit.Rounds;
 import io.heliograph.testkit.Seeds;

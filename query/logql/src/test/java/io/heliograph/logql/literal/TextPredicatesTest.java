@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.heliograph.base.file.CapacityExceededException;
-import io.heliograph.storage.budget.MemoryBudget;
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import java.util.ArrayList;
 import java.util.List;

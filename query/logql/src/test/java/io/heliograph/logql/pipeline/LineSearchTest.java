@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.logql.syntax.LogQuery;
 import io.heliograph.logql.syntax.Parser;
 import io.heliograph.logql.syntax.Printer;
 import io.heliograph.promql.series.Labels;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
 import java.time.Duration;

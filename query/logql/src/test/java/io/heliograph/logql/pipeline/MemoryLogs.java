@@ -2,10 +2,10 @@ package io.heliograph.logql.pipeline;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.logql.page.LineAccumulator;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.promql.series.SeriesText;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import java.time.Instant;
 import java.time.InstantSource;

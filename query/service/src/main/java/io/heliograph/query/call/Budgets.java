@@ -1,7 +1,7 @@
 package io.heliograph.query.call;
 
 import com.google.common.collect.Comparators;
-import io.heliograph.storage.budget.MemoryBudget;
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import java.time.Duration;
 import java.util.concurrent.Executor;

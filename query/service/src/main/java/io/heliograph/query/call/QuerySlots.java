@@ -1,7 +1,7 @@
 package io.heliograph.query.call;
 
 import io.grpc.Status;
-import io.heliograph.storage.budget.MemoryBudget;
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.syntax.GoDuration;
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -2,6 +2,8 @@ package io.heliograph.query.series;
 
 import io.grpc.StatusRuntimeException;
 import io.heliograph.base.file.CapacityExceededException;
+import io.heliograph.base.process.MemoryBudget;
+import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.base.shard.ShardMap;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.metricstore.MetricStore;
@@ -9,7 +11,6 @@ import io.heliograph.metricstore.span.SpanSteps;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.Shards;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
 import java.time.Duration;
@@ -79,7 +80,7 @@ public final class SpanStepEnds {
     if (shards.isSingle()) {
       return shards.local().metrics().spanTenants();
     }
-    MemoryBudget memory = new MemoryBudget(LIMITS.memoryBytes());
+    MemoryBudget memory = ProcessBudget.MEMORY.part(LIMITS.memoryBytes());
     try (SearchBudget budget = new SearchBudget(LIMITS, memory, System::nanoTime)) {
       ends =
           earliestEnds(

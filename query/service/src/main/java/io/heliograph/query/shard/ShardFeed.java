@@ -2,13 +2,13 @@ package io.heliograph.query.shard;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.base.warning.Warning;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.CallShards;
 import io.heliograph.query.shard.transport.ShardClient.Delivery;
 import io.heliograph.query.shard.transport.ShardUnavailableException;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import java.time.Duration;
 import java.util.HashMap;

@@ -2,10 +2,10 @@ package io.heliograph.query.shard;
 
 import io.grpc.StatusRuntimeException;
 import io.heliograph.base.log.LogEnds;
+import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.CallShards;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import java.time.Duration;
 import java.util.List;
@@ -81,7 +81,7 @@ public final class ShardWatermark {
     }
     CallShards strong = new CallShards(CallShards.Policy.STRONG.reading(signal));
     try (SearchBudget budget =
-        new SearchBudget(LIMITS, new MemoryBudget(LIMITS.memoryBytes()), System::nanoTime)) {
+        new SearchBudget(LIMITS, ProcessBudget.MEMORY.part(LIMITS.memoryBytes()), System::nanoTime)) {
       var _ =
           shards.on(
               new Call(TenantScope.all(""), budget, false, strong), others, CATCH_UP, _ -> true);

@@ -1,6 +1,7 @@
 package io.heliograph.query.shard;
 
 import io.heliograph.base.log.LogEnds;
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.shard.ShardMap;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.logindex.LogIndex;
@@ -15,7 +16,6 @@ import io.heliograph.query.shard.transport.ShardClient.Delivery;
 import io.heliograph.query.shard.transport.ShardConnection;
 import io.heliograph.query.shard.transport.ShardDirectory;
 import io.heliograph.query.shard.transport.ShardTraffic;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.change.ChangeTracker;
 import io.heliograph.tracestore.TraceStore;
 import java.util.ArrayList;

@@ -6,6 +6,7 @@ import static io.heliograph.api.v1.Accuracy.ACCURACY_UNSPECIFIED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.api.v1.Accuracy;
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.base.warning.Warning;
 import io.heliograph.ingestlog.Signal;
@@ -13,7 +14,6 @@ import io.heliograph.query.QueryFixture;
 import io.heliograph.query.Telemetry;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.CallShards;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
 import io.heliograph.storage.budget.Truncation;

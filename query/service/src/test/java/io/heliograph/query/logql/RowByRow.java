@@ -2,6 +2,7 @@ package io.heliograph.query.logql;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.logql.pipeline.LogLine;
 import io.heliograph.logql.pipeline.LogqlEntry;
 import io.heliograph.logql.pipeline.Pipeline;
@@ -13,7 +14,6 @@ import io.heliograph.logql.syntax.RangeAggregation;
 import io.heliograph.logql.syntax.Stage;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.promql.syntax.Grouping;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import java.time.InstantSource;
 import java.util.ArrayList;

@@ -2,6 +2,7 @@ package io.heliograph.query.promql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.metricstore.index.SeriesSelector;
 import io.heliograph.metricstore.read.Selection;
@@ -21,7 +22,6 @@ import io.heliograph.promql.syntax.LabelMatcher;
 import io.heliograph.promql.syntax.Parser;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.series.OneStore;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.testkit.Rounds;

@@ -7,11 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.api.v1.ListLabelValuesRequest;
 import io.heliograph.api.v1.TimeRange;
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.series.OneStore;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;

@@ -1,6 +1,7 @@
 package io.heliograph.query.promql;
 
 import io.heliograph.base.log.LogPosition;
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.Signal;
@@ -17,7 +18,6 @@ import io.heliograph.promql.syntax.Parser;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.series.OneStore;
 import io.heliograph.storage.RetentionGuard;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.remote.RemoteObjects;
 import io.heliograph.testkit.VirtualClock;

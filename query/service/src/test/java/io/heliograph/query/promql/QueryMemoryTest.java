@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.heliograph.base.file.CapacityExceededException;
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.metricstore.index.SeriesSelector;
 import io.heliograph.metricstore.read.SeriesScan;
@@ -16,7 +17,6 @@ import io.heliograph.promql.series.SampleRange;
 import io.heliograph.promql.syntax.Parser;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.series.OneStore;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
 import io.opentelemetry.proto.metrics.v1.NumberDataPoint;

@@ -6,6 +6,7 @@ import static io.heliograph.query.promql.MetricQueries.nanos;
 import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.ingestlog.TimeFrames;
@@ -18,7 +19,6 @@ import io.heliograph.promql.syntax.Parser;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.series.Metrics;
 import io.heliograph.query.series.OneStore;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.testkit.Rounds;

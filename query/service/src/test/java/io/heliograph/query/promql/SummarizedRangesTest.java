@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.heliograph.base.log.LogPosition;
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.Signal;
@@ -19,7 +20,6 @@ import io.heliograph.promql.series.SeriesSource;
 import io.heliograph.promql.syntax.Parser;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.series.OneStore;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.testkit.VirtualClock;
 import io.heliograph.testkit.fs.FaultFileSystem;

@@ -3,6 +3,7 @@ package io.heliograph.query.records;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.base.encoding.CorruptBytesException;
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.base.warning.Warning;
 import io.heliograph.ingestlog.Signal;
@@ -32,7 +33,6 @@ import io.heliograph.query.logql.LogqlQueries;
 import io.heliograph.query.logql.RandomRecords;
 import io.heliograph.query.records.line.StoredLines;
 import io.heliograph.query.shard.codec.ShardCodec;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;

@@ -1,6 +1,6 @@
 package io.heliograph.traceql.evaluation;
 
-import io.heliograph.storage.budget.MemoryBudget;
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 
 /** Budgets that end only where a test wants it. */

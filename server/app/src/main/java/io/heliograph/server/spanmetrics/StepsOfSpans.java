@@ -1,9 +1,10 @@
 package io.heliograph.server.spanmetrics;
 
+import io.heliograph.base.process.MemoryBudget;
+import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.metricstore.span.SpanSteps;
 import io.heliograph.metricstore.span.StoredSpans;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.search.TimeRange;
 import io.heliograph.tracestore.TraceStore;
@@ -31,7 +32,7 @@ final class StepsOfSpans {
   private static final long MEMORY_BYTES = 64L << 20;
 
   private final TraceStore traces;
-  private final MemoryBudget memory = new MemoryBudget(MEMORY_BYTES);
+  private final MemoryBudget memory = ProcessBudget.MEMORY.part(MEMORY_BYTES);
 
   StepsOfSpans(TraceStore traces) {
     this.traces = traces;

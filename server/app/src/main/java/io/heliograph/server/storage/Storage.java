@@ -5,6 +5,8 @@ import io.heliograph.analysis.schedule.DeletedActivity;
 import io.heliograph.base.inventory.Finding;
 import io.heliograph.base.inventory.Inventory;
 import io.heliograph.base.log.LaneRule;
+import io.heliograph.base.process.MemoryBudget;
+import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.consumer.PagedSignalStore;
 import io.heliograph.consumer.RowDeletion;
 import io.heliograph.consumer.SignalStore;
@@ -29,13 +31,13 @@ import io.heliograph.query.QueryService;
 import io.heliograph.query.promql.SeriesThinner;
 import io.heliograph.server.config.Role;
 import io.heliograph.storage.RetentionGuard;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.engine.lane.LaneThreads;
 import io.heliograph.storage.engine.stripe.PageStoreEnvironment;
 import io.heliograph.storage.page.ColumnCache;
 import io.heliograph.storage.remote.RemoteObjects;
 import io.heliograph.tracestore.TraceStore;
 import io.heliograph.tracestore.TraceStoreConfig;
+import java.io.Closeable;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -248,11 +250,13 @@ public final class Storage implements AutoCloseable {
     inventories.requireNone(inventories.problems().stream().filter(Finding::isOfManifest).toList());
     InstantSource clock = environment.clock();
     LongSupplier nanoTime = environment.nanoTime();
+    MemoryBudget liveRows = ProcessBudget.MEMORY.part(config.liveRowsBytes());
+    open.add((Closeable) liveRows::releaseAll);
     PageStoreEnvironment pages =
         new PageStoreEnvironment(
             clock,
             nanoTime,
-            new MemoryBudget(config.liveRowsBytes()),
+            liveRows,
             environment.lanes(),
             environment.pagesAtOnce(),
             environment.remote(),

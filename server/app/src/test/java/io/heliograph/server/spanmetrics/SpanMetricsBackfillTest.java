@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.heliograph.base.log.LogPosition;
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.LogEntry;
@@ -12,7 +13,6 @@ import io.heliograph.ingestlog.Signal;
 import io.heliograph.ingestlog.file.FileIngestLog;
 import io.heliograph.ingestlog.file.FileIngestLogConfig;
 import io.heliograph.ingestlog.file.PayloadCompression;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.engine.stripe.PageStoreEnvironment;
 import io.heliograph.testkit.VirtualClock;
 import io.heliograph.testkit.fs.FaultFileSystem;

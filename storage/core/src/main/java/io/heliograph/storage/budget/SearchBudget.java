@@ -5,6 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import io.heliograph.base.file.CapacityExceededException;
 import io.heliograph.base.file.HumanUnits;
 import io.heliograph.base.process.LowPriorityThreads;
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.regex.MatchBudget;
 import io.heliograph.storage.page.DecodeMeter;
 import java.lang.ref.WeakReference;

@@ -1,8 +1,7 @@
 /**
- * Resource limits: memory by purpose, and the time, bytes and memory of a query.
+ * Resource limits: the time, bytes and memory of a query, and the rates of tenants.
  *
- * <p>Starting points: {@link io.heliograph.storage.budget.MemoryBudget} and {@link
- * io.heliograph.storage.budget.SearchBudget}.
+ * <p>Starting point: {@link io.heliograph.storage.budget.SearchBudget}.
  */
 @NullMarked
 package io.heliograph.storage.budget;

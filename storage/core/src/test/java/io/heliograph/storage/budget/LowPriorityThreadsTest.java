@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.base.process.CpuPriority;
 import io.heliograph.base.process.LowPriorityThreads;
+import io.heliograph.base.process.MemoryBudget;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,11 +2,11 @@ package io.heliograph.storage.engine;
 
 import io.heliograph.base.log.LaneRule;
 import io.heliograph.base.log.LogPosition;
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.base.warning.Warning;
 import io.heliograph.storage.Retention;
 import io.heliograph.storage.RetentionGuard;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.deletion.DeletedRows;
 import io.heliograph.storage.engine.lane.Lane;

@@ -3,9 +3,9 @@ package io.heliograph.storage.filter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.base.file.ReadableFile;
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.attribute.RandomAttributes;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.index.PageAddress;
 import io.heliograph.storage.index.PageIndexReader;

@@ -2,7 +2,7 @@ package io.heliograph.storage.filter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.heliograph.storage.budget.MemoryBudget;
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.page.BytesColumn;

@@ -2,8 +2,8 @@ package io.heliograph.storage.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.storage.budget.Attempt;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.Overload;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.index.Candidates;

@@ -1,6 +1,7 @@
 package io.heliograph.server.storage;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.base.warning.Warning;
 import io.heliograph.logindex.LogSearch;
@@ -10,7 +11,6 @@ import io.heliograph.metricstore.SeriesQuery;
 import io.heliograph.metricstore.SeriesReadResult;
 import io.heliograph.metricstore.series.OtlpSeriesWriter;
 import io.heliograph.server.NumberedRequests;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;

@@ -1,9 +1,9 @@
 package io.heliograph.server.storage;
 
 import io.heliograph.base.log.LogPosition;
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.engine.deletion.DeletedRows;
 import io.heliograph.storage.engine.stripe.PageStoreEnvironment;
 import io.heliograph.storage.partition.PartitionDirectories;

@@ -1,13 +1,13 @@
 package io.heliograph.server.storage;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.consumer.PageStoreConsumer;
 import io.heliograph.logindex.LogIndex;
 import io.heliograph.logindex.LogIndexConfig;
 import io.heliograph.logindex.LogSearch;
 import io.heliograph.storage.Retention;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.stripe.PageStoreConfig;
 import io.heliograph.storage.engine.stripe.PageStoreEnvironment;

@@ -3,6 +3,7 @@ package io.heliograph.server.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.logindex.LogSearch;
 import io.heliograph.logindex.result.LogResultEntry;
@@ -12,7 +13,6 @@ import io.heliograph.metricstore.SeriesQuery;
 import io.heliograph.metricstore.SeriesReadResult;
 import io.heliograph.metricstore.series.OtlpSeriesWriter;
 import io.heliograph.server.NumberedRequests;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.storage.search.TimeRange;

@@ -1,8 +1,8 @@
 package io.heliograph.alertingruntime.detection.step;
 
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.detection.Step;
 import io.heliograph.storage.attribute.Level;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Field;
 import io.heliograph.storage.filter.Filter;

@@ -5,7 +5,7 @@ import static org.assertj.core.data.Percentage.withPercentage;
 
 import com.google.common.collect.Maps;
 import io.heliograph.analysis.errors.fingerprint.Fingerprint;
-import io.heliograph.storage.budget.MemoryBudget;
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import java.util.HashMap;
 import java.util.List;

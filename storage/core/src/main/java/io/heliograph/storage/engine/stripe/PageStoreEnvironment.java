@@ -1,8 +1,8 @@
 package io.heliograph.storage.engine.stripe;
 
 import io.heliograph.base.inventory.Inventory;
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.storage.RetentionGuard;
-import io.heliograph.storage.budget.MemoryBudget;
 import io.heliograph.storage.engine.lane.LaneThreads;
 import io.heliograph.storage.page.ColumnCache;
 import io.heliograph.storage.remote.RemoteObjects;

@@ -1,6 +1,6 @@
 package io.heliograph.storage.partition.maintenance;
 
-import io.heliograph.storage.budget.MemoryBudget;
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.index.PageAddress;
 import io.heliograph.storage.page.DecodeMeter;

@@ -1,0 +1,169 @@
+package io.heliograph.base.process;
+
+import static com.google.common.base.Preconditions.checkArgument;
+
+import io.heliograph.base.file.CapacityExceededException;
+import io.heliograph.base.file.HumanUnits;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A memory limit with reservations tagged by purpose. A reservation that would exceed the limit is
+ * rejected and reserves nothing. Thread-safe.
+ *
+ * <p>Budgets form a tree: a reservation in a {@linkplain #part part} also counts against its
+ * parent. All parts of a server descend from {@link ProcessBudget#MEMORY}. Their limits add up to
+ * more than that, so that one use can have the memory that the others do not need.
+ *
+ * <p>A greedy use must not leave the others without memory. A part of a {@linkplain #shared shared}
+ * budget may therefore hold at most twice what stays free. For example, of 300 MiB, one tenant's
+ * queries get 200 MiB, and two tenants' 120 MiB each. A third tenant can then still have 40 MiB.
+ */
+public final class MemoryBudget {
+
+  private static final int HELD_PER_FREE = 2;
+
+  private final long limitBytes;
+  private final @Nullable MemoryBudget parent;
+  private final @Nullable MemoryBudget sharedRoot;
+  private final AtomicLong used = new AtomicLong();
+  private final ConcurrentMap<String, AtomicLong> byTag = new ConcurrentHashMap<>();
+
+  /** Creates a budget without a parent, for tools and tests. */
+  public MemoryBudget(long limitBytes) {
+    this(limitBytes, null, false);
+  }
+
+  private MemoryBudget(long limitBytes, @Nullable MemoryBudget parent, boolean isShared) {
+    checkArgument(limitBytes > 0, "invalid memory limit: %s (expected: > 0)", limitBytes);
+    this.limitBytes = limitBytes;
+    this.parent = parent;
+    sharedRoot = isShared ? this : parent == null ? null : parent.sharedRoot;
+  }
+
+  /** Creates a budget of which no part can take all that is free. */
+  public static MemoryBudget shared(long limitBytes) {
+    return new MemoryBudget(limitBytes, null, true);
+  }
+
+  /** Creates a child budget, for callers that may use only part of this one. */
+  public MemoryBudget part(long limitBytes) {
+    return new MemoryBudget(limitBytes, this, false);
+  }
+
+  /** Reserves {@code bytes} for {@code tag}; returns false if they are not free. */
+  public boolean tryReserve(String tag, long bytes) {
+    assert bytes >= 0 : "bytes: " + bytes + " (expected: >= 0)";
+    return bytes == 0 || (bytes <= fairBytes() && tryReserveWithParents(tag, bytes));
+  }
+
+  private boolean tryReserveWithParents(String tag, long bytes) {
+    if (!tryAdd(tag, bytes)) {
+      return false;
+    }
+    if (parent != null && !parent.tryReserveWithParents(tag, bytes)) {
+      add(tag, -bytes);
+      return false;
+    }
+    return true;
+  }
+
+  private boolean tryAdd(String tag, long bytes) {
+    long current = used.get();
+    while (bytes <= limitBytes - current) {
+      long seen = used.compareAndExchange(current, current + bytes);
+      if (seen == current) {
+        tag(tag).addAndGet(bytes);
+        return true;
+      }
+      current = seen;
+    }
+    return false;
+  }
+
+  /**
+   * Reserves {@code bytes} for {@code tag}.
+   *
+   * @throws CapacityExceededException if they are not free
+   */
+  public void reserve(String tag, long bytes) {
+    if (!tryReserve(tag, bytes)) {
+      throw new CapacityExceededException(
+          "not enough memory for "
+              + tag
+              + ": "
+              + HumanUnits.size(bytes)
+              + " needed, "
+              + HumanUnits.size(freeBytes())
+              + " free");
+    }
+  }
+
+  /**
+   * Counts {@code bytes} even beyond the limit, so that other uses get less. This is for work that
+   * must not fail, such as indexing acknowledged data. The caller needs a bound of its own.
+   */
+  public void charge(String tag, long bytes) {
+    add(tag, bytes);
+    if (parent != null) {
+      parent.charge(tag, bytes);
+    }
+  }
+
+  /** Returns bytes that were reserved or charged. */
+  public void release(String tag, long bytes) {
+    charge(tag, -bytes);
+  }
+
+  /** Sets the charge for state whose size is measured. The tag must have one writer. */
+  public void chargeTotal(String tag, long bytes) {
+    charge(tag, bytes - usedBytes(tag));
+  }
+
+  /** Returns everything to the parent. Call it only after all users of this part have ended. */
+  public void releaseAll() {
+    byTag.keySet().forEach(tag -> chargeTotal(tag, 0));
+  }
+
+  private void add(String tag, long bytes) {
+    used.addAndGet(bytes);
+    long remaining = tag(tag).addAndGet(bytes);
+    assert remaining >= 0 : "released more than reserved: " + tag;
+  }
+
+  private AtomicLong tag(String tag) {
+    return byTag.computeIfAbsent(tag, name -> new AtomicLong());
+  }
+
+  /** The largest reservation that would succeed now. */
+  public long freeBytes() {
+    return Math.max(0, Math.min(unusedBytes(), fairBytes()));
+  }
+
+  private long unusedBytes() {
+    long unused = limitBytes - used.get();
+    return parent == null ? unused : Math.min(unused, parent.unusedBytes());
+  }
+
+  /** The largest x for which {@code used + x <= HELD_PER_FREE * (free - x)}. */
+  private long fairBytes() {
+    return sharedRoot == null || parent == null
+        ? Long.MAX_VALUE
+        : (HELD_PER_FREE * sharedRoot.unusedBytes() - used.get()) / (HELD_PER_FREE + 1);
+  }
+
+  public long usedBytes() {
+    return used.get();
+  }
+
+  public long usedBytes(String tag) {
+    AtomicLong bytes = byTag.get(tag);
+    return bytes == null ? 0 : bytes.get();
+  }
+
+  public long limitBytes() {
+    return limitBytes;
+  }
+}
