@@ -54,6 +54,14 @@ public record ProcessBudget(long heapBytes, int processors) {
   }
 
   /**
+   * The largest span, log record or data point that is accepted, as OTLP with its resource and
+   * scope. Decoded, it can take 30 times as much, which must fit the memory of one query.
+   */
+  public int itemBytesMax() {
+    return Math.clamp(heapBytes / 128, 1 << 20, 64 << 20);
+  }
+
+  /**
    * The number of concurrent queries. Two per thread use all CPU. But on two cores, three slow
    * queries would then make all others of their tenant wait, so a large heap has more slots.
    */
