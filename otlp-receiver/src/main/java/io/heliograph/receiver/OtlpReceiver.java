@@ -3,6 +3,7 @@ package io.heliograph.receiver;
 import com.linecorp.armeria.server.HttpService;
 import com.linecorp.armeria.server.ServiceBindingBuilder;
 import io.grpc.BindableService;
+import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.receiver.connection.PortGuard;
@@ -78,11 +79,14 @@ public final class OtlpReceiver implements AutoCloseable {
       InstantSource clock,
       Duration drainTimeout)
       throws IOException {
+    ProcessBudget budget = ProcessBudget.OF_THIS_PROCESS;
+    int requestBytesMax = Math.min(config.maxRequestBytes(), budget.requestBytesMax());
     Ingestion ingestion =
         new Ingestion(
             log,
-            new RequestLimits(config.maxRequestBytes(), config.requestTimeout()),
-            new InFlightBytes(config.maxInFlightBytes()),
+            new RequestLimits(requestBytesMax, config.requestTimeout()),
+            new InFlightBytes(
+                config.maxInFlightBytes(), ProcessBudget.MEMORY.part(budget.exportBytes())),
             safeguards.policy(),
             listener,
             clock);

@@ -78,7 +78,8 @@ final class LongRequestTest {
     assertThat(partial.getRejectedLogRecords()).isEqualTo(1);
     assertThat(partial.getErrorMessage())
         .isEqualTo(
-            "1 too large for the ingest log (expected: at most 65536 bytes, half of them for"
+            "1 too large for the ingest log or the server's heap (expected: at most 65536 bytes,"
+                + " half of them for"
                 + " resource, scope and metric), first at resource 1, scope 0, log record 0");
     assertThat(open.log.frames()).hasSize(1);
   }

@@ -61,6 +61,16 @@ public record ProcessBudget(long heapBytes, int processors) {
     return Math.clamp(heapBytes / 128, 1 << 20, 64 << 20);
   }
 
+  /** The largest export. While it is translated, it exists in two forms that each count twice. */
+  public int requestBytesMax() {
+    return Math.clamp(heapBytes / 12, 1, Integer.MAX_VALUE);
+  }
+
+  /** The memory of all exports in flight. One of {@link #requestBytesMax} needs most of it. */
+  public long exportBytes() {
+    return heapBytes / 8 * 3;
+  }
+
   /**
    * The number of concurrent queries. Two per thread use all CPU. But on two cores, three slow
    * queries would then make all others of their tenant wait, so a large heap has more slots.

@@ -5,6 +5,7 @@ import io.grpc.Metadata;
 import io.grpc.ServerStreamTracer;
 import io.grpc.Status;
 import io.heliograph.receiver.ingest.InFlightBytes;
+import io.heliograph.receiver.ingest.RequestBuffer.Fill;
 import io.heliograph.receiver.ingest.RequestMemory;
 import org.jspecify.annotations.Nullable;
 
@@ -69,7 +70,7 @@ final class ArrivingBytes extends ServerStreamTracer {
   public void inboundWireSize(long bytes) {
     Runnable rejection;
     synchronized (lock) {
-      if (ended || memory.tryReserve(bytes)) {
+      if (ended || memory.reserve(bytes) == Fill.COMPLETE) {
         reserved += ended ? 0 : bytes;
         return;
       }

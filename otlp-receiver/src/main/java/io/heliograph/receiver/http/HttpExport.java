@@ -1,6 +1,7 @@
 package io.heliograph.receiver.http;
 
 import com.linecorp.armeria.common.HttpResponse;
+import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.receiver.ingest.DroppedItems;
 import io.heliograph.receiver.ingest.FullException;
@@ -8,6 +9,7 @@ import io.heliograph.receiver.ingest.IngestOutcome;
 import io.heliograph.receiver.ingest.ProfileTranslation;
 import io.heliograph.receiver.ingest.RequestBuffer;
 import io.heliograph.receiver.ingest.RequestBuffer.Fill;
+import io.heliograph.receiver.ingest.WorkingMemory;
 import io.heliograph.wire.Slice;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -80,7 +82,10 @@ public final class HttpExport {
 
   private Fill translate(Translation translation, RequestBuffer source, RequestBuffer target)
       throws IOException {
-    try {
+    try (WorkingMemory memory = new WorkingMemory(source)) {
+      // One item at a time is decoded and encoded, outside the buffers.
+      int itemBytes = Math.min(source.length(), ProcessBudget.OF_THIS_PROCESS.itemBytesMax());
+      FullException.check(memory.add(2L * itemBytes));
       omitted = translation.translate(new Slice().wrap(source.bytes(), 0, source.length()), target);
       return Fill.COMPLETE;
     } catch (FullException e) {

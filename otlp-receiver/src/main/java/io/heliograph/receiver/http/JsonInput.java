@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.wire.Slice;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -31,12 +32,14 @@ public final class JsonInput {
    */
   private static final int MAX_NUMBER_CHARS = 40;
 
+  private static final int TEXT_BYTES_MAX = ProcessBudget.OF_THIS_PROCESS.itemBytesMax();
+
   private static final JsonFactory JSON =
       new JsonFactoryBuilder()
           .streamReadConstraints(
               StreamReadConstraints.builder()
                   .maxNestingDepth(MAX_DEPTH)
-                  .maxStringLength(Integer.MAX_VALUE)
+                  .maxStringLength(TEXT_BYTES_MAX)
                   .build())
           .build();
 
@@ -148,7 +151,7 @@ public final class JsonInput {
 
   public String text() throws IOException {
     expect(JsonToken.VALUE_STRING, "a string");
-    return parser.getText();
+    return token();
   }
 
   /** Sets {@code into} to a string value, as UTF-8. */
@@ -161,16 +164,35 @@ public final class JsonInput {
     if (!parser.currentToken().isScalarValue()) {
       throw unexpected("a string");
     }
-    into.wrapUtf8(parser.getText());
+    into.wrapUtf8(token());
   }
 
   /** Sets {@code into} to a string value, or to the JSON source of any other value. */
   public void written(Slice into) throws IOException {
     if (parser.currentToken().isScalarValue()) {
-      into.wrapUtf8(parser.getText());
+      into.wrapUtf8(token());
     } else {
       skip(into);
     }
+  }
+
+  /** The text of the current token. Decoding a string takes six times its size. */
+  private String token() throws IOException {
+    if (text.length() > TEXT_BYTES_MAX && isText() && isTooLong()) {
+      throw new LongTextException(at(parser.currentTokenLocation()), TEXT_BYTES_MAX);
+    }
+    return parser.getText();
+  }
+
+  /** Measures the current string in the source, where each escape stands for at least one byte. */
+  private boolean isTooLong() {
+    int position = (int) parser.currentTokenLocation().getByteOffset() + 1;
+    int bytes = 0;
+    while (position < text.length() - 1 && text.byteAt(position) != '"') {
+      position += text.byteAt(position) != '\\' ? 1 : text.byteAt(position + 1) == 'u' ? 6 : 2;
+      bytes++;
+    }
+    return bytes > TEXT_BYTES_MAX;
   }
 
   public boolean bool() throws IOException {
@@ -186,11 +208,11 @@ public final class JsonInput {
     return switch (parser.currentToken()) {
       case VALUE_NUMBER_FLOAT, VALUE_NUMBER_INT -> parser.getDoubleValue();
       case VALUE_STRING ->
-          switch (parser.getText()) {
+          switch (token()) {
             case "NaN" -> Double.NaN;
             case "Infinity" -> Double.POSITIVE_INFINITY;
             case "-Infinity" -> Double.NEGATIVE_INFINITY;
-            default -> parseDouble(parser.getText());
+            default -> parseDouble(token());
           };
       default -> throw unexpected("a number");
     };
@@ -239,7 +261,7 @@ public final class JsonInput {
             : BigInteger.valueOf(parser.getLongValue());
       }
       case VALUE_NUMBER_FLOAT, VALUE_STRING -> {
-        String text = parser.getText();
+        String text = token();
         try {
           return text.length() <= 20 && text.matches("-?[0-9]+")
               ? new BigInteger(text)
@@ -281,7 +303,7 @@ public final class JsonInput {
 
   /** Returns an exception with the location, the actual value and the expected value. */
   public IOException unexpected(String expected) throws IOException {
-    String found = parser.currentToken() == null ? "the end" : parser.getText();
+    String found = parser.currentToken() == null ? "the end" : token();
     String shown = found.length() > 60 ? found.substring(0, 60) + "…" : found;
     String where = at(parser.currentTokenLocation());
     String expectation = " (expected: " + expected + ")";

@@ -21,9 +21,11 @@ import io.opentelemetry.proto.metrics.v1.Metric;
 import io.opentelemetry.proto.profiles.v1development.Sample;
 import io.opentelemetry.proto.trace.v1.Span;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -53,10 +55,15 @@ final class OtlpJson {
   private final RequestBuffer target;
   private final UnknownKeys unknownKeys;
 
+  /** For each span or log record that was dropped for its size, the reason. */
+  private final List<String> oversized;
+
   /** Holds one field at a time, so that the target's limits apply to the whole request. */
   private final WireWriter out = new WireWriter(64);
 
-  private OtlpJson(JsonInput json, RequestBuffer target, UnknownKeys unknownKeys) {
+  private OtlpJson(
+      JsonInput json, RequestBuffer target, UnknownKeys unknownKeys, List<String> oversized) {
+    this.oversized = oversized;
     this.json = json;
     this.target = target;
     this.unknownKeys = unknownKeys;
@@ -65,7 +72,8 @@ final class OtlpJson {
   /**
    * Writes a request to {@code target} as protobuf.
    *
-   * @return no dropped items, but a warning if the request has unknown keys and no items
+   * @return the items that were too large, or a warning if the request has unknown keys and no
+   *     items
    * @throws FullException if the target is full
    * @throws IOException if the body is not OTLP JSON; the message gives the location and the
    *     expected value
@@ -80,14 +88,19 @@ final class OtlpJson {
   private static DroppedItems convert(Signal signal, Slice body, RequestBuffer target)
       throws IOException {
     UnknownKeys unknownKeys = new UnknownKeys(item(signal));
+    List<String> oversized = new ArrayList<>();
     JsonInput.read(
         body,
         json -> {
           if (!json.isEmpty()) {
-            new OtlpJson(json, target, unknownKeys).message(request(signal));
+            new OtlpJson(json, target, unknownKeys, oversized).message(request(signal));
           }
         });
-    return unknownKeys.omitted();
+    if (oversized.isEmpty()) {
+      return unknownKeys.omitted();
+    }
+    String message = "rejected " + oversized.size() + ", first because " + oversized.getFirst();
+    return new DroppedItems(oversized.size(), message, message);
   }
 
   /** Earlier versions of OTLP's profiles have other keys and types, so they are a likely cause. */
@@ -177,10 +190,22 @@ final class OtlpJson {
 
   /** The message is written in place, and its length is inserted before it afterwards. */
   private void nestedMessage(int tag, Descriptor type) throws IOException {
+    int fieldStart = target.length();
+    int depth = json.depth() - 1;
     out.varintValue(tag);
     flush();
     int start = target.length();
-    message(type);
+    try {
+      message(type);
+    } catch (LongTextException e) {
+      if (!type.equals(Span.getDescriptor()) && !type.equals(LogRecord.getDescriptor())) {
+        throw e;
+      }
+      oversized.add(String.valueOf(e.getMessage()));
+      json.leave(depth);
+      FullException.check(target.replace(fieldStart, target.length() - fieldStart, out.array(), 0));
+      return;
+    }
     out.varintValue(target.length() - start);
     FullException.check(target.insert(start, out.array(), out.size()));
     out.reset();

@@ -1,5 +1,6 @@
 package io.heliograph.receiver.ingest;
 
+import io.heliograph.base.process.MemoryBudget;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -18,12 +19,30 @@ public final class InFlightBytes {
    */
   private static final int OTHERS_DIVISOR = 8;
 
+  private static final String TAG = "exports";
+
   private final long limitBytes;
+  private final MemoryBudget memory;
   private final AtomicLong reservedBytes = new AtomicLong();
   private final AdmissionQueue line = new AdmissionQueue(this::hasCapacity);
 
+  /** Creates a limit that is not part of the process's budget. */
   public InFlightBytes(long limitBytes) {
+    this(limitBytes, new MemoryBudget(Long.MAX_VALUE));
+  }
+
+  /**
+   * @param memory also covers the bytes by which a large request exceeds {@code limitBytes}. Its
+   *     limit is therefore the most that one request can have
+   */
+  public InFlightBytes(long limitBytes, MemoryBudget memory) {
     this.limitBytes = limitBytes;
+    this.memory = memory;
+  }
+
+  /** The memory above which a request fails however often it is retried. */
+  long requestBytesMax() {
+    return memory.limitBytes();
   }
 
   /**
@@ -32,10 +51,14 @@ public final class InFlightBytes {
    * @param own the bytes that the same request has already reserved
    */
   boolean tryReserve(long bytes, long own) {
+    if (!memory.tryReserve(TAG, bytes)) {
+      return false;
+    }
     long before;
     do {
       before = reservedBytes.get();
       if (bytes > limitBytes - before && !mayExceedLimit(own, before - own)) {
+        memory.release(TAG, bytes);
         return false;
       }
     } while (!reservedBytes.compareAndSet(before, before + bytes));
@@ -52,6 +75,7 @@ public final class InFlightBytes {
 
   /** Releases bytes that {@link #tryReserve} reserved. */
   void release(long bytes) {
+    memory.release(TAG, bytes);
     long remaining = reservedBytes.addAndGet(-bytes);
     assert remaining >= 0 : "released more than was reserved: " + remaining;
     line.next();

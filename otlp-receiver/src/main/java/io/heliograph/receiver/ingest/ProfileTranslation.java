@@ -8,6 +8,7 @@ import io.heliograph.profilestore.wire.Budget;
 import io.heliograph.profilestore.wire.ProfileException;
 import io.heliograph.receiver.ingest.RequestBuffer.Fill;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -19,6 +20,12 @@ import java.util.function.BiFunction;
  * translation therefore counts towards the bytes in flight as it grows. Thread-safe.
  */
 public final class ProfileTranslation {
+  /**
+   * Decoded samples and call paths take up to 16 times their bytes, but no more than this for all
+   * that a request may have. Its names are covered by the request's own reservation.
+   */
+  private static final long DECODED_BYTES_MAX = 48L << 20;
+
   private final BiFunction<Budget, byte[], List<Profile>> reader;
 
   /**
@@ -43,11 +50,12 @@ public final class ProfileTranslation {
    *     sender
    */
   public Fill write(RequestBuffer source, RequestBuffer target) throws IOException {
-    try (Reservation memory = new Reservation(source.memory())) {
+    try (WorkingMemory memory = new WorkingMemory(source)) {
       // For the copies of the body and of its parts.
-      memory.add(source.length());
+      reserve(memory, source.length());
       byte[] body = Arrays.copyOf(source.bytes(), source.length());
-      byte[] payload = RequestEncoder.encode(reader.apply(Budget.ofRequest(memory::add), body));
+      Budget budget = Budget.ofRequest(bytes -> reserve(memory, bytes));
+      byte[] payload = RequestEncoder.encode(reader.apply(budget, body));
       return target.append(payload, 0, payload.length);
     } catch (ProfileException e) {
       throw new IOException(e.getMessage(), e);
@@ -58,33 +66,46 @@ public final class ProfileTranslation {
 
   /** Removes the names and attributes of removed resources from the shared dictionary. */
   static void removeUnusedEntries(RequestBuffer translated) throws FullException {
-    byte[] rest =
-        RequestEncoder.encode(RequestDecoder.decode(translated.bytes(), 0, translated.length()));
-    FullException.check(translated.replace(0, translated.length(), rest, rest.length));
+    try (WorkingMemory memory = new WorkingMemory(translated)) {
+      byte[] rest = RequestEncoder.encode(decode(translated, memory));
+      FullException.check(translated.replace(0, translated.length(), rest, rest.length));
+    }
   }
 
-  private static final class Reservation implements AutoCloseable {
-    private final RequestMemory memory;
-    private long bytes;
-
-    Reservation(RequestMemory memory) {
-      this.memory = memory;
-    }
-
-    void add(long more) {
-      if (!memory.tryReserve(more)) {
-        throw new OverloadedException();
+  /** Splits a translated request into parts that each have a dictionary. The caller closes them. */
+  static List<RequestBuffer> split(RequestBuffer translated, int bytesMax) throws FullException {
+    List<RequestBuffer> parts = new ArrayList<>();
+    try (WorkingMemory memory = new WorkingMemory(translated)) {
+      for (byte[] payload : RequestEncoder.encode(decode(translated, memory), bytesMax)) {
+        parts.add(translated.another());
+        FullException.check(parts.getLast().append(payload, 0, payload.length));
       }
-      bytes += more;
+      return parts;
+    } catch (FullException e) {
+      parts.forEach(RequestBuffer::close);
+      throw e;
     }
+  }
 
-    @Override
-    public void close() {
-      memory.release(bytes);
+  private static List<Profile> decode(RequestBuffer translated, WorkingMemory memory)
+      throws FullException {
+    FullException.check(memory.add(Math.min(DECODED_BYTES_MAX, 16L * translated.length())));
+    return RequestDecoder.decode(translated.bytes(), 0, translated.length());
+  }
+
+  private static void reserve(WorkingMemory memory, long bytes) {
+    switch (memory.add(bytes)) {
+      case COMPLETE -> {}
+      case OVERLOADED -> throw new OverloadedException();
+      case TOO_LARGE ->
+          throw new ProfileException(
+              "the request is too large for the server's heap; send profiles more often, or in"
+                  + " smaller batches");
     }
   }
 
   private static final class OverloadedException extends RuntimeException {
+
     private static final long serialVersionUID = 1;
   }
 }

@@ -14,13 +14,14 @@ import java.util.Arrays;
 public final class RequestBuffer implements AutoCloseable {
 
   private static final int INITIAL_CAPACITY = 8 << 10;
+  private static final byte[] EMPTY = {};
 
   private final RequestMemory memory;
   private final int maxBytes;
-  private byte[] bytes = new byte[0];
+  private byte[] bytes = EMPTY;
   private int length;
   private int expectedBytes;
-  private boolean closed;
+  private boolean isLent;
 
   /** The first buffer of a request. */
   public RequestBuffer(InFlightBytes inFlight, int maxBytes) {
@@ -53,7 +54,7 @@ public final class RequestBuffer implements AutoCloseable {
   public enum Fill {
     /** All bytes were written. */
     COMPLETE,
-    /** The request exceeds the size limit. */
+    /** The request exceeds the size limit, or the memory that one request can have. */
     TOO_LARGE,
     /** Too many bytes are in flight. */
     OVERLOADED
@@ -79,29 +80,28 @@ public final class RequestBuffer implements AutoCloseable {
     if (expectedBytes > maxBytes) {
       return Fill.TOO_LARGE;
     }
-    if (!grow(Math.max(expectedBytes, 1))) {
-      return Fill.OVERLOADED;
-    }
-    while (true) {
+    Fill fill = grow(Math.max(expectedBytes, 1));
+    while (fill == Fill.COMPLETE) {
       int read = in.read(bytes, length, bytes.length - length);
       if (read < 0) {
-        return Fill.COMPLETE;
+        break;
       }
       length += read;
       if (length == bytes.length) {
         int next = in.read();
         if (next < 0) {
-          return Fill.COMPLETE;
+          break;
         }
-        if (length == maxBytes) {
-          return Fill.TOO_LARGE;
+        fill =
+            length == maxBytes
+                ? Fill.TOO_LARGE
+                : grow((int) Math.min(maxBytes, Math.max(INITIAL_CAPACITY, 2L * length)));
+        if (fill == Fill.COMPLETE) {
+          bytes[length++] = (byte) next;
         }
-        if (!grow((int) Math.min(maxBytes, Math.max(INITIAL_CAPACITY, 2L * length)))) {
-          return Fill.OVERLOADED;
-        }
-        bytes[length++] = (byte) next;
       }
     }
+    return fill;
   }
 
   /** Grows the buffer in advance, which saves copying, unless too many bytes are in flight. */
@@ -128,8 +128,9 @@ public final class RequestBuffer implements AutoCloseable {
     int extended = (int) (length + count);
     if (extended > bytes.length) {
       int max = extended <= expectedBytes ? expectedBytes : maxBytes;
-      if (!grow((int) Math.min(max, Math.max(extended, 2L * length)))) {
-        return Fill.OVERLOADED;
+      Fill fill = grow((int) Math.min(max, Math.max(extended, 2L * length)));
+      if (fill != Fill.COMPLETE) {
+        return fill;
       }
     }
     length = extended;
@@ -161,12 +162,12 @@ public final class RequestBuffer implements AutoCloseable {
     return fill;
   }
 
-  private boolean grow(int capacity) {
-    if (!memory.tryReserve(capacity - bytes.length)) {
-      return false;
+  private Fill grow(int capacity) {
+    Fill fill = memory.reserve(capacity - bytes.length);
+    if (fill == Fill.COMPLETE) {
+      bytes = Arrays.copyOf(bytes, capacity);
     }
-    bytes = Arrays.copyOf(bytes, capacity);
-    return true;
+    return fill;
   }
 
   /**
@@ -181,11 +182,24 @@ public final class RequestBuffer implements AutoCloseable {
     return length;
   }
 
+  /**
+   * Lets the buffers that copy this one's content use its reservation, which already counts a copy.
+   * Only closing is allowed after they are written.
+   */
+  void lendToCopies() {
+    memory.keep(bytes.length);
+    isLent = true;
+  }
+
+  /** Releases the array too, because a request's earlier buffers stay reachable until its end. */
   @Override
   public void close() {
-    if (!closed) {
-      closed = true;
+    if (isLent) {
+      memory.releaseKept();
+    } else {
       memory.release(bytes.length);
     }
+    isLent = false;
+    bytes = EMPTY;
   }
 }

@@ -1,5 +1,7 @@
 package io.heliograph.receiver.ingest;
 
+import io.heliograph.receiver.ingest.RequestBuffer.Fill;
+
 /**
  * One request's share of the bytes in flight, from its first byte to its response. Thread-safe.
  *
@@ -33,25 +35,28 @@ public final class RequestMemory {
     this.inFlight = inFlight;
   }
 
-  /** Counts {@code length} more bytes of the request, or returns false and counts nothing. */
-  public synchronized boolean tryReserve(long length) {
+  /** Counts {@code length} more bytes of the request, or returns the reason and counts nothing. */
+  public synchronized Fill reserve(long length) {
     long requiredBytes = COPIES * length;
+    if (usedBytes + requiredBytes > inFlight.requestBytesMax()) {
+      return Fill.TOO_LARGE;
+    }
     long additionalBytes = Math.max(0, requiredBytes - keptBytes);
     if (!inFlight.tryReserve(additionalBytes, usedBytes + keptBytes)) {
-      return false;
+      return Fill.OVERLOADED;
     }
     usedBytes += requiredBytes;
     keptBytes += additionalBytes - requiredBytes;
-    return true;
+    return Fill.COMPLETE;
   }
 
-  /** Releases bytes that {@link #tryReserve} reserved. */
+  /** Releases bytes that {@link #reserve} reserved. */
   public synchronized void release(long length) {
     usedBytes -= COPIES * length;
     inFlight.release(COPIES * length);
   }
 
-  /** Keeps bytes from {@link #tryReserve} reserved for the buffer that they are copied to next. */
+  /** Keeps bytes from {@link #reserve} reserved for the buffer that they are copied to next. */
   public synchronized void keep(long length) {
     usedBytes -= COPIES * length;
     keptBytes += COPIES * length;

@@ -1,17 +1,16 @@
 package io.heliograph.receiver.ingest;
 
+import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.ingestlog.AppendListener;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.Signal;
-import io.heliograph.profilestore.request.RequestDecoder;
-import io.heliograph.profilestore.request.RequestEncoder;
 import io.heliograph.profilestore.wire.ProfileException;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A request that exceeds the log's payload limit and is split into several frames. It succeeds when
+ * A request that exceeds {@link #frameBytesMax} and is split into several frames. It succeeds when
  * all of them are durable. If one is rejected, the client retries the whole request.
  */
 final class RequestParts implements AutoCloseable {
@@ -21,6 +20,8 @@ final class RequestParts implements AutoCloseable {
   private final RequestCheck check;
 
   /**
+   * Splits the request, and closes its buffer.
+   *
    * @param requestCheck the validation result of the whole request
    * @param receivedUnixNanos when the request was received
    * @param bytesMax the maximum payload size of a frame
@@ -31,12 +32,15 @@ final class RequestParts implements AutoCloseable {
       IngestRequest request, RequestCheck requestCheck, long receivedUnixNanos, int bytesMax)
       throws FullException {
     String firstOmitted = "";
-    if (request.signal() == Signal.PROFILES) {
-      parts = splitProfiles(request.buffer(), bytesMax);
-    } else {
-      RequestSplitter splitter = new RequestSplitter(request.signal(), request.buffer(), bytesMax);
-      parts = splitter.cut();
-      firstOmitted = splitter.firstOmitted();
+    try (RequestBuffer whole = request.buffer()) {
+      whole.lendToCopies();
+      if (request.signal() == Signal.PROFILES) {
+        parts = ProfileTranslation.split(whole, bytesMax);
+      } else {
+        RequestSplitter splitter = new RequestSplitter(request.signal(), whole, bytesMax);
+        parts = splitter.cut();
+        firstOmitted = splitter.firstOmitted();
+      }
     }
     long accepted = 0;
     for (RequestBuffer part : parts) {
@@ -55,27 +59,18 @@ final class RequestParts implements AutoCloseable {
             : requestCheck.without(
                 oversizedItems,
                 oversizedItems
-                    + " too large for the ingest log (expected: at most "
+                    + " too large for the ingest log or the server's heap (expected: at most "
                     + bytesMax
                     + " bytes, half of them for resource, scope and metric), first at "
                     + firstOmitted);
   }
 
-  /** Each part gets a dictionary of its own. */
-  private static List<RequestBuffer> splitProfiles(RequestBuffer request, int bytesMax)
-      throws FullException {
-    List<RequestBuffer> parts = new ArrayList<>();
-    for (byte[] payload :
-        RequestEncoder.encode(
-            RequestDecoder.decode(request.bytes(), 0, request.length()), bytesMax)) {
-      parts.add(request.another());
-      RequestBuffer.Fill fill = parts.getLast().append(payload, 0, payload.length);
-      if (fill != RequestBuffer.Fill.COMPLETE) {
-        parts.forEach(RequestBuffer::close);
-        FullException.check(fill);
-      }
-    }
-    return parts;
+  /**
+   * The largest frame for an export. It bounds each item, and the memory that a store needs to
+   * apply one frame.
+   */
+  static int frameBytesMax(IngestLog log) {
+    return Math.min(log.payloadBytesMax(), ProcessBudget.OF_THIS_PROCESS.itemBytesMax());
   }
 
   /** The counts of accepted and rejected items, with the reason. */

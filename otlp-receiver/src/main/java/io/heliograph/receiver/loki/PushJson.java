@@ -1,10 +1,12 @@
 package io.heliograph.receiver.loki;
 
 import io.heliograph.receiver.http.JsonInput;
+import io.heliograph.receiver.http.LongTextException;
 import io.heliograph.receiver.ingest.DroppedItems;
 import io.heliograph.receiver.ingest.RequestBuffer;
 import io.heliograph.receiver.translation.Defect;
 import io.heliograph.receiver.translation.DefectException;
+import io.heliograph.receiver.translation.ItemSize;
 import io.heliograph.receiver.translation.LabelSet;
 import io.heliograph.receiver.translation.PushLabel;
 import io.heliograph.wire.Slice;
@@ -133,15 +135,17 @@ final class PushJson {
     if (!json.nextElement()) {
       throw json.unexpected("a line");
     }
-    json.written(line);
     metadata.clear();
     try {
+      json.written(line);
       if (json.nextElement()) {
         readLabels(json, metadata);
       }
       translation.write(StreamTranslation.unixNanos(unixNanos), line, metadata);
     } catch (DefectException e) {
       translation.drop(1, e.defect(), labels);
+    } catch (LongTextException e) {
+      translation.drop(1, ItemSize.TOO_LARGE, labels);
     }
   }
 }

@@ -6,6 +6,7 @@ import io.heliograph.receiver.ingest.RequestBuffer;
 import io.heliograph.receiver.translation.Defect;
 import io.heliograph.receiver.translation.DefectException;
 import io.heliograph.receiver.translation.DefectTally;
+import io.heliograph.receiver.translation.ItemSize;
 import io.heliograph.receiver.translation.LabelSet;
 import io.heliograph.receiver.translation.RequestPieces;
 import io.heliograph.wire.Slice;
@@ -38,6 +39,7 @@ final class StreamTranslation {
    * the lines to be dropped.
    */
   void begin(LabelSet labels) throws DefectException {
+    ItemSize.check(labels.sizeBytes());
     labels.replaceInvalid();
     labels.keepLast();
     labels.complete();
@@ -47,7 +49,8 @@ final class StreamTranslation {
     writer.begin(labels);
   }
 
-  void write(long unixNanos, Slice line, LabelSet metadata) throws FullException {
+  void write(long unixNanos, Slice line, LabelSet metadata) throws FullException, DefectException {
+    ItemSize.check(line.length() + metadata.sizeBytes());
     metadata.replaceInvalid();
     metadata.keepLast();
     writer.write(unixNanos, line, metadata);

@@ -1,9 +1,9 @@
 package io.heliograph.receiver.prometheus;
 
+import com.google.common.cache.CacheBuilder;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.concurrent.ConcurrentMap;
 
 /**
  * Caches the metadata from remote write 1.0 clients, which send it about once per minute,
@@ -13,8 +13,10 @@ import java.util.Map;
  */
 final class MetricFamilies {
 
-  /** Several times the number in a large installation. The least recently used are evicted. */
-  private static final int FAMILIES_MAX = 1 << 15;
+  /** About 40,000 ordinary families, several times the number in a large installation. */
+  private static final long BYTES_MAX = 16 << 20;
+
+  private static final int ENTRY_BYTES = 200;
 
   /** Longer strings are not cached. */
   private static final int TEXT_CHARS_MAX = 1 << 10;
@@ -35,14 +37,15 @@ final class MetricFamilies {
 
   private record Family(String tenant, String name) {}
 
-  /** Guarded by itself. */
-  private final Map<Family, MetricMetadata> metadataByFamily =
-      new LinkedHashMap<>(16, 0.75f, true) {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<Family, MetricMetadata> eldest) {
-          return size() > FAMILIES_MAX;
-        }
-      };
+  /** The least recently used are evicted. */
+  private final ConcurrentMap<Family, MetricMetadata> metadataByFamily =
+      CacheBuilder.newBuilder()
+          .maximumWeight(BYTES_MAX)
+          .weigher((Family family, MetricMetadata known) ->
+              ENTRY_BYTES
+                  + 2 * (family.name.length() + known.help().length() + known.unit().length()))
+          .build()
+          .asMap();
 
   /** Records a metric's metadata, omitting strings that are too long. */
   void describe(String tenant, String name, MetricMetadata declared) {
@@ -50,12 +53,10 @@ final class MetricFamilies {
       return;
     }
     boolean isShort = declared.help().length() + declared.unit().length() <= TEXT_CHARS_MAX;
-    synchronized (metadataByFamily) {
-      metadataByFamily.merge(
-          new Family(tenant, name),
-          isShort ? declared : new MetricMetadata(declared.type(), "", ""),
-          (one, other) -> PREFERRED.compare(one, other) <= 0 ? one : other);
-    }
+    metadataByFamily.merge(
+        new Family(tenant, name),
+        isShort ? declared : new MetricMetadata(declared.type(), "", ""),
+        (one, other) -> PREFERRED.compare(one, other) <= 0 ? one : other);
   }
 
   /**
@@ -64,16 +65,14 @@ final class MetricFamilies {
    * @param name a series name: the metric's name, with or without a suffix such as _bucket
    */
   MetricMetadata metadata(String tenant, String name) {
-    synchronized (metadataByFamily) {
-      MetricMetadata exactMatch = metadataByFamily.get(new Family(tenant, name));
-      if (exactMatch != null) {
-        return exactMatch;
-      }
-      for (String suffix : SUFFIXES) {
-        if (name.endsWith(suffix)) {
-          String family = name.substring(0, name.length() - suffix.length());
-          return metadataByFamily.getOrDefault(new Family(tenant, family), MetricMetadata.UNKNOWN);
-        }
+    MetricMetadata exactMatch = metadataByFamily.get(new Family(tenant, name));
+    if (exactMatch != null) {
+      return exactMatch;
+    }
+    for (String suffix : SUFFIXES) {
+      if (name.endsWith(suffix)) {
+        String family = name.substring(0, name.length() - suffix.length());
+        return metadataByFamily.getOrDefault(new Family(tenant, family), MetricMetadata.UNKNOWN);
       }
     }
     return MetricMetadata.UNKNOWN;

@@ -44,14 +44,12 @@ public final class LabelSet {
 
   /** Checks the labels, orders them by name, and drops those with an empty value. */
   public void complete() throws DefectException {
-    long bytes = 0;
     boolean hasEmpty = false;
     for (int i = 0; i < size; i++) {
       check(labels[i]);
-      bytes += labels[i].name().length() + labels[i].value().length();
       hasEmpty |= labels[i].value().isEmpty();
     }
-    if (bytes > BYTES_MAX) {
+    if (sizeBytes() > BYTES_MAX) {
       throw new DefectException(LabelDefect.TOO_MANY_LABELS);
     }
     if (!isOrdered()) {
@@ -63,6 +61,15 @@ public final class LabelSet {
     if (hasEmpty) {
       dropEmpty();
     }
+  }
+
+  /** The bytes of all names and values. */
+  public long sizeBytes() {
+    long bytes = 0;
+    for (int i = 0; i < size; i++) {
+      bytes += labels[i].name().length() + labels[i].value().length();
+    }
+    return bytes;
   }
 
   /** Replaces invalid UTF-8 in names and values. */

@@ -20,6 +20,10 @@ final class Endpoint {
     port = 0;
   }
 
+  long textBytes() {
+    return (long) serviceName.length() + ipv4.length() + ipv6.length();
+  }
+
   void copy(Endpoint other) {
     serviceName.wrap(other.serviceName);
     ipv4.wrap(other.ipv4);

@@ -1,7 +1,9 @@
 package io.heliograph.receiver.zipkin;
 
 import io.heliograph.receiver.http.JsonInput;
+import io.heliograph.receiver.http.LongTextException;
 import io.heliograph.receiver.translation.DefectException;
+import io.heliograph.receiver.translation.ItemSize;
 import io.heliograph.receiver.translation.MalformedMessageException;
 import io.heliograph.wire.MalformedOtlpException;
 import io.heliograph.wire.Slice;
@@ -108,6 +110,8 @@ final class SpanList {
       element.read();
     } catch (DefectException e) {
       visitor.drop(index, e.defect());
+    } catch (LongTextException e) {
+      visitor.drop(index, ItemSize.TOO_LARGE);
     }
     index++;
     visitor.endElement();

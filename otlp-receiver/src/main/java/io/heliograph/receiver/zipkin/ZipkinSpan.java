@@ -1,6 +1,7 @@
 package io.heliograph.receiver.zipkin;
 
 import io.heliograph.receiver.translation.DefectException;
+import io.heliograph.receiver.translation.ItemSize;
 import io.heliograph.receiver.translation.LabelSet;
 import io.heliograph.wire.Slice;
 import io.heliograph.wire.validation.ItemValidator;
@@ -87,6 +88,15 @@ final class ZipkinSpan {
       throw new DefectException(SpanDefect.TIME_OUT_OF_RANGE);
     }
     tags.keepLast();
+    ItemSize.check(textBytes());
+  }
+
+  private long textBytes() {
+    long bytes = name.length() + local.textBytes() + remote.textBytes() + tags.sizeBytes();
+    for (Annotation annotation : annotations) {
+      bytes += annotation.value().length();
+    }
+    return bytes;
   }
 
   /** The timestamp, else the first annotation's; 0 if there is none. */

@@ -178,7 +178,8 @@ final class SnappyBlockTest {
 
   @Test
   void blockOverTheMemoryBudget_isRejectedTemporarily() throws IOException {
-    assertThat(new RequestMemory(inFlight).tryReserve(3 * MAX_BYTES / 2 + 1000)).isTrue();
+    assertThat(new RequestMemory(inFlight).reserve(3 * MAX_BYTES / 2 + 1000))
+        .isEqualTo(Fill.COMPLETE);
 
     assertThat(decode(encode(new byte[MAX_BYTES]))).isEqualTo(Fill.OVERLOADED);
   }

@@ -1,6 +1,8 @@
 package io.heliograph.profilestore.input;
 
 import io.heliograph.exceptions.Symbols;
+import io.heliograph.profilestore.wire.Budget;
+import io.heliograph.profilestore.wire.Limit;
 import java.util.regex.Pattern;
 
 /** Gives a function the same name in every process. */
@@ -25,8 +27,11 @@ final class FunctionNames {
     return name.length() <= LENGTH_MAX ? name : name.substring(0, LENGTH_MAX - 3) + "...";
   }
 
-  static String stable(String name) {
-    return shortened(withoutEncoding(name));
+  /** A mangled name of 70 bytes can stand for 3,000, so the growth counts against the budget. */
+  static String stable(String name, Budget budget) {
+    String stable = shortened(withoutEncoding(name));
+    budget.spend(Limit.TEXT_BYTES, Math.max(0, stable.length() - name.length()));
+    return stable;
   }
 
   private static String withoutEncoding(String name) {

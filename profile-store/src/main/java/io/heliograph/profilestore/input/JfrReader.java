@@ -85,7 +85,7 @@ final class JfrReader {
   private final class ChunkReader {
     private final JfrChunk chunk;
     private final Set<String> present = new HashSet<>();
-    private final JfrStacks stacks = new JfrStacks(translation.stacks());
+    private final JfrStacks stacks = new JfrStacks(translation);
     private final Map<Context, SampleLabels.Labels> labels = new HashMap<>();
     private final Map<Measure, ProfileBuilder> builders = new LinkedHashMap<>();
 

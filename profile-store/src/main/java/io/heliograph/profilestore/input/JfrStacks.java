@@ -2,6 +2,7 @@ package io.heliograph.profilestore.input;
 
 import io.heliograph.profilestore.jfr.JfrObject;
 import io.heliograph.profilestore.request.Stack;
+import io.heliograph.profilestore.wire.Budget;
 import java.util.IdentityHashMap;
 
 /** Translates the stack traces of one chunk. Confined to one thread. */
@@ -12,12 +13,14 @@ final class JfrStacks {
   private static final String NATIVE_DESCRIPTOR = "()L;";
 
   private final Stacks stacks;
+  private final Budget budget;
   private final IdentityHashMap<JfrObject, Stack> traces = new IdentityHashMap<>();
   private final IdentityHashMap<JfrObject, Memo<Stacks.Site>> linesByMethod =
       new IdentityHashMap<>();
 
-  JfrStacks(Stacks stacks) {
-    this.stacks = stacks;
+  JfrStacks(Translation translation) {
+    this.stacks = translation.stacks();
+    this.budget = translation.budget();
   }
 
   Stack of(JfrObject event) {
@@ -43,7 +46,8 @@ final class JfrStacks {
     String owner = type == null ? "" : type.text("name");
     boolean isNative = owner.isEmpty() || method.text("descriptor").equals(NATIVE_DESCRIPTOR);
     String name =
-        FunctionNames.stable(isNative ? method.text("name") : owner + "." + method.text("name"));
+        FunctionNames.stable(
+            isNative ? method.text("name") : owner + "." + method.text("name"), budget);
     String file = isNative ? FunctionNames.shortened(owner) : "";
     return new Memo<>(
         line -> stacks.site(name.isEmpty() ? FunctionNames.UNKNOWN : name, file, line));

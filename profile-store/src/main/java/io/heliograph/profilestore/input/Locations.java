@@ -53,7 +53,8 @@ final class Locations {
       List<Message> functionTable) {
     this.translation = translation;
     this.shift = hasIds ? 1 : 0;
-    Memo<String> names = new Memo<>(index -> FunctionNames.stable(strings.at(index)));
+    Memo<String> names =
+        new Memo<>(index -> FunctionNames.stable(strings.at(index), translation.budget()));
     Memo<String> files = new Memo<>(index -> FunctionNames.shortened(strings.at(index)));
     this.functions =
         table(

@@ -22,7 +22,8 @@ public enum Limit {
   FRAMES("frames", 1 << 23, 0),
   /** Stacks and their prefixes. */
   CALL_PATHS("distinct call paths", 1 << 19, 64),
-  TEXT_BYTES("bytes of names", 32 << 20, 1),
+  /** Each name is a string, and is copied twice into the encoded request. */
+  TEXT_BYTES("bytes of names", 32 << 20, 2),
   /** Low, because a parsed attribute can take 30 times its bytes. */
   ATTRIBUTE_BYTES("bytes of attributes", 4 << 20, 15);
 
