@@ -188,6 +188,35 @@ class OtherSitesIT {
         .contains("host: " + host, "query.allowed-hosts");
   }
 
+  /** A container listens on all addresses, even if its ports are published only on loopback. */
+  @Test
+  void ports_on_all_addresses_accept_private_names_but_no_rebound_one(@TempDir Path directory)
+      throws IOException {
+    Map<String, String> addresses =
+        Map.of("query-address", "0.0.0.0:0", "otlp-http-address", "0.0.0.0:0");
+    String page = "origin: http://other.example; ";
+    try (HeliographServer open = RunningServer.start(directory, addresses)) {
+      int port = open.queryPort();
+      assertThat(
+              List.of(
+                  send(port, LABELS, "other.example", ""),
+                  send(port, "POST /loki/loki/api/v1/delete", "other.example", page),
+                  send(port, TAIL, "other.example", UPGRADE + page),
+                  send(open.otlpHttpPort(), "POST /v1/logs", "other.example", JSON + page)))
+          .allSatisfy(response ->
+              assertThat(response).startsWith("HTTP/1.1 403").contains("host: other.example"));
+      assertThat(
+              List.of(
+                  send(port, LABELS, "heliograph:4319", ""),
+                  send(port, LABELS, "heliograph.watch.svc.cluster.local:4319", ""),
+                  send(port, LABELS, "192.0.2.1:4319", ""),
+                  send(port, "GET /livez", "other.example", ""),
+                  send(open.otlpHttpPort(), "POST /v1/logs", "other.example", JSON)))
+          .allSatisfy(response -> assertThat(response).startsWith("HTTP/1.1 200"));
+    }
+    assertThat(query(LABELS, "heliograph:4319", "")).startsWith("HTTP/1.1 403");
+  }
+
   @Test
   void apiDocumentation_includesThePathOfTheExternalUrl() throws IOException {
     assertThat(query("GET /helio/api/heliograph/v1/openapi.json", "tools.example", ""))

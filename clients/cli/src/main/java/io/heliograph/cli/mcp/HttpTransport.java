@@ -25,6 +25,11 @@ final class HttpTransport implements AutoCloseable {
   private static final Pattern LOCAL_ORIGIN =
       Pattern.compile("https?://(localhost|127\\.0\\.0\\.1|\\[::1])(:\\d{1,5})?");
 
+  /** IP addresses, and names that are not in public DNS, such as {@code host.docker.internal}. */
+  private static final Pattern LOCAL_HOST =
+      Pattern.compile(
+          "(?i)([\\d.]+|\\[[\\da-f:.]+]|[\\w-]+|[\\w.-]+\\.(localhost|internal))(:\\d{1,5})?");
+
   private final McpDispatcher dispatcher;
   private final Callers callers;
   private final HttpServer server;
@@ -61,6 +66,11 @@ final class HttpTransport implements AutoCloseable {
       String origin = exchange.getRequestHeaders().getFirst("origin");
       if (origin != null && !LOCAL_ORIGIN.matcher(origin).matches()) {
         HttpReply.send(exchange, 403, "origin not allowed: only local origins are accepted");
+        return;
+      }
+      String host = exchange.getRequestHeaders().getFirst("host");
+      if (host != null && !LOCAL_HOST.matcher(host).matches()) {
+        HttpReply.send(exchange, 403, "host not allowed (expected: localhost or an IP address)");
         return;
       }
       Headers headers = exchange.getResponseHeaders();

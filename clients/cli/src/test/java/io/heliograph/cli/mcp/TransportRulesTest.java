@@ -8,10 +8,12 @@ import io.heliograph.client.FakeApi;
 import io.heliograph.client.HeliographClient;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
@@ -151,6 +153,22 @@ class TransportRulesTest {
         .contains("mcp-name", "authorization");
     assertThat(rejected.statusCode()).isEqualTo(403);
     assertThat(rejected.headers().allValues("access-control-allow-origin")).isEmpty();
+  }
+
+  @Test
+  void hostName_ofAnotherSite_isRejected() throws Exception {
+    assertThat(statusOfPreflight("host.docker.internal:4330")).startsWith("HTTP/1.1 204");
+    assertThat(statusOfPreflight("localhost.other.example:4330")).startsWith("HTTP/1.1 403");
+  }
+
+  /** The JDK's client cannot set Host. */
+  private String statusOfPreflight(String host) throws Exception {
+    URI uri = posting("").build().uri();
+    try (Socket socket = new Socket(uri.getHost(), uri.getPort())) {
+      String request = "OPTIONS /mcp HTTP/1.1\r\nhost: " + host + "\r\nconnection: close\r\n\r\n";
+      socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
+      return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    }
   }
 
   private void neverAnswer() {

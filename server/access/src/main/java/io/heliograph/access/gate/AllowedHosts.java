@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
 public final class AllowedHosts {
 
   /** Turns the check off. */
-  public static final AllowedHosts ANY = new AllowedHosts(Set.of("*"));
+  public static final AllowedHosts ANY = new AllowedHosts(Set.of("*"), true);
 
   /**
    * Names for loopback, and for this machine as seen from its containers. None is in public DNS.
@@ -41,6 +41,14 @@ public final class AllowedHosts {
           "host.lima.internal",
           "host.minikube.internal");
 
+  /**
+   * Names that public DNS cannot resolve, by which containers and pods call each other: {@code
+   * heliograph} in Compose, or {@code heliograph.watch.svc.cluster.local} in Kubernetes. {@code
+   * heliograph.watch} is none of them, because a namespace may be a top-level domain.
+   */
+  private static final Pattern PRIVATE =
+      Pattern.compile("[\\w-]+|[\\w.-]+\\.(svc|local|internal|home\\.arpa)");
+
   private static final Pattern NAME = Pattern.compile("\\*|(\\*\\.)?[\\w-][\\w.-]*");
   private static final Pattern DOT_AND_PORT = Pattern.compile("\\.?(:\\d*)?$");
 
@@ -50,9 +58,11 @@ public final class AllowedHosts {
           CompletableFuture.supplyAsync(AllowedHosts::qualifiedName, Thread::startVirtualThread));
 
   private final Set<String> names;
+  private final boolean acceptsPrivateNames;
 
-  private AllowedHosts(Set<String> names) {
+  private AllowedHosts(Set<String> names, boolean acceptsPrivateNames) {
     this.names = names;
+    this.acceptsPrivateNames = acceptsPrivateNames;
   }
 
   /**
@@ -74,7 +84,15 @@ public final class AllowedHosts {
           other);
       names.add(name);
     }
-    return new AllowedHosts(Set.copyOf(names));
+    return new AllowedHosts(Set.copyOf(names), false);
+  }
+
+  /**
+   * These hosts, and the names of private networks. Any machine on such a network can claim one, so
+   * they are only for a port that those machines can reach anyway.
+   */
+  public AllowedHosts andPrivateNames() {
+    return new AllowedHosts(names, true);
   }
 
   /**
@@ -91,6 +109,7 @@ public final class AllowedHosts {
   private boolean isListed(String host) {
     return names.contains(host)
         || isAddress(host)
+        || (acceptsPrivateNames && PRIVATE.matcher(host).matches())
         || names.stream()
             .anyMatch(name -> name.startsWith("*") && host.endsWith(name.substring(1)));
   }

@@ -33,6 +33,24 @@ class AllowedHostsTest {
     assertThat(HOSTS.accepts(host).join()).isEqualTo(isAccepted);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "heliograph:4319, true",
+    "project_heliograph_1, true",
+    "heliograph.watch.svc:4319, true",
+    "heliograph-0.servers.watch.svc.cluster.local.:4319, true",
+    "ip-10-0-0-1.ec2.internal, true",
+    "nas.home.arpa, true",
+    "heliograph.watch, false",
+    "heliograph.svc.other.test, false",
+    "other.testlocal, false",
+    "other.test:1@heliograph, false"
+  })
+  void private_name_is_accepted_only_on_request(String host, boolean isPrivate) {
+    assertThat(HOSTS.andPrivateNames().accepts(host).join()).isEqualTo(isPrivate);
+    assertThat(HOSTS.accepts(host).join()).isFalse();
+  }
+
   @Test
   void name_of_the_machine_is_accepted() {
     assertThat(HOSTS.accepts(SystemInfo.hostname() + ":4319").join()).isTrue();

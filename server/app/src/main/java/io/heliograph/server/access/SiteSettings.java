@@ -67,21 +67,24 @@ public final class SiteSettings {
   }
 
   /**
-   * A port checks Host where loopback is its only protection. The query port also does so wherever
-   * the operator has listed names.
+   * Without authentication, every port checks Host. Its address does not show who can reach it: a
+   * container listens on all addresses, even if the port is published only on loopback. With
+   * authentication, the query port checks Host if the operator has listed names.
    */
   static AllowedHosts hosts(Settings settings, Port port) {
     InetSocketAddress address = settings.address(port.address());
     List<String> names = new ArrayList<>(settings.list(ConfigKey.QUERY_ALLOWED_HOSTS));
-    boolean reliesOnLoopback =
-        address.getAddress().isLoopbackAddress() && !settings.enabled(ConfigKey.AUTH_ENABLED);
-    if (!reliesOnLoopback && (port != Port.QUERY || names.isEmpty())) {
+    boolean authenticates = settings.enabled(ConfigKey.AUTH_ENABLED);
+    if (authenticates && (port != Port.QUERY || names.isEmpty())) {
       return AllowedHosts.ANY;
     }
     names.add(address.getHostString());
     names.add(externalUrl(settings).getHost());
     url(settings.text(ConfigKey.CLUSTER_ADDRESS)).map(URI::getHost).ifPresent(names::add);
-    return checked(ConfigKey.QUERY_ALLOWED_HOSTS, () -> AllowedHosts.localAnd(names));
+    AllowedHosts hosts = checked(ConfigKey.QUERY_ALLOWED_HOSTS, () -> AllowedHosts.localAnd(names));
+    return authenticates || address.getAddress().isLoopbackAddress()
+        ? hosts
+        : hosts.andPrivateNames();
   }
 
   static TrustedProxies proxies(Settings settings) {

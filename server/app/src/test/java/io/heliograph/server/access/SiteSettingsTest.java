@@ -23,13 +23,12 @@ class SiteSettingsTest {
   }
 
   @Test
-  void host_is_checked_on_loopback_without_authentication_or_with_a_list() {
+  void host_is_checked_without_authentication_or_with_a_list() {
     assertThat(checksHost(Map.of())).isTrue();
     assertThat(checksHost(Map.of("query-address", "[::1]:0"))).isTrue();
     assertThat(checksHost(Map.of("auth.enabled", "true"))).isFalse();
-    assertThat(checksHost(Map.of("query-address", "0.0.0.0:0"))).isFalse();
-    assertThat(checksHost(Map.of("query-address", "0.0.0.0:0", "query.allowed-hosts", "a")))
-        .isTrue();
+    assertThat(checksHost(Map.of("query-address", "0.0.0.0:0"))).isTrue();
+    assertThat(checksHost(Map.of("auth.enabled", "true", "query.allowed-hosts", "a"))).isTrue();
   }
 
   @ParameterizedTest
