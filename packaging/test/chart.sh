@@ -144,6 +144,12 @@ keeps_shard_zero() {
 }
 test_that "released values render no shards, and shard 0 keeps its selector" keeps_shard_zero
 
+overrides_the_image() {
+  render_sharded statefulset && has_lines 3 'HELIOGRAPH_AUTH_ENABLED, value: "true"' &&
+    render_sharded statefulset --set auth.enabled=false && has_lines 3 'HELIOGRAPH_AUTH_ENABLED, value: "false"'
+}
+test_that "auth.enabled overrides the image's variable" overrides_the_image
+
 # Whether the JVM's options are the first argument; the others are helm's.
 has_java_options() {
   expected=$1

@@ -14,11 +14,12 @@ trap 'stop_server || true; docker image rm --force "$image" >&2' EXIT
 
 # The client passes signals to the container, and exits with its status.
 exec_container() {
-  exec docker run --rm --pull never --read-only --network host --env "$short_lived" "$image" run "$@"
+  exec docker run --rm --name "heliograph-test-$$" --pull never --read-only --network host --env "$short_lived" "$image" run "$@"
 }
 
 serves() {
   docker load --input "$dist/heliograph-$version-image.tar" &&
-    start_server exec_container && takes_and_finds_a_trace && serves_the_ui && stop_server
+    start_server exec_container && token=$(docker exec "heliograph-test-$$" cat admin.token) &&
+    echo "oauth2-bearer = $token" >"$work/curlrc" && takes_and_finds_a_trace && serves_the_ui && stop_server
 }
 test_that "Docker loads the image, and its server serves the UI, finds a trace and stops" serves

@@ -55,7 +55,7 @@ exec_container() {
 
 starts_as_its_user() {
   scheme=https
-  start_server exec_container "$(configured Cmd)" --set auth.enabled=true \
+  start_server exec_container "$(configured Cmd)" \
     --set tls.certificate-file=/tls/certificate.pem --set tls.key-file=/tls/key.pem &&
     grep -E '^Uid:\s+10001\s+10001\s' "/proc/$server/status" &&
     grep -E '^\S+ / \S+ ro,' "/proc/$server/mounts" &&
@@ -64,6 +64,12 @@ starts_as_its_user() {
 }
 test_that "the server starts as its user on a read-only root" starts_as_its_user
 test_that "a trace is ingested and queried, with TLS and a token" takes_and_finds_a_trace
+
+requires_a_token() {
+  curl --disable --noproxy '*' --silent --cacert "$root/tls/certificate.pem" --output "$work/response" \
+    --write-out '%{http_code}' "$query/api/heliograph/v1/traces/$trace_id" | grep -x 401
+}
+test_that "by default, a query without a token is rejected" requires_a_token
 test_that "the UI is served" serves_the_ui
 
 # Without one, a library silently falls back to slower Java code.

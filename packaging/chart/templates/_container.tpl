@@ -16,6 +16,8 @@ imagePullPolicy: {{ .Values.image.pullPolicy }}
 env:
   # Beside the volume's lost+found, not around it.
   - { name: HELIOGRAPH_DATA_DIR, value: /var/lib/heliograph/data }
+  # The image's value would override the configuration file.
+  - { name: HELIOGRAPH_AUTH_ENABLED, value: {{ quote .Values.auth.enabled }} }
   - { name: HELIOGRAPH_JAVA_OPTS, value: {{ include "heliograph.javaOptions" . | trim | quote }} }
   {{- if .Values.kafka.brokers }}
   - name: HELIOGRAPH_CLUSTER_SERVER_NAME

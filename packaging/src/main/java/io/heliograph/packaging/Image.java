@@ -104,6 +104,8 @@ record Image(String version, Path program, Path system, String base) {
         .addEnvironmentVariable("HELIOGRAPH_OTLP_GRPC_ADDRESS", "0.0.0.0:4317")
         .addEnvironmentVariable("HELIOGRAPH_OTLP_HTTP_ADDRESS", "0.0.0.0:4318")
         .addEnvironmentVariable("HELIOGRAPH_QUERY_ADDRESS", "0.0.0.0:4319")
+        // Other containers reach these ports even if none is published.
+        .addEnvironmentVariable("HELIOGRAPH_AUTH_ENABLED", "true")
         .addLabel("org.opencontainers.image.title", "Heliograph")
         .addLabel("org.opencontainers.image.version", version)
         .addLabel("org.opencontainers.image.licenses", Licenses.OWN.name());
