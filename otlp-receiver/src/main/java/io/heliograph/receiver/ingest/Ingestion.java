@@ -192,7 +192,7 @@ public final class Ingestion {
     if (request.signal() == Signal.TRACES) {
       completion.sampleTraceId = RequestCheck.firstTraceId(buffer.bytes(), buffer.length());
     }
-    if (buffer.length() > log.payloadBytesMax()) {
+    if (buffer.length() > RequestParts.frameBytesMax(log)) {
       appendParts(request, check, omitted, completion);
       return;
     }
@@ -214,9 +214,11 @@ public final class Ingestion {
       IngestRequest request, RequestCheck check, DroppedItems omitted, Completion completion) {
     RequestParts parts;
     try {
-      parts = new RequestParts(request, check, completion.receivedUnixNanos, log.payloadBytesMax());
+      parts =
+          new RequestParts(
+              request, check, completion.receivedUnixNanos, RequestParts.frameBytesMax(log));
     } catch (FullException e) {
-      completion.complete(overloaded());
+      completion.complete(outcome(e));
       return;
     } catch (ProfileException e) {
       completion.complete(new IngestOutcome.Malformed("body", String.valueOf(e.getMessage())));

@@ -59,7 +59,7 @@ record RequestCheck(long accepted, long rejected, String message, DroppedItems u
   /** Reads the request again, which only those with a suspicious timestamp need. */
   private static DroppedItems untimely(
       Signal signal, byte[] bytes, int length, PointTimes pointTimes, long receivedUnixNanos) {
-    ItemValidator validator = VALIDATOR.get();
+    ItemValidator validator = validator(length);
     return switch (signal) {
       case TRACES -> WrongTimestamps.ofSpans(validator, bytes, length, receivedUnixNanos);
       case LOGS -> WrongTimestamps.ofLogRecords(validator, bytes, length, receivedUnixNanos);
@@ -78,13 +78,18 @@ record RequestCheck(long accepted, long rejected, String message, DroppedItems u
   }
 
   private static Validation validate(Signal signal, byte[] bytes, int offset, int length) {
-    ItemValidator validator = VALIDATOR.get();
+    ItemValidator validator = validator(length);
     return switch (signal) {
       case TRACES -> validator.traces(bytes, offset, length);
       case LOGS -> validator.logs(bytes, offset, length);
       case METRICS -> validator.metrics(bytes, offset, length);
       case PROFILES -> throw new IllegalArgumentException("translated profiles are not OTLP");
     };
+  }
+
+  /** A reused validator refers to its last request, which must not keep a large one in memory. */
+  private static ItemValidator validator(int length) {
+    return length > 1 << 20 ? new ItemValidator() : VALIDATOR.get();
   }
 
   /** Returns this result with some valid items counted as rejected. */
