@@ -53,6 +53,11 @@ public final class MemoryBudget {
     return new MemoryBudget(limitBytes, this, false);
   }
 
+  /** Creates a child budget of which no part can take all that is free. */
+  public MemoryBudget sharedPart(long limitBytes) {
+    return new MemoryBudget(limitBytes, this, true);
+  }
+
   /** Reserves {@code bytes} for {@code tag}; returns false if they are not free. */
   public boolean tryReserve(String tag, long bytes) {
     assert bytes >= 0 : "bytes: " + bytes + " (expected: >= 0)";
@@ -149,7 +154,7 @@ public final class MemoryBudget {
 
   /** The largest x for which {@code used + x <= HELD_PER_FREE * (free - x)}. */
   private long fairBytes() {
-    return sharedRoot == null || parent == null
+    return sharedRoot == null || equals(sharedRoot)
         ? Long.MAX_VALUE
         : (HELD_PER_FREE * sharedRoot.unusedBytes() - used.get()) / (HELD_PER_FREE + 1);
   }

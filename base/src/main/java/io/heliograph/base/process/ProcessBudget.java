@@ -191,9 +191,9 @@ public record ProcessBudget(long heapBytes, int processors) {
     return heapBytes / 8;
   }
 
-  /** The default memory of all running queries: a quarter of the heap, or more of a small one. */
+  /** The default memory of all running queries and their responses. One tenant gets two thirds. */
   public long queryBytes() {
-    return Math.max(heapBytes / 4, Math.min(128L << 20, heapBytes / 3));
+    return heapBytes / 2;
   }
 
   /**
@@ -203,12 +203,12 @@ public record ProcessBudget(long heapBytes, int processors) {
    * @param queryBytes {@link #queryBytes}, or the setting that replaces it
    */
   public long ruleBytes(long queryBytes) {
-    return queryBytes / 2;
+    return queryBytes / 4;
   }
 
   /** The memory of the leader's checks of states and errors together; see {@link #ruleBytes}. */
   public long checkBytes(long queryBytes) {
-    return queryBytes / 2;
+    return queryBytes / 4;
   }
 
   /** The recent work of all tenants' services, from which their states are computed. */
