@@ -35,7 +35,7 @@ final class LossAcceptance {
   private static final List<String> CONSEQUENCES =
       List.of(
           "data that only a lost retention rule or kept trace protected is now deleted",
-          "a token whose revocation was lost works again; check heliograph tokens, and revoke it again",
+          "tokens from before the loss work again; if heliograph tokens lists one that was revoked, revoke it again",
           "alerting rules, receivers, silences, SLOs, dashboards and secrets may be missing or outdated, and deleted ones may have returned",
           "incidents may quote deleted telemetry again; repeat those deletions",
           "with shards, check that heliograph shards lists all of them");
@@ -66,6 +66,7 @@ final class LossAcceptance {
     for (String tenant : tenantsWithoutRules()) {
       documents.markRulesLost(tenant, Principal.current());
     }
+    host.endOutdatedSessions();
     if (!store.accept(loss)) {
       throw unknownLoss();
     }

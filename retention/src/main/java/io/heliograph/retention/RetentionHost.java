@@ -31,6 +31,9 @@ public interface RetentionHost {
   /** The other running front servers that report no loss of documents. */
   List<String> intactReplicas();
 
+  /** Ends the sessions whose logout may have been in a lost document file. */
+  void endOutdatedSessions() throws InterruptedException;
+
   /** Why no server can run the planner now; empty if one can. */
   Optional<String> leaderProblem();
 

@@ -375,6 +375,8 @@ final class RetentionCluster implements AutoCloseable {
   }
 
   private final class Host implements RetentionHost {
+    @Override
+    public void endOutdatedSessions() {}
 
     private final int shard;
 

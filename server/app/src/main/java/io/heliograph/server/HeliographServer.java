@@ -361,7 +361,7 @@ public final class HeliographServer implements WarmUp.ScratchServer {
             access.api(
                 new ClusterApi(settings, backend.sharding(), backend.documents(), backend.clock())),
             backend.clock());
-    ServerRetention retention = retention(settings, backend);
+    ServerRetention retention = retention(settings, backend, access);
     QueryService queries =
         open.add(
             QueryService.open(
@@ -452,7 +452,7 @@ public final class HeliographServer implements WarmUp.ScratchServer {
             backend.clock(),
             backend.running()::serversWithout);
     Shards shards = shards(settings, backend, status, open);
-    ServerRetention retention = retention(settings, backend);
+    ServerRetention retention = retention(settings, backend, access);
     open.add(RulePeriodsFeed.start(backend.ingestLog(), retention));
     ShardQueries queries =
         open.add(
@@ -472,9 +472,10 @@ public final class HeliographServer implements WarmUp.ScratchServer {
     return open.add(openRestrictedPort(settings, backend, access, status, routes));
   }
 
-  private static ServerRetention retention(Settings settings, Backend backend) {
+  private static ServerRetention retention(Settings settings, Backend backend, Access access) {
     ServerRetention retention =
-        new ServerRetention(settings, backend.storage(), backend.running(), backend.clock());
+        new ServerRetention(
+            settings, backend.storage(), backend.running(), access, backend.clock());
     backend.problems().add(OutageNotice.Kind.KEPT_DATA_AT_RISK, retention::sizeRisk);
     backend
         .problems()

@@ -122,6 +122,10 @@ final class StatusReport implements ServerStatus, Readiness {
     if (isShared && disk.isExhausted()) {
       errors.put("disk", diskFull(disk.freeBytes()));
     }
+    if (isShared && settings.enabled(ConfigKey.AUTH_ENABLED)) {
+      // This server rejects older tokens, so exporters must go to another replica.
+      stores.documents().losses().forEach(loss -> errors.put("tokens", loss.blocker()));
+    }
     sharding.map(Sharding::exportErrors).ifPresent(errors::putAll);
     return lines(errors);
   }

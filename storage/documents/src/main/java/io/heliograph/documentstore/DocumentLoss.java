@@ -21,10 +21,10 @@ public record DocumentLoss(long firstCommit, long lastCommit) {
     return new Blocker(
         "document loss with ID "
             + id()
-            + ": a file of the document store is missing or corrupt. Revoked tokens may work again, and"
-            + " any tenant's retention rules, kept traces, alerting rules, dashboards, secrets and teams,"
-            + " or the shard map, may be missing or outdated. This server expires no data, plans no"
-            + " thinning and takes no snapshot",
+            + ": a file of the document store is missing or corrupt. Revoked tokens may have returned, and any"
+            + " tenant's retention rules, kept traces, alerting rules, dashboards, secrets and teams,"
+            + " or the shard map, may be missing or outdated. This server rejects older tokens and"
+            + " sessions, expires no data, plans no thinning and takes no snapshot",
         Remedy.RESTORE_DOCUMENTS);
   }
 }

@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -150,6 +151,52 @@ class DocumentLossIT {
           .contains("kept", "debug")
           .doesNotContain("lost");
     }
+  }
+
+  @Test
+  void lostRevocations_suspendOlderTokens_andEndOlderSessions() throws Exception {
+    String revoked;
+    String kept;
+    Map<String, String> loggedOut;
+    try (GatedServer server = start("data")) {
+      revoked = server.token("revoked", "READ", "default");
+      kept = server.token("kept", List.of("READ", "INGEST"), "default");
+      loggedOut = server.session(server.admin);
+      saveLargeFile(server, "kept", 400_000);
+      var _ = json(server.revoke(revoked, server.admin));
+      assertThat(server.send("POST", "/auth/logout", "", loggedOut).statusCode()).isEqualTo(204);
+      saveLargeFile(server, "lost", 100_000);
+      saveLargeFile(server, "later", 1);
+    }
+    Files.delete(documentFiles("data").get(1));
+
+    try (GatedServer server = start("data")) {
+      assertThat(statuses(server, bearer(revoked), bearer(kept), loggedOut)).containsOnly(401);
+      assertThat(server.get("logs", bearer(kept)).body()).contains("accept the loss");
+      assertThat(server.send("POST", "/v1/logs", RECORDS, bearer(kept)).statusCode())
+          .isEqualTo(503);
+      String created = server.token("new", "READ", "default");
+      assertThat(statuses(server, bearer(created), server.session(server.admin))).containsOnly(200);
+
+      var _ = json(server.revoke(revoked, server.admin));
+      var _ = json(accept(server, lossIn(status(server).toString()), server.admin));
+      assertThat(statuses(server, bearer(revoked), bearer(kept), loggedOut))
+          .containsExactly(401, 200, 401);
+    }
+    try (GatedServer server = start("data")) {
+      assertThat(statuses(server, bearer(revoked), bearer(kept), loggedOut))
+          .containsExactly(401, 200, 401);
+    }
+  }
+
+  @SafeVarargs
+  private static List<Integer> statuses(GatedServer server, Map<String, String>... callers)
+      throws Exception {
+    List<Integer> statuses = new ArrayList<>();
+    for (Map<String, String> caller : callers) {
+      statuses.add(server.get("logs", caller).statusCode());
+    }
+    return statuses;
   }
 
   @Test

@@ -67,11 +67,19 @@ public final class CredentialRegistry implements LimitSource {
     if (admin != null && kind == admin.kind() && TokenFormat.isSame(hash, admin.hash())) {
       return Optional.of(admin.identity());
     }
+    return find(kind, secret, hash).filter(this::isValid).map(Credential::identity);
+  }
+
+  /** Whether a secret belongs to a credential whose revocation may have been lost. */
+  public boolean mayBeRevoked(Credential.Kind kind, String secret) {
+    return store.mayBeRevoked(TokenFormat.idOf(secret))
+        && find(kind, secret, TokenFormat.hash(secret)).isPresent();
+  }
+
+  private Optional<Credential> find(Credential.Kind kind, String secret, String hash) {
     return store
         .find(TokenFormat.idOf(secret))
-        .filter(found -> found.kind() == kind && TokenFormat.isSame(hash, found.hash()))
-        .filter(this::isValid)
-        .map(Credential::identity);
+        .filter(found -> found.kind() == kind && TokenFormat.isSame(hash, found.hash()));
   }
 
   /** Whether a verified credential has neither expired nor been revoked since. */
@@ -97,6 +105,7 @@ public final class CredentialRegistry implements LimitSource {
 
   private boolean isValid(Credential credential) {
     return !credential.hasEnded(clock.instant())
+        && !store.mayBeRevoked(credential.id())
         && (credential.kind() == Credential.Kind.TOKEN
             || credential.origin().isEmpty()
             || isValid(credential.origin()));
@@ -180,6 +189,18 @@ public final class CredentialRegistry implements LimitSource {
 
   void revoke(String id, String principal) throws InterruptedException {
     store.remove(id, principal);
+  }
+
+  /**
+   * Ends the sessions whose logout may have been lost, before the loss is accepted. Unlike tokens,
+   * they are in no list that an administrator could check.
+   */
+  public void endSessionsThatMayBeRevoked() throws InterruptedException {
+    for (Credential each : store.all().toList()) {
+      if (each.kind() == Credential.Kind.SESSION && store.mayBeRevoked(each.id())) {
+        store.remove(each.id(), "");
+      }
+    }
   }
 
   Optional<String> backUp() {

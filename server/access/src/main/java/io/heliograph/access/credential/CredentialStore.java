@@ -17,6 +17,12 @@ public interface CredentialStore {
   Stream<Credential> all();
 
   /**
+   * Whether the revocation of a credential may be in a file that is lost, until an administrator
+   * accepts the loss. Cheap enough for every request.
+   */
+  boolean mayBeRevoked(String id);
+
+  /**
    * Returns once the credential is durable and visible.
    *
    * @param principal the creator

@@ -53,6 +53,8 @@ public final class Gate {
   private static final Status EXPIRED_SESSION =
       Status.UNAUTHENTICATED.withDescription(
           "the session has expired or was revoked; log in again");
+  private static final String MAY_BE_REVOKED =
+      "authorization: the server has lost a document file that may have revoked this token; use a new token, or ask an administrator to recover the documents or accept the loss";
   private static final Status STARTING =
       Status.UNAVAILABLE.withDescription(
           "the server is starting and has not loaded its tokens yet; try again");
@@ -120,14 +122,22 @@ public final class Gate {
         return authorize(requirement, identity.get().current(teams), chosenTenant);
       }
     }
-    Status status = presented.isEmpty() ? MISSING : notValid(presented.getFirst());
+    Status status = presented.isEmpty() ? MISSING : notValid(presented.getFirst(), requirement);
     return requirement.kind() == AccessRequirement.Kind.OPTIONAL
         ? new AccessDecision.Open()
         : new AccessDecision.Rejected(status, Optional.empty(), "");
   }
 
-  private static Status notValid(PresentedCredential presented) {
-    return presented.kind() == Credential.Kind.TOKEN ? WRONG_TOKEN : EXPIRED_SESSION;
+  private Status notValid(PresentedCredential presented, AccessRequirement requirement) {
+    if (presented.kind() == Credential.Kind.SESSION) {
+      return EXPIRED_SESSION;
+    }
+    if (!credentials.mayBeRevoked(presented.kind(), presented.secret())) {
+      return WRONG_TOKEN;
+    }
+    // The token may well be valid. An exporter retries after UNAVAILABLE, and otherwise drops data.
+    boolean isExport = requirement.permission() == Permission.INGEST;
+    return (isExport ? Status.UNAVAILABLE : Status.UNAUTHENTICATED).withDescription(MAY_BE_REVOKED);
   }
 
   static AccessDecision authorize(

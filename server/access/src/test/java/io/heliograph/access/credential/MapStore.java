@@ -51,6 +51,11 @@ public final class MapStore implements CredentialStore {
   }
 
   @Override
+  public boolean mayBeRevoked(String id) {
+    return false;
+  }
+
+  @Override
   public void add(Credential credential, String principal) {
     checkWritable();
     stored.put(credential.id(), CredentialJson.write(credential));

@@ -56,6 +56,7 @@ public final class Access implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(Access.class);
 
   private final ServerTls tls;
+  private final CredentialRegistry credentials;
   private final AccessApi api;
 
   /** Empty without authentication. */
@@ -88,12 +89,14 @@ public final class Access implements AutoCloseable {
   private Access(
       Settings settings,
       ServerTls tls,
+      CredentialRegistry credentials,
       AccessApi api,
       Optional<Gate> gate,
       Consumer<ServerBuilder> paths,
       Audit audit) {
     this.settings = settings;
     this.tls = tls;
+    this.credentials = credentials;
     this.api = api;
     this.gate = gate;
     this.paths = paths;
@@ -114,9 +117,10 @@ public final class Access implements AutoCloseable {
     TrustedProxies proxies = SiteSettings.proxies(settings);
     StoredTeams teams = new StoredTeams(dependencies.documents());
     if (!settings.enabled(ConfigKey.AUTH_ENABLED)) {
-      AccessApi api =
-          new AccessApi(credentials(dependencies, Optional.empty()), teams, server, clock);
-      return new Access(settings, tls, api, Optional.empty(), builder -> {}, Audit.NONE);
+      CredentialRegistry credentials = credentials(dependencies, Optional.empty());
+      AccessApi api = new AccessApi(credentials, teams, server, clock);
+      return new Access(
+          settings, tls, credentials, api, Optional.empty(), builder -> {}, Audit.NONE);
     }
     CredentialRegistry credentials =
         credentials(dependencies, Optional.of(adminToken(settings, !dependencies.isShared())));
@@ -138,6 +142,7 @@ public final class Access implements AutoCloseable {
     return new Access(
         settings,
         tls,
+        credentials,
         new AccessApi(credentials, teams, server, clock),
         Optional.of(new Gate(credentials, teams, audit, proxies, clusterToken(settings))),
         builder -> {
@@ -195,6 +200,11 @@ public final class Access implements AutoCloseable {
     } catch (ExecutionException e) {
       return false;
     }
+  }
+
+  /** Ends the sessions whose logout may have been in a lost document file. */
+  public void endOutdatedSessions() throws InterruptedException {
+    credentials.endSessionsThatMayBeRevoked();
   }
 
   /** The audit log, which discards events unless it is enabled. */

@@ -74,6 +74,11 @@ final class CredentialDocuments implements CredentialStore {
         .flatMap(document -> read(document).stream());
   }
 
+  @Override
+  public boolean mayBeRevoked(String id) {
+    return !documents.losses().isEmpty() && newest(id).filter(documents::mayBeOutdated).isPresent();
+  }
+
   private Optional<DocumentVersion> newest(String id) {
     return documents.newest(TENANT, key(id)).filter(newest -> !newest.isDeleted());
   }

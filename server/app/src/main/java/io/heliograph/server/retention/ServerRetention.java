@@ -25,6 +25,7 @@ import io.heliograph.metricstore.deletion.SeriesThinning;
 import io.heliograph.retention.RetentionHost;
 import io.heliograph.retention.RetentionLimits;
 import io.heliograph.retention.RuleSignal;
+import io.heliograph.server.access.Access;
 import io.heliograph.server.config.ConfigException;
 import io.heliograph.server.config.ConfigKey;
 import io.heliograph.server.config.Role;
@@ -58,6 +59,7 @@ public final class ServerRetention implements RetentionHost {
   private final Settings settings;
   private final Storage storage;
   private final Mode.Running running;
+  private final Access access;
   private final ServerClock clock;
   private volatile long rulesReadNanos;
 
@@ -68,11 +70,12 @@ public final class ServerRetention implements RetentionHost {
    * @throws ConfigException if the shortest period of a tenant exceeds its longest
    */
   public ServerRetention(
-      Settings settings, Storage storage, Mode.Running running, ServerClock clock) {
+      Settings settings, Storage storage, Mode.Running running, Access access, ServerClock clock) {
 
     this.settings = settings;
     this.storage = storage;
     this.running = running;
+    this.access = access;
     this.clock = clock;
     this.rulesReadNanos = clock.nanoTime();
     checkBounds("");
@@ -131,6 +134,11 @@ public final class ServerRetention implements RetentionHost {
       // An invalid SLO reads nothing.
       return List.of();
     }
+  }
+
+  @Override
+  public void endOutdatedSessions() throws InterruptedException {
+    access.endOutdatedSessions();
   }
 
   @Override
