@@ -3,6 +3,7 @@ package io.heliograph.metricstore;
 import io.heliograph.base.log.LogPosition;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
+import io.heliograph.ingestlog.SeriesVerdict;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.ingestlog.SizeCutoff;
 import io.heliograph.metricstore.manifest.SeriesAllowance;
@@ -29,6 +30,7 @@ final class FrameDispatch {
   private final SeriesQuotas quotas;
   private final DeletionRequests deletions;
   private final RetentionDecisions decisions;
+  private final Verdicts verdicts = new Verdicts();
   private volatile long appliedUnixNanos;
 
   FrameDispatch(
@@ -51,6 +53,11 @@ final class FrameDispatch {
     return appliedUnixNanos;
   }
 
+  /** Thread-safe. */
+  Verdicts verdicts() {
+    return verdicts;
+  }
+
   void apply(IngestFrame frame, LogPosition position) {
     heads.makeRoom(log);
     boolean isInNewWindow = log.begin(frame, position);
@@ -59,13 +66,20 @@ final class FrameDispatch {
     }
     intake.begin(frame, position);
     IngestFrame fresh = log.retries().filter(frame, position);
-    if (frame.kind() == FrameKind.METRICS && !frame.equals(fresh)) {
-      intake.takeWithRepeats(frame, position);
+    SeriesVerdict verdict = SeriesVerdict.STORED;
+    if (frame.kind() == FrameKind.METRICS) {
+      verdict =
+          frame.equals(fresh)
+              ? intake.take(frame, position, false)
+              : intake.takeWithRepeats(frame, position);
     } else if (fresh != null) {
       dispatch(fresh, position);
     }
     log.end(frame, position);
     appliedUnixNanos = log.unixNanos(position.partition());
+    if (frame.kind() == FrameKind.METRICS && !frame.isAdmitted()) {
+      verdicts.add(position.offset(), verdict);
+    }
     intake.end(position);
     if (isInNewWindow) {
       heads.awaitSealing(log);
@@ -74,12 +88,11 @@ final class FrameDispatch {
 
   private void dispatch(IngestFrame frame, LogPosition position) {
     switch (frame.kind()) {
-      case METRICS -> intake.take(frame, position, false);
       case TRACES -> intake.countSpans(frame, position);
       case LOGS -> intake.countRecords(frame, position);
       case DELETION -> deletions.apply(frame, position);
       case TIME -> applyTimeFrame(frame, position);
-      case PROFILES, DOCUMENT, LANES, HEARTBEAT, FENCED -> {}
+      case METRICS, PROFILES, DOCUMENT, LANES, HEARTBEAT, FENCED -> {}
     }
   }
 

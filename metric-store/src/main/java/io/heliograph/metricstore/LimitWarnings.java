@@ -43,11 +43,9 @@ final class LimitWarnings {
         .log(
             "series limit reached, points of new series are dropped: find the labels with the most"
                 + " values in /prometheus/api/v1/status/tsdb, or raise {}",
-            switch (limit) {
-              case METRIC -> "metrics.max-series-per-metric";
-              case TENANT -> "metrics.max-series or limits.series";
-              case SERVER ->
-                  "the heap or metrics.max-total-series (now " + serverLimit + " for all tenants)";
-            });
+            limit.setting()
+                + (limit == SeriesLimits.Kind.SERVER
+                    ? " (now " + serverLimit + " for all tenants)"
+                    : ""));
   }
 }

@@ -11,6 +11,8 @@ import io.heliograph.consumer.SignalStore;
 import io.heliograph.ingestlog.LogConsumer;
 import io.heliograph.ingestlog.LogEntry;
 import io.heliograph.ingestlog.Outcomes;
+import io.heliograph.ingestlog.SeriesRoom;
+import io.heliograph.ingestlog.SeriesVerdict;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.metricstore.deletion.RuleCompiler;
 import io.heliograph.metricstore.manifest.TenantRetention;
@@ -32,15 +34,18 @@ import io.heliograph.storage.remote.RemoteReadException;
 import io.heliograph.storage.remote.SealedStore;
 import io.heliograph.storage.search.TimeRange;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -56,10 +61,14 @@ public final class MetricStore extends StoredMetrics implements SignalStore, Lim
   /** The number of threads that checkpoints and compaction can use. */
   public static final int BACKGROUND_THREADS = 2;
 
+  /** How long a response waits for {@link #verdict}. */
+  public static final Duration VERDICT_TIMEOUT = Duration.ofSeconds(20);
+
   private final @Nullable ExecutorService ownedBackground;
   private final BlockCatalog catalog;
   private final PointIngest ingest;
   private final Consumer<CorruptFileException> corruption;
+  private volatile BooleanSupplier mayAdmit = () -> true;
 
   private MetricStore(
       MetricStoreConfig config,
@@ -344,6 +353,29 @@ public final class MetricStore extends StoredMetrics implements SignalStore, Lim
   @Override
   public List<LimitUse> limitUses() {
     return ingest.limitUses();
+  }
+
+  /** Makes the store report no room unless all its replicas read admitted frames. */
+  public void admitWhen(BooleanSupplier doAllReplicas) {
+    mayAdmit = doAllReplicas;
+  }
+
+  /** The room for a tenant's new series. Does not block. */
+  public SeriesRoom room(String tenant) {
+    return mayAdmit.getAsBoolean() ? ingest.quotas().room(Set.of(tenant)) : SeriesRoom.NONE;
+  }
+
+  /** The room for the new series of all tenants. Does not block. */
+  public SeriesRoom room() {
+    return mayAdmit.getAsBoolean() ? ingest.quotas().room() : SeriesRoom.NONE;
+  }
+
+  /**
+   * The verdict on a recent frame of points that is not admitted. It completes on the consumer's
+   * thread, or fails after {@link #VERDICT_TIMEOUT}.
+   */
+  public CompletableFuture<SeriesVerdict> verdict(long offset) {
+    return ingest.verdicts().await(offset);
   }
 
   /** The server-wide series limit that applies now. */

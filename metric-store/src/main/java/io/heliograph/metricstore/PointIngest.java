@@ -186,9 +186,13 @@ final class PointIngest implements LogConsumer {
     return dispatch.appliedUnixNanos();
   }
 
-  /** Other threads may call only the thread-safe methods of this and the next two parts. */
+  /** Other threads may call only the thread-safe methods of this and the next three parts. */
   AppliedLog log() {
     return log;
+  }
+
+  Verdicts verdicts() {
+    return dispatch.verdicts();
   }
 
   SeriesQuotas quotas() {

@@ -6,6 +6,7 @@ import io.heliograph.base.process.Workers;
 import io.heliograph.consumer.FrameReader;
 import io.heliograph.ingestlog.FrameKind;
 import io.heliograph.ingestlog.IngestFrame;
+import io.heliograph.ingestlog.SeriesVerdict;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.ingestlog.retry.JoinedRequests;
 import io.heliograph.metricstore.compaction.Windows;
@@ -102,17 +103,20 @@ final class PointIntake {
   }
 
   /** A repeated request may restore values that were overwritten, so it is applied too. */
-  void takeWithRepeats(IngestFrame frame, LogPosition position) {
+  SeriesVerdict takeWithRepeats(IngestFrame frame, LogPosition position) {
+    SeriesVerdict verdict = SeriesVerdict.STORED;
     List<IngestFrame> requests = JoinedRequests.separate(frame);
     for (int i = 0; i < requests.size(); i++) {
-      take(requests.get(i), position, log.retries().hasRemoved(position, i));
+      verdict =
+          verdict.plus(take(requests.get(i), position, log.retries().hasRemoved(position, i)));
     }
+    return verdict;
   }
 
-  void take(IngestFrame frame, LogPosition position, boolean isRepeated) {
+  SeriesVerdict take(IngestFrame frame, LogPosition position, boolean isRepeated) {
     Tenant tenant = tenant(frame, position);
     if (tenant == null) {
-      return;
+      return SeriesVerdict.STORED;
     }
     long time = log.unixNanos(position.partition());
     Generation generation =
@@ -130,7 +134,7 @@ final class PointIntake {
         new FrameApplier.Bounds(
             acceptedTimes(tenant.name(), received),
             Windows.begin(Windows.of(time)) - Backfill.AGE_NANOS,
-            quotas.limits(tenant, time),
+            quotas.limits(tenant, time, frame.isAdmitted()),
             log.metadataPolicy(tenant.name()),
             isRepeated);
     FrameApplier.Records records =
@@ -139,7 +143,7 @@ final class PointIntake {
       FrameApplier.Applied applied =
           applier.apply(frame, position, generation, lastEnded(tenant), bounds, records);
       points.addAndGet(applied.points());
-      if (applied.beyondLimits() > 0) {
+      if (applied.verdict().rejected() > 0) {
         long dropped = tenant.limited().droppedAtLimit(received);
         warnings.dropped(tenant.name(), dropped, bounds.limits().reached(), quotas.seriesLimit());
       }
@@ -147,6 +151,7 @@ final class PointIntake {
       if (applied.endsGeneration()) {
         ending.add(tenant);
       }
+      return applied.verdict();
     } finally {
       heads.grow(generation.bufferBytes() - before);
       catalog.changes().added(tenant.name(), applier.written());
@@ -181,17 +186,18 @@ final class PointIntake {
       @Override
       public void step(String tenant, WireWriter metrics) {
         log.markChanged();
-        take(
-            new IngestFrame(
-                Signal.METRICS,
-                tenant,
-                sourceFrame.receivedUnixNanos(),
-                IngestFrame.VALID_OTLP_PROTOBUF,
-                metrics.array(),
-                0,
-                metrics.size()),
-            position,
-            false);
+        var _ =
+            take(
+                new IngestFrame(
+                    Signal.METRICS,
+                    tenant,
+                    sourceFrame.receivedUnixNanos(),
+                    IngestFrame.VALID_OTLP_PROTOBUF,
+                    metrics.array(),
+                    0,
+                    metrics.size()),
+                position,
+                false);
       }
 
       @Override

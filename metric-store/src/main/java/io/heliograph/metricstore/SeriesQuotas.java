@@ -1,8 +1,12 @@
 package io.heliograph.metricstore;
 
+import com.google.common.collect.Maps;
+import com.google.common.primitives.Ints;
 import io.heliograph.base.limit.Limit;
 import io.heliograph.base.limit.LimitUse;
 import io.heliograph.base.log.LogPosition;
+import io.heliograph.ingestlog.SeriesRoom;
+import io.heliograph.metricstore.head.Generation;
 import io.heliograph.metricstore.head.SeriesLimits;
 import io.heliograph.metricstore.manifest.SeriesBudget;
 import io.heliograph.metricstore.state.BlockCatalog;
@@ -11,8 +15,11 @@ import io.heliograph.metricstore.state.Tenant;
 import io.heliograph.metricstore.write.AppliedLog;
 import io.heliograph.metricstore.write.SeriesShares;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.IntSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -88,18 +95,65 @@ final class SeriesQuotas {
   }
 
   /** The limits for a frame at a time of the log. */
-  SeriesLimits limits(Tenant tenant, long unixNanos) {
+  SeriesLimits limits(Tenant tenant, long unixNanos, boolean isAdmitted) {
+    SeriesLimits limits =
+        limits(
+            tenant.name(),
+            () -> allowance(tenant, seriesLimit(), log.series().reservedAt(unixNanos)));
+    if (isAdmitted) {
+      limits.waive(() -> allowance(tenant, config.capacity().ceiling(), Map.of()));
+    }
+    return limits;
+  }
+
+  private int allowance(Tenant tenant, int limit, Map<String, Integer> reserved) {
+    return SeriesShares.allowance(tenant, catalog.tenants(), limit, reserved);
+  }
+
+  /** The room of all tenants. Thread-safe. */
+  SeriesRoom room() {
+    Set<String> tenants = new HashSet<>(config.tenantSeries().keySet());
+    tenants.add(SeriesRoom.OTHER_TENANTS);
+    tenants.addAll(log.series().allowance().tenants().keySet());
+    catalog.tenants().forEach(tenant -> tenants.add(tenant.name()));
+    return room(tenants);
+  }
+
+  /** Thread-safe. */
+  SeriesRoom room(Set<String> tenants) {
+    // Read first: the sizes may include later frames, but must not lack earlier ones.
+    long offset = log.offset(0);
+    Map<String, Integer> reserved = log.series().reservedAt(log.unixNanos(0));
+    // After a start, the log may not have this server's announcement yet.
+    long shared =
+        Math.min(seriesLimit(), config.capacity().limit())
+            - catalog.tenants().stream()
+                .mapToLong(each ->
+                    Math.max(SeriesShares.used(each), reserved.getOrDefault(each.name(), 0)))
+                .sum();
+    return new SeriesRoom(offset, shared, Maps.toMap(tenants, tenant -> room(tenant, shared)));
+  }
+
+  private long room(String tenant, long shared) {
+    Generation.Size size =
+        catalog
+            .tenant(tenant)
+            .flatMap(known -> known.currentGeneration(0))
+            .map(Generation::size)
+            .orElse(Generation.Size.EMPTY);
+    return limits(tenant, () -> Ints.saturatedCast(size.weight() + shared)).room(size);
+  }
+
+  private SeriesLimits limits(String tenant, IntSupplier allowance) {
     boolean isUpgraded = log.series().isUpgraded();
     int ofMetric = config.maxSeriesPerMetric();
     return new SeriesLimits(
-        allowedSeries(tenant.name()),
+        allowedSeries(tenant),
         ofMetric == SeriesLimits.AUTO && !isUpgraded
             ? SeriesLimits.AUTO_METRIC_LIMIT_MIN
             : ofMetric,
         isUpgraded ? Long.MAX_VALUE : RELEASED_PART_BYTES_MAX,
-        () ->
-            SeriesShares.allowance(
-                tenant, catalog.tenants(), seriesLimit(), log.series().reservedAt(unixNanos)));
+        allowance);
   }
 
   List<LimitUse> limitUses() {
@@ -108,7 +162,7 @@ final class SeriesQuotas {
         TOTAL.ofServer(
             catalog.tenants().stream().mapToLong(SeriesShares::used).sum(), seriesLimit()));
     for (Tenant tenant : catalog.tenants()) {
-      SeriesLimits limits = limits(tenant, log.unixNanos(0));
+      SeriesLimits limits = limits(tenant, log.unixNanos(0), false);
       tenant.view().generations().stream()
           .filter(view -> !view.isEnded() && !view.generation().isEmpty())
           .map(GenerationView::generation)

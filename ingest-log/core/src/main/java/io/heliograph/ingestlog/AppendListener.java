@@ -16,14 +16,24 @@ public interface AppendListener {
 
   /**
    * Combines the results of {@code count} appends. After the last, it reports the first rejection
-   * to {@code listener}, or else the last success.
+   * to {@code listener}, or else the last success with the sum of all verdicts.
    */
   static AppendListener ofAll(int count, AppendListener listener) {
     AtomicInteger remaining = new AtomicInteger(count);
     AtomicReference<AppendResult> worst = new AtomicReference<>();
     return result -> {
       worst.accumulateAndGet(
-          result, (known, next) -> known instanceof AppendResult.Rejected ? known : next);
+          result,
+          (known, next) ->
+              switch (known) {
+                case null -> next;
+                case AppendResult.Rejected _ -> known;
+                case AppendResult.Appended first ->
+                    next instanceof AppendResult.Appended last
+                        ? new AppendResult.Appended(
+                            last.position(), first.verdict().plus(last.verdict()))
+                        : next;
+              });
       if (remaining.decrementAndGet() == 0) {
         listener.completed(worst.get());
       }

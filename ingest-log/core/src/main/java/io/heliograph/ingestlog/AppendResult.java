@@ -12,8 +12,13 @@ public sealed interface AppendResult {
    * The frame is durable: it survives a power loss, and every consumer will receive it.
    *
    * @param position the frame's position in the log
+   * @param verdict the points that the series limits have cost, for a writer that reports those
    */
-  record Appended(LogPosition position) implements AppendResult {
+  record Appended(LogPosition position, SeriesVerdict verdict) implements AppendResult {
+    public Appended(LogPosition position) {
+      this(position, SeriesVerdict.STORED);
+    }
+
     public Appended {
       requireNonNull(position, "position");
     }
@@ -51,6 +56,8 @@ public sealed interface AppendResult {
     STALE_MAP,
     /** A running server of an older release would have to read the frame, and cannot. */
     OLDER_SERVER,
+    /** The points may exceed a series limit, and the metric store has not decided in time. */
+    NO_VERDICT,
     /** The request grows too much when it is cut by shard. A retry cannot succeed. */
     TOO_LARGE_TO_ROUTE
   }

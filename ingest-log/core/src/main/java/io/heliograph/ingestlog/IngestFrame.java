@@ -47,6 +47,9 @@ public record IngestFrame(
   /** Profiles, in the format of docs/format/profile-request.md. */
   public static final int PROFILE_REQUEST = 3;
 
+  /** A flag in the format version of OTLP; see {@link #isAdmitted}. */
+  private static final int ADMITTED = 1 << 8;
+
   /** The receiver's maximum request size, 64 MiB, plus room for growth during translation. */
   public static final int PAYLOAD_BYTES_MAX = 80 << 20;
 
@@ -136,12 +139,33 @@ public record IngestFrame(
 
   /** Whether the payload is an OTLP export request, with or without invalid items. */
   public boolean isOtlp() {
-    return formatVersion == OTLP_PROTOBUF || isValidOtlp();
+    return (formatVersion & ~ADMITTED) == OTLP_PROTOBUF || isValidOtlp();
   }
 
   /** Whether the payload is an OTLP export request all of whose items are valid. */
   public boolean isValidOtlp() {
-    return formatVersion == VALID_OTLP_PROTOBUF;
+    return (formatVersion & ~ADMITTED) == VALID_OTLP_PROTOBUF;
+  }
+
+  /**
+   * Whether the points were acknowledged without the metric store's verdict. The series limits must
+   * then not drop them.
+   */
+  public boolean isAdmitted() {
+    return (formatVersion & ADMITTED) != 0;
+  }
+
+  /** Returns this frame of points with the mark of {@link #isAdmitted}. */
+  public IngestFrame admitted() {
+    return new IngestFrame(
+        kind,
+        tenant,
+        receivedUnixNanos,
+        formatVersion | ADMITTED,
+        payload,
+        payloadOffset,
+        payloadLength,
+        requestId);
   }
 
   @Override

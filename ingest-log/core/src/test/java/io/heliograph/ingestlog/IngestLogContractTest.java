@@ -48,7 +48,7 @@ public abstract class IngestLogContractTest {
 
   private static LogPosition position(AppendResult result) {
     return switch (result) {
-      case Appended(LogPosition position) -> position;
+      case Appended(LogPosition position, _) -> position;
       case Rejected rejected -> throw new AssertionError("rejected: " + rejected);
     };
   }

@@ -2,10 +2,12 @@ package io.heliograph.metricstore.head;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.base.Ascii;
 import com.google.common.util.concurrent.AtomicLongMap;
 import io.heliograph.base.log.LogPosition;
 import io.heliograph.consumer.FrameReader;
 import io.heliograph.ingestlog.IngestFrame;
+import io.heliograph.ingestlog.SeriesVerdict;
 import io.heliograph.metricstore.index.PartKind;
 import io.heliograph.metricstore.series.Metric;
 import io.heliograph.metricstore.series.PointReader;
@@ -58,12 +60,13 @@ public final class FrameApplier {
   /**
    * The outcome of a frame.
    *
-   * @param beyondLimits points that were dropped at a series limit
+   * @param verdict the points that exceeded a series limit
    * @param tooOld points that were dropped for their age
    * @param endsGeneration whether a backfill needs a new generation after this frame
    */
-  public record Applied(long points, long beyondLimits, long tooOld, boolean endsGeneration) {}
+  public record Applied(long points, SeriesVerdict verdict, long tooOld, boolean endsGeneration) {}
 
+  private static final int QUOTED_NAME_MAX = 200;
   private static final byte[] LOST_SAMPLES = LostSamples.METRIC.getBytes(UTF_8);
 
   private final FrameReader frames;
@@ -105,7 +108,7 @@ public final class FrameApplier {
       boolean hasGrown = isLonger || generation.seriesCount() > seriesBefore;
       return new Applied(
           visitor.accepted,
-          visitor.beyondLimits,
+          visitor.verdict,
           visitor.tooOld,
           (isLonger && backfill.isTooLong())
               || (hasGrown && backfill.crowds(generation, bounds.limits(), bounds.metadata())));
@@ -136,12 +139,14 @@ public final class FrameApplier {
     private long accepted;
     private long tooOld;
     private long tooNew;
-    private long beyondLimits;
+    private SeriesVerdict verdict = SeriesVerdict.STORED;
 
     /** The counts of the current metric. */
     private long overflowed;
 
     private long rejectedOfMetric;
+    private long rejectedHistograms;
+    private long rejectedExemplars;
     private long tooNewOfMetric;
     private final WrittenTimes overflowedTimes = new WrittenTimes();
     private final WrittenTimes rejectedTimes = new WrittenTimes();
@@ -166,9 +171,11 @@ public final class FrameApplier {
       accepted = 0;
       tooOld = 0;
       tooNew = 0;
-      beyondLimits = 0;
+      verdict = SeriesVerdict.STORED;
       overflowed = 0;
       rejectedOfMetric = 0;
+      rejectedHistograms = 0;
+      rejectedExemplars = 0;
       tooNewOfMetric = 0;
       overflowedTimes.drain((_, _) -> {});
       rejectedTimes.drain((_, _) -> {});
@@ -179,7 +186,7 @@ public final class FrameApplier {
       countLimited();
       reject(LimitedPoints.TOO_OLD, tooOld);
       reject(LimitedPoints.TOO_NEW, tooNew);
-      reject(LimitedPoints.SERIES_LIMIT, beyondLimits);
+      reject(LimitedPoints.SERIES_LIMIT, verdict.rejected());
     }
 
     private void reject(String reason, long points) {
@@ -206,10 +213,26 @@ public final class FrameApplier {
         records.limited().add(metric.name(), new LimitedPoints.Count(overflowed, rejectedOfMetric));
         remember(metric, true, overflowedTimes);
         remember(metric, false, rejectedTimes);
-        beyondLimits += rejectedOfMetric;
+        verdict =
+            verdict.plus(
+                new SeriesVerdict(
+                    rejectedOfMetric,
+                    rejectedHistograms,
+                    rejectedExemplars,
+                    overflowed,
+                    reason(metric)));
         overflowed = 0;
         rejectedOfMetric = 0;
+        rejectedHistograms = 0;
+        rejectedExemplars = 0;
       }
+    }
+
+    private String reason(Metric metric) {
+      return "series limit reached, first at metric '"
+          + Ascii.truncate(metric.name(), QUOTED_NAME_MAX, "...")
+          + "'; remove labels with unbounded values, or raise "
+          + bounds.limits().reached().setting();
     }
 
     /** The times count as changed, because cached results for them lack the warning. */
@@ -341,6 +364,32 @@ public final class FrameApplier {
           && point.timeUnixNanos() <= generation.greatestTime(series);
     }
 
+    private boolean wasLimited(boolean isOverflow, long time) {
+      return records.omissions().wasLimited(tenant, finder.currentMetric(), isOverflow, time);
+    }
+
+    /**
+     * Skips a retried delta that has no series of its own. The exporter may have missed the first
+     * verdict, so the point is rejected again if the first attempt found no overflow series.
+     */
+    private int skipRepeated(PointView point) {
+      return finder.existingOverflow() == SeriesFinder.NONE
+              && wasLimited(false, point.timeUnixNanos())
+          ? rejectAtLimit(point)
+          : SeriesFinder.NONE;
+    }
+
+    private int rejectAtLimit(PointView point) {
+      rejectedOfMetric++;
+      if (point instanceof NumberPointView number) {
+        rejectedExemplars += number.exemplarCount() > 0 ? 1 : 0;
+      } else {
+        rejectedHistograms++;
+      }
+      rejectedTimes.add(point.timeUnixNanos());
+      return SeriesFinder.NONE;
+    }
+
     /** Returns the point's series, or NONE if the point is dropped. */
     private int seriesOf(PointView point) {
       long time = point.timeUnixNanos();
@@ -353,23 +402,19 @@ public final class FrameApplier {
         return SeriesFinder.NONE;
       }
       boolean mayBeSummed = bounds.isRepeated() && finder.isSummable();
-      if (mayBeSummed
-          && records.omissions().hasOverflowed(tenant, finder.currentMetric(), time)
-          && !hadOwnSeries(point)) {
-        return SeriesFinder.NONE;
+      if (mayBeSummed && wasLimited(true, time) && !hadOwnSeries(point)) {
+        return skipRepeated(point);
       }
       int firstNewSeries = generation.seriesCount();
       int series = finder.series(point.attributes());
       share = 0;
       if (series == SeriesFinder.NONE) {
         if (mayBeSummed) {
-          return SeriesFinder.NONE;
+          return skipRepeated(point);
         }
         series = finder.overflow();
         if (series == SeriesFinder.NONE) {
-          rejectedOfMetric++;
-          rejectedTimes.add(time);
-          return SeriesFinder.NONE;
+          return rejectAtLimit(point);
         }
         share = Presence.SHARE;
         overflowed++;

@@ -60,8 +60,7 @@ public final class Generation implements SeriesIndex {
   private int overflowSeriesCount;
   private long labelBytes;
   private long partBytes;
-  private volatile int weight;
-  private volatile Size size = new Size(0, 0);
+  private volatile Size size = Size.EMPTY;
   private final AtomicInteger revision = new AtomicInteger();
 
   private Definitions newDefinitions;
@@ -121,9 +120,12 @@ public final class Generation implements SeriesIndex {
   /**
    * A generation's size between two frames.
    *
+   * @param weight see {@link #weight}
    * @param indexBytes the approximate memory of the index
    */
-  public record Size(int series, long indexBytes) {}
+  public record Size(int series, int seriesOfLargestMetric, int weight, long indexBytes) {
+    public static final Size EMPTY = new Size(0, 0, 0, 0);
+  }
 
   /** Requires no lock, so monitoring does not wait for a wide selection. */
   public Size size() {
@@ -200,9 +202,9 @@ public final class Generation implements SeriesIndex {
     for (PartDictionary dictionary : dictionaries) {
       bytes += dictionary.sizeBytes();
     }
-    size = new Size(table.size(), bytes);
+    int weight = Math.clamp(labelBytes / LABEL_BYTES_PER_SERIES, table.size(), Integer.MAX_VALUE);
+    size = new Size(table.size(), metrics.seriesOfLargestGroup(), weight, bytes);
     buffer.publishExtent();
-    weight = Math.clamp(labelBytes / LABEL_BYTES_PER_SERIES, table.size(), Integer.MAX_VALUE);
   }
 
   /**
@@ -210,12 +212,13 @@ public final class Generation implements SeriesIndex {
    * long. Depends only on the definitions. Requires no lock.
    */
   public int weight() {
-    return weight;
+    return size.weight;
   }
 
   /** The weight without the overflow series. Must not be called while a frame is applied. */
   public int weightWithoutOverflow() {
-    return (int) ((long) weight * (table.size() - overflowSeriesCount) / Math.max(1, table.size()));
+    return (int)
+        ((long) weight() * (table.size() - overflowSeriesCount) / Math.max(1, table.size()));
   }
 
   /**

@@ -42,6 +42,7 @@ final class MetricVariants {
   private final IntColumn seriesOfGroup = new IntColumn();
   private final IntColumn olderOfGroup = new IntColumn();
   private final MetricView view = new MetricView();
+  private int seriesOfLargestGroup;
 
   @SuppressWarnings("EnumOrdinal") // Never stored.
   void add(int metric, byte[] part) {
@@ -100,6 +101,11 @@ final class MetricVariants {
   void addSeries(int metric, int count) {
     seriesOfMetric.set(metric, seriesOf(metric) + count);
     seriesOfGroup.set(group(metric), seriesOfGroup.atOrZero(group(metric)) + count);
+    seriesOfLargestGroup = Math.max(seriesOfLargestGroup, seriesOfGroup(metric));
+  }
+
+  int seriesOfLargestGroup() {
+    return seriesOfLargestGroup;
   }
 
   /** Records that one of a metric's series is no longer among the generation's newest. */

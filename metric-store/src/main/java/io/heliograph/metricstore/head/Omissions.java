@@ -159,9 +159,10 @@ public final class Omissions {
         .toList();
   }
 
-  /** Whether an overflow series may have a point of a metric with this time. */
-  synchronized boolean hasOverflowed(String tenant, Metric metric, long unixNanos) {
-    return Stream.of(LimitEffect.on(metric, true), LimitEffect.onUntracked(true))
+  /** Whether a point of a metric with this time may have overflowed, or have been dropped. */
+  synchronized boolean wasLimited(
+      String tenant, Metric metric, boolean isOverflow, long unixNanos) {
+    return Stream.of(LimitEffect.on(metric, isOverflow), LimitEffect.onUntracked(isOverflow))
         .map(limited.getOrDefault(tenant, Map.of())::get)
         .anyMatch(ranges -> ranges != null && ranges.contains(unixNanos));
   }

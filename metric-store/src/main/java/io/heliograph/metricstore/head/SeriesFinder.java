@@ -225,13 +225,18 @@ final class SeriesFinder {
     if (!isSummable) {
       return NONE;
     }
-    parts[PartKind.ATTRIBUTES.index()] = OVERFLOW;
-    ordinals[PartKind.ATTRIBUTES.index()] =
-        generation.dictionary(PartKind.ATTRIBUTES).find(OVERFLOW);
-    int known = knownSeries();
+    int known = existingOverflow();
     return known != NONE || !limits.hasRoomForOverflow(generation, seriesOfMetric(), newPartBytes())
         ? known
         : define();
+  }
+
+  /** The same, without creating the series. */
+  int existingOverflow() {
+    parts[PartKind.ATTRIBUTES.index()] = OVERFLOW;
+    ordinals[PartKind.ATTRIBUTES.index()] =
+        generation.dictionary(PartKind.ATTRIBUTES).find(OVERFLOW);
+    return knownSeries();
   }
 
   private int seriesOfMetric() {

@@ -18,9 +18,20 @@ public final class SeriesLimits {
 
   /** The limits that reject a series. */
   public enum Kind {
-    METRIC,
-    TENANT,
-    SERVER
+    METRIC("metrics.max-series-per-metric"),
+    TENANT("metrics.max-series or limits.series"),
+    SERVER("the heap or metrics.max-total-series");
+
+    private final String setting;
+
+    Kind(String setting) {
+      this.setting = setting;
+    }
+
+    /** The setting that raises the limit. */
+    public String setting() {
+      return setting;
+    }
   }
 
   private static final Limit OF_TENANT =
@@ -49,6 +60,9 @@ public final class SeriesLimits {
   private int serverLimit = UNKNOWN;
   private Kind reached = Kind.METRIC;
 
+  /** The weight up to which series are accepted beyond the limits. */
+  private IntSupplier ceiling = () -> 0;
+
   /**
    * @param tenantLimit maximum number of series in total
    * @param metricLimit maximum number of series per metric, or {@link #AUTO}
@@ -66,6 +80,33 @@ public final class SeriesLimits {
   /** Limits that admit no series. */
   static SeriesLimits none() {
     return new SeriesLimits(0, AUTO, 0, () -> 0);
+  }
+
+  /**
+   * Accepts series beyond the limits, for a frame that is already acknowledged.
+   *
+   * @param weightMax protects a replay in a much smaller heap
+   */
+  public void waive(IntSupplier weightMax) {
+    ceiling = weightMax;
+  }
+
+  /**
+   * A lower bound of the series that any metric of a generation can add, apart from the server-wide
+   * limit. Requires no lock.
+   */
+  public long room(Generation.Size size) {
+    long ofTenant = (long) tenantLimit - size.series();
+    long ofMetric = (long) metricLimitMax() - size.seriesOfLargestMetric();
+    if (metricLimit == AUTO) {
+      // Each new series adds to the metric's recent growth, and takes from the free room.
+      long free = Math.min(ofTenant, (long) serverLimit() - size.weight());
+      long growth = (free - size.series() / SeriesTable.RECENT_DIVISOR) / 2;
+      ofMetric =
+          Math.min(
+              ofMetric, Math.max(AUTO_METRIC_LIMIT_MIN - size.seriesOfLargestMetric(), growth));
+    }
+    return Math.min(ofTenant, ofMetric);
   }
 
   /** A generation's use of these limits. Must not be called while a frame is applied. */
@@ -124,7 +165,7 @@ public final class SeriesLimits {
     } else {
       return true;
     }
-    return false;
+    return generation.weightWith(newPartBytes) <= ceiling.getAsInt();
   }
 
   boolean hasRoomForOverflow(Generation generation, int seriesOfMetric, long newPartBytes) {

@@ -19,7 +19,7 @@ final class SeriesTable {
 
   private static final int METRIC = PartKind.METRIC.index();
   private static final int ATTRIBUTES = PartKind.ATTRIBUTES.index();
-  private static final int RECENT_DIVISOR = 8;
+  static final int RECENT_DIVISOR = 8;
 
   private final MetricVariants metrics;
   private final IntColumn[] ordinals = new IntColumn[PartKind.COUNT];

@@ -100,8 +100,7 @@ public record SeriesBudget(
    * replay would run out of memory at every start.
    */
   public SeriesCapacity appliedBy(SeriesCapacity own) {
-    int max = Math.clamp(2L * Math.max(own.limit(), own.ofHeap()), 1, Integer.MAX_VALUE);
-    return announced().min(new SeriesCapacity(max, own.ofHeap()));
+    return announced().min(own.withLimit(own.ceiling()));
   }
 
   /** Omits the allowance, which a later version of the manifest added. */

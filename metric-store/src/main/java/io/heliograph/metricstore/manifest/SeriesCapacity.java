@@ -46,6 +46,11 @@ public record SeriesCapacity(int limit, int ofHeap) {
     return new SeriesCapacity(other, ofHeap);
   }
 
+  /** The most series that this server accepts, whatever the log says. */
+  public int ceiling() {
+    return Math.clamp(2L * Math.max(limit, ofHeap), 1, Integer.MAX_VALUE);
+  }
+
   SeriesCapacity min(SeriesCapacity other) {
     return new SeriesCapacity(Math.min(limit, other.limit), Math.min(ofHeap, other.ofHeap));
   }

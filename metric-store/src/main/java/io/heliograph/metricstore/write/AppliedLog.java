@@ -21,7 +21,6 @@ import io.heliograph.storage.page.Bytes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +46,7 @@ public final class AppliedLog {
 
   private final int maxTenants;
   private final Retention retention;
-  private final Map<Integer, Long> offsets = new HashMap<>();
+  private final Map<Integer, Long> offsets = new ConcurrentHashMap<>();
 
   /** By tenant, the log's time at the start of the window of its last frame. */
   private final Map<String, Long> tenants = new ConcurrentHashMap<>();
@@ -182,6 +181,7 @@ public final class AppliedLog {
     rules = changed;
   }
 
+  /** The offset after the last applied frame. Thread-safe. */
   public long offset(int partition) {
     return offsets.getOrDefault(partition, 0L);
   }

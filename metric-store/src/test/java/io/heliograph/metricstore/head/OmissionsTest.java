@@ -39,8 +39,8 @@ class OmissionsTest {
     assertThat(restored.limitsIn("a", 0, 30)).containsExactly(LimitEffect.on(metric("up"), false));
     assertThat(restored.limitsIn("a", 21, 50)).containsExactly(LimitEffect.onUntracked(true));
     assertThat(restored.limitsIn("b", 0, 50)).isEmpty();
-    assertThat(restored.hasOverflowed("a", metric("up"), 29)).isFalse();
-    assertThat(restored.hasOverflowed("a", metric("up"), 30)).isTrue();
+    assertThat(restored.wasLimited("a", metric("up"), true, 29)).isFalse();
+    assertThat(restored.wasLimited("a", metric("up"), true, 30)).isTrue();
   }
 
   private static Metric metric(String name) {

@@ -236,7 +236,7 @@ public final class Ingestion {
 
   private static IngestOutcome outcome(AppendResult result, IngestOutcome.Accepted accepted) {
     return switch (result) {
-      case AppendResult.Appended ignored -> accepted;
+      case AppendResult.Appended appended -> accepted.with(appended.verdict());
       case AppendResult.Rejected rejected -> rejection(rejected);
     };
   }
@@ -305,6 +305,8 @@ public final class Ingestion {
           case NO_LEASE -> "the server does not hold the lease";
           case BACKLOG -> "too many bytes are waiting for a shard's Kafka topic";
           case STALE_MAP -> "this server lags too far behind the cluster to route data points";
+          case NO_VERDICT ->
+              "the metric store lags or is unavailable, and the points may exceed a series limit";
           case OLDER_SERVER ->
               "a server of the cluster runs a release that cannot read profiles; upgrade or stop it";
           case TOO_LARGE_TO_ROUTE ->

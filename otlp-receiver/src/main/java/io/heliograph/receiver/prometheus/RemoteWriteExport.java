@@ -5,6 +5,7 @@ import com.linecorp.armeria.common.HttpHeaders;
 import com.linecorp.armeria.common.HttpResponse;
 import com.linecorp.armeria.common.HttpStatus;
 import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.ingestlog.SeriesVerdict;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.receiver.http.HttpExport;
 import io.heliograph.receiver.ingest.DroppedItems;
@@ -133,11 +134,16 @@ final class RemoteWriteExport {
     replicas.complete(outcome);
     WriteTally written =
         outcome instanceof IngestOutcome.Accepted ? tally : new WriteTally(PointTimes.ALL);
+    SeriesVerdict limited =
+        outcome instanceof IngestOutcome.Accepted accepted
+            ? accepted.limited()
+            : SeriesVerdict.STORED;
+    long limitedSamples = limited.rejected() - limited.histograms() - limited.exemplars();
     HttpHeaders counts =
         HttpHeaders.builder()
-            .setLong(SAMPLES, written.samples())
-            .setLong(HISTOGRAMS, written.histograms())
-            .setLong(EXEMPLARS, written.exemplars())
+            .setLong(SAMPLES, written.samples() - limitedSamples)
+            .setLong(HISTOGRAMS, written.histograms() - limited.histograms())
+            .setLong(EXEMPLARS, written.exemplars() - limited.exemplars())
             .build();
     return TextResponses.of(outcome, HttpStatus.NO_CONTENT, counts);
   }

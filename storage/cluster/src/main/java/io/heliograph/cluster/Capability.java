@@ -48,7 +48,11 @@ public enum Capability {
   /** Deletes and thins log records by the text in bytes, escaped letters and trace IDs in lines. */
   EXTENDED_TEXT_RULES(16),
   /** Reads frames with profiles. */
-  PROFILES(17);
+  PROFILES(17),
+  /** Reads admitted frames of points, and keeps their series beyond the limits. */
+  ADMITTED_POINTS(18),
+  /** Masks the quotes that a deletion of data points lists. */
+  ERASED_QUOTES(19);
 
   private final int code;
 
@@ -68,6 +72,7 @@ public enum Capability {
         || this == ESCAPED_WORDS
         || this == WEIGHTED_RULES
         || this == EXACT_DELETIONS
-        || this == EXTENDED_TEXT_RULES;
+        || this == EXTENDED_TEXT_RULES
+        || this == ADMITTED_POINTS;
   }
 }

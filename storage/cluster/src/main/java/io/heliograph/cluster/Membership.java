@@ -263,7 +263,7 @@ public final class Membership implements Lease, AutoCloseable {
     warnOfDuplicateName();
     Heartbeat beat = next(false);
     unacknowledgedSince = OptionalLong.of(unacknowledgedSince.orElse(sentNanos));
-    if (append(beat).get() instanceof AppendResult.Appended(LogPosition position)) {
+    if (append(beat).get() instanceof AppendResult.Appended(LogPosition position, _)) {
       unacknowledgedSince = OptionalLong.empty();
       health.sent(position.offset(), sentNanos, memberList.appliedOffset());
       candidate.appended(beat, position.offset());

@@ -64,7 +64,8 @@ class HeartbeatTest {
             .with(new ServerDetails(true, DEMAND, ARCHIVE, PROBLEMS).withCanLead(true));
 
     assertThat(HexFormat.of().formatHex(payload(beat)))
-        .isEqualTo(OF_2AA342C + OF_080D914 + "01" + "11" + "0102030405060708090a0b0c0d0e0f1011");
+        .isEqualTo(
+            OF_2AA342C + OF_080D914 + "01" + "13" + "0102030405060708090a0b0c0d0e0f10111213");
     assertThat(Heartbeat.of(beat.toFrame(Instant.EPOCH))).contains(beat);
   }
 
@@ -97,7 +98,7 @@ class HeartbeatTest {
 
   @Test
   void capabilities_keepTheirCodes() {
-    assertThat(IntStream.rangeClosed(1, 17))
+    assertThat(IntStream.rangeClosed(1, 19))
         .flatMap(code -> decode("0000000000" + "01%02x".formatted(code)).capabilities())
         .containsExactly(
             Capability.SHARDS,
@@ -116,7 +117,9 @@ class HeartbeatTest {
             Capability.WEIGHTED_RULES,
             Capability.EXACT_DELETIONS,
             Capability.EXTENDED_TEXT_RULES,
-            Capability.PROFILES);
+            Capability.PROFILES,
+            Capability.ADMITTED_POINTS,
+            Capability.ERASED_QUOTES);
   }
 
   /** The list is 300, 6 and 99, and a further field follows it. */

@@ -55,7 +55,7 @@ class FileIngestLogCrashTest {
         results.add(log.append(TestFrames.frame(nextId++)));
       }
       for (int i = 0; i < count; i++) {
-        if (results.get(i).join() instanceof Appended(LogPosition position)) {
+        if (results.get(i).join() instanceof Appended(LogPosition position, _)) {
           Long other = acknowledged.put(position.offset(), first + i);
           assertThat(other).as("frame with the same offset %s", position).isNull();
         }

@@ -39,7 +39,7 @@ class FileIngestLogFaultTest {
 
   private AppendResult append(FileIngestLog log, long id) {
     AppendResult result = log.append(TestFrames.frame(id)).join();
-    if (result instanceof Appended(LogPosition position)) {
+    if (result instanceof Appended(LogPosition position, _)) {
       assertThat(acknowledged.put(position.offset(), id)).as("offset used twice").isNull();
     }
     return result;

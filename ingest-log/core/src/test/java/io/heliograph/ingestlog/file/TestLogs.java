@@ -59,7 +59,7 @@ public final class TestLogs {
   /** Appends a frame and waits; fails if it is rejected. */
   public static long append(IngestLog log, long id) {
     return switch (log.append(TestFrames.frame(id)).join()) {
-      case Appended(LogPosition position) -> position.offset();
+      case Appended(LogPosition position, _) -> position.offset();
       case Rejected rejected -> throw new AssertionError("rejected: " + rejected);
     };
   }

@@ -12,6 +12,7 @@ import io.heliograph.query.call.Call;
 import io.heliograph.query.call.ReadWatermark;
 import io.heliograph.query.shard.LocalShard;
 import io.heliograph.query.shard.Partial;
+import io.heliograph.query.shard.RemoteSeriesLimits;
 import io.heliograph.query.shard.ShardCall;
 import io.heliograph.query.shard.ShardMethod;
 import io.heliograph.query.shard.Shards;
@@ -27,6 +28,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads the {@link QuotaUse} of all shards. Thread-safe. */
 public final class QuotaReads {
@@ -56,7 +58,7 @@ public final class QuotaReads {
   }
 
   public List<ShardMethod> shardMethods() {
-    return List.of(readCall);
+    return Stream.concat(Stream.of(readCall), RemoteSeriesLimits.METHODS.stream()).toList();
   }
 
   /**

@@ -19,6 +19,7 @@ import io.heliograph.ingestlog.Signal;
 import io.heliograph.kafkalog.ShardTopics;
 import io.heliograph.kafkalog.TopicOrigin;
 import io.heliograph.receiver.routing.ShardRouter;
+import io.heliograph.server.config.Settings;
 import io.heliograph.server.mode.Mode;
 import io.heliograph.server.storage.ConsumerAgents;
 import io.heliograph.server.storage.Storage;
@@ -132,6 +133,11 @@ public final class Sharding implements AutoCloseable {
     sharding.step(0);
     sharding.thread.start();
     return sharding;
+  }
+
+  /** As {@link #start(Dependencies)}. */
+  public static Sharding start(Settings settings, Dependencies dependencies) {
+    return start(dependencies);
   }
 
   /** Usually takes milliseconds, and keeps the first requests from using an outdated map. */
