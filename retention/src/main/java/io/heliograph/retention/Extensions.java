@@ -2,7 +2,7 @@ package io.heliograph.retention;
 
 import com.google.common.collect.Comparators;
 import com.google.common.collect.Lists;
-import io.grpc.StatusRuntimeException;
+import io.heliograph.base.tenant.TenantLoop;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.query.call.Call;
 import io.heliograph.query.call.CallShards;
@@ -13,7 +13,6 @@ import io.heliograph.retention.ShardRetention.States;
 import io.heliograph.storage.budget.SearchBudget;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
@@ -47,6 +46,7 @@ final class Extensions {
   private final RetentionDocuments documents;
   private final ShardRetention methods;
   private final BooleanSupplier isLeader;
+  private final TenantLoop.Outcomes outcomes;
   private long repeatedUnixNanos;
 
   Extensions(
@@ -54,7 +54,9 @@ final class Extensions {
       Shards shards,
       RetentionDocuments documents,
       ShardRetention methods,
-      BooleanSupplier isLeader) {
+      BooleanSupplier isLeader,
+      TenantLoop.Outcomes outcomes) {
+    this.outcomes = outcomes;
     this.host = host;
     this.shards = shards;
     this.documents = documents;
@@ -62,33 +64,33 @@ final class Extensions {
     this.isLeader = isLeader;
   }
 
-  /** Updates all available shards. Throws the first failure, after it has tried all tenants. */
-  void update(List<String> tenants) {
+  /** Updates all available shards. */
+  void update(List<String> tenants) throws InterruptedException {
     long now = host.trustedUnixNanos();
     boolean isRepeated = Math.abs(now - repeatedUnixNanos) >= REPEAT_INTERVAL.toNanos();
     repeatedUnixNanos = isRepeated ? now : repeatedUnixNanos;
     Set<String> seen = new HashSet<>(tenants);
     Deque<String> remaining = new ArrayDeque<>(tenants);
-    List<StatusRuntimeException> failures = new ArrayList<>();
+
     while (!remaining.isEmpty()) {
-      try (SearchBudget budget = Decisions.budget(isLeader)) {
-        CallShards available = new CallShards(CallShards.Policy.PARTIAL);
-        Call call = new Call(TenantScope.all(remaining.removeFirst()), budget, false, available);
-        States states = methods.states(shards, call);
-        states.shards().stream()
-            .flatMap(shard -> shard.value().tenantsWithoutExpiry().stream())
-            .filter(seen::add)
-            .forEachOrdered(remaining::add);
-        if (states.shards().stream().allMatch(shard -> shard.value().olderServers().isEmpty())) {
-          TenantRules rules = documents.read(call.tenant());
-          states.shards().forEach(shard -> update(call, rules, shard, isRepeated));
-        }
-      } catch (StatusRuntimeException e) {
-        failures.add(e);
-      }
-    }
-    if (!failures.isEmpty()) {
-      throw failures.getFirst();
+      outcomes.run(
+          remaining.removeFirst(),
+          tenant -> {
+            try (SearchBudget budget = Decisions.budget(isLeader)) {
+              CallShards available = new CallShards(CallShards.Policy.PARTIAL);
+              Call call = new Call(TenantScope.all(tenant), budget, false, available);
+              States states = methods.states(shards, call);
+              states.shards().stream()
+                  .flatMap(shard -> shard.value().tenantsWithoutExpiry().stream())
+                  .filter(seen::add)
+                  .forEachOrdered(remaining::add);
+              if (states.shards().stream()
+                  .allMatch(shard -> shard.value().olderServers().isEmpty())) {
+                TenantRules rules = documents.read(call.tenant());
+                states.shards().forEach(shard -> update(call, rules, shard, isRepeated));
+              }
+            }
+          });
     }
   }
 

@@ -5,6 +5,7 @@ import io.grpc.StatusRuntimeException;
 import io.heliograph.api.v1.KeptTrace;
 import io.heliograph.base.blocker.Blocker;
 import io.heliograph.base.blocker.Remedy;
+import io.heliograph.base.tenant.TenantLoop;
 import io.heliograph.documentstore.DocumentStore;
 import io.heliograph.metricstore.SeriesThinningStatus;
 import io.heliograph.query.call.CallFailure;
@@ -23,9 +24,11 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -78,6 +81,7 @@ public final class RetentionPlanner {
   private final Extensions extensions;
   private final BooleanSupplier isLeader;
   private final Consumer<Decision> listener;
+  private final TenantLoop.Outcomes thinnings;
 
   /** Confined to the thread of {@link #thin}, like the next two fields. */
   private final Map<Unit, Failure> failures = new HashMap<>();
@@ -96,15 +100,42 @@ public final class RetentionPlanner {
       DocumentStore store,
       DocumentChanges changes,
       BooleanSupplier isLeader,
-      Consumer<Decision> listener) {
+      Consumer<Decision> listener,
+      TenantLoop.Outcomes thinnings,
+      TenantLoop.Outcomes expiries) {
+    this.thinnings = thinnings;
     this.host = host;
     this.shards = shards;
     this.documents = new RetentionDocuments(host, store, changes);
     this.methods = new ShardRetention(host);
     this.decisions = new Decisions(host, shards, documents, methods, isLeader);
-    this.extensions = new Extensions(host, shards, documents, methods, isLeader);
+    this.extensions = new Extensions(host, shards, documents, methods, isLeader, expiries);
     this.isLeader = isLeader;
     this.listener = listener;
+  }
+
+  public RetentionPlanner(
+      RetentionHost host,
+      Shards shards,
+      DocumentStore store,
+      DocumentChanges changes,
+      BooleanSupplier isLeader,
+      Consumer<Decision> listener) {
+    this(
+        host,
+        shards,
+        store,
+        changes,
+        isLeader,
+        listener,
+        RetentionPlanner::rethrow,
+        RetentionPlanner::rethrow);
+  }
+
+  private static void rethrow(String tenant, Optional<RuntimeException> failure) {
+    if (failure.isPresent()) {
+      throw failure.get();
+    }
   }
 
   public Progress progress() {
@@ -159,12 +190,20 @@ public final class RetentionPlanner {
   public int thin() throws InterruptedException {
     dueBytes = 0;
     decided = 0;
-    int blocked = 0;
+
     failures.values().removeIf(failure -> failure.retryUnixNanos <= host.trustedUnixNanos());
-    for (String tenant : tenants()) {
-      blocked += thin(tenant) ? 0 : 1;
+    List<String> tenants = tenants();
+    Set<String> blocked = new HashSet<>(tenants);
+    for (String tenant : tenants) {
+      thinnings.run(
+          tenant,
+          _ -> {
+            if (thin(tenant)) {
+              blocked.remove(tenant);
+            }
+          });
     }
-    progress = new Progress(dueBytes, blocked);
+    progress = new Progress(dueBytes, blocked.size());
     return decided;
   }
 

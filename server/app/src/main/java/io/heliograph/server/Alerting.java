@@ -10,7 +10,6 @@ import io.heliograph.alertingruntime.detection.step.SpanMetricSteps;
 import io.heliograph.alertingruntime.errors.ErrorAlerts;
 import io.heliograph.alertingruntime.health.BackgroundCheck;
 import io.heliograph.alertingruntime.health.CheckHealth;
-import io.heliograph.alertingruntime.health.IncompleteCheckException;
 import io.heliograph.alertingruntime.leader.LeaderChecks;
 import io.heliograph.alertingruntime.rules.Deployment;
 import io.heliograph.alertingruntime.rules.IncidentReceivers;
@@ -26,7 +25,7 @@ import io.heliograph.analysis.state.WorkHistories;
 import io.heliograph.analysis.state.WorkStates;
 import io.heliograph.base.limit.LimitSource;
 import io.heliograph.base.log.LogEnds;
-import io.heliograph.base.process.ProcessBudget;
+import io.heliograph.base.tenant.IncompleteCheckException;
 import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.cluster.Lease;
 import io.heliograph.incidents.cause.IncidentCauses;
@@ -134,14 +133,23 @@ record Alerting(
         dependencies.isShared()
             ? new Incidents(storage.documents(), leased, storage.guard(), names)
             : incidents;
+    CheckHealth health = new CheckHealth(clock);
+    health.register(meter);
     ReceiptDocuments receipts =
         open.add(
             ReceiptDocuments.start(
-                storage.documents(), leased, lease, storage.guard().limited(clock)));
+                storage.documents(),
+                leased,
+                lease,
+                health.of(BackgroundCheck.RECEIPTS, lease::isHeld),
+                storage.guard().limited(clock)));
     Trackers trackers = new Trackers(leaderIncidents);
     BooleanSupplier isLeader =
         () -> lease.isHeld() && dependencies.areDocumentsReady().getAsBoolean();
-    Alerts alerts = open.add(new Alerts(trackers, isLeader, clock).start());
+    Alerts alerts =
+        open.add(
+            new Alerts(trackers, isLeader, health.of(BackgroundCheck.INCIDENTS, isLeader), clock)
+                .start());
     Deployment deployment =
         dependencies.isShared()
             ? new Deployment.Cluster(
@@ -157,18 +165,14 @@ record Alerting(
             RulesSettings.destinationPolicy(settings));
     QueryService.Stores stores =
         new QueryService.Stores(dependencies.shards(), storage.documents());
-    CheckHealth health = new CheckHealth(clock);
-    health.register(meter);
+
     IncidentCauses causes =
         open.add(
             IncidentCauses.start(
                 leaderIncidents,
                 new StoredCauses(stores, dependencies.agents()),
                 dependencies::leadsWithAllStores,
-                (tenant, failure) ->
-                    failure.ifPresentOrElse(
-                        e -> health.failed(BackgroundCheck.ROOT_CAUSES, tenant, e),
-                        () -> health.succeeded(BackgroundCheck.ROOT_CAUSES, tenant)),
+                health.of(BackgroundCheck.ROOT_CAUSES),
                 settings.duration(ConfigKey.ALERTS_ROOT_CAUSE_TIMEOUT),
                 clock));
     ServerRules.Dependencies ruleDependencies =
@@ -180,6 +184,7 @@ record Alerting(
             receivers,
             deployment,
             scope -> new TenantCauses(causes, scope),
+            health.of(BackgroundCheck.NOTIFICATIONS),
             clock);
     ServerRules rules = open.add(openRules(config, ruleDependencies));
     rules.register(meter);
@@ -187,14 +192,14 @@ record Alerting(
         new LeaderChecks.Leader(
             dependencies::leadsWithAllStores,
             config.limits(),
-            ProcessBudget.MEMORY.part(HeapShares.ofThisProcess().checkBytes(settings)),
+            HeapShares.ofThisProcess().checkBytes(settings),
             health,
             clock);
     ErrorAlerts errors =
         open.add(
             ErrorAlerts.start(
                 dependencies.shards(), new ErrorDocuments(storage.documents(), leased), leader));
-    rules.everySecond(() -> errors.forEachNotice(rules::notifyError));
+    rules.everySecond(tenant -> errors.forEachNotice(tenant, rules::notifyError));
     IncidentReceivers notifier = new IncidentReceivers(rules, storage.documents(), clock);
     rules.everySecond(
         new IncidentWatch(incidents, notifier::send, dependencies.isShared(), clock)::poll);

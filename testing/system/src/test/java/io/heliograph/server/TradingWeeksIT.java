@@ -169,7 +169,7 @@ class TradingWeeksIT {
       WorkStates.Abnormal found = states.abnormal(call, now);
       assertThat(incidents.check(TENANT, () -> found, _ -> false, (cause, _) -> cause, now))
           .isEmpty();
-      watch.poll();
+      watch.poll(TENANT);
       recorder.record(call, now);
       Set<String> current =
           found.states().stream()

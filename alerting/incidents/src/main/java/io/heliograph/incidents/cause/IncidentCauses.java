@@ -12,6 +12,7 @@ import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.RootCause;
 import io.heliograph.base.process.CpuPriority;
 import io.heliograph.base.tenant.ServiceNames;
+import io.heliograph.base.tenant.TenantLoop;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.base.time.UnixNanos;
 import io.heliograph.incidents.store.AlertKey;
@@ -19,20 +20,18 @@ import io.heliograph.incidents.store.Incidents;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Analyses incidents one at a time, and stores their root causes. A first notification waits for
@@ -44,8 +43,6 @@ import org.slf4j.LoggerFactory;
  * and the analysis is repeated, even if the incident has closed.
  */
 public final class IncidentCauses implements AutoCloseable {
-
-  private static final Logger log = LoggerFactory.getLogger(IncidentCauses.class);
 
   /** The polling interval while no notification waits. */
   private static final Duration IDLE_POLL_INTERVAL = Duration.ofSeconds(5);
@@ -93,12 +90,6 @@ public final class IncidentCauses implements AutoCloseable {
     }
   }
 
-  /** Receives the outcome of each analysis, for the server's health. */
-  @FunctionalInterface
-  public interface Outcomes {
-    void record(String tenant, Optional<RuntimeException> failure);
-  }
-
   private record Job(String tenant, FindRootCauseRequest request, ExpectedCause.Origin origin) {}
 
   private record Due(Job job, Incident incident) {}
@@ -108,7 +99,7 @@ public final class IncidentCauses implements AutoCloseable {
   private final Incidents incidents;
   private final Analysis analysis;
   private final BooleanSupplier isLeader;
-  private final Outcomes health;
+  private final TenantLoop.Outcomes health;
   private final Duration timeout;
   private final InstantSource clock;
   private final LongSupplier nanoTime;
@@ -128,8 +119,13 @@ public final class IncidentCauses implements AutoCloseable {
   private final Cache<IncidentKey, String> origins =
       CacheBuilder.newBuilder().maximumSize(REMEMBERED_MAX).build();
 
-  /** The open incidents that have been analysed, by the same keys. */
-  private volatile Map<Object, Incident> analysed = Map.of();
+  /** By tenant: the open incidents that have been analysed, by the same keys. */
+  private final Map<String, Map<Object, Incident>> analysed = new ConcurrentHashMap<>();
+
+  /** By tenant: the number of its last analysis. Confined to the thread, like the next field. */
+  private final Map<String, Long> lastAnalyses = new HashMap<>();
+
+  private long analysisCount;
 
   /** When each tenant's backlog of alerts may continue. */
   private final Map<String, Long> pausedUntilNanos = new ConcurrentHashMap<>();
@@ -141,7 +137,7 @@ public final class IncidentCauses implements AutoCloseable {
       Incidents incidents,
       Analysis analysis,
       BooleanSupplier isLeader,
-      Outcomes health,
+      TenantLoop.Outcomes health,
       Duration timeout,
       InstantSource clock,
       LongSupplier nanoTime) {
@@ -171,7 +167,7 @@ public final class IncidentCauses implements AutoCloseable {
       Incidents incidents,
       Analysis analysis,
       BooleanSupplier isLeader,
-      Outcomes health,
+      TenantLoop.Outcomes health,
       Duration timeout,
       InstantSource clock) {
     IncidentCauses started =
@@ -193,7 +189,7 @@ public final class IncidentCauses implements AutoCloseable {
   }
 
   private Cause cause(Object subject, Object episode, TenantScope scope) {
-    Incident incident = analysed.get(subject);
+    Incident incident = analysed.getOrDefault(scope.tenant(), Map.of()).get(subject);
     if (incident != null) {
       return new Cause(
           false,
@@ -240,36 +236,48 @@ public final class IncidentCauses implements AutoCloseable {
    * @return whether there was one
    */
   boolean analyseNext() throws InterruptedException {
-    try {
-      List<Due> due = isLeader.getAsBoolean() ? due(clock.instant()) : List.of();
-      boolean hasAnalysed = false;
-      if (!due.isEmpty()) {
-        Job job = due.getFirst().job;
-        long startNanos = nanoTime.getAsLong();
-        hasAnalysed =
-            analyse(
-                job,
-                due.getFirst().incident,
-                due.stream()
-                    .filter(one -> one.job.equals(job))
-                    .map(one -> one.incident.getId())
-                    .toList());
-        pauseIfBacklog(due, startNanos);
+    // Only an analysis ends a series of failures.
+    TenantLoop.Outcomes failures =
+        (tenant, failure) -> failure.ifPresent(_ -> health.record(tenant, failure));
+    List<List<Due>> byTenant = new ArrayList<>();
+    pausedUntilNanos.values().removeIf(end -> end - nanoTime.getAsLong() <= 0);
+    for (String tenant : incidents.tenants()) {
+      failures.run(tenant, this::publish);
+      if (isLeader.getAsBoolean()) {
+        failures.run(tenant, _ -> byTenant.add(due(tenant, clock.instant())));
       }
-      publish();
-      return hasAnalysed;
-    } catch (RuntimeException e) {
-      // Outermost loop of the thread: other incidents must still be analysed.
-      log.warn("root-cause analysis of an incident failed; it will be retried", e);
+    }
+    byTenant.removeIf(List::isEmpty);
+    if (byTenant.isEmpty()) {
       return false;
     }
+    // Anomalies have priority, and otherwise tenants take turns.
+    List<Due> due =
+        Collections.min(
+            byTenant,
+            Comparator.comparing((List<Due> one) -> one.getFirst().incident.hasRule())
+                .thenComparing(one -> lastAnalyses.getOrDefault(one.getFirst().job.tenant, 0L)));
+    Job job = due.getFirst().job;
+    lastAnalyses.put(job.tenant, ++analysisCount);
+    List<String> ids =
+        due.stream().filter(one -> one.job.equals(job)).map(one -> one.incident.getId()).toList();
+    long startNanos = nanoTime.getAsLong();
+    AtomicBoolean hasAnalysed = new AtomicBoolean();
+    health.run(
+        job.tenant,
+        tenant -> {
+          analyse(job, due.getFirst().incident, ids);
+          publish(tenant);
+          hasAnalysed.set(true);
+        });
+    pauseIfBacklog(due, startNanos);
+    return hasAnalysed.get();
   }
 
   private void pauseIfBacklog(List<Due> due, long startNanos) {
     String tenant = due.getFirst().job.tenant;
     if (due.getFirst().incident.hasRule()
-        && due.stream().map(Due::job).filter(job -> job.tenant.equals(tenant)).distinct().count()
-            > BACKLOG_MIN) {
+        && due.stream().map(Due::job).distinct().count() > BACKLOG_MIN) {
       pausedUntilNanos.put(tenant, nanoTime.getAsLong() + pauseNanos(startNanos));
     }
   }
@@ -283,24 +291,20 @@ public final class IncidentCauses implements AutoCloseable {
    * One fault can fire 1,000 alerts, whose analyses take hours. So anomalies have priority, then
    * open incidents, then first analyses, then the newest.
    */
-  private List<Due> due(Instant now) {
-    pausedUntilNanos.values().removeIf(end -> end - nanoTime.getAsLong() <= 0);
-    return tenants()
-        .flatMap(tenant ->
-            incidents.stream(tenant)
-                .filter(incident -> !incident.hasRule() || !pausedUntilNanos.containsKey(tenant))
-                .flatMap(incident ->
-                    CauseRequests.due(
-                        withoutObsoleteCause(tenant, incident),
-                        () -> incidents.stream(tenant),
-                        () -> analysis.names(tenant),
-                        now)
-                        .map(request ->
-                            new Due(
-                                new Job(
-                                    tenant, request, DetectedCauses.expected(incident).origin()),
-                                incident))
-                        .stream()))
+  private List<Due> due(String tenant, Instant now) {
+    return incidents.stream(tenant)
+        .filter(incident -> !incident.hasRule() || !pausedUntilNanos.containsKey(tenant))
+        .flatMap(incident ->
+            CauseRequests.due(
+                withoutObsoleteCause(tenant, incident),
+                () -> incidents.stream(tenant),
+                () -> analysis.names(tenant),
+                now)
+                .map(request ->
+                    new Due(
+                        new Job(tenant, request, DetectedCauses.expected(incident).origin()),
+                        incident))
+                .stream())
         .filter(due ->
             !attempted
                 .asMap()
@@ -330,21 +334,9 @@ public final class IncidentCauses implements AutoCloseable {
     return isObsolete ? incident.toBuilder().clearRootCause().build() : incident;
   }
 
-  private Stream<String> tenants() {
-    return StreamSupport.stream(incidents.tenants().spliterator(), false);
-  }
-
-  /** Returns false if the analysis failed. */
-  private boolean analyse(Job job, Incident first, List<String> ids) throws InterruptedException {
+  private void analyse(Job job, Incident first, List<String> ids) throws InterruptedException {
     ids.forEach(id -> attempted.put(Map.entry(job, id), clock.instant().plus(FAILURE_BACKOFF)));
-    RootCause cause;
-    try {
-      cause = analysis.run(job.tenant, job.request, DetectedCauses.expected(first));
-    } catch (RuntimeException e) {
-      health.record(job.tenant, Optional.of(e));
-      return false;
-    }
-    health.record(job.tenant, Optional.empty());
+    RootCause cause = analysis.run(job.tenant, job.request, DetectedCauses.expected(first));
     for (String id : ids) {
       attempted.put(Map.entry(job, id), repeatAt(first, cause));
       origins.put(new IncidentKey(job.tenant, id), first.getOrigin().getName());
@@ -352,7 +344,6 @@ public final class IncidentCauses implements AutoCloseable {
           incidents.change(
               job.tenant, id, "", known -> CauseUpdates.analysed(known, cause, clock.instant()));
     }
-    return true;
   }
 
   /** The earliest time at which the analysis that gave a result may run again. */
@@ -373,15 +364,13 @@ public final class IncidentCauses implements AutoCloseable {
     return now.plusNanos(Math.max(FAILURE_BACKOFF.toNanos(), ageNanos));
   }
 
-  private void publish() {
+  private void publish(String tenant) {
     Map<Object, Incident> open = new HashMap<>();
-    for (String tenant : incidents.tenants()) {
-      incidents
-          .open(tenant)
-          .filter(Incident::hasRootCause)
-          .forEach(incident -> open.put(key(tenant, incident), IncidentOrigins.decided(incident)));
-    }
-    analysed = open;
+    incidents
+        .open(tenant)
+        .filter(Incident::hasRootCause)
+        .forEach(incident -> open.put(key(tenant, incident), IncidentOrigins.decided(incident)));
+    analysed.put(tenant, open);
   }
 
   private static Object key(String tenant, Incident incident) {

@@ -21,8 +21,6 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reports the anomalies of a tenant's detector. Confined to one thread.
@@ -37,8 +35,6 @@ import org.slf4j.LoggerFactory;
  * leader. If A's detector never finds the anomaly, B drops it after an hour.
  */
 public final class Anomalies {
-  private static final Logger log = LoggerFactory.getLogger(Anomalies.class);
-
   /**
    * How often the figures of an open anomaly are updated. Each update is a new document version.
    */
@@ -57,6 +53,8 @@ public final class Anomalies {
 
   /** The merges that are not yet stored, oldest first. */
   private final List<Merge> waitingMerges = new ArrayList<>();
+
+  private Optional<RuntimeException> failure = Optional.empty();
 
   private record Merge(Incident merged, Incident survivor) {}
 
@@ -191,6 +189,7 @@ public final class Anomalies {
 
   /** Stores the queued reports, and returns whether all are stored. The others stay queued. */
   public boolean flush() throws InterruptedException {
+    failure = Optional.empty();
     if (!isLeader.getAsBoolean()) {
       waiting.values().removeIf(reports -> tracker.isStored(named(reports)));
       waitingMerges.removeIf(this::isStored);
@@ -213,10 +212,15 @@ public final class Anomalies {
       waitingMerges.clear();
       return true;
     } catch (StatusRuntimeException e) {
-      if (isLeader.getAsBoolean()) {
-        log.warn("storing incidents of tenant {} failed; will retry: {}", tenant, e.getMessage());
-      }
+      failure = isLeader.getAsBoolean() ? Optional.of(e) : Optional.empty();
       return false;
+    }
+  }
+
+  /** Throws the failure of the last {@link #flush}, if it had one. */
+  public void checkFlushed() {
+    if (failure.isPresent()) {
+      throw failure.get();
     }
   }
 

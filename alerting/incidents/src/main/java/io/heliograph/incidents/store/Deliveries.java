@@ -12,8 +12,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Records in each incident's history who was notified, and whether the message arrived. Receipts
- * cannot tell, because they have only a receiver's latest state, and only for a week. Thread-safe.
+ * Records in the history of a tenant's incidents who was notified, and whether the message arrived.
+ * Receipts cannot tell, because they have only a receiver's latest state, and only for a week.
+ * Thread-safe.
  *
  * <p>A repeat is no news. If a receiver fails 40 times and then accepts, the history has two
  * events.
@@ -34,22 +35,22 @@ public final class Deliveries {
   /** An alert can be sent before its document is written. */
   private static final long DOCUMENT_WAIT_NANOS = Duration.ofMinutes(5).toNanos();
 
+  private final String tenant;
   private final Incidents incidents;
 
-  /** Guarded by itself. */
-  private final ListMultimap<Name, Delivery> waiting = LinkedListMultimap.create();
+  /** By incident ID. Guarded by itself. */
+  private final ListMultimap<String, Delivery> waiting = LinkedListMultimap.create();
 
-  private record Name(String tenant, String id) {}
-
-  public Deliveries(Incidents incidents) {
+  public Deliveries(String tenant, Incidents incidents) {
+    this.tenant = tenant;
     this.incidents = incidents;
   }
 
   /** Queues an outcome. It does not block. */
-  public void add(String tenant, Delivery delivery) {
+  public void add(Delivery delivery) {
     synchronized (waiting) {
       if (waiting.size() < WAITING_MAX) {
-        waiting.put(new Name(tenant, delivery.incidentId()), delivery);
+        waiting.put(delivery.incidentId(), delivery);
       }
     }
   }
@@ -60,17 +61,17 @@ public final class Deliveries {
    * @throws io.grpc.StatusRuntimeException if a write fails; it can be repeated
    */
   public void store(long now) throws InterruptedException {
-    List<Name> names;
+    List<String> ids;
     synchronized (waiting) {
-      names = List.copyOf(waiting.keySet());
+      ids = List.copyOf(waiting.keySet());
     }
     int writeCount = 0;
-    for (Name name : names) {
+    for (String id : ids) {
       List<Delivery> due;
       synchronized (waiting) {
-        due = List.copyOf(waiting.get(name));
+        due = List.copyOf(waiting.get(id));
       }
-      Optional<GetIncidentResponse> known = incidents.find(name.tenant, name.id);
+      Optional<GetIncidentResponse> known = incidents.find(tenant, id);
       if (known.isEmpty() && now - unixNanos(due.getFirst()) < DOCUMENT_WAIT_NANOS) {
         continue;
       }
@@ -78,10 +79,10 @@ public final class Deliveries {
         if (++writeCount > WRITES_PER_PASS_MAX) {
           return;
         }
-        var _ = incidents.change(name.tenant, name.id, "", one -> with(one, due));
+        var _ = incidents.change(tenant, id, "", one -> with(one, due));
       }
       synchronized (waiting) {
-        waiting.get(name).subList(0, due.size()).clear();
+        waiting.get(id).subList(0, due.size()).clear();
       }
     }
   }

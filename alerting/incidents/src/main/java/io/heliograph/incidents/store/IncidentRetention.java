@@ -25,6 +25,12 @@ import java.util.stream.Stream;
  */
 record IncidentRetention(int max) {
 
+  /**
+   * The open and closed alerts together. With the history of other incidents, this leaves 500 of
+   * the quota of 20,000 documents for the writes between two prunings.
+   */
+  private static final int ALERTS_MAX = 12_000;
+
   private static final Limit DETECTED =
       new Limit(
           "incident_history",
@@ -41,6 +47,14 @@ record IncidentRetention(int max) {
       Comparator.comparing(FiredRule::getDocument)
           .thenComparing(FiredRule::getGroup)
           .thenComparing(FiredRule::getName);
+
+  /**
+   * A rule's open alerts may take twice the room that stays free: 8,000 for the first rule, and
+   * 2,667 for the second. Any rule may have one.
+   */
+  static boolean hasRoomForAlert(int openOfRule, int open) {
+    return openOfRule == 0 || openOfRule < 2 * (ALERTS_MAX - open);
+  }
 
   /** The incidents that were closed before a time, and those beyond the limits. */
   Stream<Incident> expired(Collection<Incident> all, long closedBeforeUnixNanos) {
@@ -60,7 +74,8 @@ record IncidentRetention(int max) {
     // The smallest rule comes first, so that the others can use what it leaves of its share.
     List<List<Incident>> rules =
         alerts.values().stream().sorted(Comparator.comparingInt(List::size)).toList();
-    int room = max;
+    int open = (int) rules.stream().flatMap(List::stream).filter(one -> !isClosed(one)).count();
+    int room = Math.clamp(ALERTS_MAX - open, 0, max);
     for (int i = 0; i < rules.size(); i++) {
       int kept = Math.min(rules.get(i).size(), room / (rules.size() - i));
       expired.addAll(beyond(rules.get(i), kept));

@@ -249,16 +249,19 @@ public final class Incidents implements LimitSource {
         .build();
   }
 
-  /** Deletes some old incidents of all tenants. Returns whether more may be due. */
-  public boolean prune(Instant now) throws InterruptedException {
-    boolean hasMore = false;
-    for (String tenant : documents.tenants()) {
-      hasMore |= prune(tenant, guard.limit(UnixNanos.of(now)) - RETENTION.toNanos());
-    }
-    return hasMore;
+  /** Whether a rule with some of a tenant's open alerts may store another. */
+  public boolean hasRoomForAlert(int openOfRule, int open) {
+    return IncidentRetention.hasRoomForAlert(openOfRule, open);
   }
 
-  private boolean prune(String tenant, long closedBefore) throws InterruptedException {
+  /** Whether a tenant has so many incidents that pruning must not wait. */
+  public boolean isCrowded(String tenant) {
+    return documents.all(tenant).size() > 2 * KEPT_MAX;
+  }
+
+  /** Deletes some old incidents of a tenant. Returns whether more may be due. */
+  public boolean prune(String tenant, Instant now) throws InterruptedException {
+    long closedBefore = guard.limit(UnixNanos.of(now)) - RETENTION.toNanos();
     List<Incident> all = stored(tenant);
     List<Incident> expired =
         retention

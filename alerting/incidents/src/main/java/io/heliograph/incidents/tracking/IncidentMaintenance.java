@@ -15,13 +15,13 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The leader's periodic work on the incidents of all tenants: users' decisions, merges, attached
- * alerts, labels and retention. Confined to one thread, except for {@link #checkRecoveryWith}.
+ * The leader's periodic work on the incidents of a tenant: users' decisions, merges, attached
+ * alerts, labels and retention. Confined to one thread at a time.
  */
 public final class IncidentMaintenance {
   /** Without a changed document, only time can detach an alert. */
@@ -35,16 +35,16 @@ public final class IncidentMaintenance {
   /** The author shown in an incident's history. */
   private static final String RULE_PRINCIPAL = "an alerting rule";
 
-  private final Trackers trackers;
+  private final String tenant;
+  private final Tracker tracker;
   private final Incidents incidents;
-  private final Map<String, IncidentList> reviewed = new HashMap<>();
+  private final Predicate<FiredRule> isRecovering;
 
   /** By the ID of an alert, for this interval. Each needs a query. */
   private final Map<String, Boolean> recovering = new HashMap<>();
 
-  /** Until the server can query, no alert is detached. */
-  private volatile BiPredicate<String, FiredRule> isRecovering = (_, _) -> true;
-
+  private @Nullable IncidentList reviewed;
+  private @Nullable IncidentList pruned;
   private Instant lastReviewedAt;
   private Instant lastPrunedAt;
 
@@ -53,55 +53,63 @@ public final class IncidentMaintenance {
    */
   private boolean isPruning;
 
-  public IncidentMaintenance(Trackers trackers, Instant now) {
-    this.trackers = trackers;
+  /**
+   * @param isRecovering whether an alert fires only because its window still includes the past
+   */
+  public IncidentMaintenance(
+      String tenant, Trackers trackers, Predicate<FiredRule> isRecovering, Instant now) {
+    this.tenant = tenant;
+    this.tracker = trackers.of(tenant);
     this.incidents = trackers.incidents();
+    this.isRecovering = isRecovering;
     this.lastReviewedAt = now;
     this.lastPrunedAt = now;
   }
 
-  public void checkRecoveryWith(BiPredicate<String, FiredRule> check) {
-    isRecovering = check;
-  }
-
   /**
-   * Runs the tasks that are due.
+   * Deletes some old incidents, each hour and whenever the quota is getting full.
    *
+   * @return whether more may be due
    * @throws io.grpc.StatusRuntimeException if a write fails
    */
-  public void runDue(Instant now) throws InterruptedException {
-    if (Intervals.isOver(lastPrunedAt, PRUNE_INTERVAL, now)) {
+  public boolean pruneIfDue(Instant now) throws InterruptedException {
+    boolean isHourOver = Intervals.isOver(lastPrunedAt, PRUNE_INTERVAL, now);
+    IncidentList list = incidents.list(tenant);
+    isPruning |= isHourOver || (incidents.isCrowded(tenant) && !list.equals(pruned));
+    if (isPruning) {
+      isPruning = incidents.prune(tenant, now);
+      pruned = list;
+    }
+    if (isHourOver) {
       lastPrunedAt = now;
-      isPruning = true;
       identify();
     }
-    if (isPruning) {
-      isPruning = incidents.prune(now);
-    }
-    if (Intervals.isOver(lastReviewedAt, REVIEW_INTERVAL, now)) {
-      lastReviewedAt = now;
-      reviewed.clear();
-      recovering.clear();
-    }
-    for (String tenant : incidents.tenants()) {
-      IncidentList list = incidents.list(tenant);
-      if (!list.equals(reviewed.get(tenant)) || !incidents.work().pending(tenant).isEmpty()) {
-        review(tenant, UnixNanos.of(now));
-        reviewed.put(tenant, list);
-      }
-    }
+    return isPruning;
   }
 
-  private void review(String tenant, long now) throws InterruptedException {
-    Tracker tracker = trackers.of(tenant);
+  /** As {@link #pruneIfDue}, for the other tasks. */
+  public boolean reviewIfDue(Instant now) throws InterruptedException {
+    if (Intervals.isOver(lastReviewedAt, REVIEW_INTERVAL, now)) {
+      lastReviewedAt = now;
+      reviewed = null;
+      recovering.clear();
+    }
+    IncidentList list = incidents.list(tenant);
+    if (list.equals(reviewed) && incidents.work().pending(tenant).isEmpty()) {
+      return false;
+    }
+    boolean hasMore = review(UnixNanos.of(now));
+    reviewed = list;
+    return hasMore;
+  }
+
+  private boolean review(long now) throws InterruptedException {
     Predicate<Incident> recovers =
-        alert ->
-            recovering.computeIfAbsent(
-                alert.getId(), _ -> isRecovering.test(tenant, alert.getRule()));
+        alert -> recovering.computeIfAbsent(alert.getId(), _ -> isRecovering.test(alert.getRule()));
     tracker.applyDecisions(now);
     tracker.reopenLasting(recovers, now);
     tracker.merge(now);
-    tracker.attachAlerts(recovers, now);
+    boolean hasMore = tracker.attachAlerts(recovers, now);
     IncidentList list = incidents.list(tenant);
     for (Incident incident :
         incidents.open(tenant).filter(one -> !one.hasRule() && !one.hasLabel()).toList()) {
@@ -112,6 +120,7 @@ public final class IncidentMaintenance {
             .change(incident.getId(), known -> confirmed(known, now));
       }
     }
+    return hasMore;
   }
 
   /**
@@ -143,19 +152,16 @@ public final class IncidentMaintenance {
    * later namesake would inherit the incidents. Any write adds them.
    */
   private void identify() throws InterruptedException {
-    for (String tenant : incidents.tenants()) {
-      ServiceNames names = incidents.names(tenant);
-      List<Incident> due =
-          incidents.stream(tenant)
-              .filter(one -> one.getIdentitiesCount() == 0)
-              .filter(one ->
-                  Incidents.services(one).stream()
-                      .anyMatch(name -> names.identify(name).isPresent()))
-              .limit(IDENTIFIED_PER_PASS_MAX)
-              .toList();
-      for (Incident incident : due) {
-        new IncidentWriter(tenant, incidents).edit(incident.getId(), UnaryOperator.identity());
-      }
+    ServiceNames names = incidents.names(tenant);
+    List<Incident> due =
+        incidents.stream(tenant)
+            .filter(one -> one.getIdentitiesCount() == 0)
+            .filter(one ->
+                Incidents.services(one).stream().anyMatch(name -> names.identify(name).isPresent()))
+            .limit(IDENTIFIED_PER_PASS_MAX)
+            .toList();
+    for (Incident incident : due) {
+      new IncidentWriter(tenant, incidents).edit(incident.getId(), UnaryOperator.identity());
     }
   }
 }

@@ -27,6 +27,9 @@ import java.util.stream.Stream;
  * repeated.
  */
 public final class Tracker {
+  /** Each is a separate write to the log, and new alerts wait for them. */
+  private static final int ATTACHED_PER_PASS_MAX = 100;
+
   private final String tenant;
   private final Incidents incidents;
   private final IncidentWriter writer;
@@ -261,8 +264,11 @@ public final class Tracker {
         : alert;
   }
 
-  /** Attaches each firing alert to the incident that explains it now. */
-  public void attachAlerts(Predicate<Incident> isRecovering, long now) throws InterruptedException {
+  /**
+   * Attaches firing alerts to the incidents that explain them now. Returns whether more may be due.
+   */
+  public boolean attachAlerts(Predicate<Incident> isRecovering, long now)
+      throws InterruptedException {
     IncidentList list = incidents.list(tenant);
     List<Incident> alerts =
         openAndReported()
@@ -276,6 +282,7 @@ public final class Tracker {
       hosts.addAll(open);
     });
     Map<List<String>, Incident> firstAlone = new HashMap<>();
+    int writeCount = 0;
     for (Incident alert : alerts) {
       Optional<Incident> current = list.host(alert);
       Optional<Incident> host =
@@ -288,13 +295,18 @@ public final class Tracker {
       }
       String id = host.map(Incident::getId).orElse("");
       if (!id.equals(current.map(Incident::getId).orElse(""))) {
+        if (++writeCount > ATTACHED_PER_PASS_MAX) {
+          return true;
+        }
         locked(() -> {
-          if (!id.isEmpty()) {
+          // Moving reads the list again, which takes long after each of many writes.
+          if (!id.isEmpty() && !list.attached(alert.getId()).isEmpty()) {
             writer.moveAlerts(alert.getId(), id);
           }
           writer.attach(alert, id);
         });
       }
     }
+    return false;
   }
 }

@@ -1,5 +1,7 @@
 package io.heliograph.incidents.view;
 
+import com.google.common.base.Suppliers;
+import com.google.common.collect.ImmutableSet;
 import io.heliograph.api.v1.GetIncidentResponse;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.base.time.UnixNanos;
@@ -7,16 +9,17 @@ import io.heliograph.incidents.store.IncidentList;
 import io.heliograph.incidents.store.Incidents;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 
 /**
  * Passes incidents to the notifier as their documents have them, whichever server wrote those. The
- * notifier's receipts decide what is news. Confined to one thread.
+ * notifier's receipts decide what is news. Different tenants may be polled concurrently.
  */
 public final class IncidentWatch {
   /** An older incident was found in a backlog. */
@@ -33,9 +36,10 @@ public final class IncidentWatch {
   private final InstantSource clock;
 
   /** The incidents that were passed on, by tenant and ID, as of the last poll. */
-  private final Map<String, Map<String, Incident>> polled = new HashMap<>();
+  private final Map<String, Map<String, Incident>> polled = new ConcurrentHashMap<>();
 
-  private boolean isFirst = true;
+  /** The tenants at the first poll, whose incidents may predate startup. */
+  private final Supplier<Set<String>> initialTenants;
 
   /**
    * @param notifier takes a tenant and its incident
@@ -51,18 +55,16 @@ public final class IncidentWatch {
     this.notifier = notifier;
     this.isShared = isShared;
     this.clock = clock;
+    this.initialTenants = Suppliers.memoize(() -> ImmutableSet.copyOf(incidents.tenants()));
   }
 
   /**
-   * Passes on the open incidents, and those that have closed since the last call. Must be called
-   * every second.
+   * Passes on a tenant's open incidents, and those that have closed since the last call. Must be
+   * called every second.
    */
-  public void poll() {
-    incidents.tenants().forEach(tenant -> poll(tenant, UnixNanos.of(clock.instant())));
-    isFirst = false;
-  }
-
-  private void poll(String tenant, long now) {
+  public void poll(String tenant) {
+    long now = UnixNanos.of(clock.instant());
+    boolean isFirst = initialTenants.get().contains(tenant) && !polled.containsKey(tenant);
     Map<String, Incident> before = polled.getOrDefault(tenant, Map.of());
     Map<String, Incident> current = new LinkedHashMap<>();
     IncidentList list = incidents.list(tenant);

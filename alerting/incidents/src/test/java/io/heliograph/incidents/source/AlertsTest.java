@@ -23,11 +23,17 @@ import io.heliograph.testkit.VirtualClock;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,7 +47,9 @@ class AlertsTest {
   private DocumentStore documents;
   private Incidents incidents;
   private Alerts rules;
+  private final Map<String, Optional<RuntimeException>> outcomes = new ConcurrentHashMap<>();
   private boolean isLogFull;
+  private Predicate<DocumentChange> isRejected = _ -> false;
   private long changes;
 
   @BeforeEach
@@ -49,7 +57,7 @@ class AlertsTest {
     documents = DocumentStore.open(directory, () -> 0);
     incidents =
         new Incidents(documents, this::change, RetentionGuard.none(), _ -> ServiceNames.NONE, 3);
-    rules = new Alerts(new Trackers(incidents), () -> true, clock);
+    rules = new Alerts(new Trackers(incidents), () -> true, outcomes::put, clock);
   }
 
   @AfterEach
@@ -58,13 +66,15 @@ class AlertsTest {
   }
 
   private ChangeResult change(String tenant, DocumentChange change, UUID requestId) {
-    if (isLogFull) {
+    if (isLogFull || isRejected.test(change)) {
       throw Status.UNAVAILABLE.asRuntimeException();
     }
     CompletableFuture<ChangeResult> verdict = documents.outcomes().await(requestId);
     documents
         .consumer()
-        .apply(change.toFrame(tenant, clock.unixNanos(), requestId), new LogPosition(0, changes++));
+        .apply(
+            change.withQuotas().toFrame(tenant, clock.unixNanos(), requestId),
+            new LogPosition(0, changes++));
     return verdict.join();
   }
 
@@ -125,7 +135,7 @@ class AlertsTest {
     String silent = fired(rule("orders"), START);
     rules.reconcile();
 
-    rules = new Alerts(new Trackers(incidents), () -> true, clock);
+    rules = new Alerts(new Trackers(incidents), () -> true, outcomes::put, clock);
     rules.reconcile();
     clock.advance(Duration.ofMinutes(10));
     assertThat(fired(rule("ledger"), clock.instant())).isEqualTo(reportedId);
@@ -146,7 +156,7 @@ class AlertsTest {
     rules.reconcile();
     assertThat(find(id).getIncident().getClosedUnixNano()).isZero();
 
-    rules = new Alerts(new Trackers(incidents), () -> true, clock);
+    rules = new Alerts(new Trackers(incidents), () -> true, outcomes::put, clock);
     rules.reconcile();
     clock.advance(Duration.ofHours(1));
     rules.reconcile();
@@ -210,7 +220,7 @@ class AlertsTest {
       rules.resolved(TENANT, rule("s" + i), START.plusSeconds(i));
     }
     rules.reconcile();
-    incidents.prune(START.plusSeconds(60));
+    incidents.prune(TENANT, START.plusSeconds(60));
     assertThat(incidents.all(TENANT))
         .extracting(GetIncidentResponse::getIncident)
         .extracting(incident -> incident.getRule().getLabelsOrDefault("service", ""))
@@ -223,10 +233,10 @@ class AlertsTest {
     RetentionGuard clockIsAhead =
         new RetentionGuard(() -> UnixNanos.of(START), DiskSpace.UNLIMITED);
     new Incidents(documents, this::change, clockIsAhead, _ -> ServiceNames.NONE)
-        .prune(START.plus(Duration.ofDays(91)));
+        .prune(TENANT, START.plus(Duration.ofDays(91)));
     assertThat(incidents.all(TENANT)).hasSize(kept);
 
-    incidents.prune(START.plus(Duration.ofDays(91)));
+    incidents.prune(TENANT, START.plus(Duration.ofDays(91)));
     assertThat(incidents.all(TENANT))
         .extracting(GetIncidentResponse::getIncident)
         .extracting(Incident::getId)
@@ -251,5 +261,74 @@ class AlertsTest {
     rules.reconcile();
     rules.reconcile();
     assertThat(incidents.all(TENANT)).hasSize(3);
+  }
+
+  private static FiredRule series(String name, int instance) {
+    return rule("s" + instance).toBuilder().setName(name).build();
+  }
+
+  @Test
+  void writeThatKeepsFailing_isReported_andStopsNoOtherRuleOrTenant() throws Exception {
+    isRejected = change -> String.valueOf(change.json()).contains("Poison");
+    fired(series("Poison", 0), START);
+    String ofOtherRule = fired(rule("ledger"), START);
+    rules.fires("other", rule("ledger"), START, START);
+
+    rules.reconcile();
+    rules.reconcile();
+
+    assertThat(incidents.open(TENANT)).map(Incident::getId).containsExactly(ofOtherRule);
+    assertThat(incidents.open("other")).hasSize(1);
+    assertThat(outcomes.get(TENANT)).isPresent();
+    assertThat(outcomes.get("other")).isEmpty();
+
+    isRejected = _ -> false;
+    rules.reconcile();
+    assertThat(incidents.open(TENANT)).hasSize(2);
+    assertThat(outcomes.get(TENANT)).isEmpty();
+  }
+
+  @Test
+  void rulesTakeTurns() throws Exception {
+    for (int i = 0; i < 200; i++) {
+      fired(series("Noisy", i), START);
+    }
+    String quiet = fired(rule("ledger"), START);
+    List<String> written = new ArrayList<>();
+    isRejected = change -> !written.add(change.key().name());
+
+    rules.reconcile();
+
+    assertThat(written).hasSize(201);
+    assertThat(written.indexOf(quiet)).isLessThan(100);
+  }
+
+  @Test
+  @Tag("slow")
+  void noisyRule_leavesRoomForOtherRules_alsoWhenItFlaps() throws Exception {
+    incidents =
+        new Incidents(documents, this::change, RetentionGuard.none(), _ -> ServiceNames.NONE);
+    rules = new Alerts(new Trackers(incidents), () -> true, outcomes::put, clock);
+    for (int flap = 0; flap < 3; flap++) {
+      for (int i = 0; i < 9_000; i++) {
+        rules.fires(TENANT, series("Noisy", i), clock.instant(), clock.instant());
+      }
+      rules.reconcile();
+      String other = fired(series("Other", flap), clock.instant());
+      rules.reconcile();
+
+      assertThat(incidents.find(TENANT, other)).isPresent();
+      assertThat(incidents.open(TENANT).count()).isBetween(8_000L, 8_003L);
+      assertThat(rules.id(TENANT, series("Noisy", 8_999))).isEmpty();
+      assertThat(outcomes.get(TENANT)).hasValueSatisfying(e -> assertThat(e).hasMessageContaining("aggregate"));
+
+      clock.advance(Duration.ofSeconds(10));
+      for (int i = 0; i < 9_000; i++) {
+        rules.resolved(TENANT, series("Noisy", i), clock.instant());
+      }
+      rules.reconcile();
+      assertThat(outcomes.get(TENANT)).isEmpty();
+      clock.advance(Duration.ofSeconds(10));
+    }
   }
 }

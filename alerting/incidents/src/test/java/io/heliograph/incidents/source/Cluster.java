@@ -137,7 +137,7 @@ final class Cluster implements AutoCloseable {
       Trackers trackers = new Trackers(incidents);
       anomalies = new Anomalies(TENANT, trackers, true, this::leads);
       states = new States(trackers);
-      alerts = new Alerts(trackers, this::leads, clock);
+      alerts = new Alerts(trackers, this::leads, (_, _) -> {}, clock);
       alerts.checkRecoveryWith((_, rule) -> isRecovering && rule.containsLabels("slo"));
       watch =
           new IncidentWatch(

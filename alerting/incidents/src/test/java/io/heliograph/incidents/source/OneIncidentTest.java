@@ -70,7 +70,7 @@ class OneIncidentTest {
           cluster.leader().alerts.fires(TENANT, rule, since, cluster.clock.instant()));
       cluster.leader().check(states, (own, _) -> own);
       cluster.leader().alerts.reconcile();
-      cluster.leader().watch.poll();
+      cluster.leader().watch.poll(Cluster.TENANT);
     }
   }
 

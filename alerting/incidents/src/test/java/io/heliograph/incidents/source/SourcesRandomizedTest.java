@@ -169,7 +169,7 @@ class SourcesRandomizedTest {
           assertThat(runSources()).isTrue();
         }
         cluster.writesLeft = Integer.MAX_VALUE;
-        cluster.servers.forEach(one -> one.watch.poll());
+        cluster.servers.forEach(one -> one.watch.poll(Cluster.TENANT));
         faults.stream().filter(this::isDue).forEach(this::checkTracked);
         assertThat(cluster.leader().incidents.work().pending(TENANT)).isEmpty();
         checkApart();

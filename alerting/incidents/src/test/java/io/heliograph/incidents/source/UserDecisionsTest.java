@@ -66,7 +66,7 @@ class UserDecisionsTest {
           (rule, since) -> server.alerts.fires(TENANT, rule, since, cluster.clock.instant()));
       server.check(states, (own, _) -> own);
       server.alerts.reconcile();
-      server.watch.poll();
+      server.watch.poll(Cluster.TENANT);
     }
   }
 
@@ -107,7 +107,7 @@ class UserDecisionsTest {
   private void decide(String id, IncidentChange.Builder change) throws InterruptedException {
     cluster.request(id, change);
     cluster.leader().alerts.reconcile();
-    cluster.leader().watch.poll();
+    cluster.leader().watch.poll(Cluster.TENANT);
   }
 
   private Incident find(String id) {
@@ -332,9 +332,17 @@ class UserDecisionsTest {
     pass(1);
     decide("a", Cluster.change(Kind.KIND_RESOLVED));
 
-    var _ = cluster.leader().incidents.prune(cluster.clock.instant().plus(Duration.ofDays(89)));
+    var _ =
+        cluster
+            .leader()
+            .incidents
+            .prune(Cluster.TENANT, cluster.clock.instant().plus(Duration.ofDays(89)));
     assertThat(cluster.leader().incidents.work().all(TENANT)).containsOnlyKeys("a");
-    var _ = cluster.leader().incidents.prune(cluster.clock.instant().plus(Duration.ofDays(91)));
+    var _ =
+        cluster
+            .leader()
+            .incidents
+            .prune(Cluster.TENANT, cluster.clock.instant().plus(Duration.ofDays(91)));
 
     assertThat(cluster.leader().incidents.work().all(TENANT)).isEmpty();
   }

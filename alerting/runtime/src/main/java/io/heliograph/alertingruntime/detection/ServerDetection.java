@@ -20,6 +20,7 @@ import io.heliograph.base.limit.LimitUse;
 import io.heliograph.base.process.CpuPriority;
 import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.process.ProcessBudget;
+import io.heliograph.base.tenant.TenantLoop;
 import io.heliograph.detection.ServiceHealth;
 import io.heliograph.detection.detector.Detector;
 import io.heliograph.documentstore.DocumentStore;
@@ -42,6 +43,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -158,29 +160,32 @@ public final class ServerDetection implements LimitSource, AutoCloseable {
    * @return whether there are more
    */
   boolean scoreNext() throws InterruptedException {
-    boolean isBehind = false;
+    AtomicBoolean isBehind = new AtomicBoolean();
+    TenantLoop.Outcomes outcomes = dependencies.health.of(BackgroundCheck.DETECTION);
+    long start = System.nanoTime();
     for (String tenant : dependencies.spans.tenants()) {
-      long start = System.nanoTime();
-      try {
-        TenantDetection detection = tenants.computeIfAbsent(tenant, this::open);
-        if (detection.advance()) {
-          isBehind = true;
-        } else {
-          learning.learnIfDue(tenant, detection);
-          if (dependencies.role.isLeader()) {
-            isBehind |= retraining.advance(tenant, detection);
-          } else {
-            retraining.abandon();
-          }
-        }
-        dependencies.health.succeeded(BackgroundCheck.DETECTION, tenant);
-      } catch (RuntimeException e) {
-        // Outermost loop of the thread: the next pass may succeed.
-        dependencies.health.failed(BackgroundCheck.DETECTION, tenant, e);
-      }
-      busyNanos.addAndGet(System.nanoTime() - start);
+      outcomes.run(
+          tenant,
+          _ -> {
+            TenantDetection detection = tenants.computeIfAbsent(tenant, this::open);
+            isBehind.compareAndSet(false, scoreNext(tenant, detection));
+            detection.checkStored();
+          });
     }
-    return isBehind;
+    busyNanos.addAndGet(System.nanoTime() - start);
+    return isBehind.get();
+  }
+
+  private boolean scoreNext(String tenant, TenantDetection detection) throws InterruptedException {
+    if (detection.advance()) {
+      return true;
+    }
+    learning.learnIfDue(tenant, detection);
+    if (dependencies.role.isLeader()) {
+      return retraining.advance(tenant, detection);
+    }
+    retraining.abandon();
+    return false;
   }
 
   private TenantDetection open(String tenant) {

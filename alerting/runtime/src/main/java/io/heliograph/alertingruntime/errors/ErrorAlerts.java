@@ -5,13 +5,13 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import com.google.common.collect.Streams;
 import io.heliograph.alerting.notification.ErrorNotice;
 import io.heliograph.alertingruntime.health.BackgroundCheck;
-import io.heliograph.alertingruntime.health.IncompleteCheckException;
 import io.heliograph.alertingruntime.leader.LeaderChecks;
 import io.heliograph.analysis.errors.ErrorDocuments;
 import io.heliograph.analysis.errors.ErrorWatch;
 import io.heliograph.api.v1.ErrorAlert;
 import io.heliograph.base.limit.LimitSource;
 import io.heliograph.base.limit.LimitUse;
+import io.heliograph.base.tenant.IncompleteCheckException;
 import io.heliograph.base.time.UnixNanos;
 import io.heliograph.query.detection.ServiceIdentities;
 import io.heliograph.query.shard.Shards;
@@ -68,19 +68,17 @@ public final class ErrorAlerts implements LimitSource, AutoCloseable {
             }));
   }
 
-  /** Passes each firing or recently ended alert to the notifier, with its tenant. */
-  public void forEachNotice(BiConsumer<String, ErrorNotice> notifier) {
+  /** Passes each firing or recently ended alert of a tenant to the notifier. */
+  public void forEachNotice(String tenant, BiConsumer<String, ErrorNotice> notifier) {
     long oldestEnd = UnixNanos.of(clock.instant().minus(END_RETENTION));
-    for (String tenant : documents.tenants()) {
-      documents
-          .states(tenant)
-          .forEach((id, state) -> {
-            long end = state.getAlert().getEndUnixNano();
-            if (state.hasAlert() && (end == 0 || end > oldestEnd)) {
-              notifier.accept(tenant, notice(id, state.getAlert()));
-            }
-          });
-    }
+    documents
+        .states(tenant)
+        .forEach((id, state) -> {
+          long end = state.getAlert().getEndUnixNano();
+          if (state.hasAlert() && (end == 0 || end > oldestEnd)) {
+            notifier.accept(tenant, notice(id, state.getAlert()));
+          }
+        });
   }
 
   @Override

@@ -4,6 +4,8 @@ import io.grpc.StatusRuntimeException;
 import io.heliograph.base.blocker.Blocker;
 import io.heliograph.base.blocker.Remedy;
 import io.heliograph.base.file.CapacityExceededException;
+import io.heliograph.base.tenant.IncompleteCheckException;
+import io.heliograph.base.tenant.TenantLoop;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
 import io.opentelemetry.api.metrics.Meter;
 import java.time.Duration;
@@ -14,6 +16,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,7 +60,24 @@ public final class CheckHealth {
     this.clock = clock;
   }
 
-  public void succeeded(BackgroundCheck check, String tenant) {
+  /** Records the outcomes of one kind of work. */
+  public TenantLoop.Outcomes of(BackgroundCheck check) {
+    return (tenant, failure) ->
+        failure.ifPresentOrElse(e -> failed(check, tenant, e), () -> succeeded(check, tenant));
+  }
+
+  /** The same for the leader's work, which is expected to fail when the lease is lost. */
+  public TenantLoop.Outcomes of(BackgroundCheck check, BooleanSupplier isLeader) {
+    return (tenant, failure) -> {
+      if (isLeader.getAsBoolean()) {
+        of(check).record(tenant, failure);
+      } else {
+        stopped(check);
+      }
+    };
+  }
+
+  void succeeded(BackgroundCheck check, String tenant) {
     Subject subject = new Subject(check, tenant);
     counts.merge(subject, new Counts(1, 0, 0), Counts::plus);
     if (failing.remove(subject) != null) {
@@ -66,7 +86,7 @@ public final class CheckHealth {
   }
 
   /** Counts a failure, and logs it unless the previous run failed for the same reason. */
-  public void failed(BackgroundCheck check, String tenant, RuntimeException cause) {
+  void failed(BackgroundCheck check, String tenant, RuntimeException cause) {
     Subject subject = new Subject(check, tenant);
     int incomplete = cause instanceof IncompleteCheckException ? 1 : 0;
     counts.merge(subject, new Counts(1, 1, incomplete), Counts::plus);

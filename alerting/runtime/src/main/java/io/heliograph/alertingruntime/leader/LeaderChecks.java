@@ -2,8 +2,10 @@ package io.heliograph.alertingruntime.leader;
 
 import io.heliograph.alertingruntime.health.BackgroundCheck;
 import io.heliograph.alertingruntime.health.CheckHealth;
-import io.heliograph.alertingruntime.health.IncompleteCheckException;
 import io.heliograph.base.process.MemoryBudget;
+import io.heliograph.base.process.ProcessBudget;
+import io.heliograph.base.tenant.IncompleteCheckException;
+import io.heliograph.base.tenant.TenantLoop;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.base.time.ServerClock;
 import io.heliograph.base.time.UnixNanos;
@@ -11,13 +13,15 @@ import io.heliograph.query.call.Call;
 import io.heliograph.storage.budget.SearchBudget;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Repeats a check for one tenant after the other, while this server leads. Thread-safe. */
+/** Repeats a check for each tenant, while this server leads. Thread-safe. */
 public final class LeaderChecks implements AutoCloseable {
 
   /** The check of one tenant. */
@@ -31,22 +35,18 @@ public final class LeaderChecks implements AutoCloseable {
    *
    * @param isLeader whether this server holds the lease and has current documents
    * @param limits the time, byte and row limits for checking one tenant
-   * @param memory shared by all checks. Each may use three quarters, so that the other still runs
+   * @param memoryBytes the memory for checking one tenant
    */
   public record Leader(
       BooleanSupplier isLeader,
       SearchBudget.Limits limits,
-      MemoryBudget memory,
+      long memoryBytes,
       CheckHealth health,
       InstantSource clock) {
 
     private SearchBudget begin(BooleanSupplier isAbandoned) {
-      var own =
-          new SearchBudget.Limits(
-              limits.time(),
-              limits.bytes(),
-              limits.rows(),
-              memory.limitBytes() - memory.limitBytes() / 4);
+      var own = new SearchBudget.Limits(limits.time(), limits.bytes(), limits.rows(), memoryBytes);
+      MemoryBudget memory = ProcessBudget.MEMORY.part(memoryBytes);
       return new SearchBudget(own, memory, System::nanoTime, isAbandoned, SearchBudget.THREAD_EACH);
     }
   }
@@ -114,19 +114,28 @@ public final class LeaderChecks implements AutoCloseable {
   }
 
   private void run(Duration interval, Supplier<Iterable<String>> tenants, Check check) {
-    try {
+    TenantLoop.Outcomes outcomes = leader.health.of(kind, () -> !isClosing());
+    // Rounds that only refresh the cache have no outcome.
+    try (TenantLoop loop = new TenantLoop(thread.getName(), (_, _) -> {}, leader.clock)) {
       Duration pause = interval.dividedBy(rounds);
+      Set<String> due = ConcurrentHashMap.newKeySet();
       for (long round = 1; ServerClock.of(leader.clock).awaitNextRound(closing, pause); round++) {
-        for (String tenant : tenants.get()) {
-          if (round % rounds != 0) {
-            standBy(tenant);
-          } else if (!isClosing() && leader.isLeader.getAsBoolean()) {
-            check(tenant, check);
-          } else {
-            leader.health.stopped(kind);
-            standBy(tenant);
-          }
+        if (round % rounds == 0) {
+          // A tenant whose refresh is still running gets its check in a later round.
+          tenants.get().forEach(due::add);
         }
+        loop.run(
+            tenants.get(),
+            tenant -> {
+              if (!due.remove(tenant)) {
+                standBy(tenant);
+              } else if (!isClosing() && leader.isLeader.getAsBoolean()) {
+                outcomes.run(tenant, _ -> check(tenant, check));
+              } else {
+                leader.health.stopped(kind);
+                standBy(tenant);
+              }
+            });
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -139,12 +148,6 @@ public final class LeaderChecks implements AutoCloseable {
       if (!budget.exceeded().isEmpty()) {
         // A read that a limit stops returns a partial result instead of failing.
         throw new IncompleteCheckException(budget.exceeded());
-      }
-      leader.health.succeeded(kind, tenant);
-    } catch (RuntimeException e) {
-      // Outermost loop of the thread: the next check may succeed.
-      if (!isClosing()) {
-        leader.health.failed(kind, tenant, e);
       }
     }
   }

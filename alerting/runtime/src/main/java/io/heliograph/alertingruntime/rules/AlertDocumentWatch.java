@@ -2,16 +2,19 @@ package io.heliograph.alertingruntime.rules;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
+import com.google.common.collect.Sets;
 import com.google.common.util.concurrent.Uninterruptibles;
+import io.heliograph.base.tenant.TenantLoop;
 import io.heliograph.documentstore.DocumentStore;
 import java.time.Duration;
-import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.function.Supplier;
 
 /**
  * The thread that polls all tenants' documents for teams, rules, SLOs, receivers and silences, and
@@ -19,33 +22,35 @@ import org.slf4j.LoggerFactory;
  */
 final class AlertDocumentWatch implements AutoCloseable {
 
-  private static final Logger log = LoggerFactory.getLogger(AlertDocumentWatch.class);
-
   private static final Duration INTERVAL = Duration.ofSeconds(1);
 
   private final DocumentStore documents;
   private final Function<String, TenantRules> tenants;
 
-  private final Runnable repeat;
+  private final Supplier<Set<String>> beginRound;
+  private final TenantLoop.Task repeat;
   private final CountDownLatch closing = new CountDownLatch(1);
   private final Thread thread;
 
-  /** The definitions in use, by tenant. Confined to the thread. */
-  private final Map<String, AlertDefinitions> definitions = new HashMap<>();
+  /** The definitions in use, by tenant. */
+  private final Map<String, AlertDefinitions> definitions = new ConcurrentHashMap<>();
 
-  /** Whether this is the first poll, whose documents may predate startup. */
-  private boolean isFirst = true;
+  /** The tenants before their first poll, whose documents may predate startup. */
+  private final Set<String> unpolled = ConcurrentHashMap.newKeySet();
 
   private AlertDocumentWatch(
       DocumentStore documents,
       BooleanSupplier isReady,
       Function<String, TenantRules> tenants,
-      Runnable repeat) {
+      TenantLoop loop,
+      Supplier<Set<String>> beginRound,
+      TenantLoop.Task repeat) {
     this.documents = documents;
     this.tenants = tenants;
 
+    this.beginRound = beginRound;
     this.repeat = repeat;
-    this.thread = Thread.ofVirtual().name("alert-documents").unstarted(() -> run(isReady));
+    this.thread = Thread.ofVirtual().name("alert-documents").unstarted(() -> run(isReady, loop));
   }
 
   /**
@@ -53,29 +58,34 @@ final class AlertDocumentWatch implements AutoCloseable {
    *
    * @param isReady whether the store has all changes from before startup
    * @param tenants opens the rules of a tenant, or returns them if they are open
-   * @param repeat sends the notifications that are due; called after each poll
+   * @param beginRound returns the tenants that need a round even if they have no documents
+   * @param repeat sends a tenant's notifications that are due; called after each poll
    */
   static AlertDocumentWatch start(
       DocumentStore documents,
       BooleanSupplier isReady,
       Function<String, TenantRules> tenants,
-      Runnable repeat) {
-    AlertDocumentWatch watch = new AlertDocumentWatch(documents, isReady, tenants, repeat);
+      TenantLoop loop,
+      Supplier<Set<String>> beginRound,
+      TenantLoop.Task repeat) {
+    AlertDocumentWatch watch =
+        new AlertDocumentWatch(documents, isReady, tenants, loop, beginRound, repeat);
     watch.thread.start();
     return watch;
   }
 
-  private void run(BooleanSupplier isReady) {
-    try {
+  private void run(BooleanSupplier isReady, TenantLoop loop) {
+    try (loop) {
       while (!isReady.getAsBoolean()) {
         if (closing.await(100, MILLISECONDS)) {
           return;
         }
       }
+      unpolled.addAll(documents.tenants());
       do {
-        documents.tenants().forEach(this::poll);
-        isFirst = false;
-        repeat.run();
+        loop.run(
+            Sets.union(documents.tenants(), beginRound.get()).immutableCopy(),
+            tenant -> TenantLoop.runAll(tenant, List.of(this::poll, repeat)));
       } while (!closing.await(INTERVAL.toMillis(), MILLISECONDS));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -85,12 +95,13 @@ final class AlertDocumentWatch implements AutoCloseable {
   private void poll(String tenant) {
     try {
       if (definitions.containsKey(tenant) || AlertDefinitions.exist(tenant, documents)) {
-        use(tenants.apply(tenant), definitions.computeIfAbsent(tenant, this::open));
+        use(tenant, definitions.computeIfAbsent(tenant, this::open));
       }
+      unpolled.remove(tenant);
     } catch (RuntimeException e) {
+      // The next poll must apply the changes that this one has already read.
       definitions.computeIfPresent(tenant, (_, _) -> open(tenant));
-      // Outermost loop of the thread: the next poll may succeed.
-      log.warn("loading the alerting documents of tenant {} failed; will retry", tenant, e);
+      throw e;
     }
   }
 
@@ -103,13 +114,14 @@ final class AlertDocumentWatch implements AutoCloseable {
         receiver -> rules.receivers().draft(tenant, receiver));
   }
 
-  private void use(TenantRules rules, AlertDefinitions defined) {
+  private void use(String tenant, AlertDefinitions defined) {
+    TenantRules rules = tenants.apply(tenant);
     AlertDefinitions.Changes changes = defined.update();
     if (changes.ofNotifications()) {
       rules.teams().use(defined.scopes(), defined.receivers(), defined.silences());
     }
     if (changes.ofRules()) {
-      rules.service().use(defined.rules(), !isFirst);
+      rules.service().use(defined.rules(), !unpolled.contains(tenant));
     }
   }
 

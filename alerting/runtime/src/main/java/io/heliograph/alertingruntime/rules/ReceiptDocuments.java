@@ -1,10 +1,12 @@
 package io.heliograph.alertingruntime.rules;
 
+import com.google.common.collect.Comparators;
+import com.google.common.collect.Sets;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import io.heliograph.alerting.notification.Delivery;
 import io.heliograph.alerting.notification.Receipts;
+import io.heliograph.base.tenant.TenantLoop;
 import io.heliograph.cluster.Lease;
 import io.heliograph.documentstore.ChangeResult;
 import io.heliograph.documentstore.Document;
@@ -56,26 +58,29 @@ public final class ReceiptDocuments implements AutoCloseable {
   private final DocumentChanges changes;
   private final Lease lease;
   private final InstantSource clock;
-  private final Map<Name, Waiting> waiting = new ConcurrentHashMap<>();
+  private final TenantLoop loop;
+  private final Map<String, Map<DocumentKey, Waiting>> waiting = new ConcurrentHashMap<>();
   private final Semaphore work = new Semaphore(0);
   private final Thread writer = Thread.ofVirtual().name("alert-receipts").unstarted(this::run);
   private volatile boolean isClosing;
 
-  /** This field and the next are confined to the thread. */
-  private Instant lastPrunedAt = Instant.EPOCH;
-
-  private boolean isFailing;
+  private final Map<String, Instant> lastPrunedAt = new ConcurrentHashMap<>();
 
   private record Name(String tenant, DocumentKey key) {}
 
   private record Waiting(Supplier<String> json, long epoch) {}
 
   private ReceiptDocuments(
-      DocumentStore documents, DocumentChanges changes, Lease lease, InstantSource clock) {
+      DocumentStore documents,
+      DocumentChanges changes,
+      Lease lease,
+      TenantLoop.Outcomes outcomes,
+      InstantSource clock) {
     this.documents = documents;
     this.changes = changes;
     this.lease = lease;
     this.clock = clock;
+    this.loop = new TenantLoop("alert-receipts", outcomes, clock);
   }
 
   /**
@@ -84,8 +89,12 @@ public final class ReceiptDocuments implements AutoCloseable {
    * @param changes writes through the lease's fenced log
    */
   public static ReceiptDocuments start(
-      DocumentStore documents, DocumentChanges changes, Lease lease, InstantSource clock) {
-    ReceiptDocuments started = new ReceiptDocuments(documents, changes, lease, clock);
+      DocumentStore documents,
+      DocumentChanges changes,
+      Lease lease,
+      TenantLoop.Outcomes outcomes,
+      InstantSource clock) {
+    ReceiptDocuments started = new ReceiptDocuments(documents, changes, lease, outcomes, clock);
     started.writer.start();
     return started;
   }
@@ -115,46 +124,56 @@ public final class ReceiptDocuments implements AutoCloseable {
 
       @Override
       public void put(String name, Supplier<String> json, long epoch) {
-        waiting.put(new Name(tenant, new DocumentKey(KIND, name, "")), new Waiting(json, epoch));
+        waiting(tenant).put(new DocumentKey(KIND, name, ""), new Waiting(json, epoch));
         work.release();
       }
     };
   }
 
+  private Map<DocumentKey, Waiting> waiting(String tenant) {
+    return waiting.computeIfAbsent(tenant, _ -> new ConcurrentHashMap<>());
+  }
+
   private void run() {
-    try {
-      for (boolean isLast = false; !isLast; ) {
+    try (loop) {
+      while (!isClosing) {
         var _ = work.tryAcquire(INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
         work.drainPermits();
-        isLast = isClosing;
-        writeAndPrune();
+        loop.run(
+            dueTenants(),
+            tenant -> TenantLoop.runAll(tenant, List.of(this::pruneIfDue, this::writeWaiting)));
       }
+      loop.close();
+      loop.run(dueTenants(), this::writeWaiting);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private void writeAndPrune() throws InterruptedException {
-    try {
-      for (Map.Entry<Name, Waiting> each : Map.copyOf(waiting).entrySet()) {
-        if (each.getValue().epoch == lease.epoch()) {
-          write(each.getKey(), each.getValue().json.get());
-        }
-        waiting.remove(each.getKey(), each.getValue());
+  private List<String> dueTenants() {
+    return Sets.union(documents.tenants(), waiting.keySet()).stream()
+        .filter(tenant -> !waiting(tenant).isEmpty() || isPruningDue(tenant))
+        .toList();
+  }
+
+  private void writeWaiting(String tenant) throws InterruptedException {
+    for (Map.Entry<DocumentKey, Waiting> each : Map.copyOf(waiting(tenant)).entrySet()) {
+      if (each.getValue().epoch == lease.epoch()) {
+        write(new Name(tenant, each.getKey()), each.getValue().json.get());
       }
-      Instant now = clock.instant();
-      if (lease.isHeld() && !isClosing && Intervals.isOver(lastPrunedAt, PRUNE_INTERVAL, now)) {
-        lastPrunedAt = now;
-        for (String tenant : documents.tenants()) {
-          prune(tenant, now.minus(RETENTION));
-        }
-      }
-      isFailing = false;
-    } catch (StatusRuntimeException e) {
-      if (!isFailing && lease.isHeld()) {
-        log.warn("storing notification receipts failed; will retry: {}", e.getMessage());
-      }
-      isFailing = true;
+      waiting(tenant).remove(each.getKey(), each.getValue());
+    }
+  }
+
+  private boolean isPruningDue(String tenant) {
+    Instant last = lastPrunedAt.getOrDefault(tenant, Instant.EPOCH);
+    return lease.isHeld() && !isClosing && Intervals.isOver(last, PRUNE_INTERVAL, clock.instant());
+  }
+
+  private void pruneIfDue(String tenant) throws InterruptedException {
+    if (isPruningDue(tenant)) {
+      lastPrunedAt.put(tenant, clock.instant());
+      prune(tenant, clock.instant().minus(RETENTION));
     }
   }
 
@@ -166,6 +185,13 @@ public final class ReceiptDocuments implements AutoCloseable {
     if (result instanceof ChangeResult.Conflict) {
       // An earlier attempt was applied late.
       throw Status.ABORTED.withDescription(name.key + ": " + result).asRuntimeException();
+    }
+    if (result instanceof ChangeResult.Full) {
+      // Prune within a minute, to make room for the next ones.
+      lastPrunedAt.computeIfPresent(
+          name.tenant,
+          (_, last) ->
+              Comparators.min(last, clock.instant().minus(PRUNE_INTERVAL).plusSeconds(60)));
     }
     if (!(result instanceof ChangeResult.Done)) {
       log.warn(

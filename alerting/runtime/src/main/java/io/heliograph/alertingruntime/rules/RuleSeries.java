@@ -31,7 +31,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 
 /**
@@ -45,14 +44,14 @@ final class RuleSeries implements SeriesAccess {
   private final Shards shards;
   private final Function<String, TenantScope> scopes;
   private final Budgets budgets;
-  private final Semaphore slots;
+  private final RuleSlots.OfTenant slots;
   private final int groupsMax;
   private final BaselineQuota baselines;
 
   /**
    * @param queries reads the data of all shards
    * @param scopes returns the current scope of a team, and for the empty name that of these series
-   * @param slots the query slots shared by the rules of all tenants
+   * @param slots shared by the tenant's rules
    * @param groupsMax the limit on the {@link KnownGroups} of each rule
    */
   RuleSeries(
@@ -61,7 +60,7 @@ final class RuleSeries implements SeriesAccess {
       Shards shards,
       Function<String, TenantScope> scopes,
       Budgets budgets,
-      Semaphore slots,
+      RuleSlots.OfTenant slots,
       int groupsMax,
       BaselineQuota baselines) {
     this.baselines = baselines;
@@ -88,7 +87,7 @@ final class RuleSeries implements SeriesAccess {
   private BudgetedReading read(Signal signal) {
     TenantScope scope = scopes.apply("");
     CallShards required = shards.watermark(signal.label()).requirements();
-    slots.acquireUninterruptibly();
+    slots.acquire();
     return new BudgetedReading(new Call(scope, budgets.begin(() -> false), false, required));
   }
 

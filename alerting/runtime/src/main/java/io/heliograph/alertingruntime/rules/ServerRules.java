@@ -35,6 +35,7 @@ import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.base.tenant.ServiceScope;
+import io.heliograph.base.tenant.TenantLoop;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.Signal;
@@ -55,15 +56,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs the rules of all tenants, from files and documents, and sends their notifications.
@@ -71,21 +70,23 @@ import org.slf4j.LoggerFactory;
  */
 public final class ServerRules implements RuleEngine, AutoCloseable {
 
-  private static final Logger log = LoggerFactory.getLogger(ServerRules.class);
-
   private final RulesConfig settings;
   private final Dependencies dependencies;
   private final NotifierConfig config;
   private final Notifier notifier;
   private final AlertQueries queries;
   private final Teams teams;
-  private final Budgets budgets;
+
   private final BaselineQuota baselines;
-  private final Semaphore slots = new Semaphore(ProcessBudget.OF_THIS_PROCESS.threads(), true);
+  private final RuleSlots slots = new RuleSlots(ProcessBudget.OF_THIS_PROCESS.threads());
   private final SortedMap<String, TenantRules> tenants = new ConcurrentSkipListMap<>();
   private final List<AlertDocumentWatch> watches = new ArrayList<>();
-  private final List<Runnable> periodicTasks = new CopyOnWriteArrayList<>();
-  private final List<Runnable> lateWrites = new CopyOnWriteArrayList<>();
+  private final List<TenantLoop.Task> periodicTasks = new CopyOnWriteArrayList<>();
+  private final Map<String, List<TenantLoop.Task>> lateWrites = new ConcurrentHashMap<>();
+
+  /** By tenant: the built-in alerts that its next round sends. */
+  private final Map<String, Map<Condition, OutageNotice>> outages = new ConcurrentHashMap<>();
+
   private final BuiltInAlerts builtIn = new BuiltInAlerts();
   private volatile List<ServerProblem> problems = List.of();
 
@@ -93,7 +94,7 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
     this.settings = settings;
     this.dependencies = dependencies;
     this.config = settings.notifier();
-    this.budgets = budgets(settings.limits());
+
     this.baselines =
         new BaselineQuota(
             AnomalousValues.totalSeriesMax(ProcessBudget.OF_THIS_PROCESS), dependencies.clock);
@@ -118,6 +119,7 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
       TenantReceivers receivers,
       Deployment servers,
       Function<TenantScope, CauseLookup> causes,
+      TenantLoop.Outcomes outcomes,
       InstantSource clock) {
 
     private AlertQueries queries() {
@@ -158,6 +160,8 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
               dependencies.stores.documents(),
               dependencies.areDocumentsReady,
               rules::tenant,
+              new TenantLoop("alert-documents", dependencies.outcomes, dependencies.clock),
+              rules::checkOutages,
               rules::repeat));
       isOpen = true;
       return rules;
@@ -186,15 +190,15 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
             dependencies.clocks(),
             dependencies.stores.shards(),
             team -> scopeOfRules(tenant, team),
-            budgets,
-            slots,
+            budgets(settings.limits()),
+            slots.ofNewTenant(),
             KnownGroups.GROUPS_MAX,
             baselines);
     RuleResults results = new RuleResults(dependencies.log, tenant, teams, dependencies.clock);
     RuleSettings common = RuleSettings.of(config.externalLabels(), config.externalUrl());
     UiLinks pages = pages(config, tenant);
     Consumer<Delivery> deliveries =
-        delivery -> dependencies.servers.alerts().deliveries().add(tenant, delivery);
+        delivery -> dependencies.servers.alerts().deliveries(tenant).add(delivery);
     return switch (dependencies.servers) {
       case Deployment.Single single -> {
         IncidentAlerts alerts =
@@ -206,11 +210,11 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
         OutageReceipts receipts =
             new OutageReceipts(
                 cluster.receipts().of(tenant, deliveries), cluster.lease(), cluster.outage());
-        lateWrites.add(receipts::flush);
+
         IncidentAlerts alerts =
             new IncidentAlerts(tenant, cluster.alerts(), receipts, notifier, pages);
         LeasedResults leased = new LeasedResults(results, series, cluster.lease());
-        lateWrites.add(leased::writeMissed);
+        lateWrites.put(tenant, List.of(_ -> receipts.flush(), _ -> leased.writeMissed()));
         yield open(
             tenant, files, common.shared(), ports(series, leased, alerts), alerts.notifier());
       }
@@ -254,6 +258,7 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
     return opened;
   }
 
+  /** Each tenant has its own memory, so that its rules cannot make another tenant's fail. */
   private static Budgets budgets(SearchBudget.Limits limits) {
     MemoryBudget memory = ProcessBudget.MEMORY.part(limits.memoryBytes());
     return new Budgets(limits, memory, System::nanoTime, SearchBudget.THREAD_EACH);
@@ -294,20 +299,46 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
     return dependencies.stores.shards().local().traces().serviceNames(tenant);
   }
 
-  private void repeat() {
-    run(periodicTasks);
+  /** Queues the built-in alerts, and returns the tenants that have rules or may have receivers. */
+  private Set<String> checkOutages() {
     long now = dependencies.clock.millis();
     if (dependencies.servers instanceof Deployment.Cluster cluster) {
-      cluster.outage().check(now).ifPresent(outage -> notifyOutage(outage, now));
+      cluster.outage().check(now).ifPresent(this::queue);
     }
-    builtIn.check(conditions(), this::isSender, now).forEach(outage -> notifyOutage(outage, now));
-    for (TenantRules tenant : tenants.values()) {
-      run(
-          List.of(
-              () -> tenant.notifier().notifyLimited(tenant.service().limitedGroups(), now),
-              () -> tenant.notifier().repeat(now)));
+    builtIn.check(conditions(), this::isSender, now).forEach(this::queue);
+    return tenants.keySet();
+  }
+
+  private void queue(OutageNotice outage) {
+    // The receivers of the settings get it through this tenant, even if it has no rules.
+    var _ = tenant(Tenants.DEFAULT);
+    Condition condition = new Condition(outage.kind(), outage.subject());
+    tenants.keySet().forEach(tenant -> outages(tenant).put(condition, outage));
+  }
+
+  private Map<Condition, OutageNotice> outages(String tenant) {
+    return outages.computeIfAbsent(tenant, _ -> new ConcurrentHashMap<>());
+  }
+
+  private void repeat(String tenant) throws InterruptedException {
+    List<TenantLoop.Task> tasks = new ArrayList<>(periodicTasks);
+    TenantRules rules = tenants.get(tenant);
+    if (rules != null) {
+      InstantSource clock = dependencies.clock;
+      tasks.add(_ -> notifyOutages(outages(tenant), rules.notifier()));
+      tasks.add(
+          _ -> rules.notifier().notifyLimited(rules.service().limitedGroups(), clock.millis()));
+      tasks.add(_ -> rules.notifier().repeat(clock.millis()));
+      tasks.addAll(lateWrites.getOrDefault(tenant, List.of()));
     }
-    run(lateWrites);
+    TenantLoop.runAll(tenant, tasks);
+  }
+
+  private void notifyOutages(Map<Condition, OutageNotice> queued, TenantNotifier tenantNotifier) {
+    queued.forEach((condition, outage) -> {
+      tenantNotifier.notifyOutage(outage, dependencies.clock.millis());
+      queued.remove(condition, outage);
+    });
   }
 
   /** Replaces the problems of servers, from which built-in alerts fire. */
@@ -334,25 +365,11 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
         || condition.equals(new Condition(OutageNotice.Kind.DISK_FULL, cluster.lease().name()));
   }
 
-  private void notifyOutage(OutageNotice outage, long now) {
-    // The receivers of the settings get it through this tenant, even if it has no rules.
-    var _ = tenant(Tenants.DEFAULT);
-    tenants.values().forEach(tenant -> tenant.notifier().notifyOutage(outage, now));
-  }
-
-  private static void run(List<Runnable> periodicTasks) {
-    for (Runnable task : periodicTasks) {
-      try {
-        task.run();
-      } catch (RuntimeException e) {
-        // Outermost loop of the thread: the next run may succeed.
-        log.warn("periodic alerting task of the leader failed; will retry", e);
-      }
-    }
-  }
-
-  /** Registers a task that runs every second, once receivers and silences are loaded. */
-  public void everySecond(Runnable task) {
+  /**
+   * Registers a task that runs every second for each tenant, once its receivers and silences are
+   * loaded.
+   */
+  public void everySecond(TenantLoop.Task task) {
     periodicTasks.add(task);
   }
 

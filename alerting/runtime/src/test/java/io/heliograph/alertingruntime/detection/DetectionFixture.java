@@ -135,7 +135,7 @@ final class DetectionFixture implements Silencer, SpanMetricSteps, AutoCloseable
 
   /** Adds the new versions of incidents to {@link #notified}. */
   void poll() {
-    watch.poll();
+    watch.poll(TENANT);
   }
 
   private Instant now() {

@@ -58,7 +58,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 
 /** Rules over real stores and a virtual clock. Times are seconds since {@link #START}. */
@@ -197,7 +196,7 @@ final class RuleFixture implements ResultWriter, AutoCloseable {
             shards,
             _ -> TenantScope.all(TENANT),
             budgets,
-            new Semaphore(1),
+            new RuleSlots(1).ofNewTenant(),
             groupsMax,
             baselines);
     return new Live(

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -33,7 +34,7 @@ import java.util.stream.Stream;
 
 /**
  * Stores regressions, and opens and closes the alerts of new and regressed groups. Runs on the
- * leader. Confined to one thread.
+ * leader. Different tenants may be checked concurrently.
  */
 public final class ErrorWatch {
 
@@ -64,7 +65,7 @@ public final class ErrorWatch {
   private final ErrorDocuments documents;
 
   /** By tenant: the recent groups that are known not to be new, which saves reading the history. */
-  private final Map<String, Set<MergedGroup>> oldGroups = new HashMap<>();
+  private final Map<String, Set<MergedGroup>> oldGroups = new ConcurrentHashMap<>();
 
   public ErrorWatch(Shards shards, ErrorDocuments documents) {
     this.reads = new ExceptionReads(shards, documents::rules);

@@ -3,6 +3,8 @@ package io.heliograph.server.retention;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.heliograph.access.audit.Audit;
 import io.heliograph.access.audit.AuditEvent;
+import io.heliograph.alertingruntime.health.BackgroundCheck;
+import io.heliograph.alertingruntime.health.CheckHealth;
 import io.heliograph.base.process.LowPriorityThreads;
 import io.heliograph.base.time.ServerClock;
 import io.heliograph.query.QueryService;
@@ -52,18 +54,22 @@ public final class RetentionTasks implements AutoCloseable {
       DocumentChanges changes,
       BooleanSupplier isLeader,
       Audit audit,
+      CheckHealth health,
       Meter meter,
       ServerClock clock) {
     this.audit = audit;
     this.clock = clock;
+    BooleanSupplier leads = () -> closing.getCount() > 0 && isLeader.getAsBoolean();
     this.planner =
         new RetentionPlanner(
             host,
             stores.shards(),
             stores.documents(),
             changes,
-            () -> closing.getCount() > 0 && isLeader.getAsBoolean(),
-            this::record);
+            leads,
+            this::record,
+            health.of(BackgroundCheck.THINNING, leads),
+            health.of(BackgroundCheck.EXPIRY, leads));
     this.decisions =
         meter
             .counterBuilder("heliograph.retention.decisions")
@@ -107,11 +113,24 @@ public final class RetentionTasks implements AutoCloseable {
       DocumentChanges changes,
       BooleanSupplier isLeader,
       Audit audit,
+      CheckHealth health,
       Meter meter,
       ServerClock clock) {
-    RetentionTasks tasks = new RetentionTasks(host, stores, changes, isLeader, audit, meter, clock);
+    RetentionTasks tasks =
+        new RetentionTasks(host, stores, changes, isLeader, audit, health, meter, clock);
     tasks.threads.forEach(Thread::start);
     return tasks;
+  }
+
+  public static RetentionTasks start(
+      ServerRetention host,
+      QueryService.Stores stores,
+      DocumentChanges changes,
+      BooleanSupplier isLeader,
+      Audit audit,
+      Meter meter,
+      ServerClock clock) {
+    return start(host, stores, changes, isLeader, audit, new CheckHealth(clock), meter, clock);
   }
 
   public RetentionPlanner planner() {

@@ -135,7 +135,7 @@ class FleetStatesTest {
               _ -> isTrained,
               (own, _) -> own,
               time);
-      watch.poll();
+      watch.poll("default");
     }
     return abnormal;
   }

@@ -238,6 +238,11 @@ public final class TenantDetection {
     return areStored;
   }
 
+  /** Throws if the last {@link #advance} has failed to store an incident. */
+  public void checkStored() {
+    incidents.checkFlushed();
+  }
+
   /** The step from which a decision made {@linkplain #betweenSteps between steps} takes effect. */
   public long decidedFrom() {
     return role.decidedFrom(scoredUnixSeconds(), spans.endUnixNanos(tenant) / NANOS);

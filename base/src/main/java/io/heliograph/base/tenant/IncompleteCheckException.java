@@ -1,6 +1,6 @@
-package io.heliograph.alertingruntime.health;
+package io.heliograph.base.tenant;
 
-/** A check could not decide, because it lacks data. */
+/** A background check could not finish, because it lacks data or has reached a limit. */
 public final class IncompleteCheckException extends RuntimeException {
 
   private static final long serialVersionUID = 1;

@@ -1,0 +1,67 @@
+package io.heliograph.base.tenant;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+class TenantLoopTest {
+  private final Map<String, Optional<RuntimeException>> outcomes = new ConcurrentHashMap<>();
+  private final List<String> ended = new CopyOnWriteArrayList<>();
+  private final RuntimeException failure = new IllegalStateException();
+
+  @Test
+  void failure_endsOnlyItsTenantsTask_untilItsCauseEnds() throws Exception {
+    try (TenantLoop loop = new TenantLoop("test", outcomes::put, () -> Instant.EPOCH)) {
+      loop.run(
+          List.of("a", "b"),
+          tenant -> {
+            if (tenant.equals("a")) {
+              throw failure;
+            }
+          });
+      assertThat(outcomes).isEqualTo(Map.of("a", Optional.of(failure), "b", Optional.empty()));
+
+      loop.run(List.of("a"), ended::add);
+      assertThat(outcomes).containsEntry("a", Optional.empty());
+    }
+  }
+
+  @Test
+  void slowTask_isLeftBehind_andNeverRunsTwiceAtOnce() throws Exception {
+    AtomicLong seconds = new AtomicLong();
+    AtomicInteger slowRuns = new AtomicInteger();
+    CountDownLatch otherHasRun = new CountDownLatch(1);
+    try (TenantLoop loop =
+        new TenantLoop(
+            "test", outcomes::put, () -> Instant.ofEpochSecond(seconds.getAndIncrement()))) {
+      loop.run(List.of("slow"), _ -> otherHasRun.await());
+      loop.run(List.of("slow"), _ -> slowRuns.incrementAndGet());
+      loop.run(List.of("other"), _ -> otherHasRun.countDown());
+    }
+
+    assertThat(slowRuns).hasValue(0);
+    assertThat(outcomes).containsOnlyKeys("slow", "other");
+  }
+
+  @Test
+  void runAll_runsTheTasksAfterAFailure() {
+    TenantLoop.Task failing =
+        _ -> {
+          throw failure;
+        };
+
+    assertThatThrownBy(() -> TenantLoop.runAll("a", List.of(failing, ended::add)))
+        .isSameAs(failure);
+    assertThat(ended).containsExactly("a");
+  }
+}
