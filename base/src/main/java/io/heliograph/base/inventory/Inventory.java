@@ -83,11 +83,10 @@ public final class Inventory {
    * @throws StorageException if a file cannot be read, or has an unknown version
    */
   public static Inventory open(Path file, Path directory, Probe probe) {
-    InventoryFile stored = new InventoryFile(file, directory);
-    StoredEntries entries = new StoredEntries(stored);
+    StoredEntries entries = new StoredEntries(new InventoryFile(file, directory));
     Inventory inventory = new Inventory(entries, probe);
     try {
-      stored.read().forEach(entries::put);
+      entries.read();
     } catch (NoSuchFileException | CorruptFileException e) {
       String message = e instanceof NoSuchFileException ? "missing file " + file : e.getMessage();
       Entry own = Entry.manifest(file, Revision.of(0), 0, 0);
@@ -130,7 +129,8 @@ public final class Inventory {
    * Durably removes the entries of files that the owner is about to delete.
    *
    * <p>Retention must be able to free a full disk. If the inventory cannot be written, it is
-   * therefore deleted until the next save, unless it is the only evidence of a loss.
+   * therefore deleted until the next save, unless it is the only evidence of a loss. Empty files
+   * then name the forgotten entries.
    */
   public void forget(Collection<Path> paths) {
     if (entries == null || paths.stream().filter(entries::remove).toList().isEmpty()) {
@@ -139,8 +139,20 @@ public final class Inventory {
     paths.forEach(found::remove);
     paths.forEach(withheld::remove);
     paths.forEach(corrupt::remove);
-    if (!save() && findings().isEmpty()) {
+    if (save()) {
+      return;
+    }
+    if (findings().isEmpty()) {
       entries.deleteFile();
+      return;
+    }
+    try {
+      entries.withdraw(paths);
+    } catch (StorageUnavailableException e) {
+      LOG.warn(
+          "cannot update the inventory; after a crash, it would report deleted files as missing: {}",
+          paths,
+          e);
     }
   }
 

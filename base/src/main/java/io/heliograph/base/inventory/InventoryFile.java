@@ -1,10 +1,16 @@
 package io.heliograph.base.inventory;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.collect.ImmutableRangeSet;
+import com.google.common.collect.Range;
+import com.google.common.hash.Hashing;
 import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.base.encoding.CheckedFile;
 import io.heliograph.base.encoding.CorruptBytesException;
 import io.heliograph.base.file.DurableFiles;
+import io.heliograph.base.file.UnknownVersionException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -21,7 +27,8 @@ import java.util.Optional;
  */
 record InventoryFile(Path path, Path directory) {
 
-  private static final CheckedFile FORMAT = new CheckedFile("HGIV", 1);
+  private static final CheckedFile FORMAT = new CheckedFile("HGIV", 2);
+  private static final CheckedFile WITHOUT_GAPS = new CheckedFile("HGIV", 1);
 
   /** A role's code is its index. */
   private static final List<Entry.Role> ROLES =
@@ -33,11 +40,28 @@ record InventoryFile(Path path, Path directory) {
    * @throws NoSuchFileException if it had one
    */
   List<Entry> read() throws NoSuchFileException {
-    Optional<List<Entry>> entries = FORMAT.read(path, this::decode);
+    Optional<List<Entry>> entries = readAnyVersion();
     if (entries.isEmpty() && Files.exists(marker())) {
       throw new NoSuchFileException(path.toString());
     }
     return entries.orElse(List.of());
+  }
+
+  private Optional<List<Entry>> readAnyVersion() {
+    try {
+      return WITHOUT_GAPS.read(path, in -> decode(in, false));
+    } catch (UnknownVersionException e) {
+      return FORMAT.read(path, in -> decode(in, true));
+    }
+  }
+
+  /** The empty file that withdraws an entry while there is no space to write the inventory. */
+  Path tombstone(Path entry) {
+    String name = directory.relativize(entry).toString();
+    return path.resolveSibling(
+        path.getFileName()
+            + ".forgotten-"
+            + Hashing.sha256().hashString(name, UTF_8).toString().substring(0, 32));
   }
 
   void write(Collection<Entry> entries) {
@@ -80,11 +104,16 @@ record InventoryFile(Path path, Path directory) {
       out.u64(content.agedFromUnixNanos());
       out.string(content.unit());
       out.varint(content.items());
+      out.varint(content.gaps().asRanges().size());
+      for (Range<Long> gap : content.gaps().asRanges()) {
+        out.u64(gap.lowerEndpoint());
+        out.u64(gap.upperEndpoint());
+      }
     }
     return out;
   }
 
-  private List<Entry> decode(ByteInput in) {
+  private List<Entry> decode(ByteInput in, boolean hasGaps) {
     List<Entry> entries = new ArrayList<>();
     for (int left = in.count(); left > 0; left--) {
       entries.add(
@@ -93,9 +122,29 @@ record InventoryFile(Path path, Path directory) {
               role(in.u8()),
               new Revision(in.u64(), in.u64()),
               in.u64(),
-              new Content(in.string(), in.u64(), in.u64(), in.u64(), in.string(), in.varint())));
+              new Content(
+                  in.string(),
+                  in.u64(),
+                  in.u64(),
+                  in.u64(),
+                  in.string(),
+                  in.varint(),
+                  hasGaps ? gaps(in) : ImmutableRangeSet.of())));
     }
     return entries;
+  }
+
+  private static ImmutableRangeSet<Long> gaps(ByteInput in) {
+    List<Range<Long>> gaps = new ArrayList<>();
+    for (int left = in.count(); left > 0; left--) {
+      long start = in.u64();
+      long end = in.u64();
+      if (end <= start) {
+        throw new CorruptBytesException("a gap ends before its start");
+      }
+      gaps.add(Range.closedOpen(start, end));
+    }
+    return ImmutableRangeSet.unionOf(gaps);
   }
 
   /** Retention deletes what an entry names, so that must be inside the directory. */

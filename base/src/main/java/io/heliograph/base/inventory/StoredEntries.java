@@ -1,11 +1,16 @@
 package io.heliograph.base.inventory;
 
+import io.heliograph.base.file.DurableFiles;
 import io.heliograph.base.file.StorageUnavailableException;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
@@ -24,10 +29,33 @@ final class StoredEntries {
   private final Lock lock = new ReentrantLock();
 
   private final Map<Path, HeldFile> held = new HashMap<>();
+  private final Set<Path> tombstones = new HashSet<>();
   private volatile boolean isStale = true;
 
   StoredEntries(InventoryFile file) {
     this.file = file;
+  }
+
+  /** Reads the file. Call it before any other method. */
+  void read() throws NoSuchFileException {
+    for (Entry entry : file.read()) {
+      Path tombstone = file.tombstone(entry.path());
+      if (Files.exists(tombstone)) {
+        tombstones.add(tombstone);
+      } else {
+        put(entry);
+      }
+    }
+  }
+
+  /** Durably withdraws entries from the file without writing data. */
+  void withdraw(Collection<Path> paths) {
+    locked(() -> {
+      for (Path path : paths) {
+        tombstones.add(Files.write(file.tombstone(path), new byte[0]));
+      }
+      DurableFiles.forceDirectory(file.path().resolveSibling("."));
+    });
   }
 
   Collection<Entry> all() {
@@ -76,6 +104,10 @@ final class StoredEntries {
         }
         held.put(file.path(), new HeldFile(file.path()));
         file.mark();
+        for (Path tombstone : tombstones) {
+          Files.deleteIfExists(tombstone);
+        }
+        tombstones.clear();
       }
     });
   }

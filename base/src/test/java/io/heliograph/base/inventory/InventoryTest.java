@@ -3,6 +3,8 @@ package io.heliograph.base.inventory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.collect.ImmutableRangeSet;
+import com.google.common.collect.Range;
 import io.heliograph.base.file.FileLinks;
 import io.heliograph.base.warning.WarningKind;
 import java.io.IOException;
@@ -157,5 +159,39 @@ class InventoryTest {
       Files.write(file, Arrays.copyOf(intact, length));
       assertThat(open().problems()).singleElement().matches(Finding::isOfManifest);
     }
+  }
+
+  @Test
+  void loss_does_not_warn_queries_within_a_gap() throws IOException {
+    Inventory before = open();
+    Path file = write("a", 1);
+    Content content =
+        new Content(
+            "shop", 100, 900, 300, "", 2, ImmutableRangeSet.of(Range.closedOpen(101L, 900L)));
+    before.expect(Entry.data(file, Revision.of(1), 1, content));
+    assertThat(before.save()).isTrue();
+    Files.delete(file);
+
+    Inventory inventory = open();
+    assertThat(inventory.warnings("shop", 101, 900)).isEmpty();
+    assertThat(inventory.warnings("shop", 100, 900)).hasSize(1);
+    assertThat(inventory.warnings("shop", 101, 901)).hasSize(1);
+  }
+
+  @Test
+  void file_that_is_dropped_on_a_full_disk_is_no_loss_beside_a_real_one() throws IOException {
+    Inventory before = open();
+    Path lost = record(before, "lost", 1);
+    Path expired = record(before, "expired", 1);
+    Files.delete(lost);
+    Inventory inventory = open();
+    // A directory in the place of the temporary file makes each save fail.
+    Files.createDirectories(root.resolve("inventory.tmp").resolve("obstacle"));
+
+    inventory.forget(List.of(expired));
+    Files.delete(expired);
+
+    assertThat(inventory.save()).isFalse();
+    assertThat(open().findings()).map(Finding::path).containsExactly(lost);
   }
 }

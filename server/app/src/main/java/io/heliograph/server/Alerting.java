@@ -31,6 +31,7 @@ import io.heliograph.cluster.Lease;
 import io.heliograph.incidents.cause.IncidentCauses;
 import io.heliograph.incidents.cause.StoredCauses;
 import io.heliograph.incidents.source.Alerts;
+import io.heliograph.incidents.source.StateCauses;
 import io.heliograph.incidents.source.States;
 import io.heliograph.incidents.store.Incidents;
 import io.heliograph.incidents.tracking.Trackers;
@@ -248,7 +249,10 @@ record Alerting(
         limits);
   }
 
-  /** Spans that wait for indexing must not look like silence, so a lag skips the check. */
+  /**
+   * Spans that wait for indexing must not look like silence, so a lag leaves only the workloads to
+   * check.
+   */
   private static LeaderChecks watchStates(
       WorkStates states,
       ActivityRecorder recorder,
@@ -264,20 +268,33 @@ record Alerting(
         leader,
         () -> states.tenantsToCheck(detection.tenantNames()),
         (call, now) -> {
-          if (!watermark.mark(Language.TRACEQL).awaitApplied(INDEXING_WAIT)) {
-            throw new IncompleteCheckException("indexing of traces lags");
-          }
           Set<String> trained = detection.trainedServices(call.tenant());
-          incidents
-              .check(
-                  call.tenant(),
-                  () -> states.abnormal(call, now),
-                  trained::contains,
-                  detection.causes(call.tenant()),
-                  now)
-              .ifPresent(reason -> {
-                throw new IncompleteCheckException(reason);
-              });
+          StateCauses causes = detection.causes(call.tenant());
+          Optional<String> omission;
+          try {
+            if (!watermark.mark(Language.TRACEQL).awaitApplied(INDEXING_WAIT)) {
+              throw new IncompleteCheckException("indexing of traces lags");
+            }
+            omission =
+                incidents.check(
+                    call.tenant(),
+                    () -> states.abnormal(call, now),
+                    trained::contains,
+                    causes,
+                    now);
+          } catch (RuntimeException e) {
+            var _ =
+                incidents.check(
+                    call.tenant(),
+                    () -> states.abnormalWorkloads(call, now),
+                    trained::contains,
+                    causes,
+                    now);
+            throw e;
+          }
+          if (omission.isPresent()) {
+            throw new IncompleteCheckException(omission.get());
+          }
           if (mayRecord.getAsBoolean()) {
             recorder.record(call, now);
           }

@@ -13,10 +13,12 @@ import io.heliograph.incidents.tracking.Symptom;
 import io.heliograph.incidents.tracking.Trackers;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -59,7 +61,8 @@ public final class States {
    * Reads and reports the states of a tenant.
    *
    * @param isTrained whether the detector has a daily pattern for a service
-   * @return why nothing was reported, if the states are incomplete or their names are outdated
+   * @return why states were not reported, if they are incomplete or their names are outdated.
+   *     Workloads need no spans, so they are reported even if the others are incomplete
    */
   public Optional<String> check(
       String tenant,
@@ -70,8 +73,12 @@ public final class States {
       throws InterruptedException {
     ServiceNames names = incidents.names(tenant);
     WorkStates.Abnormal states = reader.get();
+    Set<Symptom.Source> unread = EnumSet.noneOf(Symptom.Source.class);
     if (!states.isComplete()) {
-      return Optional.of("some spans could not be read; heliograph services shows why");
+      unread.add(Symptom.Source.STATE);
+    }
+    if (!states.hasAllWorkloads()) {
+      unread.add(Symptom.Source.WORKLOAD);
     }
     long now = unixNanos - unixNanos % SECOND;
     // The label of a merged incident still accepts the states that its user saw.
@@ -83,12 +90,15 @@ public final class States {
     if (hasOutdatedName(states.states(), names, incidents.names(tenant))) {
       return Optional.of("the name of a service changed during the check");
     }
-    Map<String, Long> seen = observe(tenant, states.states(), now);
+    Map<String, Long> seen = states.isComplete() ? observe(tenant, states.states(), now) : Map.of();
     List<Incident> known = all.stream().filter(one -> one.getMergedInto().isEmpty()).toList();
     List<Incident> silences =
         known.stream().filter(one -> Incidents.services(one).contains("")).toList();
     List<SubjectState> named =
-        states.states().stream().map(one -> WorkloadCauses.withKnownService(one, known)).toList();
+        states.states().stream()
+            .filter(one -> states.isComplete() || one.hasWorkload())
+            .map(one -> WorkloadCauses.withKnownService(one, known))
+            .toList();
     StateSeverity severity = StateSeverity.of(states, isTrained);
     List<Report> reports = new ArrayList<>();
     for (WorkloadCauses.Explained one :
@@ -111,8 +121,10 @@ public final class States {
       }
       reports.add(new Report(StateReports.content(state, one.origin(), now), weight));
     }
-    trackers.of(tenant).reportStates(reports, states.hasAllWorkloads(), now);
-    return Optional.empty();
+    trackers.of(tenant).reportStates(reports, unread, now);
+    return states.isComplete()
+        ? Optional.empty()
+        : Optional.of("some spans could not be read; heliograph services shows why");
   }
 
   /**

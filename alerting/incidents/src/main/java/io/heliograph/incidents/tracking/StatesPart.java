@@ -30,12 +30,12 @@ final class StatesPart {
 
   /** Empty if the document needs no change. */
   static Optional<Report> of(
-      Candidate incident, List<Report> states, boolean hasAllWorkloads, long now) {
+      Candidate incident, List<Report> states, Set<Symptom.Source> unread, long now) {
     Incident stored = incident.stored();
     List<Report> found =
         states.stream().filter(one -> Grouping.needsFinding(incident, one)).toList();
     List<IncidentFinding> before = Parts.findings(stored, Parts.STATES).toList();
-    List<IncidentFinding> findings = findings(stored, before, found, hasAllWorkloads, now);
+    List<IncidentFinding> findings = findings(stored, before, found, unread, now);
     Incident first = found.isEmpty() ? stored : found.getFirst().content();
     long end =
         findings.stream().anyMatch(one -> one.getEndUnixNano() == 0)
@@ -73,7 +73,7 @@ final class StatesPart {
       Incident stored,
       List<IncidentFinding> before,
       List<Report> found,
-      boolean hasAllWorkloads,
+      Set<Symptom.Source> unread,
       long now) {
     ListMultimap<String, IncidentFinding> earlier = LinkedListMultimap.create();
     before.forEach(one -> earlier.put(one.getService(), one));
@@ -92,7 +92,7 @@ final class StatesPart {
     }
     for (IncidentFinding old : earlier.values()) {
       Symptom symptom = Symptom.of(stored, old);
-      boolean isUnread = !hasAllWorkloads && symptom.source() == Symptom.Source.WORKLOAD;
+      boolean isUnread = unread.contains(symptom.source());
       findings.add(
           old.getEndUnixNano() != 0 || isUnread
               ? old

@@ -155,9 +155,9 @@ public final class Tracker {
   /**
    * Stores all current states and workloads. Those that are missing have ended.
    *
-   * @param hasAllWorkloads if false, the missing workloads have not
+   * @param unread the sources that were not read completely, whose missing states have not
    */
-  public void reportStates(List<Report> reports, boolean hasAllWorkloads, long now)
+  public void reportStates(List<Report> reports, Set<Symptom.Source> unread, long now)
       throws InterruptedException {
     locked(() -> {
       refresh();
@@ -167,7 +167,7 @@ public final class Tracker {
       }
       for (Map.Entry<Candidate, List<Report>> each : assigned.entrySet()) {
         Candidate incident = each.getKey();
-        Optional<Report> part = StatesPart.of(incident, each.getValue(), hasAllWorkloads, now);
+        Optional<Report> part = StatesPart.of(incident, each.getValue(), unread, now);
         if (part.isPresent()) {
           writer.write(incident.id(), List.of(part.get()));
         }

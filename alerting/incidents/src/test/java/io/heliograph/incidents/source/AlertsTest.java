@@ -320,7 +320,8 @@ class AlertsTest {
       assertThat(incidents.find(TENANT, other)).isPresent();
       assertThat(incidents.open(TENANT).count()).isBetween(8_000L, 8_003L);
       assertThat(rules.id(TENANT, series("Noisy", 8_999))).isEmpty();
-      assertThat(outcomes.get(TENANT)).hasValueSatisfying(e -> assertThat(e).hasMessageContaining("aggregate"));
+      assertThat(outcomes.get(TENANT))
+          .hasValueSatisfying(e -> assertThat(e).hasMessageContaining("aggregate"));
 
       clock.advance(Duration.ofSeconds(10));
       for (int i = 0; i < 9_000; i++) {

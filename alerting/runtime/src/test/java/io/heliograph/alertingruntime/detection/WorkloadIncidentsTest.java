@@ -26,6 +26,7 @@ class WorkloadIncidentsTest {
   private States checks;
   private long now = START * 1_000_000_000L;
   private boolean hasAllWorkloads = true;
+  private boolean hasAllSpans = true;
 
   @BeforeEach
   void open(@TempDir Path directory) {
@@ -64,7 +65,7 @@ class WorkloadIncidentsTest {
       var _ =
           checks.check(
               TENANT,
-              () -> new WorkStates.Abnormal(List.of(states), true, 10, hasAllWorkloads),
+              () -> new WorkStates.Abnormal(List.of(states), hasAllSpans, 10, hasAllWorkloads),
               _ -> true,
               (symptom, _) -> symptom,
               now);
@@ -85,6 +86,13 @@ class WorkloadIncidentsTest {
     hasAllWorkloads = false;
     assertThat(check(7)).hasSize(1);
     hasAllWorkloads = true;
+    assertThat(check(7)).isEmpty();
+  }
+
+  @Test
+  void fault_opensAndEnds_whileSpansAreUnreadable() throws Exception {
+    hasAllSpans = false;
+    assertThat(check(1, fault("cart", 1, ""))).hasSize(1);
     assertThat(check(7)).isEmpty();
   }
 

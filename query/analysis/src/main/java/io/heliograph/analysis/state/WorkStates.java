@@ -97,6 +97,8 @@ public final class WorkStates {
    * @param unixNanos a time up to which the spans are indexed
    */
   public Abnormal abnormal(Call call, long unixNanos) {
+    // The spans can use up the budget.
+    Abnormal workloads = abnormalWorkloads(call, unixNanos);
     Reading reading = readInBackground(call, unixNanos);
     List<SubjectState> states = new ArrayList<>();
     Collection<OwnState> all = update(reading).values();
@@ -107,9 +109,18 @@ public final class WorkStates {
     // A gap before the last hours stays in the history for days, and no later read can fill it.
     boolean hasHistory = reading.outcome().isCompleteExceptForGaps();
     boolean isComplete = reading.isComplete() && hasHistory;
-    WorkloadFaults.Found workloads = histories.workloads.read(shards, call, unixNanos);
-    states.addAll(WorkloadStates.of(workloads.faults().stream()));
-    return new Abnormal(states, isComplete, active, workloads.warnings().isEmpty());
+    states.addAll(workloads.states);
+    return new Abnormal(states, isComplete, active, workloads.hasAllWorkloads);
+  }
+
+  /** The part of {@link #abnormal} that needs no spans. It is never complete. */
+  public Abnormal abnormalWorkloads(Call call, long unixNanos) {
+    WorkloadFaults.Found found = histories.workloads.read(shards, call, unixNanos);
+    return new Abnormal(
+        List.copyOf(WorkloadStates.of(found.faults().stream())),
+        false,
+        0,
+        found.warnings().isEmpty());
   }
 
   /** Updates a tenant's history, and its {@link CurrentStates} if it has many services. */

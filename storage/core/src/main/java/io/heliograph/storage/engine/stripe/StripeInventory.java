@@ -5,6 +5,8 @@ import io.heliograph.base.inventory.Entry;
 import io.heliograph.base.inventory.Inventory;
 import io.heliograph.base.inventory.Revision;
 import io.heliograph.storage.engine.lane.Lane;
+import io.heliograph.storage.page.LongColumn;
+import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.partition.PartitionReader;
 import io.heliograph.storage.partition.PartitionRevisions;
 import io.heliograph.storage.partition.SealedPartition;
@@ -12,28 +14,40 @@ import io.heliograph.storage.partition.format.PartitionManifest;
 import io.heliograph.storage.partition.format.PartitionState;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
 /** Records a stripe's partitions in the store's inventory. Thread-safe. */
-record StripeInventory(Inventory inventory, String tenant, Lane lane) {
+record StripeInventory(
+    Inventory inventory,
+    String tenant,
+    Lane lane,
+    Optional<Function<PageReader, LongColumn>> times) {
+
+  StripeInventory(Inventory inventory, String tenant, Lane lane) {
+    this(inventory, tenant, lane, Optional.empty());
+  }
 
   /** Records the last commit of a partition that is not sealed. */
   void expect(PartitionReader unsealed) {
     PartitionState state = unsealed.state();
     if (!state.frames().isEmpty()) {
-      expect(unsealed.directory(), PartitionRevisions.of(state), state, "");
+      expect(unsealed, PartitionRevisions.of(state), state, "");
     }
   }
 
   void expect(SealedPartition partition) {
     PartitionManifest manifest = partition.manifest();
     expect(
-        partition.reader().directory(),
+        partition.reader(),
         PartitionRevisions.of(manifest),
         manifest.state(),
         lane.unitName(manifest));
   }
 
-  private void expect(Path directory, Revision revision, PartitionState state, String unit) {
+  private void expect(
+      PartitionReader partition, Revision revision, PartitionState state, String unit) {
+    Path directory = partition.directory();
     Content content =
         new Content(
             tenant,
@@ -41,7 +55,8 @@ record StripeInventory(Inventory inventory, String tenant, Lane lane) {
             state.maxTimeUnixNanos(),
             state.frames().maxUnixNanos(),
             unit,
-            state.rows());
+            state.rows(),
+            TimeGaps.of(partition, inventory.entry(directory), times));
     inventory.expect(Entry.data(directory, revision, state.endOffset(), content));
   }
 

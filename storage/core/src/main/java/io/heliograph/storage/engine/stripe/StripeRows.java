@@ -1,5 +1,7 @@
 package io.heliograph.storage.engine.stripe;
 
+import io.heliograph.storage.page.LongColumn;
+import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.partition.PageSink;
 import io.heliograph.storage.partition.maintenance.PageMerger;
 import io.heliograph.storage.summary.Identifiers;
@@ -53,6 +55,11 @@ public interface StripeRows extends AutoCloseable {
    * if pages stay as they were written. May be called from any thread.
    */
   default Optional<Function<PageSink, PageMerger>> mergers() {
+    return Optional.empty();
+  }
+
+  /** The times of the rows in this store's pages; empty if only their summaries have times. */
+  default Optional<Function<PageReader, LongColumn>> times() {
     return Optional.empty();
   }
 
