@@ -32,11 +32,12 @@ public record LiveRecords(LivePage page, PageSummary summary, Object keysVersion
       if (page.bytes(AttributeColumns.columnOf(level, ValueType.STRING, key))
                   .find(attribute.value())
               >= 0
-          || AttributeColumns.hasValues(page, level, key, ValueType.ARRAY)) {
+          || AttributeColumns.sharesColumns(page, level)
+ || AttributeColumns.mayHaveValues(page, level, key, ValueType.ARRAY)) {
         return true;
       }
     }
-    return AttributeColumns.hasValues(page, Level.ITEM, key, ValueType.BYTES)
+    return AttributeColumns.mayHaveValues(page, Level.ITEM, key, ValueType.BYTES)
         || new RecordPage(page).hasNestedStrings(key.utf8());
   }
 

@@ -1,5 +1,6 @@
 package io.heliograph.logindex.record;
 
+import io.heliograph.storage.page.BytesColumn;
 import io.heliograph.storage.attribute.AttributeColumnsBuilder;
 import io.heliograph.storage.attribute.AttributeTerms;
 import io.heliograph.storage.attribute.Level;
@@ -24,7 +25,6 @@ final class MapTerms {
   private final PageTerms.TermSet keyTerms;
   private final PageTerms.TermSet valueTerms;
   private final AttributesView map = new AttributesView();
-  private final Slice message = new Slice();
 
   MapTerms(PageTerms terms) {
     this.keyTerms = terms.field(AttributeTerms.KEY_FIELD);
@@ -32,14 +32,7 @@ final class MapTerms {
   }
 
   void collect(AttributeColumnsBuilder attributes) {
-    attributes.maps(this::add);
-  }
-
-  private void add(Bytes key, BytesDictionary maps) {
-    for (int entry = 0; entry < maps.size(); entry++) {
-      message.wrap(maps.data(), maps.start(entry), maps.length(entry));
-      add(key, map.wrapValues(message));
-    }
+    attributes.maps((key, message) -> add(key, map.wrapValues(message)));
   }
 
   private void add(Bytes key, AttributesView entries) {
@@ -58,7 +51,7 @@ final class MapTerms {
 
   private void add(Bytes key, AnyValueView value) {
     switch (value.type()) {
-      case STRING -> addString(key, text(value));
+      case STRING -> add(key, ValueType.STRING, AttributeTerms.textTerm(key, text(value)));
       case BOOL -> add(key, ValueType.BOOL, AttributeTerms.boolTerm(key, value.boolValue()));
       case INT -> add(key, ValueType.INT, AttributeTerms.numberTerm(key, value.intValue()));
       case DOUBLE -> {
@@ -83,9 +76,14 @@ final class MapTerms {
     }
   }
 
-  /** Adds the terms that a record's attribute with this string would have. */
-  void addString(Bytes key, Bytes text) {
-    add(key, ValueType.STRING, AttributeTerms.textTerm(key, text));
+  /** Adds the terms that a record's attribute with these strings would have. */
+  void addStrings(Bytes key, BytesColumn texts) {
+    if (texts.entryCount() > 0) {
+      add(key, ValueType.STRING);
+    }
+    for (int entry = 0; entry < texts.entryCount() && AttributeTerms.hasValueTerms(key); entry++) {
+      valueTerms.add(AttributeTerms.textTerm(key, texts.entry(entry)));
+    }
   }
 
   private static Bytes text(AnyValueView value) {

@@ -379,7 +379,7 @@ public final class RecordPage implements ColumnResolver {
       case Field.Attribute(Set<Level> levels, String key)
           when levels.equals(Set.of(Level.ITEM))
               && !hasNestedStrings(key)
-              && !hasValues(key, ValueType.BYTES) ->
+              && !mayHaveValues(key, ValueType.BYTES) ->
           AttributeColumns.strings(page, Level.ITEM, Bytes.utf8(key));
       default -> resolve(field);
     };
@@ -401,15 +401,15 @@ public final class RecordPage implements ColumnResolver {
   /** Whether a record may have strings under the key inside an array or a map. */
   boolean hasNestedStrings(String key) {
     for (int stop = key.indexOf('.'); stop >= 0; stop = key.indexOf('.', stop + 1)) {
-      if (hasValues(key.substring(0, stop), ValueType.KVLIST)) {
+      if (mayHaveValues(key.substring(0, stop), ValueType.KVLIST)) {
         return true;
       }
     }
-    return hasValues(key, ValueType.KVLIST) || hasValues(key, ValueType.ARRAY);
+    return mayHaveValues(key, ValueType.KVLIST) || mayHaveValues(key, ValueType.ARRAY);
   }
 
-  private boolean hasValues(String key, ValueType type) {
-    return AttributeColumns.hasValues(page, Level.ITEM, Bytes.utf8(key), type);
+  private boolean mayHaveValues(String key, ValueType type) {
+    return AttributeColumns.mayHaveValues(page, Level.ITEM, Bytes.utf8(key), type);
   }
 
   private List<Values> attribute(Field.Attribute field) {

@@ -1,5 +1,6 @@
 package io.heliograph.logindex.record;
 
+import io.heliograph.storage.attribute.Values;
 import io.heliograph.logindex.substring.SubstringTerms;
 import io.heliograph.storage.attribute.AttributeColumns;
 import io.heliograph.storage.attribute.Level;
@@ -98,15 +99,14 @@ final class RecordTerms {
 
   /** An attribute of bytes that is text also gets the terms of a string. */
   private void addTextsOfBytes(RecordPage page) {
-    for (Bytes key : page.attributeKeys(Level.ITEM)) {
-      ColumnKey column = AttributeColumns.columnOf(Level.ITEM, ValueType.BYTES, key);
-      if (page.columns().has(column)) {
-        BytesColumn texts = DecodedBytes.of(page.columns().bytes(column)).texts();
-        for (int entry = 0; entry < texts.entryCount(); entry++) {
-          maps.addString(key, texts.entry(entry));
-        }
-      }
-    }
+    page.attributes(Level.ITEM)
+        .forEach(
+            key -> AttributeColumns.mayHaveValues(page.columns(), Level.ITEM, key, ValueType.BYTES),
+            (key, type, _, values) -> {
+              if (type == ValueType.BYTES && values.get() instanceof Values.Binary bytes) {
+                maps.addStrings(key, DecodedBytes.of(bytes.column()).texts());
+              }
+            });
   }
 
   private void addSeverities(LongColumnBuilder sent, LongColumnBuilder found) {

@@ -59,7 +59,9 @@ public final class PageWeights {
   private static boolean hasColumns(PageReader page) {
     return page.has(SpanColumns.TRACE_STATE)
         || hasAny(page, SPAN_COLUMNS)
-        || hasAny(page, RESOURCE_COLUMNS);
+        || hasAny(page, RESOURCE_COLUMNS)
+        || AttributeColumns.sharesColumns(page, Level.ITEM)
+        || AttributeColumns.sharesColumns(page, Level.RESOURCE);
   }
 
   private static boolean hasAny(PageReader page, List<ColumnKey> columns) {

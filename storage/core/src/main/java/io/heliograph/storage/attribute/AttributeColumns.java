@@ -35,6 +35,7 @@ public final class AttributeColumns {
   private final Level level;
   private final BytesColumn shapeColumn;
   private final @Nullable Shape[] shapes;
+  private final int firstSharedKey;
 
   /*
    * The position of a row's values depends on all earlier rows. Rows are mostly read in runs, such
@@ -44,7 +45,7 @@ public final class AttributeColumns {
   /** The row that was read last. */
   private int position;
 
-  /** Indexed by attribute number: its value count in the rows before {@link #position}. */
+  /** Indexed by column: its value count in the rows before {@link #position}. */
   private int[] valuesBefore = {};
 
   /** Indexed by shape: the number of rows being skipped. All zero between moves. */
@@ -68,6 +69,7 @@ public final class AttributeColumns {
     this.shapeColumn = page.bytes(AttributeLayout.shapes(level));
     this.shapes = new Shape[shapeColumn.entryCount()];
     this.skippedRows = new int[shapes.length];
+    this.firstSharedKey = AttributeLayout.firstSharedKey(page, level);
   }
 
   /** The attributes of {@code level}; decodes the shapes only. */
@@ -80,9 +82,15 @@ public final class AttributeColumns {
     return page.bytes(AttributeLayout.keys(level)).find(key) >= 0;
   }
 
-  /** Whether a row of {@code level} has the key with a value of the type; decodes nothing. */
-  public static boolean hasValues(PageReader page, Level level, Bytes key, ValueType type) {
-    return page.has(AttributeLayout.values(level, type, key));
+  /** False if no row of {@code level} has the key with a value of the type; decodes nothing. */
+  public static boolean mayHaveValues(PageReader page, Level level, Bytes key, ValueType type) {
+    return page.has(AttributeLayout.values(level, type, key))
+        || page.has(AttributeLayout.shared(level, type));
+  }
+
+  /** Whether a level has so many keys that the values of some are in no {@link #columnOf}. */
+  public static boolean sharesColumns(PageReader page, Level level) {
+    return AttributeLayout.firstSharedKey(page, level) != Integer.MAX_VALUE;
   }
 
   /** The number of distinct lists of keys and types at a level. */
@@ -90,7 +98,7 @@ public final class AttributeColumns {
     return page.bytes(AttributeLayout.shapes(level)).entryCount();
   }
 
-  /** The column of a key's values of one type. */
+  /** The column of a key's values of one type, but see {@link #sharesColumns}. */
   public static ColumnKey columnOf(Level level, ValueType type, Bytes key) {
     return AttributeLayout.values(level, type, key);
   }
@@ -100,6 +108,9 @@ public final class AttributeColumns {
    * search that matches no value never does.
    */
   public static List<Values> strings(PageReader page, Level level, Bytes key) {
+    if (sharesColumns(page, level)) {
+      return of(page, level).values(key).stream().filter(Values.Text.class::isInstance).toList();
+    }
     BytesColumn column = page.bytes(AttributeLayout.values(level, ValueType.STRING, key));
     Supplier<ValueRows> rows =
         () ->
@@ -126,7 +137,7 @@ public final class AttributeColumns {
   private Shape shape(int entry) {
     Shape shape = shapes[entry];
     if (shape == null) {
-      shape = Shape.parse(shapeColumn.data(), shapeColumn.start(entry), shapeColumn.length(entry));
+      shape = Shape.parse(shapeColumn.data(), shapeColumn.start(entry), shapeColumn.length(entry), firstSharedKey);
       shapes[entry] = shape;
     }
     return shape;
@@ -137,10 +148,13 @@ public final class AttributeColumns {
     moveTo(row);
     Shape shape = shape(shapeColumn.entryOf(row));
     for (int ordinal = 0; ordinal < shape.size(); ordinal++) {
-      int attribute = shape.attribute(ordinal);
-      valueSource(attribute)
-          .visitValue(valuesBefore(attribute) + shape.repetition(ordinal), visitor);
+      visit(shape, ordinal, visitor);
     }
+  }
+
+  private void visit(Shape shape, int ordinal, AttributeVisitor visitor) {
+    valueSource(shape.attribute(ordinal))
+        .visitValue(valuesBefore(shape.column(ordinal)) + shape.repetition(ordinal), visitor);
   }
 
   /**
@@ -172,32 +186,36 @@ public final class AttributeColumns {
     AttributeVisitor writer = new KeyValueWriter(out, tag);
     Shape shape = shape(shapeColumn.entryOf(row));
     for (int ordinal = 0; ordinal < shape.size(); ordinal++) {
-      int attribute = shape.attribute(ordinal);
-      if (keys.contains(AttributeLayout.key(attribute))) {
-        valueSource(attribute)
-            .visitValue(valuesBefore(attribute) + shape.repetition(ordinal), writer);
+      if (keys.contains(AttributeLayout.key(shape.attribute(ordinal)))) {
+        visit(shape, ordinal, writer);
       }
     }
   }
 
   private ValueSource valueSource(int attribute) {
+    if (AttributeLayout.key(attribute) >= firstSharedKey) {
+      // Not kept, because a page can have half a million of these.
+      return loadValues(attribute);
+    }
     if (attribute >= valueSources.length) {
       valueSources = Arrays.copyOf(valueSources, attribute * 2 + 1);
     }
     ValueSource source = valueSources[attribute];
     if (source == null) {
-      BytesColumn keys = page.bytes(AttributeLayout.keys(level));
-      source = loadValues(keys, AttributeLayout.key(attribute), AttributeLayout.type(attribute));
+      source = loadValues(attribute);
       valueSources[attribute] = source;
     }
     return source;
   }
 
-  private ValueSource loadValues(BytesColumn keys, int key, ValueType type) {
+  private ValueSource loadValues(int attribute) {
+    BytesColumn keys = page.bytes(AttributeLayout.keys(level));
+    int key = AttributeLayout.key(attribute);
+    ValueType type = AttributeLayout.type(attribute);
     byte[] data = keys.data();
     int from = keys.start(key);
     int length = keys.length(key);
-    ColumnKey column = AttributeLayout.values(level, type, keys.entry(key));
+    ColumnKey column = key < firstSharedKey ? AttributeLayout.values(level, type, keys.entry(key)) : AttributeLayout.shared(level, type);
     return switch (type) {
       case ABSENT, EMPTY -> (index, visitor) -> visitor.nothing(data, from, length, type);
       case INT -> {
@@ -229,8 +247,8 @@ public final class AttributeColumns {
     };
   }
 
-  private int valuesBefore(int attribute) {
-    return attribute < valuesBefore.length ? valuesBefore[attribute] : 0;
+  private int valuesBefore(int column) {
+    return column < valuesBefore.length ? valuesBefore[column] : 0;
   }
 
   private void moveTo(int row) {
@@ -273,18 +291,22 @@ public final class AttributeColumns {
     }
     Shape shape = shape(entry);
     for (int ordinal = 0; ordinal < shape.size(); ordinal++) {
-      int attribute = shape.attribute(ordinal);
-      if (attribute >= valuesBefore.length) {
-        valuesBefore = Arrays.copyOf(valuesBefore, attribute * 2 + 1);
+      int column = shape.column(ordinal);
+      if (column >= valuesBefore.length) {
+        valuesBefore = Arrays.copyOf(valuesBefore, column * 2 + 1);
       }
-      valuesBefore[attribute] += rows;
+      valuesBefore[column] += rows;
     }
   }
 
+  /** The number of a key, or -1 if the page lacks it. */
+  private int numberOf(Bytes key) {
+    return page.bytes(AttributeLayout.keys(level)).find(key);
+  }
+
   /** For each type that values of a key have, their number in each shape. */
-  private Map<ValueType, int[]> occurrences(Bytes key) {
+  private Map<ValueType, int[]> occurrences(int number) {
     Map<ValueType, int[]> found = new EnumMap<>(ValueType.class);
-    int number = page.bytes(AttributeLayout.keys(level)).find(key);
     for (int entry = 0; number >= 0 && entry < shapes.length; entry++) {
       addOccurrences(entry, number, found);
     }
@@ -309,7 +331,12 @@ public final class AttributeColumns {
    */
   public List<Values> values(Bytes key) {
     List<Values> found = new ArrayList<>();
-    occurrences(key).forEach((type, perShape) -> found.add(values(key, type, perShape)));
+    int number = numberOf(key);
+    if (number < firstSharedKey) {
+      occurrences(number).forEach((type, perShape) -> found.add(values(key, type, perShape)));
+    } else {
+      forEach(key, (_, _, _, values) -> found.add(values.get()));
+    }
     return found;
   }
 
@@ -330,7 +357,7 @@ public final class AttributeColumns {
   /** The types that values of {@code key} have; decodes no values. */
   public Set<ValueType> types(Bytes key) {
     Set<ValueType> types = EnumSet.noneOf(ValueType.class);
-    types.addAll(occurrences(key).keySet());
+    types.addAll(occurrences(numberOf(key)).keySet());
     return types;
   }
 
@@ -366,6 +393,23 @@ public final class AttributeColumns {
   }
 
   private void forEach(BytesColumn keys, BitSet wantedKeys, Occurrences sink) {
+    forEachOwn(keys, wantedKeys.get(0, firstSharedKey), sink);
+    if (wantedKeys.length() > firstSharedKey) {
+      SharedValues.forEach(
+          shapeColumn,
+          wantedKeys,
+          (attribute, rows, indexes) -> {
+            ValueType type = AttributeLayout.type(attribute);
+            sink.accept(
+                keys.at(AttributeLayout.key(attribute)),
+                type,
+                rows,
+                () -> SharedValues.select(values(AttributeLayout.shared(level, type), type, rows), indexes));
+          });
+    }
+  }
+
+  private void forEachOwn(BytesColumn keys, BitSet wantedKeys, Occurrences sink) {
     if (wantedKeys.isEmpty()) {
       return;
     }
@@ -375,14 +419,17 @@ public final class AttributeColumns {
       if (rows.length > 0) {
         Bytes key = keys.at(AttributeLayout.key(attribute));
         ValueType type = AttributeLayout.type(attribute);
-        ValueRows valueRows = ValueRows.parents(rows, rowCount());
-        sink.accept(key, type, rows, () -> values(key, type, () -> rows.length, valueRows));
+        sink.accept(key, type, rows, () -> values(columnOf(level, type, key), type, rows));
       }
     }
   }
 
+  private Values values(ColumnKey column, ValueType type, int[] rows) {
+    return values(column, type, () -> rows.length, ValueRows.parents(rows, rowCount()));
+  }
+
   private Values values(Bytes key, ValueType type, int[] perShape) {
-    return values(key, type, () -> valueCount(perShape), new ShapeRows(shapeColumn, perShape));
+    return values(columnOf(level, type, key), type, () -> valueCount(perShape), new ShapeRows(shapeColumn, perShape));
   }
 
   private int valueCount(int[] perShape) {
@@ -393,8 +440,7 @@ public final class AttributeColumns {
     return count;
   }
 
-  private Values values(Bytes key, ValueType type, IntSupplier count, ValueRows rows) {
-    ColumnKey column = AttributeLayout.values(level, type, key);
+  private Values values(ColumnKey column, ValueType type, IntSupplier count, ValueRows rows) {
     return switch (type) {
       case STRING -> new Values.Text(page.bytes(column), rows);
       case INT -> new Values.Longs(page.longs(column), rows);
@@ -422,14 +468,9 @@ public final class AttributeColumns {
 
   /** Visits every key in the page, once per value type. */
   public void visitKeys(BiConsumer<Bytes, ValueType> visitor) {
-    BitSet seen = new BitSet();
-    byte[] data = shapeColumn.data();
     int end = shapes.length == 0 ? 0 : shapeColumn.end(shapes.length - 1);
-    for (int at = 0; at < end; at = Shape.next(data, at)) {
-      seen.set(Shape.attributeAt(data, at));
-    }
     BytesColumn keys = page.bytes(AttributeLayout.keys(level));
-    seen.stream()
+    Shape.attributesOf(shapeColumn.data(), end).stream()
         .forEach(attribute ->
             visitor.accept(
                 keys.at(AttributeLayout.key(attribute)), AttributeLayout.type(attribute)));

@@ -1,5 +1,6 @@
 package io.heliograph.storage.attribute;
 
+import io.heliograph.storage.page.ColumnKey;
 import static java.util.Objects.requireNonNull;
 
 import io.heliograph.storage.index.PageTerms;
@@ -40,10 +41,16 @@ public final class AttributeColumnsBuilder {
   /** A table with fewer rows does not need the memory of {@link #recent}. */
   private static final int CACHED_ROWS_MIN = 512;
 
+  /** The memory of a key beyond its bytes: in the dictionaries, and as two terms of the index. */
+  static final int KEY_BYTES = 128;
+
+  /** The memory of a row beyond its bytes. An empty event is sent as two. */
+  private static final int ROW_BYTES = 32;
+
   private final PageBuilder page;
   private final Level level;
   private final KeyValueView view = new KeyValueView();
-  private final BytesDictionary keys = new BytesDictionary();
+  private BytesDictionary keys = new BytesDictionary();
   private @Nullable RecentAttributes recent;
   private BytesColumnBuilder keyColumn;
   private BytesColumnBuilder shapeColumn;
@@ -85,7 +92,7 @@ public final class AttributeColumnsBuilder {
     }
     int attribute = RecentAttributes.attribute(found);
     appendToShape(attribute);
-    ColumnBuilder column = requireNonNull(columns[attribute]);
+    ColumnBuilder column = requireNonNull(columns[slot(attribute)]);
     if (column instanceof BytesColumnBuilder texts) {
       texts.addEntry(RecentAttributes.value(found));
     } else {
@@ -179,6 +186,10 @@ public final class AttributeColumnsBuilder {
     int key = keys.add(source, offset, length);
     if (key == keysBefore) {
       keyColumn.add(source, offset, length);
+      page.addOverhead(KEY_BYTES);
+      if (key == AttributeLayout.OWN_KEYS) {
+        page.bits(AttributeLayout.sharingMark(level)).add(true);
+      }
       if (key + 1 == followers.length) {
         followers = Arrays.copyOf(followers, 2 * followers.length);
       }
@@ -211,21 +222,26 @@ public final class AttributeColumnsBuilder {
     ((BytesColumnBuilder) column(key, type)).add(bytes.array(), bytes.offset(), bytes.length());
   }
 
+  private static int slot(int attribute) {
+    return AttributeLayout.column(attribute, AttributeLayout.OWN_KEYS);
+  }
+
   private ColumnBuilder column(int key, ValueType type) {
-    int slot = AttributeLayout.attribute(key, type);
+    int slot = slot(AttributeLayout.attribute(key, type));
     if (slot >= columns.length) {
       columns = Arrays.copyOf(columns, Math.max(columns.length * 2, slot + 1));
     }
     ColumnBuilder column = columns[slot];
     if (column == null) {
-      column = newColumn(keys.entry(key), type);
+      column = newColumn(key, type);
       columns[slot] = column;
     }
     return column;
   }
 
-  private ColumnBuilder newColumn(Bytes key, ValueType type) {
-    var name = AttributeLayout.values(level, type, key);
+  private ColumnBuilder newColumn(int key, ValueType type) {
+    page.addOverhead(PageBuilder.COLUMN_BYTES);
+    ColumnKey name = key < AttributeLayout.OWN_KEYS ? AttributeLayout.values(level, type, keys.entry(key)) : AttributeLayout.shared(level, type);
     return switch (type) {
       case INT -> page.longs(name);
       case DOUBLE -> page.doubles(name);
@@ -244,6 +260,7 @@ public final class AttributeColumnsBuilder {
     }
     rowLength = 0;
     samePrefix = true;
+    page.addOverhead(ROW_BYTES);
     if (recent == null && rowCount() >= CACHED_ROWS_MIN) {
       recent = new RecentAttributes();
     }
@@ -281,44 +298,77 @@ public final class AttributeColumnsBuilder {
    * before the page is encoded.
    */
   public void collectTerms(PageTerms terms) {
-    TermCollector collector = new TermCollector(terms, level);
-    BitSet seen = attributesSeen();
-    for (int attribute = seen.nextSetBit(0);
-        attribute >= 0;
-        attribute = seen.nextSetBit(attribute + 1)) {
-      collector.collect(
-          keys.entry(AttributeLayout.key(attribute)),
-          AttributeLayout.type(attribute),
-          attribute < columns.length ? columns[attribute] : null);
-    }
+    forEachRun(new TermCollector(terms, level)::collect);
   }
 
-  /** Receives an attribute's distinct map values in the page, each an encoded KeyValueList. */
+  /** Receives a map value in the page, as an encoded KeyValueList. */
   @FunctionalInterface
   public interface Maps {
-    void accept(Bytes key, BytesDictionary maps);
+    void accept(Bytes key, Slice map);
   }
 
-  /** Visits the attributes whose values are maps. */
+  /** Visits each map value of each key at least once. */
   public void maps(Maps sink) {
-    for (int key = 0; key < keys.size(); key++) {
-      int slot = AttributeLayout.attribute(key, ValueType.KVLIST);
-      if (slot < columns.length && columns[slot] instanceof BytesColumnBuilder maps) {
-        sink.accept(keys.entry(key), maps.entries());
+    Slice map = new Slice();
+    forEachRun((key, type, column, from, to) -> {
+      if (type == ValueType.KVLIST && column instanceof BytesColumnBuilder maps) {
+        BytesDictionary entries = maps.entries();
+        for (int entry = from; entry < to; entry++) {
+          sink.accept(key, map.wrap(entries.data(), entries.start(entry), entries.length(entry)));
+        }
+      }
+    });
+  }
+
+  /** Receives values of one attribute. For byte strings, the range is one of entries. */
+  @FunctionalInterface
+  private interface Runs {
+    void accept(Bytes key, ValueType type, @Nullable ColumnBuilder column, int from, int to);
+  }
+
+  /** Visits each key's own columns whole, and the shared columns value by value. */
+  private void forEachRun(Runs sink) {
+    BytesDictionary shapes = shapeColumn.entries();
+    BitSet seen = Shape.attributesOf(shapes.data(), shapes.sizeBytes());
+    seen.stream()
+        .takeWhile(attribute -> AttributeLayout.key(attribute) < AttributeLayout.OWN_KEYS)
+        .forEach(attribute -> {
+          ColumnBuilder column = columnOf(attribute);
+          int count =
+              switch (column) {
+                case null -> 0;
+                case BytesColumnBuilder bytes -> bytes.entries().size();
+                default -> column.count();
+              };
+          sink.accept(keys.entry(AttributeLayout.key(attribute)), AttributeLayout.type(attribute), column, 0, count);
+        });
+    if (keys.size() > AttributeLayout.OWN_KEYS) {
+      forEachShared(sink);
+    }
+  }
+
+  private void forEachShared(Runs sink) {
+    BytesDictionary shapes = shapeColumn.entries();
+    int[] counts = new int[ValueType.values().length];
+    for (int row = 0; row < rowCount(); row++) {
+      int start = shapes.start(shapeColumn.entryOf(row));
+      int end = start + shapes.length(shapeColumn.entryOf(row));
+      for (int at = start; at < end; at = Shape.next(shapes.data(), at)) {
+        int attribute = Shape.attributeAt(shapes.data(), at);
+        if (AttributeLayout.key(attribute) >= AttributeLayout.OWN_KEYS) {
+          ValueType type = AttributeLayout.type(attribute);
+          ColumnBuilder column = columnOf(attribute);
+          int value = counts[type.code()]++;
+          int from = column instanceof BytesColumnBuilder bytes ? bytes.entryOf(value) : value;
+          sink.accept(keys.entry(AttributeLayout.key(attribute)), type, column, from, from + 1);
+        }
       }
     }
   }
 
-  private BitSet attributesSeen() {
-    BitSet seen = new BitSet();
-    BytesDictionary shapes = shapeColumn.entries();
-    for (int entry = 0; entry < shapes.size(); entry++) {
-      Shape shape = Shape.parse(shapes.data(), shapes.start(entry), shapes.length(entry));
-      for (int position = 0; position < shape.size(); position++) {
-        seen.set(shape.attribute(position));
-      }
-    }
-    return seen;
+  /** Null for a type without values. */
+  private @Nullable ColumnBuilder columnOf(int attribute) {
+    return slot(attribute) < columns.length ? columns[slot(attribute)] : null;
   }
 
   private static BytesColumnBuilder keyColumn(PageBuilder page, Level level) {
@@ -339,6 +389,12 @@ public final class AttributeColumnsBuilder {
   private void clear() {
     keyColumn = keyColumn(page, level);
     shapeColumn = shapeColumn(page, level);
+    if (keys.size() > AttributeLayout.OWN_KEYS) {
+      keys = new BytesDictionary();
+      followers = new int[16];
+      row = new int[16];
+      shape = new byte[64];
+    }
     keys.clear();
     if (recent != null) {
       recent.clear();

@@ -1,5 +1,6 @@
 package io.heliograph.storage.attribute;
 
+import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.page.ColumnKey;
 import java.util.Optional;
@@ -11,8 +12,15 @@ import java.util.Optional;
  * family n under the attribute's key; the shapes are in family 14 and the keys in family 15, both
  * under the empty name. A shape is the list of a row's attributes as varints {@code key << 4 |
  * type}, where the key is a number in the column of keys.
+ *
+ * <p>A column costs over a kilobyte while it is built, and keys can contain IDs. Only the first
+ * {@value #OWN_KEYS} keys of a level therefore get their own columns. All later keys share one
+ * column per type, as if they were one key that a row repeats.
  */
 final class AttributeLayout {
+
+  /** A page of a large fleet has a thousand keys. Part of the format. */
+  static final int OWN_KEYS = 2_048;
 
   private static final int TYPE_BITS = 4;
   private static final int TYPE_MASK = (1 << TYPE_BITS) - 1;
@@ -33,6 +41,30 @@ final class AttributeLayout {
 
   static ColumnKey values(Level level, ValueType type, Bytes key) {
     return new ColumnKey(family(level, type.code()), key);
+  }
+
+  static ColumnKey shared(Level level, ValueType type) {
+    byte[] name = {(byte) level.code(), (byte) type.code()};
+    return new ColumnKey(ColumnKey.SHARED, Bytes.copyOf(name));
+  }
+
+  /** The number of the first key that has no columns of its own in a page. */
+  static int firstSharedKey(PageReader page, Level level) {
+    // Before page version 3, every key had its own columns.
+    boolean shares = page.valueCount(keys(level)) > OWN_KEYS && page.has(sharingMark(level));
+    return shares ? OWN_KEYS : Integer.MAX_VALUE;
+  }
+
+  /** A column that exists if later keys share their columns, even if none has a value. */
+  static ColumnKey sharingMark(Level level) {
+    return shared(level, ValueType.ABSENT);
+  }
+
+  /** Identifies the column of an attribute. Shared columns count as those of the first such key. */
+  static int column(int attribute, int firstSharedKey) {
+    return key(attribute) < firstSharedKey
+        ? attribute
+        : firstSharedKey << TYPE_BITS | (attribute & TYPE_MASK);
   }
 
   /** Returns the attribute level of a value column, or empty for any other column. */

@@ -22,6 +22,8 @@ public final class AttributeTerms {
   public static final String KEY_FIELD = "key";
   public static final String VALUE_FIELD = "attr";
 
+  private static final int KEY_BYTES_MAX = 1_000;
+
   private static final byte TEXT = 's';
   private static final byte NUMBER = 'n';
   private static final byte BOOL = 'b';
@@ -45,6 +47,14 @@ public final class AttributeTerms {
       case STRING, INT, BOOL, BYTES -> true;
       case DOUBLE, ABSENT, ARRAY, KVLIST, EMPTY, VERBATIM -> false;
     };
+  }
+
+  /**
+   * Whether the values of a key have terms. Each term repeats the key, so a key of 1 MB with an
+   * array of a million elements would take a terabyte of hashing.
+   */
+  public static boolean hasValueTerms(Bytes key) {
+    return key.length() <= KEY_BYTES_MAX;
   }
 
   void key(Bytes key, Level level, ValueType type) {

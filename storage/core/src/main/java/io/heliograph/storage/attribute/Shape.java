@@ -21,39 +21,53 @@ final class Shape {
 
   private final int[] attributes;
 
-  /** For each position, the number of earlier occurrences of the same key and type. */
+  /** For each position, its {@linkplain AttributeLayout#column column}. */
+  private final int[] columns;
+
+  /** For each position, the number of earlier occurrences of the same column. */
   private final int[] repetitions;
 
-  private Shape(int[] attributes) {
+  private Shape(int[] attributes, int firstSharedKey) {
     this.attributes = attributes;
+    this.columns = firstSharedKey == Integer.MAX_VALUE ? attributes : new int[attributes.length];
+    Arrays.setAll(columns, at -> AttributeLayout.column(attributes[at], firstSharedKey));
     this.repetitions = new int[attributes.length];
-    if (hasRepetitions(attributes)) {
+    if (hasRepetitions(columns)) {
       countRepetitions();
     }
   }
 
-  private static boolean hasRepetitions(int[] attributes) {
+  private static boolean hasRepetitions(int[] columns) {
     BitSet seen = new BitSet();
-    for (int attribute : attributes) {
-      seen.set(attribute);
+    for (int column : columns) {
+      seen.set(column);
     }
-    return seen.cardinality() < attributes.length;
+    return seen.cardinality() < columns.length;
   }
 
   private void countRepetitions() {
-    Map<Integer, Integer> seen = HashMap.newHashMap(attributes.length);
-    for (int position = 0; position < attributes.length; position++) {
-      repetitions[position] = seen.merge(attributes[position], 1, Integer::sum) - 1;
+    Map<Integer, Integer> seen = new HashMap<>();
+    for (int position = 0; position < columns.length; position++) {
+      repetitions[position] = seen.merge(columns[position], 1, Integer::sum) - 1;
     }
   }
 
-  static Shape parse(byte[] source, int offset, int length) {
+  static Shape parse(byte[] source, int offset, int length, int firstSharedKey) {
     int[] attributes = new int[length];
     int size = 0;
     for (int at = offset; at < offset + length; at = next(source, at)) {
       attributes[size++] = attributeAt(source, at);
     }
-    return new Shape(Arrays.copyOf(attributes, size));
+    return new Shape(Arrays.copyOf(attributes, size), firstSharedKey);
+  }
+
+  /** The attributes that occur in the encoded shapes {@code source[0, end)}. */
+  static BitSet attributesOf(byte[] source, int end) {
+    BitSet seen = new BitSet();
+    for (int at = 0; at < end; at = next(source, at)) {
+      seen.set(attributeAt(source, at));
+    }
+    return seen;
   }
 
   /** The attribute that an encoded shape has at {@code offset}. */
@@ -88,12 +102,8 @@ final class Shape {
     return attributes[position];
   }
 
-  int key(int position) {
-    return AttributeLayout.key(attributes[position]);
-  }
-
-  ValueType type(int position) {
-    return AttributeLayout.type(attributes[position]);
+  int column(int position) {
+    return columns[position];
   }
 
   int repetition(int position) {

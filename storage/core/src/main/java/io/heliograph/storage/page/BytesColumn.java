@@ -87,6 +87,20 @@ public final class BytesColumn {
         references.length);
   }
 
+  /** Copies some values to a column without a dictionary. */
+  public BytesColumn select(int[] indexes) {
+    int[] starts = new int[indexes.length + 1];
+    for (int i = 0; i < indexes.length; i++) {
+      starts[i + 1] = Math.addExact(starts[i], length(entryOf(indexes[i])));
+    }
+    byte[] copy = new byte[starts[indexes.length]];
+    for (int i = 0; i < indexes.length; i++) {
+      int entry = entryOf(indexes[i]);
+      System.arraycopy(dataOf(entry), start(entry), copy, starts[i], length(entry));
+    }
+    return new BytesColumn(new EntryBytes(copy), starts, 0, indexes.length, null, indexes.length);
+  }
+
   /** Returns a column with the same entries and the given value-to-entry references. */
   BytesColumn withReferences(LongColumn valueReferences) {
     return new BytesColumn(

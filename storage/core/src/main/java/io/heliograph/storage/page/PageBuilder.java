@@ -23,7 +23,13 @@ public final class PageBuilder implements AutoCloseable {
   private static final int IDLE_PAGES = 4;
 
   /** The memory overhead of a column's objects and initial arrays. */
-  private static final int COLUMN_BYTES = 1_500;
+  public static final int COLUMN_BYTES = 1_500;
+
+  /** A page should end when its {@link #overheadBytes} reach this. Usual pages stay far below. */
+  public static final long OVERHEAD_BYTES_MAX = 16L << 20;
+
+  /** With more columns, the keys probably contain IDs, and the next page will have others. */
+  private static final int KEPT_COLUMNS_MAX = 2_048;
 
   private final Map<ColumnKey, ColumnBuilder> columns = new LinkedHashMap<>();
   private final List<Runnable> clearListeners = new ArrayList<>();
@@ -31,6 +37,7 @@ public final class PageBuilder implements AutoCloseable {
   private final boolean ownsEncoder;
   private Pin pin = new Pin();
   private int rowCount;
+  private long overheadBytes;
 
   public PageBuilder(PageOptions options) {
     this.encoder = new PageEncoder(options);
@@ -85,6 +92,16 @@ public final class PageBuilder implements AutoCloseable {
     return type.cast(column);
   }
 
+  /** Counts memory that the size of the input does not reveal, such as that of a new key. */
+  public void addOverhead(long bytes) {
+    overheadBytes += bytes;
+  }
+
+  /** The sum of {@link #addOverhead} since the page began. */
+  public long overheadBytes() {
+    return overheadBytes;
+  }
+
   /** Ends a row and increments the row count. */
   public void endRow() {
     rowCount++;
@@ -132,16 +149,18 @@ public final class PageBuilder implements AutoCloseable {
 
   /**
    * Removes the rows. Memory is reused unless a snapshot is being read, in which case the reader
-   * keeps it. A snapshot that is not retained now can no longer be retained.
+   * keeps it, or the page was unusually large. A snapshot that is not retained now can no longer be retained.
    */
   public void clear() {
-    boolean shared = !pin.retire();
+    boolean isUnusual = columns.size() > KEPT_COLUMNS_MAX || overheadBytes >= OVERHEAD_BYTES_MAX;
+    boolean shared = !pin.retire() || isUnusual;
     pin = new Pin();
     rowCount = 0;
+    overheadBytes = 0;
     columns
         .values()
         .removeIf(column ->
-            column.endPage(shared) >= IDLE_PAGES && column.key().family() != ColumnKey.INTRINSIC);
+            (column.endPage(shared) >= IDLE_PAGES || isUnusual) && column.key().family() != ColumnKey.INTRINSIC);
     clearListeners.forEach(Runnable::run);
   }
 

@@ -18,7 +18,10 @@ final class PageLayout {
   /** "HPG1" read as little-endian. */
   static final int MAGIC = 0x31475048;
 
-  static final int VERSION = 2;
+  static final int VERSION = 3;
+
+  /** The version of a page that has no {@linkplain ColumnKey#SHARED shared} column. */
+  static final int UNSHARED_VERSION = 2;
 
   /** The oldest readable page version. Later versions may split sections into parts. */
   static final int OLDEST_VERSION = 1;

@@ -1,5 +1,7 @@
 package io.heliograph.storage.attribute;
 
+import io.heliograph.storage.index.PageTerms;
+import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -70,6 +72,71 @@ class AttributeColumnsRandomizedTest {
     }
   }
 
+  @Test
+  void keys_with_ids_share_columns_and_keep_their_values_and_terms() throws Exception {
+    try (PageBuilder builder = new PageBuilder(PageOptions.LIVE)) {
+      AttributeColumnsBuilder items = new AttributeColumnsBuilder(builder, Level.ITEM);
+      List<List<KeyValue>> rows = new ArrayList<>(addRows(items, 1, () -> fillers(AttributeLayout.OWN_KEYS - 3)));
+      // Three of these keys have their own columns, and five share.
+      List<List<KeyValue>> mixed = addRows(items, 600);
+      rows.addAll(mixed);
+      rows.addAll(addRows(items, 1, () -> fillers(AttributeLayout.OWN_KEYS + 100)));
+      PageTerms terms = new PageTerms();
+      items.collectTerms(terms);
+      ByteBuffer encoded = builder.encode();
+      try (ReadableFile file = MemoryFile.of(encoded);
+          PageBuilder plain = new PageBuilder(PageOptions.LIVE)) {
+        PageReader page = EncodedPage.open(file, 0, encoded.remaining(), DecodeMeter.NONE);
+        assertThat(page.columns()).hasSizeLessThan(AttributeLayout.OWN_KEYS + 40);
+        AttributeColumnsBuilder unshared = new AttributeColumnsBuilder(plain, Level.ITEM);
+        mixed.forEach(row -> addRow(unshared, row));
+        AttributeColumns expected = AttributeColumns.of(plain.snapshot(), Level.ITEM);
+        AttributeColumns columns = AttributeColumns.of(page, Level.ITEM);
+
+        checkWritten(columns, rows);
+        for (Bytes key : expected.keys()) {
+          checkRows(columns, key, rows);
+          assertThat(contents(columns.values(key))).isEqualTo(contents(expected.values(key)));
+        }
+        int termCount = terms.size();
+        unshared.collectTerms(terms);
+        assertThat(terms.size()).isEqualTo(termCount);
+      }
+    }
+  }
+
+  private static List<KeyValue> fillers(int count) {
+    return IntStream.range(0, count)
+        .mapToObj(i -> KeyValue.newBuilder().setKey("user" + i).setValue(AnyValue.newBuilder().setIntValue(i)).build())
+        .toList();
+  }
+
+  private static List<Object> contents(List<Values> all) {
+    List<Object> found = new ArrayList<>();
+    for (Values values : all) {
+      for (int i = 0; i < values.count(); i++) {
+        found.add(
+            switch (values) {
+              case Values.Text text -> text.column().at(i);
+              case Values.Binary binary -> binary.column().at(i);
+              case Values.Longs longs -> longs.column().at(i);
+              case Values.Doubles doubles -> doubles.column().bitsAt(i);
+              case Values.Flags flags -> flags.column().at(i);
+              case Values.Empty empty -> empty.type();
+            });
+      }
+    }
+    return found;
+  }
+
+  private static void addRow(AttributeColumnsBuilder builder, List<KeyValue> row) {
+    for (KeyValue attribute : row) {
+      byte[] bytes = attribute.toByteArray();
+      builder.add(bytes, 0, bytes.length);
+    }
+    builder.endRow();
+  }
+
   private KeyValue similar() {
     StringBuilder text =
         new StringBuilder("a".repeat(random.nextBoolean() ? 48 : random.nextInt(60)));
@@ -92,11 +159,7 @@ class AttributeColumnsRandomizedTest {
     List<List<KeyValue>> rows = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       List<KeyValue> row = rows.isEmpty() || random.nextBoolean() ? lists.get() : rows.getLast();
-      for (KeyValue attribute : row) {
-        byte[] bytes = attribute.toByteArray();
-        builder.add(bytes, 0, bytes.length);
-      }
-      builder.endRow();
+      addRow(builder, row);
       rows.add(row);
     }
     return rows;
@@ -105,6 +168,15 @@ class AttributeColumnsRandomizedTest {
   private static void check(PageReader page, Level level, List<List<KeyValue>> rows)
       throws InvalidProtocolBufferException {
     AttributeColumns columns = AttributeColumns.of(page, level);
+    checkWritten(columns, rows);
+    for (Bytes key : columns.keys()) {
+      checkRows(columns, key, rows);
+    }
+    checkOccurrences(columns, rows);
+    assertThat(columns.values(Bytes.utf8("never"))).isEmpty();
+  }
+
+  private static void checkWritten(AttributeColumns columns, List<List<KeyValue>> rows) {
     assertThat(columns.rowCount()).isEqualTo(rows.size());
     WireWriter out = new WireWriter();
     for (int row = 0; row < rows.size(); row++) {
@@ -113,11 +185,6 @@ class AttributeColumnsRandomizedTest {
       byte[] expected = Resource.newBuilder().addAllAttributes(rows.get(row)).build().toByteArray();
       assertThat(out.toByteArray()).isEqualTo(expected);
     }
-    for (Bytes key : columns.keys()) {
-      checkRows(columns, key, rows);
-    }
-    checkOccurrences(columns, rows);
-    assertThat(columns.values(Bytes.utf8("never"))).isEmpty();
   }
 
   private static void checkRows(AttributeColumns columns, Bytes key, List<List<KeyValue>> rows) {

@@ -70,9 +70,9 @@ class UnknownVersionTest {
   void page_file_of_a_sealed_partition() throws IOException {
     Path pages = sealed.resolve("pages");
     byte[] content = Files.readAllBytes(pages);
-    little(content).putShort(4, (short) 3).putInt(28, (int) checksum(new CRC32C(), content, 28));
+    little(content).putShort(4, (short) 4).putInt(28, (int) checksum(new CRC32C(), content, 28));
     Files.write(pages, content);
-    assertRejected("unsupported format version of " + pages + ": 3 (expected: 1 to 2)");
+    assertRejected("unsupported format version of " + pages + ": 4 (expected: 1 to 3)");
   }
 
   @Test

@@ -1,5 +1,9 @@
 package io.heliograph.storage.partition;
 
+import io.heliograph.storage.attribute.ValueRows;
+import io.heliograph.storage.attribute.Values;
+import io.heliograph.storage.attribute.Level;
+import io.heliograph.storage.attribute.AttributeColumns;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.base.file.ReadableFile;
@@ -56,6 +60,19 @@ class FormatGoldenTest {
         assertThat(page.bytes(ColumnKey.intrinsic("text")).at(row))
             .isEqualTo(Bytes.utf8(("line " + row + "\n").repeat(1_000)));
       }
+    }
+  }
+
+  /** The rows are 2,048 keys without values, then {@code [a=1, b=2]} and {@code [a=3]}. */
+  @Test
+  void shared_column_is_read() throws Exception {
+    Path path = golden("v3/page.bin");
+    try (ReadableFile file = ReadableFile.open(path)) {
+      EncodedPage page = EncodedPage.open(file, 0, (int) Files.size(path), DecodeMeter.NONE);
+      Values.Longs a = (Values.Longs) AttributeColumns.of(page, Level.ITEM).values(Bytes.utf8("a")).getFirst();
+
+      assertThat(a.column().toArray()).containsExactly(1, 3);
+      assertThat(a.rows().firstValues(a.count())).containsExactly(ValueRows.NOTHING, 0, 1);
     }
   }
 

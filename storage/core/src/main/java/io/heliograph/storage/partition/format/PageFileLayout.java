@@ -25,7 +25,7 @@ public final class PageFileLayout {
 
   public static final String FILE_NAME = "pages";
 
-  static final int VERSION = 2;
+  static final int VERSION = 3;
 
   /** The oldest readable file version. */
   private static final int OLDEST_VERSION = 1;
