@@ -49,6 +49,9 @@ final class KeyCatalog {
 
   private static final long CACHE_BYTES_MAX = 16 << 20;
 
+  /** With more keys, their list would take the memory of the query that it is to speed up. */
+  private static final int KEYS_MAX = 50_000;
+
   /** Estimated memory per key, excluding its name. */
   private static final int KEY_BYTES = 80;
 
@@ -175,6 +178,9 @@ final class KeyCatalog {
           budget.reserve(KEY_BYTES + key.key().length());
         }
       }
+      if (keys.size() > KEYS_MAX) {
+        throw new SearchBudgetExceededException("too many attribute keys");
+      }
     }
 
     @Override
@@ -208,7 +214,7 @@ final class KeyCatalog {
     }
 
     void read(ScannedPage page) {
-      Set<TypedKey> found = KeySummary.keysOf(new RecordPage(page.open()));
+      Set<TypedKey> found = KeySummary.keysOf(new RecordPage(page.open()), KEYS_MAX);
       addAll(found);
       if (page.key() instanceof PageKey.Written(ReadableFile file, long offset)) {
         addNewPage(file, offset, found);

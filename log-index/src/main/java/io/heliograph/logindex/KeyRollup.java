@@ -47,8 +47,8 @@ enum KeyRollup implements RollupKind<KeySummary> {
 
   @Override
   public void summarize(PageReader page, PageSlices<KeySummary> slices) {
-    Set<TypedKey> keys = KeySummary.keysOf(new RecordPage(page));
-    slices.holds(KEY_BYTES * keys.size());
+    Set<TypedKey> keys = KeySummary.keysOf(new RecordPage(page), KeySummary.KEYS_MAX);
+    slices.holds(keys.stream().mapToLong(key -> KEY_BYTES + key.key().length()).sum());
     slices.forEach((_, summary) -> summary.add(keys));
   }
 

@@ -30,15 +30,20 @@ final class KeySummary {
   private final Set<TypedKey> keys = new HashSet<>();
   private boolean isOverflowed;
 
-  static Set<TypedKey> keysOf(RecordPage page) {
+  /** The keys of a page. It stops at one more than {@code max}. */
+  static Set<TypedKey> keysOf(RecordPage page, int max) {
     Set<TypedKey> keys = new HashSet<>();
     for (Level level : RecordPage.LEVELS) {
       page.attributes(level)
-          .visitKeys((key, type) -> keys.add(new TypedKey(level, key, type, false)));
+          .visitKeys((key, type) -> {
+            if (keys.size() <= max) {
+              keys.add(new TypedKey(level, key, type, false));
+            }
+          });
     }
     page.attributes(Level.RESOURCE)
         .forEach(
-            SERVICE_NAME::equals,
+            SERVICE_NAME,
             (key, type, rows, values) -> {
               if (IntStream.range(1, rows.length).anyMatch(i -> rows[i] == rows[i - 1])) {
                 keys.add(new TypedKey(Level.RESOURCE, key, type, true));

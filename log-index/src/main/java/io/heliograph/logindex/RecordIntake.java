@@ -31,6 +31,9 @@ import org.jspecify.annotations.Nullable;
 /** Routes whole frames to lanes. Each lane adds the records to its {@link OpenPages}. */
 final class RecordIntake implements PageStoreConsumer.Intake<OpenPages> {
 
+  /** Each page limits itself, but a large frame can fill the pages of many services. */
+  private static final long UNCHECKED_BYTES_MAX = 1 << 20;
+
   private final LogIndexConfig config;
 
   private final InstantSource clock;
@@ -86,6 +89,9 @@ final class RecordIntake implements PageStoreConsumer.Intake<OpenPages> {
     private @Nullable RecordRows page;
     private int index;
 
+    /** The bytes of the frame since the stripe last checked its memory. */
+    private long uncheckedBytes;
+
     Records(Stripe<OpenPages> stripe, long offset, long receivedUnixNanos) {
       this.stripe = stripe;
       this.offset = offset;
@@ -94,18 +100,27 @@ final class RecordIntake implements PageStoreConsumer.Intake<OpenPages> {
 
     @Override
     public void resource(ResourceView resource) {
+      if (uncheckedBytes >= UNCHECKED_BYTES_MAX) {
+        uncheckedBytes = 0;
+        if (stripe.rows().isBufferFull()) {
+          stripe.cut();
+        }
+      }
+      uncheckedBytes += resource.message().length();
       page = stripe.rows().pageOf(resource);
       page.beginAt(offset, receivedUnixNanos, index);
     }
 
     @Override
     public void scope(ScopeView scope) {
+      uncheckedBytes += scope.message().length();
       requireNonNull(page).scope(scope);
     }
 
     @Override
     public void logRecord(LogRecordView logRecord) {
       stripe.rows().add(logRecord, stripe);
+      uncheckedBytes += logRecord.message().length();
       index++;
     }
   }

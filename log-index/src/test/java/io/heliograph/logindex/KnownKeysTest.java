@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.logindex.result.KnownLogKeys;
 import io.heliograph.logindex.search.Sampling;
+import io.heliograph.logindex.searchbox.SearchBox;
+import io.heliograph.logindex.searchbox.SearchBoxException;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.count.AttributeKey;
 import io.heliograph.storage.search.TimeRange;
@@ -81,6 +83,27 @@ class KnownKeysTest {
     try (SearchBudget budget = logs.budget()) {
       assertThat(known(TimeRange.ALL, budget).keys()).hasSize(KeySummary.KEYS_MAX + 2);
       assertThat(budget.statistics().pagesDecoded()).isPositive();
+    }
+  }
+
+  @Test
+  void rangeWithFarTooManyKeys_hasNoKnownKeys_butEachIsFound() throws SearchBoxException {
+    LogRecord.Builder wide = Requests.at(0, "wide").toBuilder();
+    IntStream.range(0, 60_000)
+        .forEach(i -> wide.addAttributes(Requests.attribute("u" + i, "v" + i)));
+    logs.send(Requests.of("orders", wide.build()));
+
+    for (int stage = 0; stage < 2; stage++) {
+      try (SearchBudget budget = logs.budget()) {
+        assertThat(logs.index().knownKeys(TenantScope.all(TENANT), TimeRange.ALL, budget))
+            .isEmpty();
+        LogSearch search = LogSearch.newest(TimeRange.ALL, SearchBox.filter("u59999:v59999"), 1);
+        assertThat(
+                Requests.bodies(
+                    logs.index().search(TenantScope.all(TENANT), search, budget).batch()))
+            .containsExactly("wide");
+      }
+      logs.pass(Duration.ofMinutes(2));
     }
   }
 

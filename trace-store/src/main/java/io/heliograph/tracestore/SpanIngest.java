@@ -37,7 +37,6 @@ final class SpanIngest implements PageStoreConsumer.Intake<LiveSpans> {
 
   private final TraceStoreConfig config;
   private final LongSupplier nanoTime;
-  private final SpanRouter router = new SpanRouter();
 
   private final ChunkPool chunks;
   private final KnownServices services;
@@ -72,12 +71,12 @@ final class SpanIngest implements PageStoreConsumer.Intake<LiveSpans> {
   public List<LanePart<LiveSpans>> distribute(
       IngestFrame frame, LogPosition position, int lanes, FrameReader reader) {
     List<SpanRouter.Spans> routed =
-        router.route(
+        SpanRouter.route(
             frame.payload(),
             position.offset(),
             lanes,
             service -> services.add(frame.tenant(), service),
-            () -> reader.read(frame, position, ItemValidator::traces, router));
+            router -> reader.read(frame, position, ItemValidator::traces, router));
     long count = 0;
     for (SpanRouter.Spans spans : routed) {
       count += spans.count();
@@ -90,20 +89,48 @@ final class SpanIngest implements PageStoreConsumer.Intake<LiveSpans> {
       SpanRouter.Spans spans = routed.get(lane);
       if (spans.count() > 0) {
         long payloadBytes = (long) frame.payloadLength() * lanes * spans.count() / count;
-        parts.add(new LanePart<>(lane, payloadBytes, stripe -> add(spans, stripe)));
+        int index = lane;
+        parts.add(
+            new LanePart<>(
+                lane,
+                payloadBytes,
+                spans.isOmitted()
+                    ? stripe -> addInSlices(frame, position, index, lanes, stripe)
+                    : stripe -> add(spans, stripe)));
       }
     }
     return Collections.unmodifiableList(parts);
   }
 
+  private void addInSlices(
+      IngestFrame frame, LogPosition position, int lane, int lanes, Stripe<LiveSpans> stripe) {
+    SpanRouter.slices(
+        frame.payload(),
+        position.offset(),
+        lane,
+        lanes,
+        // The store's reader has already counted the frame if it is malformed.
+        router -> new FrameReader().read(frame, position, ItemValidator::traces, router),
+        slice -> {
+          if (stripe.rows().sizeBytes() >= stripe.lane().shareOf(config.traceOrderBytes())) {
+            stripe.cut();
+          }
+          append(slice, stripe);
+        });
+  }
+
   private void add(SpanRouter.Spans routed, Stripe<LiveSpans> stripe) {
-    long now = nanoTime.getAsLong();
     LiveSpans spans = stripe.rows();
     if (!spans.isByService()
         && spans.sizeBytes() >= stripe.lane().shareOf(config.traceOrderBytes())) {
-      stripe.flushSome(sink -> spans.flushHalf(quietSince(now), sink));
+      stripe.flushSome(sink -> spans.flushHalf(quietSince(nanoTime.getAsLong()), sink));
     }
-    spans.add(routed, now);
+    append(routed, stripe);
+  }
+
+  private void append(SpanRouter.Spans routed, Stripe<LiveSpans> stripe) {
+    LiveSpans spans = stripe.rows();
+    spans.add(routed, nanoTime.getAsLong());
     for (int span = 0; span < routed.count(); span++) {
       stripe.noteTime(routed.startUnixNanos(span));
     }

@@ -33,7 +33,7 @@ public record LiveRecords(LivePage page, PageSummary summary, Object keysVersion
                   .find(attribute.value())
               >= 0
           || AttributeColumns.sharesColumns(page, level)
- || AttributeColumns.mayHaveValues(page, level, key, ValueType.ARRAY)) {
+          || AttributeColumns.mayHaveValues(page, level, key, ValueType.ARRAY)) {
         return true;
       }
     }

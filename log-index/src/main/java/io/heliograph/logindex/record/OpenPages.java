@@ -165,7 +165,9 @@ public final class OpenPages implements StripeRows {
   public long memoryBytes() {
     long bytes = SERVICE_BYTES * sets.serviceCount();
     for (RecordRows page : open.values()) {
-      bytes += BUILDER_BYTES + Math.min(BUILDER_BYTES, page.sizeBytes()) + page.sizeBytes();
+      // Columns are smaller than the records as sent, which leaves room for the usual overhead.
+      long usualBytes = Math.min(BUILDER_BYTES, page.sizeBytes()) + page.sizeBytes();
+      bytes += BUILDER_BYTES + Math.max(usualBytes, page.overheadBytes());
     }
     return bytes;
   }
@@ -173,8 +175,12 @@ public final class OpenPages implements StripeRows {
   /** The limit applies to each page, and the buffer to all. */
   @Override
   public boolean exceeds(long liveBytes) {
-    return sizeBytes() >= sets.count() * liveBytes
-        || (sets.count() > 1 && memoryBytes() >= bufferBytes());
+    return sizeBytes() >= sets.count() * liveBytes || isBufferFull();
+  }
+
+  /** Whether several pages together have filled the stripe's buffer. */
+  public boolean isBufferFull() {
+    return sets.count() > 1 && memoryBytes() >= bufferBytes();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.heliograph.logindex.record;
 
+import com.google.common.collect.Sets;
 import io.heliograph.storage.origin.OriginEncoder;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.page.PageReader;
@@ -11,6 +12,7 @@ import io.heliograph.wire.log.LogRecordView;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.IntFunction;
 
 /**
@@ -67,7 +69,7 @@ public final class RecordPageMerger implements PageMerger {
     OriginEncoder origins = page.origins();
     IntFunction<String> services =
         page.serviceSet() == PageSampler.MIXED ? _ -> "" : RecordServices.namesByRow(page);
-    RowSet resources = RowSet.none(page.rowCount());
+    Set<byte[]> counted = Sets.newIdentityHashSet();
     for (int row : kept.toArray()) {
       Kept record =
           new Kept(
@@ -81,10 +83,8 @@ public final class RecordPageMerger implements PageMerger {
               origins.scope(page.scopeRow(row)));
       buffer.add(record);
       bufferedBytes += record.message.length();
-      if (!resources.contains(page.resourceRow(row))) {
-        resources.add(page.resourceRow(row));
-        bufferedBytes += record.resource.length;
-      }
+      bufferedBytes += counted.add(record.resource) ? record.resource.length : 0;
+      bufferedBytes += counted.add(record.scope) ? record.scope.length : 0;
       if (buffer.size() / BUFFERED_PAGES >= pageRows
           || bufferedBytes / BUFFERED_PAGES >= pageBytes) {
         flush();

@@ -37,8 +37,8 @@ public final class RecordRows implements StripeRows {
   public static final String LOG_OFFSET_RANGE = "log.offset";
 
   /**
-   * Limits a page's records times its attribute keys. Readers hold one number per cell, and each
-   * column has a fixed overhead, so records with many distinct keys are stored in small pages.
+   * Limits a page's records times its attribute keys. Readers hold one number per cell, so records
+   * with many distinct keys are stored in small pages.
    */
   private static final long CELLS_MAX = 8 << 20;
 
@@ -60,6 +60,10 @@ public final class RecordRows implements StripeRows {
   private int scopeRow = UNKNOWN;
   private int nextServiceSet = PageSampler.MIXED;
   private long sizeBytes;
+
+  /** The next page may need the same resource, so ending a page for its overhead has no use. */
+  private long firstOriginBytes;
+
   private long minTimeUnixNanos;
   private long maxTimeUnixNanos;
 
@@ -138,10 +142,15 @@ public final class RecordRows implements StripeRows {
       serviceSet.add(nextServiceSet);
     }
     records.add(logRecord, orderTime);
+    long before = page.overheadBytes();
     addOrigin();
+    long originOverheadBytes = page.overheadBytes() - before;
     minTimeUnixNanos = Math.min(minTimeUnixNanos, orderTime);
     maxTimeUnixNanos = Math.max(maxTimeUnixNanos, orderTime);
     sizeBytes += logRecord.message().length();
+    if (isEmpty()) {
+      firstOriginBytes = originOverheadBytes;
+    }
     parts.record();
     page.endRow();
     published = null;
@@ -161,6 +170,7 @@ public final class RecordRows implements StripeRows {
   public boolean isFull(int pageRows, long pageBytes) {
     return page.rowCount() >= pageRows
         || sizeBytes >= pageBytes
+        || page.overheadBytes() - firstOriginBytes >= PageBuilder.OVERHEAD_BYTES_MAX
         || (long) page.rowCount() * records.keyCount() >= CELLS_MAX;
   }
 
@@ -173,6 +183,11 @@ public final class RecordRows implements StripeRows {
   @Override
   public long sizeBytes() {
     return sizeBytes;
+  }
+
+  /** See {@link PageBuilder#overheadBytes}. */
+  long overheadBytes() {
+    return page.overheadBytes();
   }
 
   @Override
@@ -245,6 +260,7 @@ public final class RecordRows implements StripeRows {
     published = null;
     publishedShapes = 0;
     sizeBytes = 0;
+    firstOriginBytes = 0;
     minTimeUnixNanos = Long.MAX_VALUE;
     maxTimeUnixNanos = Long.MIN_VALUE;
   }

@@ -1,18 +1,16 @@
 package io.heliograph.logindex.record;
 
-import io.heliograph.storage.attribute.Values;
 import io.heliograph.logindex.substring.SubstringTerms;
 import io.heliograph.storage.attribute.AttributeColumns;
 import io.heliograph.storage.attribute.Level;
 import io.heliograph.storage.attribute.ValueType;
+import io.heliograph.storage.attribute.Values;
 import io.heliograph.storage.filter.ErrorWords;
 import io.heliograph.storage.filter.Tokenizer;
 import io.heliograph.storage.index.PageTerms;
 import io.heliograph.storage.origin.OriginsBuilder;
 import io.heliograph.storage.page.Bytes;
-import io.heliograph.storage.page.BytesColumn;
 import io.heliograph.storage.page.BytesDictionary;
-import io.heliograph.storage.page.ColumnKey;
 import io.heliograph.storage.page.LongColumnBuilder;
 
 /**

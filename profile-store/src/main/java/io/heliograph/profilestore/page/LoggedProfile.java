@@ -58,6 +58,11 @@ public record LoggedProfile(Profile profile, long logOffset) {
     return Math.max(1, profile.samples().size());
   }
 
+  /** The size of all rows' attributes. Samples share them, but a page has a value for each row. */
+  long attributeBytes() {
+    return profile.samples().stream().mapToLong(sample -> sample.attributes().length()).sum();
+  }
+
   /** Passes the time of each row. A row without a time has the start of the profile. */
   public void forEachTime(LongConsumer times) {
     if (profile.samples().isEmpty()) {

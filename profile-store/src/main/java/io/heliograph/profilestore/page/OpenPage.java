@@ -22,6 +22,7 @@ final class OpenPage {
   private final List<LoggedProfile> profiles = new ArrayList<>();
   private final LongSummaryStatistics times = new LongSummaryStatistics();
   private int rowCount;
+  private long attributeBytes;
   private @Nullable Snapshot snapshot;
 
   OpenPage(Bytes service) {
@@ -33,14 +34,15 @@ final class OpenPage {
     profiles.add(profile);
     profile.forEachTime(times);
     rowCount += profile.rowCount();
+    attributeBytes += profile.attributeBytes();
     if (profile.mayHaveOtherServiceName()) {
       service = Bytes.EMPTY;
     }
     snapshot = null;
   }
 
-  int rowCount() {
-    return rowCount;
+  boolean isFull(int pageRows) {
+    return rowCount >= pageRows || attributeBytes >= ProfilePageWriter.ATTRIBUTE_BYTES_MAX;
   }
 
   void write(PageSink sink) {

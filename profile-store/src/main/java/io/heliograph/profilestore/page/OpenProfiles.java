@@ -36,7 +36,7 @@ public final class OpenProfiles implements StripeRows {
     for (LoggedProfile profile : interner.intern(profiles)) {
       Bytes service = profile.service();
       List<OpenPage> pages = services.computeIfAbsent(service, _ -> new ArrayList<>());
-      if (pages.isEmpty() || pages.getLast().rowCount() >= pageRows) {
+      if (pages.isEmpty() || pages.getLast().isFull(pageRows)) {
         pages.add(new OpenPage(service));
       }
       pages.getLast().add(profile);

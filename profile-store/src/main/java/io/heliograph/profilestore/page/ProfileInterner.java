@@ -6,7 +6,10 @@ import io.heliograph.profilestore.request.Profile;
 import io.heliograph.profilestore.request.ProfileType;
 import io.heliograph.profilestore.request.Sample;
 import io.heliograph.profilestore.request.Stack;
+import io.heliograph.storage.attribute.DistinctKeys;
 import io.heliograph.storage.page.Bytes;
+import io.heliograph.wire.AttributesView;
+import io.heliograph.wire.Slice;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -35,11 +38,12 @@ final class ProfileInterner {
   private IdentityHashMap<Stack, Stack> knownStacks = new IdentityHashMap<>();
 
   private IdentityHashMap<Frame, Frame> knownFrames = new IdentityHashMap<>();
+  private final DistinctKeys keys = new DistinctKeys();
   private long sizeBytes;
 
-  /** The heap that the interned profiles hold. */
+  /** The heap that the interned profiles hold, and that their keys will take in a page. */
   long sizeBytes() {
-    return sizeBytes + (long) STACK_BYTES * stacks.size();
+    return sizeBytes + (long) STACK_BYTES * stacks.size() + keys.sizeBytes();
   }
 
   /** Interns the profiles of one request or page. */
@@ -58,7 +62,7 @@ final class ProfileInterner {
       samples.add(
           new Sample(
               stack(sample.stack()),
-              message(sample.attributes()),
+              attributes(sample.attributes()),
               sample.spanId(),
               sample.unixNanos(),
               sample.value()));
@@ -67,7 +71,7 @@ final class ProfileInterner {
     ProfileType type = sent.type();
     return new LoggedProfile(
         new Profile(
-            new Origin(message(sent.origin().resource()), message(sent.origin().scope())),
+            new Origin(attributes(sent.origin().resource()), message(sent.origin().scope())),
             new ProfileType(text(type.name()), text(type.unit()), type.aggregation()),
             sent.startUnixNanos(),
             sent.durationNanos(),
@@ -103,6 +107,17 @@ final class ProfileInterner {
 
   private String text(String sent) {
     return share(texts, sent, sent.length());
+  }
+
+  /** A sample's attributes and a resource have their list in the same field. */
+  private Bytes attributes(Bytes sent) {
+    int known = messages.size();
+    Bytes interned = message(sent);
+    if (messages.size() > known) {
+      keys.add(
+          new AttributesView().wrapValues(new Slice().wrap(sent.unsafeArray(), 0, sent.length())));
+    }
+    return interned;
   }
 
   private Bytes message(Bytes sent) {

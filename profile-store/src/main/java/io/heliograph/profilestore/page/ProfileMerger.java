@@ -1,5 +1,6 @@
 package io.heliograph.profilestore.page;
 
+import io.heliograph.storage.budget.Charge;
 import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.partition.PageSink;
@@ -20,7 +21,9 @@ final class ProfileMerger implements PageMerger {
   private final PageSink sink;
   private final List<LoggedProfile> profiles = new ArrayList<>();
   private ProfileInterner interner = new ProfileInterner();
+  private final Charge memory = new Charge("sealing");
   private int rowCount;
+  private long attributeBytes;
 
   ProfileMerger(int pageRows, PageSink sink) {
     this.pageRows = pageRows;
@@ -29,10 +32,16 @@ final class ProfileMerger implements PageMerger {
 
   @Override
   public void add(PageReader page, RowSet kept) {
-    if (rowCount + kept.count() > pageRows || interner.sizeBytes() >= MEMORY_BYTES_MAX) {
+    if (rowCount + kept.count() > pageRows
+        || interner.sizeBytes() >= MEMORY_BYTES_MAX
+        || attributeBytes >= ProfilePageWriter.ATTRIBUTE_BYTES_MAX) {
       flush();
     }
-    profiles.addAll(interner.intern(ProfilePage.read(page, kept)));
+    for (LoggedProfile profile : interner.intern(ProfilePage.read(page, kept))) {
+      profiles.add(profile);
+      attributeBytes += profile.attributeBytes();
+    }
+    memory.set(interner.sizeBytes());
     rowCount += kept.count();
   }
 
@@ -43,8 +52,12 @@ final class ProfileMerger implements PageMerger {
     ProfilePageWriter.write(profiles, sink);
     profiles.clear();
     rowCount = 0;
+    attributeBytes = 0;
+    memory.close();
   }
 
   @Override
-  public void close() {}
+  public void close() {
+    memory.close();
+  }
 }

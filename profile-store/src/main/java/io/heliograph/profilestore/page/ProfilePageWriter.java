@@ -6,6 +6,7 @@ import io.heliograph.profilestore.request.Sample;
 import io.heliograph.profilestore.request.Stack;
 import io.heliograph.storage.attribute.AttributeColumnsBuilder;
 import io.heliograph.storage.attribute.Level;
+import io.heliograph.storage.budget.Charge;
 import io.heliograph.storage.index.PageSummary;
 import io.heliograph.storage.index.PageTerms;
 import io.heliograph.storage.index.RowCounts;
@@ -33,6 +34,9 @@ import java.util.Map;
 public final class ProfilePageWriter {
   /** The index field with the names of a page's profile types. */
   public static final String TYPE_FIELD = "profile.type";
+
+  /** A page ends at this sum of {@link LoggedProfile#attributeBytes}. */
+  static final long ATTRIBUTE_BYTES_MAX = 16L << 20;
 
   private static final PageOptions OPTIONS = new PageOptions(3);
 
@@ -78,9 +82,11 @@ public final class ProfilePageWriter {
   /** Writes one page, or none if there are no profiles. */
   public static void write(List<LoggedProfile> profiles, PageSink sink) {
     if (!profiles.isEmpty()) {
-      try (PageBuilder page = new PageBuilder(OPTIONS)) {
+      try (PageBuilder page = new PageBuilder(OPTIONS);
+          Charge memory = new Charge("pages")) {
         ProfilePageWriter writer = new ProfilePageWriter(page);
         writer.addAll(profiles);
+        memory.set(page.sizeBytes() + page.overheadBytes());
         writer.finish(sink);
       }
     }

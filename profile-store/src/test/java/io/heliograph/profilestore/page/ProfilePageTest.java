@@ -25,6 +25,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -69,6 +70,20 @@ final class ProfilePageTest {
     return new Written(
         Files.write(Files.createTempFile(directory, "page", ""), bytes.toByteArray()),
         summaries.getFirst());
+  }
+
+  @Test
+  void attributesThatManySamplesShare_endTheirPage() {
+    Sample sample = new Sample(Stack.EMPTY, attributes("query", "x".repeat(1 << 20)), 0, 0, 1);
+    try (OpenProfiles open = new OpenProfiles(1_000)) {
+      for (int i = 0; i < 3; i++) {
+        open.add(List.of(profile("cart", CPU, START + i, Collections.nCopies(10, sample))));
+      }
+
+      assertThat(open.snapshot())
+          .extracting(page -> page.summary().rowCount())
+          .containsExactly(20, 10);
+    }
   }
 
   private static Bytes attributes(String... keysAndValues) {

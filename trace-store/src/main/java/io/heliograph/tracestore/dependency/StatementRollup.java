@@ -106,6 +106,7 @@ public final class StatementRollup implements RollupKind<Map<RedKey, StatementSu
                         text,
                         same,
                         RepeatedCalls.of(text, same, spans, texts)))));
+    slices.holds(groups.stream().mapToLong(group -> group.text.length()).sum());
     slices.forEach((rows, edges) -> groups.forEach(group -> group.addTo(edges, rows, spans)));
   }
 

@@ -16,6 +16,7 @@ import io.heliograph.tracestore.page.ResourceTerms;
 import io.heliograph.tracestore.page.SpanPageBuilder;
 import io.heliograph.tracestore.span.SpanFields;
 import io.heliograph.tracestore.span.SpanId;
+import java.lang.ref.SoftReference;
 import java.util.Set;
 
 /**
@@ -32,7 +33,9 @@ public final class LiveBlock implements LiveSource {
   private final RefCount spans;
   private final Supplier<LongMap> traces = Suppliers.memoize(this::hashTraces);
   private final Supplier<TermFilter> resources = Suppliers.memoize(this::hashResources);
-  private final Supplier<LivePage> page = Suppliers.memoize(this::buildPage);
+
+  /** Soft, because the columns of unusual spans take far more than the stripe has reserved. */
+  private SoftReference<LivePage> page = new SoftReference<>(null);
 
   /**
    * @param from first row, inclusive; a block has at least one row
@@ -95,8 +98,13 @@ public final class LiveBlock implements LiveSource {
   }
 
   @Override
-  public LivePage page() {
-    return page.get();
+  public synchronized LivePage page() {
+    LivePage built = page.get();
+    if (built == null) {
+      built = buildPage();
+      page = new SoftReference<>(built);
+    }
+    return built;
   }
 
   private LivePage buildPage() {

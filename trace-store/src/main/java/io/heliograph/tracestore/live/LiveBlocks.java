@@ -14,10 +14,18 @@ final class LiveBlocks {
   /** Rows per block. A search rebuilds the columns of fewer than this many existing rows. */
   static final int BLOCK_ROWS = 2_048;
 
+  /** A block also ends at this size. Its columns can take ten times as much. */
+  private static final int BLOCK_BYTES = 2 << 20;
+
   private final SpanSpread spread = new SpanSpread();
   private List<LiveBlock> full = List.of();
   private List<LiveBlock> all = List.of();
   private int rowCount;
+
+  /** The first row that is in no full block, and the size of the rows from there on. */
+  private int rest;
+
+  private long restBytes;
 
   /**
    * Returns the rows of the table as blocks.
@@ -27,7 +35,7 @@ final class LiveBlocks {
   List<LiveBlock> of(LiveTable table, RefCount spans) {
     if (table.size() > rowCount) {
       LiveTable.View view = table.view();
-      int rest = extend(view, spans);
+      extend(view, spans);
       List<LiveBlock> blocks = new ArrayList<>(full);
       if (rest < view.size()) {
         blocks.add(new LiveBlock(view, rest, view.size(), spread.summary(), spans));
@@ -37,19 +45,21 @@ final class LiveBlocks {
     return all;
   }
 
-  /** Adds the blocks that have become full, and returns the first row of the rest. */
-  private int extend(LiveTable.View view, RefCount spans) {
+  /** Adds the blocks that have become full. */
+  private void extend(LiveTable.View view, RefCount spans) {
     for (; rowCount < view.size(); rowCount++) {
       spread.include(view.start(rowCount), view.duration(rowCount), view.logOffset(rowCount));
       int end = rowCount + 1;
-      if (end % BLOCK_ROWS == 0) {
+      restBytes += view.length(rowCount);
+      if (end - rest == BLOCK_ROWS || restBytes >= BLOCK_BYTES) {
         List<LiveBlock> longer = new ArrayList<>(full);
-        longer.add(new LiveBlock(view, end - BLOCK_ROWS, end, spread.summary(), spans));
+        longer.add(new LiveBlock(view, rest, end, spread.summary(), spans));
         full = List.copyOf(longer);
         spread.clear();
+        rest = end;
+        restBytes = 0;
       }
     }
-    return rowCount - rowCount % BLOCK_ROWS;
   }
 
   void clear() {
@@ -57,5 +67,7 @@ final class LiveBlocks {
     full = List.of();
     all = List.of();
     rowCount = 0;
+    rest = 0;
+    restBytes = 0;
   }
 }

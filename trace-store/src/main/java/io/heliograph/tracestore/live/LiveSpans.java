@@ -21,8 +21,8 @@ public final class LiveSpans implements StripeRows {
   private final PageFlusher flusher;
   private final ChunkPool chunks;
   private final int traceOrderServices;
-  private final OriginDictionary resources = new OriginDictionary();
-  private final OriginDictionary scopes = new OriginDictionary();
+  private final OriginDictionary resources = OriginDictionary.ofResources();
+  private final OriginDictionary scopes = OriginDictionary.ofScopes();
   private final LiveBlocks blocks = new LiveBlocks();
   private SpanArena arena;
   private LiveTable table = new LiveTable();

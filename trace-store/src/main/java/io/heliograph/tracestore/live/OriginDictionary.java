@@ -1,20 +1,42 @@
 package io.heliograph.tracestore.live;
 
+import io.heliograph.storage.attribute.DistinctKeys;
+import io.heliograph.storage.origin.OriginEntry;
 import io.heliograph.storage.page.BytesDictionary;
+import io.heliograph.wire.AttributesView;
+import io.heliograph.wire.ResourceView;
+import io.heliograph.wire.ScopeView;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Deduplicates the resources or scopes of live spans. Confined to its lane. */
 final class OriginDictionary {
 
-  private final BytesDictionary distinct = new BytesDictionary();
+  private final Function<OriginEntry, AttributesView> attributes;
+  private BytesDictionary distinct = new BytesDictionary();
+  private DistinctKeys keys = new DistinctKeys();
   private final List<byte[]> entries = new ArrayList<>();
 
   /** The last origin looked up. Cached with its entry, as consecutive spans often share one. */
   private byte @Nullable [] lastOrigin;
 
   private byte[] lastEntry = new byte[0];
+
+  private OriginDictionary(Function<OriginEntry, AttributesView> attributes) {
+    this.attributes = attributes;
+  }
+
+  static OriginDictionary ofResources() {
+    return new OriginDictionary(
+        entry -> new ResourceView().wrap(entry.message(), entry.schemaUrl()).attributes());
+  }
+
+  static OriginDictionary ofScopes() {
+    return new OriginDictionary(
+        entry -> new ScopeView().wrap(entry.message(), entry.schemaUrl()).attributes());
+  }
 
   /** Returns the entry equal to {@code origin}. Neither array may be modified. */
   @SuppressWarnings("ReferenceEquality") // Only the identical array skips the lookup.
@@ -23,6 +45,7 @@ final class OriginDictionary {
       int number = distinct.add(origin, 0, origin.length);
       if (number == entries.size()) {
         entries.add(origin);
+        keys.add(attributes.apply(new OriginEntry().wrap(origin, origin.length)));
       }
       lastOrigin = origin;
       lastEntry = entries.get(number);
@@ -30,14 +53,16 @@ final class OriginDictionary {
     return lastEntry;
   }
 
-  /** Memory used by the entries, in bytes. */
+  /** Memory used by the entries, and by their keys in a page, which may get all of them. */
   long sizeBytes() {
-    return 2L * distinct.sizeBytes();
+    return 2L * distinct.sizeBytes() + keys.sizeBytes();
   }
 
   void clear() {
-    distinct.clear();
+    distinct = new BytesDictionary();
+    keys = new DistinctKeys();
     entries.clear();
     lastOrigin = null;
+    lastEntry = new byte[0];
   }
 }

@@ -10,7 +10,7 @@ import java.util.List;
 
 /**
  * Builds pages from live traces. It splits the spans that it is given of one trace only if they
- * exceed a page's span or byte limit. Confined to one lane.
+ * exceed a page's span, byte or memory limit. Confined to one lane.
  */
 public final class PageFlusher implements AutoCloseable {
 
@@ -112,7 +112,7 @@ public final class PageFlusher implements AutoCloseable {
       }
       table.addTo(page, rows[i], spans);
       pageBytes += table.length(rows[i]);
-      boolean isFull = page.rowCount() >= pageSpans || pageBytes >= PAGE_BYTES_MAX;
+      boolean isFull = page.rowCount() >= pageSpans || pageBytes >= PAGE_BYTES_MAX || page.isFull();
       if (isFull || i + 1 == traceEnd) {
         page.endTrace(table.traceId(rows[i]));
       }
@@ -126,8 +126,7 @@ public final class PageFlusher implements AutoCloseable {
     if (page.rowCount() > 0) {
       previousSpans = page.rowCount();
       page.finish();
-      sink.page(page.encode(), page.snapshot(), page.terms(), page.summary(), page.tally());
-      page.clear();
+      page.writeTo(sink);
       pageBytes = 0;
     }
   }

@@ -45,6 +45,10 @@ public final class KeyedRows<K extends RedKey> {
     codes[size++] = 2 * key + (isError ? 1 : 0);
   }
 
+  public List<K> keys() {
+    return keys;
+  }
+
   /** Counts the entries of the given rows. */
   public void addTo(RedSink sink, RowSet wanted) {
     RedSink.Series[] series = new RedSink.Series[keys.size()];

@@ -2,6 +2,7 @@ package io.heliograph.tracestore.page;
 
 import io.heliograph.storage.attribute.AttributeColumnsBuilder;
 import io.heliograph.storage.attribute.Level;
+import io.heliograph.storage.budget.Charge;
 import io.heliograph.storage.index.PageSummary;
 import io.heliograph.storage.index.PageTerms;
 import io.heliograph.storage.index.RowCounts;
@@ -13,6 +14,7 @@ import io.heliograph.storage.page.LivePage;
 import io.heliograph.storage.page.LongColumnBuilder;
 import io.heliograph.storage.page.PageBuilder;
 import io.heliograph.storage.page.PageOptions;
+import io.heliograph.storage.partition.PageSink;
 import io.heliograph.storage.table.LongNumbers;
 import io.heliograph.tracestore.span.SpanFields;
 import io.heliograph.tracestore.span.SpanId;
@@ -57,6 +59,7 @@ public final class SpanPageBuilder implements AutoCloseable {
   private final LinkTable links;
   private final SpanSpread spread = new SpanSpread();
   private int traceBegin;
+  private long originsOverheadBytes;
 
   public SpanPageBuilder(PageOptions options) {
     page = new PageBuilder(options);
@@ -109,10 +112,16 @@ public final class SpanPageBuilder implements AutoCloseable {
     addAttributes(span);
     events.add(row, span);
     links.add(row, span);
-    origins.add(resource, scope);
+    addOrigins(resource, scope);
     parents.add(span.spanId(), span.parentSpanIdBytes());
     spread.include(span.startUnixNanos(), duration, logOffset);
     page.endRow();
+  }
+
+  private void addOrigins(byte[] resource, byte[] scope) {
+    long before = page.overheadBytes();
+    origins.add(resource, scope);
+    originsOverheadBytes += page.overheadBytes() - before;
   }
 
   private void addStatus(int row, SpanView span) {
@@ -145,9 +154,17 @@ public final class SpanPageBuilder implements AutoCloseable {
     return page.rowCount();
   }
 
+  /**
+   * Whether the spans have so many keys, events or links that the page should end. Resources and
+   * scopes do not count: the next page would need the same ones, so the caller limits them.
+   */
+  public boolean isFull() {
+    return page.overheadBytes() - originsOverheadBytes >= PageBuilder.OVERHEAD_BYTES_MAX;
+  }
+
   /** Approximate memory used by the spans. Iterates over all columns. */
   public long sizeBytes() {
-    return page.sizeBytes();
+    return page.sizeBytes() + page.overheadBytes();
   }
 
   /** Completes the page. Call once, after ending the last trace and before reading the page. */
@@ -230,11 +247,21 @@ public final class SpanPageBuilder implements AutoCloseable {
     return ServiceTally.of(new SpanPage(page.snapshot()));
   }
 
+  /** Passes the finished page to a sink, and removes its spans. */
+  public void writeTo(PageSink sink) {
+    try (Charge building = new Charge("pages")) {
+      building.set(sizeBytes());
+      sink.page(encode(), snapshot(), terms(), summary(), tally());
+    }
+    clear();
+  }
+
   /** Removes all spans. */
   public void clear() {
     page.clear();
     spread.clear();
     traceBegin = 0;
+    originsOverheadBytes = 0;
   }
 
   @Override

@@ -46,12 +46,7 @@ public final class SpanPageCopy {
   public static void write(SpanPage page, RowSet kept, PageSink sink) {
     try (SpanPageBuilder builder = new SpanPageBuilder(PageOptions.LIVE)) {
       build(page, kept, builder);
-      sink.page(
-          builder.encode(),
-          builder.snapshot(),
-          builder.terms(),
-          builder.summary(),
-          builder.tally());
+      builder.writeTo(sink);
     }
   }
 

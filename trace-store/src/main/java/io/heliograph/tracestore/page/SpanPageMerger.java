@@ -1,5 +1,6 @@
 package io.heliograph.tracestore.page;
 
+import com.google.common.collect.Sets;
 import io.heliograph.storage.page.PageOptions;
 import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.page.RowSet;
@@ -12,6 +13,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Packs some spans of many pages into full pages, without loss. The fragments of a trace that meet
@@ -27,10 +29,12 @@ public final class SpanPageMerger implements PageMerger {
 
   private final SpanPageBuilder builder = new SpanPageBuilder(PAGES);
   private final Map<TraceId, List<Row>> traces = new LinkedHashMap<>();
+  private final Set<byte[]> origins = Sets.newIdentityHashSet();
   private final int pageSpans;
   private final PageSink sink;
   private int spanCount;
   private long sizeBytes;
+  private long originBytes;
 
   /**
    * @param pageSpans maximum spans per page, unless an added page has more
@@ -42,13 +46,17 @@ public final class SpanPageMerger implements PageMerger {
 
   @Override
   public void add(PageReader columns, RowSet kept) {
-    if (spanCount + kept.count() > pageSpans || sizeBytes >= PAGE_BYTES_MAX) {
+    if (spanCount + kept.count() > pageSpans
+        || Math.max(sizeBytes, originBytes) >= PAGE_BYTES_MAX) {
       flush();
     }
     for (Row span : SpanSampler.INSTANCE.copy(columns, kept.toArray())) {
       traces.computeIfAbsent(SpanSampler.id(span), _ -> new ArrayList<>()).add(span);
       spanCount++;
       sizeBytes += span.item().length;
+      for (byte[] origin : List.of(span.resource(), span.scope())) {
+        originBytes += origins.add(origin) ? origin.length : 0;
+      }
     }
   }
 
@@ -56,17 +64,16 @@ public final class SpanPageMerger implements PageMerger {
   public void flush() {
     if (spanCount > 0) {
       traces.values().forEach(spans -> spans.sort(Comparator.comparingLong(Row::timeUnixNanos)));
-      SpanSampler.build(traces.values().stream().flatMap(List::stream).toList(), builder);
-      sink.page(
-          builder.encode(),
-          builder.snapshot(),
-          builder.terms(),
-          builder.summary(),
-          builder.tally());
-      builder.clear();
+      List<Row> rest = traces.values().stream().flatMap(List::stream).toList();
+      while (!rest.isEmpty()) {
+        rest = rest.subList(SpanSampler.build(rest, builder, builder::isFull), rest.size());
+        builder.writeTo(sink);
+      }
+      origins.clear();
       traces.clear();
       spanCount = 0;
       sizeBytes = 0;
+      originBytes = 0;
     }
   }
 

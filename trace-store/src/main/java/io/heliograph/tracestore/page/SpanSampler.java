@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
@@ -156,16 +157,21 @@ public final class SpanSampler implements Sampler {
   @Override
   public void write(List<Row> rows, Consumer<ByteBuffer> sink) {
     try (SpanPageBuilder builder = new SpanPageBuilder(PageOptions.LIVE)) {
-      build(rows, builder);
+      var _ = build(rows, builder, () -> false);
       sink.accept(builder.encode());
     }
   }
 
-  /** Fills and finishes a page. The copied rows of each trace must be consecutive. */
-  static void build(List<Row> rows, SpanPageBuilder builder) {
+  /**
+   * Fills and finishes a page. The copied rows of each trace must be consecutive.
+   *
+   * @return the number of rows that the page has taken
+   */
+  static int build(List<Row> rows, SpanPageBuilder builder, BooleanSupplier isFull) {
     WireCursor cursor = new WireCursor();
     SpanView view = new SpanView();
-    for (int i = 0; i < rows.size(); i++) {
+    boolean isLast = rows.isEmpty();
+    for (int i = 0; !isLast; i++) {
       Row row = rows.get(i);
       boolean isSpan = cursor.reset(row.item(), 0, row.item().length).nextField();
       assert isSpan : "an encoded span has a tag";
@@ -174,11 +180,13 @@ public final class SpanSampler implements Sampler {
           row.resource(),
           row.scope(),
           row.logOffset());
-      if (i + 1 == rows.size() || !id(row).equals(id(rows.get(i + 1)))) {
+      isLast = i + 1 == rows.size() || isFull.getAsBoolean();
+      if (isLast || !id(row).equals(id(rows.get(i + 1)))) {
         builder.endTrace(id(row));
       }
     }
     builder.finish();
+    return builder.rowCount();
   }
 
   static TraceId id(Row row) {

@@ -1,6 +1,7 @@
 package io.heliograph.tracestore.rollup;
 
 import io.heliograph.storage.engine.stripe.NewPage;
+import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.rollup.PendingSummaries;
 import io.heliograph.storage.search.ScannedPage;
 import io.heliograph.tracestore.join.PageSource;
@@ -9,6 +10,7 @@ import io.heliograph.tracestore.page.ServicePage;
 import io.heliograph.tracestore.page.SpanPage;
 import java.nio.file.Path;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The summaries of the pages that no service rollup covers yet. Updates and queries use them
@@ -16,12 +18,25 @@ import java.util.Set;
  */
 final class NewPages {
 
+  /** The memory of a key besides its names. */
+  private static final long KEY_BYTES = 64;
+
   private final PendingSummaries<ServicePage> pending = new PendingSummaries<>();
 
   final SharedCalls calls = new SharedCalls();
 
   void add(NewPage page) {
-    pending.add(page, () -> new PageSums(new SpanPage(page.columns())).summary());
+    pending.add(
+        page, () -> new PageSums(new SpanPage(page.columns())).summary(), NewPages::keyBytes);
+  }
+
+  /** A page can have a key for each span, and a name can have megabytes. */
+  private static long keyBytes(ServicePage page) {
+    return Stream.concat(
+            page.operations(RowSet.all(page.starts().count())).keys().stream(),
+            page.calls().keys().stream())
+        .mapToLong(key -> KEY_BYTES + RollupKeys.textBytes(key))
+        .sum();
   }
 
   /** See {@link PageSource#open}. */

@@ -21,6 +21,9 @@ final class RollupBuilder {
   /** Bounds the memory for generated service names and environments. */
   static final int KEYS_MAX = 100_000;
 
+  /** Bounds the memory for spans whose times lie far apart. */
+  private static final int BATCH_SLOTS = 1 << 15;
+
   private static final Duration RESOLUTION = Duration.ofSeconds(10);
   private static final long RESOLUTION_NANOS = RESOLUTION.toNanos();
 
@@ -47,6 +50,11 @@ final class RollupBuilder {
       table.add(page, RowSet.all(address.summary().rowCount()), this::series);
     }
     coverage = coverage.with(address);
+  }
+
+  /** Whether the batch must end before the next page. */
+  boolean isFull() {
+    return keys.weight() > KEYS_MAX || batch.slots().size() >= BATCH_SLOTS;
   }
 
   /** The extended rollup; empty if it has too many keys or hours to be worth its memory. */

@@ -68,15 +68,17 @@ final class RollupKeys {
   }
 
   private int add(RedKey key) {
-    int weight =
-        1
-            + (key.environment().length() + owner(key).namespace.length() + nameLength(key))
-                / BYTES_PER_KEY;
+    int weight = 1 + textBytes(key) / BYTES_PER_KEY;
     weightByOwner.merge(owner(key), weight, Integer::sum);
     totalWeight += weight;
     numbers.put(key, keys.size());
     keys.add(key);
     return keys.size() - 1;
+  }
+
+  /** The size of a key's names. */
+  static int textBytes(RedKey key) {
+    return key.environment().length() + owner(key).namespace.length() + nameLength(key);
   }
 
   private static int nameLength(RedKey key) {

@@ -113,11 +113,11 @@ final class RollupUpdate {
         if (spanCounts.get(lane) >= spansMax && !partition.isEvicted()) {
           return Progress.PAUSED;
         }
-        List<PageAddress> batch = batch(ready.subList(next, ready.size()));
-        if (!add(partition, batch)) {
+        int count = addBatch(partition, ready.subList(next, ready.size()));
+        if (count == 0) {
           return Progress.FULL;
         }
-        next += batch.size();
+        next += count;
       }
       return ready.size() == uncovered.size() ? Progress.WHOLE : Progress.WAITING;
     } catch (CorruptFileException e) {
@@ -126,28 +126,24 @@ final class RollupUpdate {
     }
   }
 
-  private static List<PageAddress> batch(List<PageAddress> left) {
-    int count = 0;
-    for (int spans = 0; count < left.size() && spans < BATCH_SIZE; count++) {
-      spans += left.get(count).summary().rowCount();
-    }
-    return left.subList(0, count);
-  }
-
-  /** Returns false, and changes nothing, if the rollup is full. */
-  private boolean add(PartitionReader partition, List<PageAddress> addresses) {
-    List<CommittedPages.Page> batch =
-        addresses.stream().map(address -> new CommittedPages.Page(partition, address)).toList();
+  /** Adds the first few pages. Returns their number, or 0 if the rollup is full. */
+  private int addBatch(PartitionReader partition, List<PageAddress> left) {
     RollupBuilder builder = new RollupBuilder(rollup(partition).orElse(ServiceFormat.EMPTY));
-    batch.forEach(page -> builder.add(page.address(), pages.open(page)));
+    List<CommittedPages.Page> batch = new ArrayList<>();
+    long spans = 0;
+    do {
+      CommittedPages.Page page = new CommittedPages.Page(partition, left.get(batch.size()));
+      builder.add(page.address(), pages.open(page));
+      batch.add(page);
+      spans += page.summary().rowCount();
+    } while (batch.size() < left.size() && spans < BATCH_SIZE && !builder.isFull());
     Optional<Rollup<ServiceHeader>> extended = builder.build();
     if (extended.isPresent()) {
       replace(partition, extended.map(rollup -> rollup.pruneToFit(ServiceSums.SUMMARIES)));
       added.computeIfAbsent(partition, _ -> new LinkedHashSet<>()).addAll(batch);
-      spanCounts.addAndGet(
-          lane(partition), batch.stream().mapToLong(page -> page.summary().rowCount()).sum());
+      spanCounts.addAndGet(lane(partition), spans);
     }
-    return extended.isPresent();
+    return extended.isPresent() ? batch.size() : 0;
   }
 
   /**

@@ -137,7 +137,12 @@ public final class AttributeColumns {
   private Shape shape(int entry) {
     Shape shape = shapes[entry];
     if (shape == null) {
-      shape = Shape.parse(shapeColumn.data(), shapeColumn.start(entry), shapeColumn.length(entry), firstSharedKey);
+      shape =
+          Shape.parse(
+              shapeColumn.data(),
+              shapeColumn.start(entry),
+              shapeColumn.length(entry),
+              firstSharedKey);
       shapes[entry] = shape;
     }
     return shape;
@@ -215,7 +220,10 @@ public final class AttributeColumns {
     byte[] data = keys.data();
     int from = keys.start(key);
     int length = keys.length(key);
-    ColumnKey column = key < firstSharedKey ? AttributeLayout.values(level, type, keys.entry(key)) : AttributeLayout.shared(level, type);
+    ColumnKey column =
+        key < firstSharedKey
+            ? AttributeLayout.values(level, type, keys.entry(key))
+            : AttributeLayout.shared(level, type);
     return switch (type) {
       case ABSENT, EMPTY -> (index, visitor) -> visitor.nothing(data, from, length, type);
       case INT -> {
@@ -404,7 +412,9 @@ public final class AttributeColumns {
                 keys.at(AttributeLayout.key(attribute)),
                 type,
                 rows,
-                () -> SharedValues.select(values(AttributeLayout.shared(level, type), type, rows), indexes));
+                () ->
+                    SharedValues.select(
+                        values(AttributeLayout.shared(level, type), type, rows), indexes));
           });
     }
   }
@@ -429,7 +439,11 @@ public final class AttributeColumns {
   }
 
   private Values values(Bytes key, ValueType type, int[] perShape) {
-    return values(columnOf(level, type, key), type, () -> valueCount(perShape), new ShapeRows(shapeColumn, perShape));
+    return values(
+        columnOf(level, type, key),
+        type,
+        () -> valueCount(perShape),
+        new ShapeRows(shapeColumn, perShape));
   }
 
   private int valueCount(int[] perShape) {

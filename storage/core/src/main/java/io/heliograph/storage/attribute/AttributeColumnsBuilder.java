@@ -1,6 +1,5 @@
 package io.heliograph.storage.attribute;
 
-import io.heliograph.storage.page.ColumnKey;
 import static java.util.Objects.requireNonNull;
 
 import io.heliograph.storage.index.PageTerms;
@@ -9,6 +8,7 @@ import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.page.BytesColumnBuilder;
 import io.heliograph.storage.page.BytesDictionary;
 import io.heliograph.storage.page.ColumnBuilder;
+import io.heliograph.storage.page.ColumnKey;
 import io.heliograph.storage.page.DoubleColumnBuilder;
 import io.heliograph.storage.page.LongColumnBuilder;
 import io.heliograph.storage.page.PageBuilder;
@@ -241,7 +241,10 @@ public final class AttributeColumnsBuilder {
 
   private ColumnBuilder newColumn(int key, ValueType type) {
     page.addOverhead(PageBuilder.COLUMN_BYTES);
-    ColumnKey name = key < AttributeLayout.OWN_KEYS ? AttributeLayout.values(level, type, keys.entry(key)) : AttributeLayout.shared(level, type);
+    ColumnKey name =
+        key < AttributeLayout.OWN_KEYS
+            ? AttributeLayout.values(level, type, keys.entry(key))
+            : AttributeLayout.shared(level, type);
     return switch (type) {
       case INT -> page.longs(name);
       case DOUBLE -> page.doubles(name);
@@ -340,7 +343,12 @@ public final class AttributeColumnsBuilder {
                 case BytesColumnBuilder bytes -> bytes.entries().size();
                 default -> column.count();
               };
-          sink.accept(keys.entry(AttributeLayout.key(attribute)), AttributeLayout.type(attribute), column, 0, count);
+          sink.accept(
+              keys.entry(AttributeLayout.key(attribute)),
+              AttributeLayout.type(attribute),
+              column,
+              0,
+              count);
         });
     if (keys.size() > AttributeLayout.OWN_KEYS) {
       forEachShared(sink);

@@ -1,8 +1,8 @@
 package io.heliograph.storage.attribute;
 
-import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.page.ColumnKey;
+import io.heliograph.storage.page.PageReader;
 import java.util.Optional;
 
 /**

@@ -1,7 +1,5 @@
 package io.heliograph.storage.attribute;
 
-import java.util.Set;
-import java.util.EnumSet;
 import io.heliograph.storage.index.PageTerms;
 import io.heliograph.storage.page.BitColumnBuilder;
 import io.heliograph.storage.page.Bytes;
@@ -14,6 +12,8 @@ import io.heliograph.wire.AnyValueView;
 import io.heliograph.wire.ArrayView;
 import io.heliograph.wire.Slice;
 import java.util.BitSet;
+import java.util.EnumSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the index terms of attribute columns. Confined to one thread. */

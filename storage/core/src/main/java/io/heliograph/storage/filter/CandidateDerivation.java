@@ -139,7 +139,8 @@ public final class CandidateDerivation {
     return switch (field) {
       case Field.Intrinsic intrinsic -> fields.compare(intrinsic.name(), comparison, value);
       case Field.Attribute attribute ->
-          comparison == Filter.Comparison.EQUAL && AttributeTerms.hasValueTerms(Bytes.utf8(attribute.name()))
+          comparison == Filter.Comparison.EQUAL
+                  && AttributeTerms.hasValueTerms(Bytes.utf8(attribute.name()))
               ? equal(attribute, value)
               : exists(attribute, typesOf(value));
     };

@@ -1,5 +1,7 @@
 package io.heliograph.storage.index;
 
+import io.heliograph.base.process.ProcessBudget;
+import io.heliograph.storage.budget.Charge;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -25,6 +27,9 @@ public final class PageIndexWriter implements Closeable {
   /** The buffer size for terms and tallies at which a segment is flushed without a commit. */
   private static final long BUFFER_BYTES = 32L << 20;
 
+  /** A smaller buffer is kept even if the process has no memory free. */
+  private static final long BUFFER_BYTES_MIN = 4L << 20;
+
   /** The number of similarly sized segments that are merged into one. */
   private static final int MERGE_FACTOR = 16;
 
@@ -44,6 +49,7 @@ public final class PageIndexWriter implements Closeable {
   private @Nullable IndexWriter writer;
 
   private PageBuffer buffer = new PageBuffer();
+  private final Charge memory = new Charge("index");
 
   private PageIndexWriter(IndexDirectory directory, IndexWriter writer) {
     this.directory = directory;
@@ -93,6 +99,7 @@ public final class PageIndexWriter implements Closeable {
     IndexWriter open = writer;
     writer = null;
     buffer = new PageBuffer();
+    memory.close();
     if (open != null) {
       open.rollback();
     }
@@ -115,7 +122,9 @@ public final class PageIndexWriter implements Closeable {
    */
   public void add(PageTerms terms, PageAddress page, RowCounts tally) throws IOException {
     buffer.add(terms, page, tally);
-    if (buffer.sizeBytes() >= BUFFER_BYTES) {
+    memory.set(buffer.sizeBytes());
+    if (buffer.sizeBytes()
+        >= Math.clamp(ProcessBudget.MEMORY.freeBytes(), BUFFER_BYTES_MIN, BUFFER_BYTES)) {
       writeBuffer();
     }
   }
@@ -145,6 +154,7 @@ public final class PageIndexWriter implements Closeable {
     if (buffer.pageCount() > 0) {
       writer().addIndexes(new PageBufferReader(buffer));
       buffer.clear();
+      memory.close();
     }
   }
 

@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 /** Numbers the distinct resources or scopes of a page. Confined to the thread of its builder. */
 final class DistinctOrigins {
 
+  private final PageBuilder page;
   private final BytesDictionary dictionary = new BytesDictionary();
   private final OriginEntry entry = new OriginEntry();
   private final LongColumnBuilder absent;
@@ -19,6 +20,7 @@ final class DistinctOrigins {
    * @param addNew adds a new resource or scope to the page, as the next row
    */
   DistinctOrigins(PageBuilder page, ColumnKey absent, Consumer<OriginEntry> addNew) {
+    this.page = page;
     this.absent = page.longs(absent);
     this.addNew = addNew;
     page.onClear(dictionary::clear);
@@ -29,6 +31,8 @@ final class DistinctOrigins {
     int before = dictionary.size();
     int row = dictionary.add(encoded, 0, length);
     if (row == before) {
+      // It is held twice: here, and in the columns.
+      page.addOverhead(2L * length);
       entry.wrap(encoded, length);
       if (!entry.message().isPresent()) {
         absent.add(row);

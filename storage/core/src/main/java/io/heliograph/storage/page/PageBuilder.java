@@ -149,7 +149,8 @@ public final class PageBuilder implements AutoCloseable {
 
   /**
    * Removes the rows. Memory is reused unless a snapshot is being read, in which case the reader
-   * keeps it, or the page was unusually large. A snapshot that is not retained now can no longer be retained.
+   * keeps it, or the page was unusually large. A snapshot that is not retained now can no longer be
+   * retained.
    */
   public void clear() {
     boolean isUnusual = columns.size() > KEPT_COLUMNS_MAX || overheadBytes >= OVERHEAD_BYTES_MAX;
@@ -160,7 +161,8 @@ public final class PageBuilder implements AutoCloseable {
     columns
         .values()
         .removeIf(column ->
-            (column.endPage(shared) >= IDLE_PAGES || isUnusual) && column.key().family() != ColumnKey.INTRINSIC);
+            (column.endPage(shared) >= IDLE_PAGES || isUnusual)
+                && column.key().family() != ColumnKey.INTRINSIC);
     clearListeners.forEach(Runnable::run);
   }
 

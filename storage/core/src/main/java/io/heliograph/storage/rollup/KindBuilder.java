@@ -1,6 +1,7 @@
 package io.heliograph.storage.rollup;
 
 import io.heliograph.base.file.CorruptFileException;
+import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.storage.index.PageAddress;
 import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.partition.format.PartitionState;
@@ -28,6 +29,9 @@ final class KindBuilder<S> {
   private static final int SMALL_BATCH_SLOTS = 1_024;
   private static final long SMALL_BATCH_ROWS = 400_000;
 
+  /** A batch also ends at this size, because summaries can quote texts such as stack traces. */
+  private static final long BATCH_BYTES = ProcessBudget.OF_THIS_PROCESS.pendingSummariesBytes();
+
   private final KindRollups<S> rollups;
   private final PendingSummaries<PageExtract<S>> pending;
   private final KindFormat<S> format;
@@ -41,6 +45,7 @@ final class KindBuilder<S> {
 
   private SliceBuilder<S> batch;
   private long batchRows;
+  private long batchBytes;
 
   /** The pages of the rollup and the batch. */
   private Coverage coverage;
@@ -130,7 +135,10 @@ final class KindBuilder<S> {
     extract.ifPresent(rows -> rows.addTo(batch));
     coverage = coverage.with(address);
     batchRows += extract.isPresent() ? address.summary().rowCount() : 0;
-    if (batch.slots().size() >= (batchRows < SMALL_BATCH_ROWS ? SMALL_BATCH_SLOTS : BATCH_SLOTS)) {
+    batchBytes += extract.map(PageExtract::heldBytes).orElse(0L);
+    if (batchBytes >= BATCH_BYTES
+        || batch.slots().size()
+            >= (batchRows < SMALL_BATCH_ROWS ? SMALL_BATCH_SLOTS : BATCH_SLOTS)) {
       endBatch();
     }
   }
@@ -139,6 +147,7 @@ final class KindBuilder<S> {
     rollup = new Rollup<>(coverage, rollup.header(), batch.addTo(rollup.hours(), coverage));
     batch = new SliceBuilder<>(format, format.kind().resolution());
     batchRows = 0;
+    batchBytes = 0;
     if (rollup.sizeBytes() > format.growingBytes()) {
       rollup = rollup.pruneToFit(format);
       isFull = isTooLarge(rollup);

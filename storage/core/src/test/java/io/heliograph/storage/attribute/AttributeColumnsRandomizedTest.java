@@ -1,12 +1,11 @@
 package io.heliograph.storage.attribute;
 
-import io.heliograph.storage.index.PageTerms;
-import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.heliograph.base.file.ReadableFile;
+import io.heliograph.storage.index.PageTerms;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.page.DecodeMeter;
 import io.heliograph.storage.page.EncodedPage;
@@ -26,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -76,7 +76,8 @@ class AttributeColumnsRandomizedTest {
   void keys_with_ids_share_columns_and_keep_their_values_and_terms() throws Exception {
     try (PageBuilder builder = new PageBuilder(PageOptions.LIVE)) {
       AttributeColumnsBuilder items = new AttributeColumnsBuilder(builder, Level.ITEM);
-      List<List<KeyValue>> rows = new ArrayList<>(addRows(items, 1, () -> fillers(AttributeLayout.OWN_KEYS - 3)));
+      List<List<KeyValue>> rows =
+          new ArrayList<>(addRows(items, 1, () -> fillers(AttributeLayout.OWN_KEYS - 3)));
       // Three of these keys have their own columns, and five share.
       List<List<KeyValue>> mixed = addRows(items, 600);
       rows.addAll(mixed);
@@ -107,7 +108,11 @@ class AttributeColumnsRandomizedTest {
 
   private static List<KeyValue> fillers(int count) {
     return IntStream.range(0, count)
-        .mapToObj(i -> KeyValue.newBuilder().setKey("user" + i).setValue(AnyValue.newBuilder().setIntValue(i)).build())
+        .mapToObj(i ->
+            KeyValue.newBuilder()
+                .setKey("user" + i)
+                .setValue(AnyValue.newBuilder().setIntValue(i))
+                .build())
         .toList();
   }
 

@@ -1,12 +1,12 @@
 package io.heliograph.storage.partition;
 
-import io.heliograph.storage.attribute.ValueRows;
-import io.heliograph.storage.attribute.Values;
-import io.heliograph.storage.attribute.Level;
-import io.heliograph.storage.attribute.AttributeColumns;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.heliograph.base.file.ReadableFile;
+import io.heliograph.storage.attribute.AttributeColumns;
+import io.heliograph.storage.attribute.Level;
+import io.heliograph.storage.attribute.ValueRows;
+import io.heliograph.storage.attribute.Values;
 import io.heliograph.storage.index.Candidates;
 import io.heliograph.storage.index.PageAddress;
 import io.heliograph.storage.page.Bytes;
@@ -69,7 +69,8 @@ class FormatGoldenTest {
     Path path = golden("v3/page.bin");
     try (ReadableFile file = ReadableFile.open(path)) {
       EncodedPage page = EncodedPage.open(file, 0, (int) Files.size(path), DecodeMeter.NONE);
-      Values.Longs a = (Values.Longs) AttributeColumns.of(page, Level.ITEM).values(Bytes.utf8("a")).getFirst();
+      Values.Longs a =
+          (Values.Longs) AttributeColumns.of(page, Level.ITEM).values(Bytes.utf8("a")).getFirst();
 
       assertThat(a.column().toArray()).containsExactly(1, 3);
       assertThat(a.rows().firstValues(a.count())).containsExactly(ValueRows.NOTHING, 0, 1);

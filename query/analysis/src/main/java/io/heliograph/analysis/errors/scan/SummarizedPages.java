@@ -8,9 +8,11 @@ import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.rollup.PageSlices;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.BiConsumer;
 
 /** Reads the exceptions of a page once for both kinds of rollups. Thread-safe. */
@@ -28,7 +30,7 @@ final class SummarizedPages {
   private SummarizedPages() {}
 
   /** Copies the stack traces out of the page. Summaries keep one for each hash. */
-  private static List<ExceptionRow> detached(List<ExceptionRow> rows, PageSlices<?> slices) {
+  private static List<ExceptionRow> detached(List<ExceptionRow> rows) {
     Map<Long, Bytes> stacks = new HashMap<>(Map.of(ParsedException.NO_STACK, Bytes.EMPTY));
     List<ExceptionRow> copies = new ArrayList<>(rows.size());
     for (ExceptionRow row : rows) {
@@ -36,8 +38,16 @@ final class SummarizedPages {
           row.withStackTrace(
               stacks.computeIfAbsent(row.exception().stackHash(), _ -> row.stackTrace().get())));
     }
-    slices.holds(stacks.values().stream().mapToLong(Bytes::length).sum());
     return copies;
+  }
+
+  private static long sizeBytes(List<ExceptionRow> rows) {
+    Set<Long> stacks = new HashSet<>();
+    long bytes = ROW_BYTES * rows.size();
+    for (ExceptionRow row : rows) {
+      bytes += stacks.add(row.exception().stackHash()) ? row.stackTrace().get().length() : 0;
+    }
+    return bytes;
   }
 
   /** Adds each exception of a page to the summary of its row. */
@@ -48,11 +58,10 @@ final class SummarizedPages {
       BiConsumer<S, ExceptionRow> adder) {
     // Not computeIfAbsent: a query must not wait for a lock that a lane holds while it parses.
     List<ExceptionRow> found =
-        Objects.requireNonNullElseGet(
-            LATEST.getIfPresent(page), () -> detached(store.read(page), slices));
+        Objects.requireNonNullElseGet(LATEST.getIfPresent(page), () -> detached(store.read(page)));
     LATEST.put(page, found);
     if (!found.isEmpty()) {
-      slices.holds(ROW_BYTES * found.size());
+      slices.holds(sizeBytes(found));
       slices.forEach((rows, summary) -> {
         for (ExceptionRow exception : found) {
           if (rows.contains(exception.row())) {

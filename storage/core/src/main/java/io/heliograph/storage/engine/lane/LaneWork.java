@@ -3,6 +3,7 @@ package io.heliograph.storage.engine.lane;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.heliograph.base.file.StorageException;
 import io.heliograph.base.process.ProcessBudget;
+import io.heliograph.storage.budget.Charge;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -47,6 +48,7 @@ public final class LaneWork {
   private @Nullable ByteBuffer payloads;
   private int collectedSteps;
   private long inFlightBytes;
+  private final Charge memory = new Charge("lanes");
   private boolean isInline = true;
 
   public LaneWork(LaneThreads threads) {
@@ -117,6 +119,7 @@ public final class LaneWork {
     CountDownLatch lanesLeft = new CountDownLatch(lanes);
     inFlight.add(new Batch(lanesLeft, payloads, sizeBytes));
     inFlightBytes += sizeBytes;
+    memory.set(inFlightBytes);
     payloads = null;
     collectedSteps = 0;
     for (int lane = 0; lane < collected.size(); lane++) {
@@ -148,6 +151,7 @@ public final class LaneWork {
     Batch batch = inFlight.remove();
     Uninterruptibles.awaitUninterruptibly(batch.lanesLeft());
     inFlightBytes -= batch.sizeBytes();
+    memory.set(inFlightBytes);
     ByteBuffer buffer = batch.payloads();
     if (buffer != null && buffer.capacity() == BATCH_BYTES) {
       freeBuffers.add(buffer.clear());
