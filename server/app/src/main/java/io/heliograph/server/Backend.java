@@ -25,6 +25,7 @@ import io.heliograph.server.config.Settings;
 import io.heliograph.server.config.Version;
 import io.heliograph.server.document.LoggedDocuments;
 import io.heliograph.server.mode.Mode;
+import io.heliograph.server.shard.LocalMetricStore;
 import io.heliograph.server.shard.Sharding;
 import io.heliograph.server.spanmetrics.SpanMetricsBackfill;
 import io.heliograph.server.storage.CapacityAnnouncer;
@@ -134,6 +135,10 @@ record Backend(
     Mode.Running running =
         mode.follow(consumers.apply(Storage.consumersOf(role, storage.consumers())), open);
     host.follow(running::peerClocks);
+    Supplier<Boolean> mayAdmit =
+        Suppliers.memoizeWithExpiration(
+            () -> allSupport(running, Capability.ADMITTED_POINTS), Duration.ofSeconds(1));
+    storage.metrics().admitWhen(mayAdmit::get);
     FileWatch files = open.add(FileWatch.start(directory, storage, running.agents(), clock));
     ServerClock receivedClock =
         clock.withWallTime(() -> Instant.EPOCH.plusNanos(host.clock().read().latest()));
@@ -154,7 +159,7 @@ record Backend(
       Sharding.Dependencies dependencies =
           new Sharding.Dependencies(
               storage, running.agents(), shared, environment.receivedTime(), clock);
-      sharding = Optional.of(open.add(Sharding.start(dependencies)));
+      sharding = Optional.of(open.add(Sharding.start(settings, dependencies)));
     }
     LoggedDocuments documents =
         new LoggedDocuments(
@@ -162,7 +167,7 @@ record Backend(
             storage.documents(),
             clock,
             settings.duration(ConfigKey.STRONG_READ_TIMEOUT),
-            () -> mayUseQuotas(running));
+            () -> allSupport(running, Capability.DOCUMENT_QUOTAS));
     Backend backend =
         new Backend(
             clock,
@@ -203,9 +208,9 @@ record Backend(
     return backend;
   }
 
-  private static boolean mayUseQuotas(Mode.Running running) {
+  private static boolean allSupport(Mode.Running running, Capability capability) {
     return running.sharedLog().stream().allMatch(log -> log.membership().knowsOthers())
-        && running.serversWithout(Capability.DOCUMENT_QUOTAS).isEmpty();
+        && running.serversWithout(capability).isEmpty();
   }
 
   private static LaneAnnouncer.Peers peers(Mode.Running running) {
@@ -244,7 +249,8 @@ record Backend(
 
   /** The log for received telemetry, which adds digests to it and routes it to the shards. */
   IngestLog receiverLog(Settings settings) {
-    IngestLog routed = sharding.map(Sharding::router).orElseGet(this::ingestLog);
+    IngestLog routed =
+        sharding.map(Sharding::router).orElseGet(() -> LocalMetricStore.admittingLog(storage));
     if (!settings.enabled(ConfigKey.OTLP_DEDUPLICATE)) {
       return routed;
     }

@@ -66,6 +66,7 @@ public final class Storage implements AutoCloseable {
   private final Signals signals;
   private final DocumentStore documents;
   private final IngestLog ingestLog;
+  private final LongUnaryOperator receivedTime;
   private final IngestLog underlyingLog;
   private final RetentionGuard guard;
   private final ColumnCache columnCache;
@@ -182,7 +183,8 @@ public final class Storage implements AutoCloseable {
     this.signals = signals;
     this.documents = documents;
     this.underlyingLog = log;
-    this.ingestLog = new ReceivedTimeLog(log, environment.receivedTime());
+    this.receivedTime = environment.receivedTime();
+    this.ingestLog = new ReceivedTimeLog(log, receivedTime);
     this.guard = environment.guard();
     this.columnCache = columnCache;
   }
@@ -334,6 +336,11 @@ public final class Storage implements AutoCloseable {
 
   public IngestLog ingestLog() {
     return ingestLog;
+  }
+
+  /** The receive time that the log records for a frame with this reading of the wall clock. */
+  public long receivedTime(long stampedUnixNanos) {
+    return receivedTime.applyAsLong(stampedUnixNanos);
   }
 
   /** The log in files or in Kafka itself. Frames are appended to {@link #ingestLog} instead. */
