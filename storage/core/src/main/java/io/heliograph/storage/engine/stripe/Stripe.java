@@ -1,6 +1,7 @@
 package io.heliograph.storage.engine.stripe;
 
 import io.heliograph.base.file.StorageUnavailableException;
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.storage.Intervals;
 import io.heliograph.storage.TenantDirectory;
 import io.heliograph.storage.change.WrittenTimes;
@@ -60,6 +61,12 @@ public final class Stripe<R extends StripeRows> {
    */
 
   private static final long NONE = Long.MAX_VALUE;
+
+  /**
+   * A store gets this fraction of its limit even if the process has no memory free. Otherwise each
+   * frame would become a page, and indexing would be slowest when the server is busiest.
+   */
+  private static final int GUARANTEED_DIVISOR = 16;
 
   /** The interface through which a stripe calls its lane. */
   public interface Owner {
@@ -294,10 +301,16 @@ public final class Stripe<R extends StripeRows> {
   /** Reserves memory for the growth of the live rows; returns false if none is left. */
   private boolean reserve() {
     long grown = rows.memoryBytes() - reservedBytes;
-    if (grown > 0 && !environment.memory().tryReserve(setup.memoryTag(), grown)) {
+    if (grown <= 0) {
+      return true;
+    }
+    MemoryBudget memory = environment.memory();
+    if (memory.usedBytes() + grown <= memory.limitBytes() / GUARANTEED_DIVISOR) {
+      memory.charge(setup.memoryTag(), grown);
+    } else if (!memory.tryReserve(setup.memoryTag(), grown)) {
       return false;
     }
-    reservedBytes += Math.max(grown, 0);
+    reservedBytes += grown;
     return true;
   }
 
