@@ -136,7 +136,7 @@ public final class Stripe<R extends StripeRows> {
     this.rows = rows;
     this.owner = owner;
     this.bounds = new PartitionBounds(config, tenant);
-    this.inventory = new StripeInventory(environment.inventory(), tenant, lane);
+    this.inventory = new StripeInventory(environment.inventory(), tenant, lane, rows.times());
     this.applied = applied;
     this.committed = applied;
     this.view =
