@@ -10,6 +10,12 @@ import java.util.Objects;
  * <p>Mutable and reused by the view that owns it. Confined to one thread.
  */
 public final class SliceList {
+  /**
+   * Further occurrences are ignored. An empty one takes two bytes in a request, and eight here. No
+   * valid item has nearly as many, so validation still rejects the item.
+   */
+  public static final int SIZE_MAX = 1 << 20;
+
   /** A larger array of positions is not reused for the next message. */
   private static final int KEPT_POSITIONS_MAX = 1 << 16;
 
@@ -33,6 +39,9 @@ public final class SliceList {
   public void add(WireCursor field) {
     int at = size * 2;
     if (at == positions.length) {
+      if (size == SIZE_MAX) {
+        return;
+      }
       positions = Arrays.copyOf(positions, at * 2);
     }
     positions[at] = field.offset();

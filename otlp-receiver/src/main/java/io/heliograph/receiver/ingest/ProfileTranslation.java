@@ -98,9 +98,7 @@ public final class ProfileTranslation {
       case COMPLETE -> {}
       case OVERLOADED -> throw new OverloadedException();
       case TOO_LARGE ->
-          throw new ProfileException(
-              "the request is too large for the server's heap; send profiles more often, or in"
-                  + " smaller batches");
+          throw ProfileException.tooLarge("the request is too large for the server's heap");
     }
   }
 

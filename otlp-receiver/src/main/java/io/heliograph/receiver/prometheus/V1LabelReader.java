@@ -3,6 +3,7 @@ package io.heliograph.receiver.prometheus;
 import io.heliograph.receiver.prometheus.RemoteWriteTag.Labels;
 import io.heliograph.receiver.prometheus.RemoteWriteTag.WriteRequest;
 import io.heliograph.receiver.translation.DefectException;
+import io.heliograph.receiver.translation.ItemSize;
 import io.heliograph.receiver.translation.LabelSet;
 import io.heliograph.receiver.translation.PushLabel;
 import io.heliograph.wire.Slice;
@@ -33,7 +34,7 @@ final class V1LabelReader implements SeriesLabelReader {
 
   @Override
   public void readShared(WireCursor field) {
-    if (field.tag() != WriteRequest.METADATA) {
+    if (field.tag() != WriteRequest.METADATA || field.length() > ItemSize.BYTES_MAX) {
       return;
     }
     long type = 0;

@@ -7,6 +7,7 @@ import io.heliograph.receiver.prometheus.RemoteWriteTag.Metadata;
 import io.heliograph.receiver.prometheus.RemoteWriteTag.Request;
 import io.heliograph.receiver.prometheus.RemoteWriteTag.TimeSeries;
 import io.heliograph.receiver.translation.DefectException;
+import io.heliograph.receiver.translation.ItemSize;
 import io.heliograph.receiver.translation.LabelDefect;
 import io.heliograph.receiver.translation.LabelSet;
 import io.heliograph.receiver.translation.PushLabel;
@@ -26,7 +27,7 @@ import io.heliograph.wire.validation.ItemValidator;
 final class V2LabelReader implements SeriesLabelReader {
 
   /** Limits memory use. A normal request has only a few symbols per series. */
-  private static final int SYMBOLS_MAX = 1 << 20;
+  private static final int SYMBOLS_MAX = SliceList.SIZE_MAX;
 
   private final SliceList symbols = new SliceList();
   private final Longs references = new Longs();
@@ -141,6 +142,7 @@ final class V2LabelReader implements SeriesLabelReader {
       return "";
     }
     int symbol = symbol(reference);
+    ItemSize.check(symbols.length(symbol));
     return new String(symbols.array(), symbols.offset(symbol), symbols.length(symbol), UTF_8);
   }
 }

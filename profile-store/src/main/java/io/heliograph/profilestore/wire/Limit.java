@@ -49,12 +49,7 @@ public enum Limit {
   }
 
   ProfileException exceeded() {
-    return new ProfileException(
-        String.format(
-            Locale.ROOT,
-            "the request has more than %,d %s; send profiles more often, or in smaller batches",
-            max,
-            noun),
-        true);
+    return ProfileException.tooLarge(
+        String.format(Locale.ROOT, "the request has more than %,d %s", max, noun));
   }
 }

@@ -15,9 +15,15 @@ public final class ProfileException extends RuntimeException {
     this(message, false);
   }
 
-  ProfileException(String message, boolean isTooLarge) {
+  private ProfileException(String message, boolean isTooLarge) {
     super(message);
     this.isTooLarge = isTooLarge;
+  }
+
+  /** The error for a request that is well-formed, but exceeds a limit. */
+  public static ProfileException tooLarge(String problem) {
+    return new ProfileException(
+        problem + "; send profiles more often, or in smaller batches", true);
   }
 
   /** Whether the request exceeds a {@link Limit}. Otherwise it is malformed. */

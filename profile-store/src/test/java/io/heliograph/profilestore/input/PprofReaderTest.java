@@ -8,12 +8,14 @@ import io.heliograph.profilestore.request.Frame;
 import io.heliograph.profilestore.request.Profile;
 import io.heliograph.profilestore.request.ProfileType;
 import io.heliograph.profilestore.request.Sample;
+import io.heliograph.profilestore.wire.Budget;
 import io.heliograph.profilestore.wire.ProfileException;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -154,6 +156,23 @@ final class PprofReaderTest {
                 .getKey())
         .hasSize(FunctionNames.LENGTH_MAX)
         .endsWith("x...");
+  }
+
+  @Test
+  void demangledNames_countAgainstTheBudget() {
+    PprofFile file = new PprofFile("cpu/ns");
+    for (int i = 100; i < 500; i++) {
+      file.sample("_Z4f" + i + "St4pairIiiES_IS0_S0_ES_IS1_S1_ES_IS2_S2_ES_IS3_S3_ES_IS4_S4_ES5_", 1);
+    }
+    AtomicLong reservedBytes = new AtomicLong();
+
+    ProfileInputs.pyroscopeIngest(
+        Budget.ofRequest(reservedBytes::addAndGet),
+        Map.of("name", "pricer", "format", "pprof"),
+        "application/octet-stream",
+        file.bytes());
+
+    assertThat(reservedBytes).hasValueGreaterThan(400 * 3_000L);
   }
 
   @Test
