@@ -39,6 +39,7 @@ final class ProfileBuilder {
     }
     if (value > 0) {
       budget.spend(Limit.SAMPLES, 1);
+      budget.spend(Limit.SAMPLE_ATTRIBUTE_BYTES, labels.attributes().length());
       long converted = Measure.times(value, measure.factor());
       total += converted;
       if (total < 0) {

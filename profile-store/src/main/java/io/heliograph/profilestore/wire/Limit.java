@@ -17,6 +17,8 @@ public enum Limit {
   VALUES("values", 1 << 23, 2),
   /** After a sample with several types or times has become one for each. */
   SAMPLES("samples", 1 << 19, 64),
+  /** With each repetition, because a page stores them for each sample. */
+  SAMPLE_ATTRIBUTE_BYTES("bytes of attributes in all samples", 64 << 20, 0),
   PROFILES("profiles", 1 << 14, 128),
   /** Frames of all stacks, with each repetition. */
   FRAMES("frames", 1 << 23, 0),

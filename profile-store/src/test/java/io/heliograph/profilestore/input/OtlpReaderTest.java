@@ -23,6 +23,7 @@ import io.opentelemetry.proto.profiles.v1development.Mapping;
 import io.opentelemetry.proto.profiles.v1development.ProfilesData;
 import io.opentelemetry.proto.profiles.v1development.ProfilesDictionary;
 import io.opentelemetry.proto.profiles.v1development.ValueType;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -251,6 +252,15 @@ final class OtlpReaderTest {
     profile(request).getSamplesBuilder(0).addValues(1);
 
     assertThatThrownBy(() -> read(request, "")).hasMessageContaining("1 values and 2 timestamps");
+  }
+
+  @Test
+  void manyValuesWithALongAttribute_areTooLarge() {
+    ProfilesData.Builder request = request();
+    request.getDictionaryBuilder().setStringTable(string("worker-1"), "x".repeat(1 << 20));
+    profile(request).addSamplesBuilder().addAttributeIndices(1).addAllValues(Collections.nCopies(65, 1L));
+
+    assertThatThrownBy(() -> read(request, "")).hasMessageContaining("attributes in all samples");
   }
 
   @Test
