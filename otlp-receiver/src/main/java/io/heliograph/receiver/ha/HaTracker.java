@@ -95,6 +95,12 @@ public final class HaTracker {
     this.table = new OwnerTable(config.seriesBytesMax);
   }
 
+  /** The memory of the held requests and of the table of series. */
+  public long sizeBytes() {
+    long series = table.series().values().stream().mapToLong(Number::longValue).sum();
+    return config.heldBytesMax - shared.freeBytes().get() + series * SeriesOwners.SERIES_BYTES;
+  }
+
   public HaLabels newLabels() {
     return new HaLabels(config.replicaLabel, config.clusterLabels);
   }

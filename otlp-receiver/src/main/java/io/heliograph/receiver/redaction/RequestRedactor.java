@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.heliograph.receiver.ingest.FullException;
 import io.heliograph.receiver.ingest.RequestBuffer;
+import io.heliograph.receiver.ingest.WorkingMemory;
 import io.heliograph.receiver.redaction.FieldShape.Kind;
 import io.heliograph.wire.ByteText;
 import io.heliograph.wire.OtlpTag;
@@ -17,7 +18,9 @@ import io.heliograph.wire.WireWriter;
 import io.heliograph.wire.validation.ItemValidator;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Applies rules to one request, in one pass over its bytes. Confined to one thread. */
@@ -36,6 +39,12 @@ final class RequestRedactor {
   private static final int SPAN_ID_BYTES = 8;
   private static final int BODY_ENTRY_DEPTH = 2;
 
+  private static final Set<Kind> STRINGS =
+      EnumSet.of(Kind.TEXT, Kind.BYTES, Kind.TRACE_ID, Kind.SPAN_ID);
+
+  /** Rules also see a string decoded, without its colours, and without its escapes. */
+  private static final int COPIES = 4;
+
   private final byte[] bytes;
   private final int length;
   private final RuleSet rules;
@@ -48,6 +57,11 @@ final class RequestRedactor {
   private final List<WireCursor> cursors = new ArrayList<>();
   private final TextRedactor textRedactor;
   private final JournalRedactor journal;
+  private final WorkingMemory memory;
+
+  /** The length of string whose copies {@link #memory} covers. Those of short ones are not counted. */
+  private int longestBytes = 64 << 10;
+
   private int level;
   private boolean isInBody;
 
@@ -66,6 +80,7 @@ final class RequestRedactor {
     this.rules = rules;
     this.hash = hash;
     this.counts = counts;
+    this.memory = new WorkingMemory(original);
     this.edited = new EditedRequest(original);
     this.matches = new WordMatches(rules);
     this.textRedactor = new TextRedactor(bytes, rules, matches, hash, edited::replace, counts);
@@ -79,6 +94,7 @@ final class RequestRedactor {
       return edited.finish();
     } finally {
       edited.abandon();
+      memory.close();
     }
   }
 
@@ -158,6 +174,10 @@ final class RequestRedactor {
 
   private void content(FieldShape shape, int from, int to, int depth, int keyRule)
       throws FullException {
+    if (to - from > longestBytes && STRINGS.contains(shape.kind())) {
+      FullException.check(memory.add((long) COPIES * (to - from - longestBytes)));
+      longestBytes = to - from;
+    }
     switch (shape.kind()) {
       case TEXT -> textRedactor.redact(from, to);
       case BYTES -> bytesValue(from, to);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.primitives.Bytes;
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.ingestlog.Signal;
 import io.heliograph.receiver.ingest.FullException;
 import io.heliograph.receiver.ingest.InFlightBytes;
@@ -107,6 +108,20 @@ final class RuleRedactionTest {
         Redactions.request(Signal.LOGS, TENANT, sent, Redactions.logsWithBody("hunter3"));
 
     assertThat(redaction.redact(request).buffer()).isSameAs(sent);
+  }
+
+  @Test
+  void string_whoseCopiesCannotFit_isTooLarge() {
+    InFlightBytes inFlight = new InFlightBytes(1 << 20, new MemoryBudget(1 << 20));
+    byte[] bytes = Redactions.logsWithBody(" ".repeat(200_000));
+    IngestRequest request =
+        Redactions.request(Signal.LOGS, TENANT, new RequestBuffer(inFlight, 1 << 20), bytes);
+    long reserved = inFlight.reservedBytes();
+
+    assertThatThrownBy(() -> redaction.redact(request))
+        .isInstanceOfSatisfying(
+            FullException.class, e -> assertThat(e.fill()).isEqualTo(RequestBuffer.Fill.TOO_LARGE));
+    assertThat(inFlight.reservedBytes()).isEqualTo(reserved);
   }
 
   @Test

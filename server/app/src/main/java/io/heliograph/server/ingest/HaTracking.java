@@ -5,6 +5,7 @@ import io.heliograph.base.blocker.Blocker;
 import io.heliograph.base.blocker.Remedy;
 import io.heliograph.base.limit.Limit;
 import io.heliograph.base.limit.LimitUse;
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.base.time.ServerClock;
 import io.heliograph.cluster.Capability;
@@ -45,6 +46,7 @@ public final class HaTracking implements AutoCloseable {
   private final HaTracker tracker;
   private final Optional<Membership> cluster;
   private final ServerClock clock;
+  private final MemoryBudget memory = ProcessBudget.MEMORY.part(Long.MAX_VALUE);
   private final CountDownLatch closing = new CountDownLatch(1);
   private final Thread thread =
       Thread.ofPlatform().name("ha-tracker").daemon().unstarted(this::run);
@@ -163,6 +165,7 @@ public final class HaTracking implements AutoCloseable {
 
   private void run() {
     while (clock.awaitNextRound(closing, tracker.publishInterval())) {
+      memory.chargeTotal("ha_pairs", tracker.sizeBytes());
       try {
         peers = peersIn(cluster);
         try {
@@ -182,6 +185,7 @@ public final class HaTracking implements AutoCloseable {
   public void close() {
     closing.countDown();
     Uninterruptibles.joinUninterruptibly(thread);
+    memory.releaseAll();
   }
 
   public List<LimitUse> limitUses() {
