@@ -61,7 +61,9 @@ final class OversizedItemTest {
                 assertThat(outcome.rejected()).isEqualTo(1);
                 assertThat(outcome.message()).contains("too large for the server's heap");
               });
-      assertThat(receiver.open.log.frames()).extracting(IngestFrame::isValidOtlp).containsOnly(true);
+      assertThat(receiver.open.log.frames())
+          .extracting(IngestFrame::isValidOtlp)
+          .containsOnly(true);
       assertThat(new String(receiver.open.log.onlyPayload(), UTF_8))
           .contains("kept")
           .hasSizeLessThan(200);

@@ -4,6 +4,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import io.heliograph.base.file.CapacityExceededException;
 import io.heliograph.base.file.HumanUnits;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -25,6 +26,13 @@ public final class MemoryBudget {
 
   private static final int HELD_PER_FREE = 2;
 
+  private enum Kind {
+    PLAIN,
+    SHARED,
+    CHARGING
+  }
+
+  private final Kind kind;
   private final long limitBytes;
   private final @Nullable MemoryBudget parent;
   private final @Nullable MemoryBudget sharedRoot;
@@ -33,34 +41,46 @@ public final class MemoryBudget {
 
   /** Creates a budget without a parent, for tools and tests. */
   public MemoryBudget(long limitBytes) {
-    this(limitBytes, null, false);
+    this(limitBytes, null, Kind.PLAIN);
   }
 
-  private MemoryBudget(long limitBytes, @Nullable MemoryBudget parent, boolean isShared) {
+  private MemoryBudget(long limitBytes, @Nullable MemoryBudget parent, Kind kind) {
     checkArgument(limitBytes > 0, "invalid memory limit: %s (expected: > 0)", limitBytes);
     this.limitBytes = limitBytes;
     this.parent = parent;
-    sharedRoot = isShared ? this : parent == null ? null : parent.sharedRoot;
+    this.kind = kind;
+    sharedRoot = kind == Kind.SHARED ? this : parent == null ? null : parent.sharedRoot;
   }
 
   /** Creates a budget of which no part can take all that is free. */
   public static MemoryBudget shared(long limitBytes) {
-    return new MemoryBudget(limitBytes, null, true);
+    return new MemoryBudget(limitBytes, null, Kind.SHARED);
   }
 
   /** Creates a child budget, for callers that may use only part of this one. */
   public MemoryBudget part(long limitBytes) {
-    return new MemoryBudget(limitBytes, this, false);
+    return new MemoryBudget(limitBytes, this, Kind.PLAIN);
   }
 
   /** Creates a child budget of which no part can take all that is free. */
   public MemoryBudget sharedPart(long limitBytes) {
-    return new MemoryBudget(limitBytes, this, true);
+    return new MemoryBudget(limitBytes, this, Kind.SHARED);
+  }
+
+  /**
+   * Creates a child budget that {@linkplain #charge charges} each reservation, and rejects none.
+   */
+  public MemoryBudget chargingPart() {
+    return new MemoryBudget(Long.MAX_VALUE, this, Kind.CHARGING);
   }
 
   /** Reserves {@code bytes} for {@code tag}; returns false if they are not free. */
   public boolean tryReserve(String tag, long bytes) {
     assert bytes >= 0 : "bytes: " + bytes + " (expected: >= 0)";
+    if (kind == Kind.CHARGING) {
+      charge(tag, bytes);
+      return true;
+    }
     return bytes == 0 || (bytes <= fairBytes() && tryReserveWithParents(tag, bytes));
   }
 
@@ -154,7 +174,7 @@ public final class MemoryBudget {
 
   /** The largest x for which {@code used + x <= HELD_PER_FREE * (free - x)}. */
   private long fairBytes() {
-    return sharedRoot == null || equals(sharedRoot)
+    return sharedRoot == null || kind == Kind.SHARED
         ? Long.MAX_VALUE
         : (HELD_PER_FREE * sharedRoot.unusedBytes() - used.get()) / (HELD_PER_FREE + 1);
   }
@@ -166,6 +186,11 @@ public final class MemoryBudget {
   public long usedBytes(String tag) {
     AtomicLong bytes = byTag.get(tag);
     return bytes == null ? 0 : bytes.get();
+  }
+
+  /** The purposes that have had a reservation. */
+  public Set<String> tags() {
+    return Set.copyOf(byTag.keySet());
   }
 
   public long limitBytes() {

@@ -36,6 +36,13 @@ final class MemoryBudgetTest {
   }
 
   @Test
+  void chargingPart_rejectsNothing_andCountsInItsParent() {
+    assertThat(process.chargingPart().tryReserve("sealing", 400)).isTrue();
+
+    assertThat(process.usedBytes("sealing")).isEqualTo(400);
+  }
+
+  @Test
   void charge_beyondTheLimit_takesTheMemoryFromOtherParts() {
     MemoryBudget state = process.part(10);
     MemoryBudget queries = process.part(100);

@@ -59,7 +59,9 @@ final class RequestRedactor {
   private final JournalRedactor journal;
   private final WorkingMemory memory;
 
-  /** The length of string whose copies {@link #memory} covers. Those of short ones are not counted. */
+  /**
+   * The length of string whose copies {@link #memory} covers. Those of short ones are not counted.
+   */
   private int longestBytes = 64 << 10;
 
   private int level;

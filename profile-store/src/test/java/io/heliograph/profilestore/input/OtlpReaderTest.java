@@ -258,7 +258,10 @@ final class OtlpReaderTest {
   void manyValuesWithALongAttribute_areTooLarge() {
     ProfilesData.Builder request = request();
     request.getDictionaryBuilder().setStringTable(string("worker-1"), "x".repeat(1 << 20));
-    profile(request).addSamplesBuilder().addAttributeIndices(1).addAllValues(Collections.nCopies(65, 1L));
+    profile(request)
+        .addSamplesBuilder()
+        .addAttributeIndices(1)
+        .addAllValues(Collections.nCopies(65, 1L));
 
     assertThatThrownBy(() -> read(request, "")).hasMessageContaining("attributes in all samples");
   }

@@ -162,7 +162,8 @@ final class PprofReaderTest {
   void demangledNames_countAgainstTheBudget() {
     PprofFile file = new PprofFile("cpu/ns");
     for (int i = 100; i < 500; i++) {
-      file.sample("_Z4f" + i + "St4pairIiiES_IS0_S0_ES_IS1_S1_ES_IS2_S2_ES_IS3_S3_ES_IS4_S4_ES5_", 1);
+      file.sample(
+          "_Z4f" + i + "St4pairIiiES_IS0_S0_ES_IS1_S1_ES_IS2_S2_ES_IS3_S3_ES_IS4_S4_ES5_", 1);
     }
     AtomicLong reservedBytes = new AtomicLong();
 

@@ -1,5 +1,6 @@
 package io.heliograph.server.telemetry;
 
+import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.ingestlog.IngestLog;
 import io.heliograph.ingestlog.Signal;
 import io.opentelemetry.api.OpenTelemetry;
@@ -102,6 +103,7 @@ public final class SelfTelemetry implements AutoCloseable {
       OpenTelemetryAppender.install(isExporting ? sdk : OpenTelemetry.noop());
     }
     DescriptorMetrics.register(sdk.getMeter("io.heliograph.server"));
+    MemoryMetrics.register(sdk.getMeter("io.heliograph.server"), ProcessBudget.MEMORY);
     return new SelfTelemetry(sdk, RuntimeTelemetry.create(sdk), currentMetrics);
   }
 
