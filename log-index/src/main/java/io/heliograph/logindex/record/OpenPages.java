@@ -1,5 +1,9 @@
 package io.heliograph.logindex.record;
 
+import io.heliograph.storage.page.PageReader;
+import io.heliograph.storage.page.LongColumn;
+import java.util.function.Function;
+import java.util.Optional;
 import static java.util.Objects.requireNonNull;
 
 import io.heliograph.storage.engine.stripe.PageStoreConfig;
@@ -240,6 +244,11 @@ public final class OpenPages implements StripeRows {
     }
     open.clear();
     target = null;
+  }
+
+  @Override
+  public Optional<Function<PageReader, LongColumn>> times() {
+    return Optional.of(page -> new RecordPage(page).orderTimes());
   }
 
   @Override

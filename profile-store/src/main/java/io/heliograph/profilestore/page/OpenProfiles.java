@@ -1,5 +1,7 @@
 package io.heliograph.profilestore.page;
 
+import io.heliograph.storage.page.PageReader;
+import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.engine.stripe.StripeRows;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.partition.PageSink;
@@ -78,6 +80,11 @@ public final class OpenProfiles implements StripeRows {
     services.clear();
     interner = new ProfileInterner();
     rowCount = 0;
+  }
+
+  @Override
+  public Optional<Function<PageReader, LongColumn>> times() {
+    return Optional.of(SampleFields::times);
   }
 
   @Override

@@ -1,5 +1,10 @@
 package io.heliograph.tracestore.live;
 
+import io.heliograph.tracestore.page.SpanPage;
+import io.heliograph.storage.page.PageReader;
+import io.heliograph.storage.page.LongColumn;
+import java.util.function.Function;
+import java.util.Optional;
 import io.heliograph.storage.engine.stripe.StripeRows;
 import io.heliograph.storage.partition.PageSink;
 import io.heliograph.storage.partition.RefCount;
@@ -163,6 +168,11 @@ public final class LiveSpans implements StripeRows {
   @Override
   public Identifiers identifiers() {
     return TraceIdentifiers.INSTANCE;
+  }
+
+  @Override
+  public Optional<Function<PageReader, LongColumn>> times() {
+    return Optional.of(page -> new SpanPage(page).starts());
   }
 
   @Override
