@@ -138,6 +138,15 @@ class ExtremeSpansTest {
   }
 
   @Test
+  void largeResources_areFlushedBeforeOnePageWouldHaveTooMany() {
+    for (int i = 1; i <= 5; i++) {
+      store.send(TestSpans.request(i + "s".repeat(1 << 20), List.of(span(i).build())));
+    }
+
+    assertThat(pages(Candidates.ALL, page -> page.location().isPresent())).contains(true);
+  }
+
+  @Test
   void frameWithVeryManySpans_isAddedInSlices_byEachLane() {
     store.changeLanes(2);
     store.send(

@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 /** The group, template and key of each record of a page, without the page. Immutable. */
 final class PagePatterns {
 
+  /** The memory of a group besides its resource, here and in a summary. */
+  private static final long GROUP_BYTES = 200;
+
   private static final int ROW_BYTES = 2 * Long.BYTES + 2 * Integer.BYTES;
 
   private final BytesDictionary templates = new BytesDictionary();
@@ -73,6 +76,7 @@ final class PagePatterns {
   long sizeBytes() {
     return (long) ROW_BYTES * times.length
         + (long) Long.BYTES * cells.length
+        + groups.stream().mapToLong(group -> GROUP_BYTES + group.resource().length()).sum()
         + templates.data().length;
   }
 

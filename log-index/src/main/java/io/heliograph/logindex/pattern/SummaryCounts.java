@@ -4,6 +4,7 @@ import io.heliograph.logindex.search.RecordKey;
 import io.heliograph.storage.table.LongNumbers;
 import java.util.Arrays;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The records of one group of a {@link PatternSummary}, by template. A cell has the count, the
@@ -17,10 +18,17 @@ final class SummaryCounts {
   private static final int LAST_TIME = 2;
   private static final int LAST_OFFSET = 3;
   private static final int LAST_INDEX = 4;
-  private static final int FIELDS = 5;
+  private static final int TEMPLATE = 5;
+  private static final int FIELDS = 6;
 
-  private final LongNumbers templates = new LongNumbers();
-  private long[] cells = new long[8 * FIELDS];
+  /** Generated service names give many groups of one cell, and a hash table would triple each. */
+  private static final int SCANNED_CELLS_MAX = 4;
+
+  private long[] cells = new long[FIELDS];
+  private int size;
+
+  /** The cell of each template; null while there are few. */
+  private @Nullable LongNumbers numbers;
 
   /** Number of records whose templates were dropped because there were too many. */
   long omitted;
@@ -29,11 +37,11 @@ final class SummaryCounts {
   int generalizedSize;
 
   int size() {
-    return templates.size();
+    return size;
   }
 
   int template(int cell) {
-    return (int) templates.key(cell);
+    return (int) cells[cell * FIELDS + TEMPLATE];
   }
 
   int[] templates() {
@@ -64,11 +72,13 @@ final class SummaryCounts {
 
   void add(int template, long count, long firstUnixNanos, RecordKey last) {
     int known = size();
-    int cell = templates.number(template);
+    int cell = cellOf(template);
     int at = cell * FIELDS;
     if (at == cells.length) {
       cells = Arrays.copyOf(cells, 2 * at);
     }
+    size = Math.max(size, cell + 1);
+    cells[at + TEMPLATE] = template;
     cells[at + COUNT] += count;
     if (cell == known || firstUnixNanos < cells[at + FIRST_TIME]) {
       cells[at + FIRST_TIME] = firstUnixNanos;
@@ -78,6 +88,24 @@ final class SummaryCounts {
       cells[at + LAST_OFFSET] = last.offset();
       cells[at + LAST_INDEX] = last.index();
     }
+  }
+
+  /** The cell of a template, or the next free one. */
+  private int cellOf(int template) {
+    if (numbers == null && size > SCANNED_CELLS_MAX) {
+      numbers = new LongNumbers();
+      for (int cell = 0; cell < size; cell++) {
+        var _ = numbers.number(template(cell));
+      }
+    }
+    if (numbers != null) {
+      return numbers.number(template);
+    }
+    int cell = 0;
+    while (cell < size && template(cell) != template) {
+      cell++;
+    }
+    return cell;
   }
 
   /** Adds a cell of other counts to a template. */

@@ -1,15 +1,13 @@
 package io.heliograph.logindex.record;
 
-import io.heliograph.storage.page.PageReader;
-import io.heliograph.storage.page.LongColumn;
-import java.util.function.Function;
-import java.util.Optional;
 import static java.util.Objects.requireNonNull;
 
 import io.heliograph.storage.engine.stripe.PageStoreConfig;
 import io.heliograph.storage.engine.stripe.Stripe;
 import io.heliograph.storage.engine.stripe.StripeRows;
 import io.heliograph.storage.page.Bytes;
+import io.heliograph.storage.page.LongColumn;
+import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.page.RowSet;
 import io.heliograph.storage.partition.PageSink;
 import io.heliograph.wire.ResourceView;
@@ -20,7 +18,9 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -42,7 +42,11 @@ final class OpenPage {
   }
 
   boolean isFull(int pageRows) {
-    return rowCount >= pageRows || attributeBytes >= ProfilePageWriter.ATTRIBUTE_BYTES_MAX;
+    return rowCount >= pageRows || hasLargeAttributes();
+  }
+
+  boolean hasLargeAttributes() {
+    return attributeBytes >= ProfilePageWriter.ATTRIBUTE_BYTES_MAX;
   }
 
   void write(PageSink sink) {
@@ -71,7 +75,7 @@ final class OpenPage {
     private final PageSummary summary;
 
     /** Soft, because no budget counts this memory. */
-    private volatile SoftReference<PageReader> columns = new SoftReference<>(null);
+    private SoftReference<PageReader> columns = new SoftReference<>(null);
 
     Snapshot(Bytes service, List<LoggedProfile> profiles, PageSummary summary) {
       this.service = service;
@@ -97,7 +101,7 @@ final class OpenPage {
     }
 
     @Override
-    public PageReader page() {
+    public synchronized PageReader page() {
       PageReader page = columns.get();
       if (page == null) {
         page = ProfilePageWriter.columns(profiles);

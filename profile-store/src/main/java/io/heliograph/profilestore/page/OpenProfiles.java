@@ -1,9 +1,9 @@
 package io.heliograph.profilestore.page;
 
-import io.heliograph.storage.page.PageReader;
-import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.engine.stripe.StripeRows;
 import io.heliograph.storage.page.Bytes;
+import io.heliograph.storage.page.LongColumn;
+import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.partition.PageSink;
 import io.heliograph.storage.partition.maintenance.PageMerger;
 import io.heliograph.storage.view.LiveSource;
@@ -28,6 +28,7 @@ public final class OpenProfiles implements StripeRows {
 
   private ProfileInterner interner = new ProfileInterner();
   private int rowCount;
+  private boolean hasLargeAttributes;
 
   public OpenProfiles(int pageRows) {
     this.pageRows = pageRows;
@@ -43,6 +44,7 @@ public final class OpenProfiles implements StripeRows {
       }
       pages.getLast().add(profile);
       rowCount += profile.rowCount();
+      hasLargeAttributes |= pages.getLast().hasLargeAttributes();
     }
   }
 
@@ -54,6 +56,14 @@ public final class OpenProfiles implements StripeRows {
   @Override
   public long sizeBytes() {
     return interner.sizeBytes();
+  }
+
+  /**
+   * Shared attributes take little memory here, but much in the columns that a query would build.
+   */
+  @Override
+  public boolean exceeds(long liveBytes) {
+    return hasLargeAttributes || sizeBytes() >= liveBytes;
   }
 
   @Override
@@ -80,6 +90,7 @@ public final class OpenProfiles implements StripeRows {
     services.clear();
     interner = new ProfileInterner();
     rowCount = 0;
+    hasLargeAttributes = false;
   }
 
   @Override

@@ -83,6 +83,7 @@ final class ProfilePageTest {
       assertThat(open.snapshot())
           .extracting(page -> page.summary().rowCount())
           .containsExactly(20, 10);
+      assertThat(open.exceeds(Long.MAX_VALUE)).isTrue();
     }
   }
 

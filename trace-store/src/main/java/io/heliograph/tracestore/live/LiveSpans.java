@@ -1,17 +1,17 @@
 package io.heliograph.tracestore.live;
 
-import io.heliograph.tracestore.page.SpanPage;
-import io.heliograph.storage.page.PageReader;
-import io.heliograph.storage.page.LongColumn;
-import java.util.function.Function;
-import java.util.Optional;
 import io.heliograph.storage.engine.stripe.StripeRows;
+import io.heliograph.storage.page.LongColumn;
+import io.heliograph.storage.page.PageReader;
 import io.heliograph.storage.partition.PageSink;
 import io.heliograph.storage.partition.RefCount;
 import io.heliograph.storage.summary.Identifiers;
+import io.heliograph.tracestore.page.SpanPage;
 import io.heliograph.tracestore.page.TraceIdentifiers;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The live spans of a stripe. The page engine flushes all of them at checkpoints. In between, the

@@ -14,9 +14,16 @@ import org.jspecify.annotations.Nullable;
 /** Deduplicates the resources or scopes of live spans. Confined to its lane. */
 final class OriginDictionary {
 
+  /** One page may get all large entries. Its growing arrays then hold their bytes this often. */
+  private static final int COPIES_IN_PAGE = 8;
+
+  /** An array's header, and its places in the tables of origins and services. */
+  private static final int ENTRY_BYTES = 100;
+
   private final Function<OriginEntry, AttributesView> attributes;
   private BytesDictionary distinct = new BytesDictionary();
   private DistinctKeys keys = new DistinctKeys();
+  private long unusualBytes;
   private final List<byte[]> entries = new ArrayList<>();
 
   /** The last origin looked up. Cached with its entry, as consecutive spans often share one. */
@@ -45,6 +52,7 @@ final class OriginDictionary {
       int number = distinct.add(origin, 0, origin.length);
       if (number == entries.size()) {
         entries.add(origin);
+        unusualBytes += Math.max(0, origin.length - OriginEntry.USUAL_BYTES_MAX);
         keys.add(attributes.apply(new OriginEntry().wrap(origin, origin.length)));
       }
       lastOrigin = origin;
@@ -53,14 +61,18 @@ final class OriginDictionary {
     return lastEntry;
   }
 
-  /** Memory used by the entries, and by their keys in a page, which may get all of them. */
+  /** Memory used by the entries, now and while their page is built. */
   long sizeBytes() {
-    return 2L * distinct.sizeBytes() + keys.sizeBytes();
+    return (long) ENTRY_BYTES * entries.size()
+        + 2L * distinct.sizeBytes()
+        + COPIES_IN_PAGE * unusualBytes
+        + keys.sizeBytes();
   }
 
   void clear() {
     distinct = new BytesDictionary();
     keys = new DistinctKeys();
+    unusualBytes = 0;
     entries.clear();
     lastOrigin = null;
     lastEntry = new byte[0];

@@ -59,7 +59,7 @@ public final class SpanPageBuilder implements AutoCloseable {
   private final LinkTable links;
   private final SpanSpread spread = new SpanSpread();
   private int traceBegin;
-  private long originsOverheadBytes;
+  private long largeOriginBytes;
 
   public SpanPageBuilder(PageOptions options) {
     page = new PageBuilder(options);
@@ -121,7 +121,9 @@ public final class SpanPageBuilder implements AutoCloseable {
   private void addOrigins(byte[] resource, byte[] scope) {
     long before = page.overheadBytes();
     origins.add(resource, scope);
-    originsOverheadBytes += page.overheadBytes() - before;
+    if (Math.max(resource.length, scope.length) > OriginEntry.USUAL_BYTES_MAX) {
+      largeOriginBytes += page.overheadBytes() - before;
+    }
   }
 
   private void addStatus(int row, SpanView span) {
@@ -155,11 +157,12 @@ public final class SpanPageBuilder implements AutoCloseable {
   }
 
   /**
-   * Whether the spans have so many keys, events or links that the page should end. Resources and
-   * scopes do not count: the next page would need the same ones, so the caller limits them.
+   * Whether the spans have so many keys, events, links or resources that the page should end. Large
+   * resources and scopes do not count, so the caller must limit them. Otherwise a million spans
+   * that alternate between a few such resources would need a page for every few spans.
    */
   public boolean isFull() {
-    return page.overheadBytes() - originsOverheadBytes >= PageBuilder.OVERHEAD_BYTES_MAX;
+    return page.overheadBytes() - largeOriginBytes >= PageBuilder.OVERHEAD_BYTES_MAX;
   }
 
   /** Approximate memory used by the spans. Iterates over all columns. */
@@ -261,7 +264,7 @@ public final class SpanPageBuilder implements AutoCloseable {
     page.clear();
     spread.clear();
     traceBegin = 0;
-    originsOverheadBytes = 0;
+    largeOriginBytes = 0;
   }
 
   @Override

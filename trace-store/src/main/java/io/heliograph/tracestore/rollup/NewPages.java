@@ -30,13 +30,19 @@ final class NewPages {
         page, () -> new PageSums(new SpanPage(page.columns())).summary(), NewPages::keyBytes);
   }
 
-  /** A page can have a key for each span, and a name can have megabytes. */
+  /**
+   * A page can have a key for each span, and a name can have megabytes. Call sites repeat names.
+   */
   private static long keyBytes(ServicePage page) {
     return Stream.concat(
             page.operations(RowSet.all(page.starts().count())).keys().stream(),
             page.calls().keys().stream())
-        .mapToLong(key -> KEY_BYTES + RollupKeys.textBytes(key))
+        .mapToLong(key -> KEY_BYTES + 2L * RollupKeys.textBytes(key))
         .sum();
+  }
+
+  long sizeBytes() {
+    return pending.sizeBytes();
   }
 
   /** See {@link PageSource#open}. */

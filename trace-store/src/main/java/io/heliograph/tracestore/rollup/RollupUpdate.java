@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.common.util.concurrent.AtomicLongMap;
 import io.heliograph.base.file.CorruptFileException;
-import io.heliograph.base.process.MemoryBudget;
+import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.base.process.Workers;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.lane.Lane;
@@ -180,7 +180,7 @@ final class RollupUpdate {
             && manifest.partitions().keySet().stream().anyMatch(manifest::hasCalls);
     LaneCorrections corrections = new LaneCorrections(this, Set.copyOf(own));
     try (SearchBudget budget =
-        SearchBudget.unlimited(new MemoryBudget(Long.MAX_VALUE), System::nanoTime)) {
+        SearchBudget.unlimited(ProcessBudget.MEMORY.chargingPart(), System::nanoTime)) {
       CallJoin.Offsets offsets = new CallJoin.Offsets(manifest.joinedOffset(), endOffset);
       List<ScannedPage> newPages =
           hasOlderCalls ? CallJoin.newPages(pages.of(own), offsets, TimeRange.ALL) : List.of();

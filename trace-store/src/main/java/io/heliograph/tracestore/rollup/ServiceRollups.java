@@ -87,6 +87,11 @@ public final class ServiceRollups extends PartitionUpdater {
   }
 
   @Override
+  public long pendingBytes() {
+    return newPages.sizeBytes();
+  }
+
+  @Override
   public void retain(Set<String> tenants, Set<Path> partitions) throws IOException {
     super.retain(tenants, partitions);
     validations.keySet().retainAll(tenants);

@@ -4,7 +4,7 @@ import io.heliograph.base.process.ProcessBudget;
 
 /**
  * The memory of one piece of work that must not fail, as it counts against the process's budget.
- * The work needs a bound of its own. Confined to one thread at a time.
+ * The work needs a bound of its own. Thread-safe.
  */
 public final class Charge implements AutoCloseable {
 
@@ -16,7 +16,7 @@ public final class Charge implements AutoCloseable {
   }
 
   /** Replaces the charged amount. */
-  public void set(long bytes) {
+  public synchronized void set(long bytes) {
     ProcessBudget.MEMORY.charge(tag, bytes - chargedBytes);
     chargedBytes = bytes;
   }

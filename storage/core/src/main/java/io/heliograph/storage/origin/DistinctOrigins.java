@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 final class DistinctOrigins {
 
   private final PageBuilder page;
-  private final BytesDictionary dictionary = new BytesDictionary();
+  private BytesDictionary dictionary = new BytesDictionary();
   private final OriginEntry entry = new OriginEntry();
   private final LongColumnBuilder absent;
   private final Consumer<OriginEntry> addNew;
@@ -23,7 +23,7 @@ final class DistinctOrigins {
     this.page = page;
     this.absent = page.longs(absent);
     this.addNew = addNew;
-    page.onClear(dictionary::clear);
+    page.onClear(() -> dictionary = new BytesDictionary());
   }
 
   /** The row of a resource or scope, added if new. */

@@ -14,6 +14,9 @@ import io.heliograph.wire.WireWriter;
  */
 public final class OriginEntry {
 
+  /** Few resources are larger, even with the attributes of Kubernetes and a command line. */
+  public static final int USUAL_BYTES_MAX = 4 << 10;
+
   private final WireCursor cursor = new WireCursor();
   private final Slice message = new Slice();
   private final Slice schemaUrl = new Slice();

@@ -17,6 +17,9 @@ public final class PageEncoder implements AutoCloseable {
 
   private static final int SMALL_COLUMN_BYTES = 2_048;
 
+  /** The buffers of a larger page are not kept for the next one. */
+  private static final int KEPT_BYTES_MAX = 4 << 20;
+
   /** A column in the payload of the sections. */
   private record Encoded(ColumnBuilder column, ColumnEncoding encoding, int start, int length) {
     boolean isSmallAndOftenRead() {
@@ -26,7 +29,7 @@ public final class PageEncoder implements AutoCloseable {
 
   private final SectionWriter sections;
   private final ByteOutput directory = new ByteOutput(1024);
-  private final ByteOutput page = new ByteOutput(1024);
+  private ByteOutput page = new ByteOutput(1024);
 
   public PageEncoder(PageOptions options) {
     this.sections = new SectionWriter(options.zstdLevel());
@@ -52,7 +55,12 @@ public final class PageEncoder implements AutoCloseable {
         encoded.stream().anyMatch(one -> one.column.key().family() == ColumnKey.SHARED);
     writeHead(shares ? PageLayout.VERSION : PageLayout.UNSHARED_VERSION, rowCount, encoded.size());
     encoded.forEach(one -> page.bytes(sections.payload().array(), one.start, one.length));
-    return ByteBuffer.wrap(page.array(), 0, page.length()).asReadOnlyBuffer();
+    ByteBuffer bytes = ByteBuffer.wrap(page.array(), 0, page.length()).asReadOnlyBuffer();
+    if (page.length() > KEPT_BYTES_MAX) {
+      sections.release();
+      page = new ByteOutput(1024);
+    }
+    return bytes;
   }
 
   private void addEntry(ColumnBuilder column, ColumnEncoding encoding, int start, int length) {

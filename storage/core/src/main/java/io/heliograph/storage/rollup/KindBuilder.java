@@ -29,8 +29,13 @@ final class KindBuilder<S> {
   private static final int SMALL_BATCH_SLOTS = 1_024;
   private static final long SMALL_BATCH_ROWS = 400_000;
 
-  /** A batch also ends at this size, because summaries can quote texts such as stack traces. */
-  private static final long BATCH_BYTES = ProcessBudget.OF_THIS_PROCESS.pendingSummariesBytes();
+  /**
+   * A rollup stops growing when one hour has this size. Extending or summing an hour decodes it
+   * whole, which takes several times as much. Summaries can quote texts such as stack traces.
+   */
+  private static final long HOUR_BYTES_MAX = ProcessBudget.OF_THIS_PROCESS.pendingSummariesBytes();
+
+  private static final long BATCH_BYTES = HOUR_BYTES_MAX / 2;
 
   private final KindRollups<S> rollups;
   private final PendingSummaries<PageExtract<S>> pending;
@@ -78,7 +83,9 @@ final class KindBuilder<S> {
   }
 
   private static boolean isTooLarge(Rollup<?> rollup) {
-    return rollup.sizeBytes() > Rollup.BYTES_MAX || rollup.hours().size() > Rollup.HOURS_MAX;
+    return rollup.sizeBytes() > Rollup.BYTES_MAX
+        || rollup.hours().size() > Rollup.HOURS_MAX
+        || rollup.hours().stream().anyMatch(hour -> hour.sizeBytes() > HOUR_BYTES_MAX);
   }
 
   /** Whether a page can be added only by reading it from its file. */
@@ -148,11 +155,10 @@ final class KindBuilder<S> {
     batch = new SliceBuilder<>(format, format.kind().resolution());
     batchRows = 0;
     batchBytes = 0;
-    if (rollup.sizeBytes() > format.growingBytes()) {
-      rollup = rollup.pruneToFit(format);
+    if (rollup.sizeBytes() > format.growingBytes() || isTooLarge(rollup)) {
+      rollup = rollup.pruneOlder(format);
       isFull = isTooLarge(rollup);
     }
-    isFull |= rollup.hours().size() > Rollup.HOURS_MAX;
   }
 
   /**

@@ -23,7 +23,7 @@ import java.util.function.ToLongFunction;
 public final class PendingSummaries<T> {
 
   /** Bounds the memory while updates lag or fail. */
-  private static final long BYTES_MAX = ProcessBudget.OF_THIS_PROCESS.pendingSummariesBytes();
+  static final long BYTES_MAX = ProcessBudget.OF_THIS_PROCESS.pendingSummariesBytes();
 
   /** Every summary is assumed to need this much memory for each row, and for its page. */
   private static final long ROW_BYTES = 16;
@@ -60,9 +60,13 @@ public final class PendingSummaries<T> {
     }
   }
 
+  public long sizeBytes() {
+    return summaries.values().stream().mapToLong(Entry::sizeBytes).sum();
+  }
+
   /** The share of the memory limit that is in use. */
   double usedShare() {
-    return (double) summaries.values().stream().mapToLong(Entry::sizeBytes).sum() / BYTES_MAX;
+    return (double) sizeBytes() / BYTES_MAX;
   }
 
   /** A copy that later removals do not affect. */

@@ -5,6 +5,8 @@ import static java.util.Objects.requireNonNull;
 import com.google.common.collect.Maps;
 import io.heliograph.base.file.FileLinks;
 import io.heliograph.base.file.StorageException;
+import io.heliograph.base.process.ProcessBudget;
+import io.heliograph.storage.budget.Charge;
 import io.heliograph.storage.engine.lane.Lane;
 import io.heliograph.storage.partition.PartitionReader;
 import java.io.IOException;
@@ -41,6 +43,12 @@ public final class RollupDirectory<H> {
   /** The directory for files that belong to no partition. No tenant's directory has this name. */
   public static final String MANIFESTS = "manifest";
 
+  private static final String MEMORY_TAG = "rollups";
+
+  /** The growing rollups of all kinds and stores. Each kind has a lower limit of its own. */
+  private static final long ALL_GROWING_BYTES = ProcessBudget.OF_THIS_PROCESS.heapBytes() / 12;
+
+  private final Charge memory = new Charge(MEMORY_TAG);
   private final Path store;
   private final Path root;
   private final RollupFormat<H> format;
@@ -145,11 +153,22 @@ public final class RollupDirectory<H> {
     Map<Path, Rollup<H>> next = new HashMap<>(growing);
     next.put(partition, rollup);
     next = Rollup.pruneToFit(next, format.summaries());
-    if (Rollup.fit(next.values(), format.summaries())) {
-      growing = next;
+    long allBytes =
+        ProcessBudget.MEMORY.usedBytes(MEMORY_TAG) + sizeBytes(next) - sizeBytes(growing);
+    if (Rollup.fit(next.values(), format.summaries()) && allBytes <= ALL_GROWING_BYTES) {
+      setGrowing(next);
     } else {
       write(partition, rollup.pruneOlder(format.summaries()));
     }
+  }
+
+  private void setGrowing(Map<Path, Rollup<H>> next) {
+    growing = next;
+    memory.set(sizeBytes(next));
+  }
+
+  private long sizeBytes(Map<Path, Rollup<H>> rollups) {
+    return rollups.values().stream().mapToLong(Rollup::sizeBytes).sum();
   }
 
   /** Rewrites a final rollup without its large parts of the narrowest width, if it has any. */
@@ -186,7 +205,7 @@ public final class RollupDirectory<H> {
 
   private synchronized void removeGrowing(Path partition) {
     if (growing.containsKey(partition)) {
-      growing = Map.copyOf(Maps.filterKeys(growing, other -> !other.equals(partition)));
+      setGrowing(Map.copyOf(Maps.filterKeys(growing, other -> !other.equals(partition))));
     }
   }
 
@@ -200,7 +219,7 @@ public final class RollupDirectory<H> {
 
   /** Deletes the rollups of the tenants that have none of these partitions. */
   synchronized void retainTenantsOf(Set<Path> partitions) throws IOException {
-    growing = Map.copyOf(Maps.filterKeys(growing, partitions::contains));
+    setGrowing(Map.copyOf(Maps.filterKeys(growing, partitions::contains)));
     Set<Path> retained = new HashSet<>(Set.of(root.resolve(MANIFESTS)));
     partitions.forEach(partition -> retained.add(file(tenantOf(partition))));
     for (Path tenant : Files.isDirectory(root) ? FileLinks.children(root) : List.<Path>of()) {
@@ -215,8 +234,9 @@ public final class RollupDirectory<H> {
     deleteFiles(file(tenant), file -> !partitions.contains(store.resolve(root.relativize(file))));
   }
 
-  /** Writes the rollups that are in memory. */
-  void save() throws IOException {
+  /** Writes the rollups that are in memory, before the store is closed. */
+  synchronized void save() throws IOException {
+    memory.close();
     for (Map.Entry<Path, Rollup<H>> open : growing.entrySet()) {
       RollupFile.write(file(open.getKey()), format, open.getValue().pruneOlder(format.summaries()));
     }

@@ -22,6 +22,11 @@ public interface RollupUpdater {
    */
   default void summarize(NewPage page) {}
 
+  /** The memory of the results of {@link #summarize} that no update has used yet. Thread-safe. */
+  default long pendingBytes() {
+    return 0;
+  }
+
   /** Deletes all rollups but those of the given tenants and partition directories. */
   void retain(Set<String> tenants, Set<Path> partitions) throws IOException;
 

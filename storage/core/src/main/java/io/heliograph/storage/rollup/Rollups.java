@@ -3,6 +3,7 @@ package io.heliograph.storage.rollup;
 import io.heliograph.base.file.FileLinks;
 import io.heliograph.base.process.Workers;
 import io.heliograph.base.tenant.TenantScope;
+import io.heliograph.storage.budget.Charge;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.engine.PageStore;
 import io.heliograph.storage.engine.stripe.NewPage;
@@ -36,6 +37,10 @@ public final class Rollups {
 
   private static final Logger LOG = LoggerFactory.getLogger(Rollups.class);
 
+  /** Each kind has a limit for its pending summaries, but not all kinds may reach it at once. */
+  private static final long PENDING_BYTES_MAX = 3 * PendingSummaries.BYTES_MAX;
+
+  private final Charge pendingMemory = new Charge("summaries");
   private final PageStore<?> store;
   private final Path directory;
   private final Path kindsDirectory;
@@ -77,6 +82,9 @@ public final class Rollups {
 
   /** A failure must not stop ingestion. The update that reads the page instead reports it. */
   private void summarize(NewPage page) {
+    if (chargePending() >= PENDING_BYTES_MAX) {
+      return;
+    }
     try {
       builtIn.forEach(updater -> updater.summarize(page));
       LongColumn rowTimes = LongColumn.of(times.of(page.columns()).toArray());
@@ -84,6 +92,15 @@ public final class Rollups {
     } catch (RuntimeException | StackOverflowError e) {
       LOG.debug("cannot summarize a new page of {}", page.partition(), e);
     }
+  }
+
+  /** Measures the pending summaries of all kinds, and returns their size. */
+  private long chargePending() {
+    long bytes =
+        builtIn.stream().mapToLong(RollupUpdater::pendingBytes).sum()
+            + ofNewPages.stream().mapToLong(kind -> kind.pending().sizeBytes()).sum();
+    pendingMemory.set(bytes);
+    return bytes;
   }
 
   /**
@@ -163,6 +180,7 @@ public final class Rollups {
       deleteKindsOtherThan(wanted);
       lastWanted = Optional.of(wanted);
     }
+    var _ = chargePending();
     return update(regular, inDemand(wanted, false), workers);
   }
 
@@ -253,6 +271,7 @@ public final class Rollups {
 
   /** Writes the rollups of open partitions, so that the next start need not rebuild them. */
   public void save() throws IOException {
+    pendingMemory.close();
     regular.save();
     onDemand.save();
   }

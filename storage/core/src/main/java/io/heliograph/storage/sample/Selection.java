@@ -1,5 +1,6 @@
 package io.heliograph.storage.sample;
 
+import io.heliograph.storage.origin.OriginEntry;
 import io.heliograph.storage.page.PageReader;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -17,14 +18,12 @@ record Selection(List<Chosen> rows, long[] omitted) {
   /** The memory of a row besides its message. It includes a part of a shared resource. */
   private static final int ROW_BYTES = 300;
 
-  /** A larger resource and scope count for each row, because each row may have its own. */
-  private static final int SHARED_ORIGIN_BYTES = 4 << 10;
-
   record Chosen(Sampler.Row row, int boost) {
 
     long sizeBytes() {
+      // A large resource counts for each row, because each row may have its own.
       long originBytes = (long) row.resource().length + row.scope().length;
-      return ROW_BYTES + row.item().length + Math.max(0, originBytes - SHARED_ORIGIN_BYTES);
+      return ROW_BYTES + row.item().length + Math.max(0, originBytes - OriginEntry.USUAL_BYTES_MAX);
     }
   }
 

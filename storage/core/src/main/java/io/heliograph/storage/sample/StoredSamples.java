@@ -82,6 +82,11 @@ public final class StoredSamples extends PartitionUpdater {
   }
 
   @Override
+  public long pendingBytes() {
+    return leaves.pending().sizeBytes();
+  }
+
+  @Override
   public void retain(Set<String> names, Set<Path> partitions) throws IOException {
     super.retain(names, partitions);
     leaves.pending().retain(partitions);

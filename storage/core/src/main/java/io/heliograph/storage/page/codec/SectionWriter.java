@@ -15,8 +15,8 @@ public final class SectionWriter implements AutoCloseable {
   /** Shorter sections are not worth compressing. */
   private static final int MIN_COMPRESSED = 48;
 
-  private final ByteOutput payload = new ByteOutput(1024);
-  private final ByteOutput body = new ByteOutput(1024);
+  private ByteOutput payload = new ByteOutput(1024);
+  private ByteOutput body = new ByteOutput(1024);
   private final IntegerCodec integers = new IntegerCodec();
   private final ZstdCompressCtx zstd = new ZstdCompressCtx();
   private long[] scratch = new long[256];
@@ -34,6 +34,13 @@ public final class SectionWriter implements AutoCloseable {
 
   public void clear() {
     payload.clear();
+  }
+
+  /** Clears the sections, and frees the buffers. */
+  public void release() {
+    payload = new ByteOutput(1024);
+    body = new ByteOutput(1024);
+    scratch = new long[256];
   }
 
   /** See {@link io.heliograph.storage.page.ColumnBuilder#markOftenRead}. */

@@ -1,6 +1,6 @@
 package io.heliograph.storage.partition.maintenance;
 
-import io.heliograph.base.process.MemoryBudget;
+import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.index.PageAddress;
 import io.heliograph.storage.page.DecodeMeter;
@@ -67,7 +67,7 @@ public final class PageEdits {
   void scan(PageAddress page) {
     RowSet rows;
     try (SearchBudget budget =
-        SearchBudget.unlimited(new MemoryBudget(Long.MAX_VALUE), System::nanoTime)) {
+        SearchBudget.unlimited(ProcessBudget.MEMORY.chargingPart(), System::nanoTime)) {
       rows = edit.deleted(open(page), budget);
     }
     if (!rows.isEmpty()) {
