@@ -20,14 +20,16 @@ soak_seeds() {
 
 # Builds each release that has shards from Git history, and upgrades a cluster of it under load.
 soak_upgrades() {
-  for protocol in "$root"/testing/system/src/test/resources/released/*/shard-protocol.txt; do
-    [ -e "$protocol" ] || continue
-    release=$(basename -- "$(dirname -- "$protocol")")
+  for data in "$root"/testing/data/released/*/; do
+    release=$(basename -- "$data")
+    # A directory RELEASE-SUBJECT only adds data to its release.
+    case $release in *-* | '*') continue ;; esac
+    git -C "$root" cat-file -e "$release^{commit}" ||
+      fail "this clone's history lacks release $release; run git fetch --unshallow"
+    git -C "$root" cat-file -e "$release:docs/sharding.md" 2>/dev/null || continue
     tree=$root/target/soak/release-$release
     say "rolling upgrade from $release"
     if [ ! -d "$tree" ]; then
-      git -C "$root" cat-file -e "$release^{commit}" ||
-        fail "this clone's history lacks release $release; run git fetch --unshallow"
       mkdir -p "$tree.new"
       git -C "$root" archive "$release" | tar -x -C "$tree.new"
       mv "$tree.new" "$tree"

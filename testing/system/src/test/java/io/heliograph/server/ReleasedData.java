@@ -34,12 +34,16 @@ final class ReleasedData {
   private final InstantSource clock;
   private final Map<String, String> defaults;
 
+  /** Whether the data directory needs the release's archive, which is unpacked beside it. */
+  private final boolean hasEvictedData;
+
   /**
    * Retention rules would remove data whatever the settings are. A fixture with the file {@code
    * time} therefore runs with the default retention, on a clock that starts at that time.
    */
   ReleasedData(Path release) throws IOException {
     this.release = release;
+    this.hasEvictedData = Files.exists(release.resolve("evicted"));
     Path time = release.resolve("time");
     if (Files.exists(time)) {
       Instant start = Instant.parse(Files.readString(time).strip());
@@ -81,8 +85,17 @@ final class ReleasedData {
         settings(dataDirectory, others), Optional.empty(), ServerClock.of(clock));
   }
 
+  void restoreTo(Instant time, Path dataDirectory) throws InterruptedException {
+    Settings settings = settings(dataDirectory, Map.of());
+    var _ = Restoration.run(settings, Optional.of(time), ServerClock.of(clock));
+  }
+
   private Settings settings(Path dataDirectory, Map<String, String> others) {
     Map<String, String> keys = new HashMap<>(defaults);
+    if (hasEvictedData) {
+      keys.put("object-store.url", dataDirectory.resolveSibling("archive").toString());
+      keys.put("object-store.read-only", "true");
+    }
     keys.putAll(others);
     return RunningServer.settings(dataDirectory, keys);
   }
@@ -90,6 +103,9 @@ final class ReleasedData {
   /** Makes the directory {@code data} in another one. */
   void unpack(Path into) throws IOException, InterruptedException {
     unpack("data.tar.zst", into);
+    if (hasEvictedData) {
+      unpack("archive.tar.zst", into);
+    }
   }
 
   /** Unpacks one of the release's files in a directory. */

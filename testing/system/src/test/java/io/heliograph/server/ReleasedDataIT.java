@@ -41,7 +41,7 @@ class ReleasedDataIT {
   static final Path RELEASES = Repository.resolve("testing/data/released");
 
   /** The oldest and the newest formats, which every test run opens. */
-  static final List<Path> SMOKE = List.of(RELEASES.resolve("48d3dc6"), RELEASES.resolve("6fe9f85"));
+  static final List<Path> SMOKE = List.of(RELEASES.resolve("48d3dc6"), RELEASES.resolve("3e5e425"));
 
   /** The data is of one day, which is long ago some day. */
   static final Map<String, String> KEEP_ALL =
@@ -141,7 +141,9 @@ class ReleasedDataIT {
     "f3fa060-retention, CLEAN",
     "080d914, CLEAN",
     "064b7a6, CLEAN",
-    "6fe9f85, CLEAN"
+    "6fe9f85, CLEAN",
+    "3e5e425, CLEAN",
+    "3e5e425-history, CLEAN"
   })
   void archive_restores_to_the_same_responses(String name, Ending ending) throws Exception {
     Path release = RELEASES.resolve(name);
