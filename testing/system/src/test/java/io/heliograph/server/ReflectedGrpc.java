@@ -103,12 +103,18 @@ public final class ReflectedGrpc {
     return methods.keySet();
   }
 
+  /** The request message of a method. */
+  DynamicMessage request(String name, String json) throws InvalidProtocolBufferException {
+    DynamicMessage.Builder request =
+        DynamicMessage.newBuilder(requireNonNull(methods.get(name), name).getInputType());
+    JsonFormat.parser().merge(json, request);
+    return request.build();
+  }
+
   /** The response messages as JSON, one per line; the last line reports any failure. */
   public Iterator<String> call(Channel server, String name, String json)
       throws InvalidProtocolBufferException {
     var method = Objects.requireNonNull(methods.get(name), name);
-    DynamicMessage.Builder request = DynamicMessage.newBuilder(method.getInputType());
-    JsonFormat.parser().merge(json, request);
     Iterator<DynamicMessage> messages =
         ClientCalls.blockingServerStreamingCall(
             server,
@@ -122,7 +128,7 @@ public final class ReflectedGrpc {
                         DynamicMessage.getDefaultInstance(method.getOutputType())))
                 .build(),
             CallOptions.DEFAULT,
-            request.build());
+            request(name, json));
     return new Iterator<>() {
       private boolean hasFailed;
 

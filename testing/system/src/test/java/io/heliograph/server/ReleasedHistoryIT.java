@@ -103,12 +103,11 @@ class ReleasedHistoryIT {
       int requests = (STORED.size() + 1) * SERVICE_REQUESTS;
       await()
           .atMost(ClusterFixture.TIMEOUT)
-          .untilAsserted(
-              () -> {
-                JsonNode slo = json(client.get(API + "slos?service=shop-0")).at("/slos/0");
-                assertThat(slo.path("totalCount").asInt()).isEqualTo(requests);
-                assertThat(slo.path("badCount").asInt()).isEqualTo(requests / USERS);
-              });
+          .untilAsserted(() -> {
+            JsonNode slo = json(client.get(API + "slos?service=shop-0")).at("/slos/0");
+            assertThat(slo.path("totalCount").asInt()).isEqualTo(requests);
+            assertThat(slo.path("badCount").asInt()).isEqualTo(requests / USERS);
+          });
     }
   }
 
@@ -118,7 +117,8 @@ class ReleasedHistoryIT {
       long start = UnixNanos.of(round.start().minusSeconds(10));
       long end = UnixNanos.of(round.start().plusSeconds(50));
       String spans = "{ span.user = \"%s\" } | count_over_time()".formatted(user);
-      String records = "sum(count_over_time({service_name=~\".+\"} | user=\"%s\" [1m]))";
+      String records =
+          "sum(count_over_time({service_name=~\".+\"} | user=\"%s\" [1m]))".formatted(user);
       String points = "count(http_open_carts{user=\"%s\"})".formatted(user);
       String profile =
           """
@@ -130,10 +130,13 @@ class ReleasedHistoryIT {
 
       assertThat(
               List.of(
-                  query(client, "/tempo/api/metrics/query?start=" + start + "&end=" + end + "&q=", spans)
+                  query(
+                          client,
+                          "/tempo/api/metrics/query?start=" + start + "&end=" + end + "&q=",
+                          spans)
                       .at("/series/0/value")
                       .asLong(),
-                  value(client, "/loki/loki/api/v1/query?time=" + end, records.formatted(user)),
+                  value(client, "/loki/loki/api/v1/query?time=" + end, records),
                   value(client, "/prometheus/api/v1/query?time=" + end / 1_000_000_000, points),
                   json(client.postQuery(API + "ProfileService/GetProfile", profile))
                       .at("/current/value")

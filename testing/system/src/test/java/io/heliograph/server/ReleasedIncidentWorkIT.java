@@ -65,13 +65,12 @@ class ReleasedIncidentWorkIT {
 
     await()
         .atMost(ClusterFixture.TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThat(timeline(QUOTES))
-                    .containsOnlyOnce("The price feed is down.", "The feed is back.")
-                    .doesNotContain("Wrong incident.")
-                    .contains("pinned a trace: quotes: POST /orders")
-                    .noneMatch(entry -> entry.contains("basket of alice7")));
+        .untilAsserted(() ->
+            assertThat(timeline(QUOTES))
+                .containsOnlyOnce("The price feed is down.", "The feed is back.")
+                .doesNotContain("Wrong incident.")
+                .contains("pinned a trace: quotes: POST /orders")
+                .noneMatch(entry -> entry.contains("basket of alice7")));
   }
 
   private void comment(int requestId, String text) throws Exception {

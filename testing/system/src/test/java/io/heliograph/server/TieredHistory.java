@@ -94,7 +94,8 @@ record TieredHistory(Instant start, int services) {
                   isError
                       ? SeverityNumber.SEVERITY_NUMBER_ERROR
                       : SeverityNumber.SEVERITY_NUMBER_INFO)
-              .setBody(OtlpValues.text(isError ? "failed after a timeout" : "finished step " + step))
+              .setBody(
+                  OtlpValues.text(isError ? "failed after a timeout" : "finished step " + step))
               .addAttributes(user(request));
         }
       }
