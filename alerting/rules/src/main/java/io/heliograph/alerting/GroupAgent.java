@@ -229,5 +229,6 @@ final class GroupAgent implements AutoCloseable {
   public void close() {
     stop();
     Uninterruptibles.joinUninterruptibly(thread);
+    evaluation.release();
   }
 }

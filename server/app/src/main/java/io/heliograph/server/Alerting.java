@@ -64,6 +64,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import io.heliograph.server.document.DocumentMemory;
 
 /**
  * Rules, anomaly detection and their incidents, wired to each other and to the stores. Thread-safe.
@@ -126,6 +127,7 @@ record Alerting(
     Storage storage = dependencies.storage();
     InstantSource clock = dependencies.clock();
     Lease lease = dependencies.lease();
+    DocumentMemory documentMemory = open.add(dependencies.documents().memory());
     LoggedDocuments leased = dependencies.documents().through(lease.log());
     Function<String, ServiceNames> names = dependencies.shards().local().traces()::serviceNames;
     Incidents incidents =
@@ -151,6 +153,7 @@ record Alerting(
         open.add(
             new Alerts(trackers, isLeader, health.of(BackgroundCheck.INCIDENTS, isLeader), clock)
                 .start());
+    alerts.limitTo(documentMemory::incidentRoomBytes);
     Deployment deployment =
         dependencies.isShared()
             ? new Deployment.Cluster(
@@ -189,6 +192,7 @@ record Alerting(
             clock);
     ServerRules rules = open.add(openRules(config, ruleDependencies));
     rules.register(meter);
+    rules.everySecond(documentMemory::count);
     LeaderChecks.Leader leader =
         new LeaderChecks.Leader(
             dependencies::leadsWithAllStores,

@@ -23,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
+import java.util.function.ToLongFunction;
 
 /**
  * Reports the alerts of rules and SLOs. Each server remembers when its alerts fired recently. The
@@ -43,6 +44,8 @@ public final class Alerts implements AutoCloseable {
 
   /** Until the server can query, no alert is detached. */
   private volatile BiPredicate<String, FiredRule> isRecovering = (_, _) -> true;
+
+  private volatile ToLongFunction<String> roomBytes = _ -> Long.MAX_VALUE;
 
   private record Tenant(
       TenantAlerts alerts, IncidentMaintenance maintenance, Deliveries deliveries) {}
@@ -76,6 +79,11 @@ public final class Alerts implements AutoCloseable {
   /** Takes the outcomes of a tenant's notifications, which the leader stores. */
   public Deliveries deliveries(String tenant) {
     return tenant(tenant).deliveries;
+  }
+
+  /** Sets the source of the bytes of JSON that fit into a tenant's memory for incidents. */
+  public void limitTo(ToLongFunction<String> roomBytes) {
+    this.roomBytes = roomBytes;
   }
 
   /** Starts the thread. */
@@ -159,7 +167,7 @@ public final class Alerts implements AutoCloseable {
   /** Returns whether more may be due. */
   private boolean storeSome(String tenant, Instant now) throws InterruptedException {
     TenantAlerts alerts = tenant(tenant).alerts;
-    List<Incident> due = alerts.takeDue(now);
+    List<Incident> due = alerts.takeDue(now, roomBytes.applyAsLong(tenant));
     for (int i = 0; i < due.size(); i++) {
       try {
         trackers.of(tenant).reportAlert(new Report(due.get(i), Report.Weight.OPENS));

@@ -49,6 +49,18 @@ final class TenantAlerts {
   /** Each is a separate write to the log. */
   private static final int DOCUMENTS_PER_BATCH = 100;
 
+  /**
+   * The documents of a rule with more open alerts keep their annotations until they close. Each
+   * update is a write, and a version that stays in memory.
+   */
+  private static final int UPDATED_PER_RULE_MAX = 500;
+
+  /** The alerts of a rule that are written even if memory is short. */
+  private static final int GUARANTEED_PER_RULE = 3;
+
+  /** The size of a document with its history, relative to its encoded incident. */
+  private static final int JSON_PER_PROTOBUF = 4;
+
   private record RuleName(String group, String name) {
     static RuleName of(AlertKey key) {
       return new RuleName(key.group(), key.name());
@@ -166,8 +178,11 @@ final class TenantAlerts {
     withoutAlertSince.clear();
   }
 
-  /** Removes and returns some of the documents that must change, from each rule that has any. */
-  synchronized List<Incident> takeDue(Instant now) {
+  /** Removes and returns some of the documents that must change, from each rule that has any.
+   *
+   * @param roomBytes the JSON that fits into the tenant's memory
+   */
+  synchronized List<Incident> takeDue(Instant now, long roomBytes) {
     Written stored = reread();
     review(stored, now);
     List<Incident> due = new ArrayList<>();
@@ -183,7 +198,8 @@ final class TenantAlerts {
         AlertKey key = changed.get(rule).iterator().next();
         changed.remove(rule, key);
         for (Incident alert : outdated(key, stored, now)) {
-          if (incidents.find(tenant, alert.getId()).isPresent() || admit(key, alert, open)) {
+          boolean isStored = incidents.find(tenant, alert.getId()).isPresent();
+          if (isStored ? !isOpen(alert) || open.count(rule) <= UPDATED_PER_RULE_MAX : admit(key, alert, open, roomBytes)) {
             due.add(alert);
           }
         }
@@ -242,12 +258,14 @@ final class TenantAlerts {
   }
 
   /** Decides whether an alert gets a new document, and counts it. */
-  private boolean admit(AlertKey key, Incident alert, Multiset<RuleName> open) {
+  private boolean admit(AlertKey key, Incident alert, Multiset<RuleName> open, long roomBytes) {
     RuleName rule = RuleName.of(key);
     if (!isOpen(alert)) {
       return !omitted.contains(key);
     }
-    if (!incidents.hasRoomForAlert(open.count(rule), open.size())) {
+    // A rule leaves room for a whole batch, so its own writes do not fail.
+    boolean fits = open.count(rule) < GUARANTEED_PER_RULE || (long) DOCUMENTS_PER_BATCH * JSON_PER_PROTOBUF * alert.getSerializedSize() <= roomBytes;
+    if (!fits || !incidents.hasRoomForAlert(open.count(rule), open.size())) {
       omitted.add(key);
       return false;
     }

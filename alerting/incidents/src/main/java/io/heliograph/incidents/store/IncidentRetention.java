@@ -31,6 +31,9 @@ record IncidentRetention(int max) {
    */
   private static final int ALERTS_MAX = 12_000;
 
+  /** The alerts that are deleted after a write has lacked memory. */
+  private static final int MAKING_ROOM = 100;
+
   private static final Limit DETECTED =
       new Limit(
           "incident_history",
@@ -82,6 +85,18 @@ record IncidentRetention(int max) {
       room -= kept;
     }
     return expired.stream();
+  }
+
+  /** The oldest few resolved alerts of the rule whose resolved alerts take the most memory. */
+  static Stream<Incident> makingRoom(Collection<Incident> all) {
+    return all.stream()
+        .filter(one -> one.hasRule() && isClosed(one))
+        .collect(Collectors.groupingBy(Incident::getRule, () -> new TreeMap<>(BY_RULE), Collectors.toList()))
+        .values()
+        .stream()
+        .max(Comparator.comparingLong(ofRule -> ofRule.stream().mapToLong(Incident::getSerializedSize).sum()))
+        .stream()
+        .flatMap(ofRule -> beyond(ofRule, ofRule.size() - MAKING_ROOM).stream());
   }
 
   private static List<Incident> beyond(List<Incident> incidents, int kept) {

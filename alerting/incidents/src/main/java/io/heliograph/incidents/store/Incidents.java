@@ -28,6 +28,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.util.Set;
 
 /**
  * The incidents of all tenants with their history: documents of the kind {@code incident}. Closed
@@ -65,6 +68,9 @@ public final class Incidents implements LimitSource {
 
   /** A copy of a version, with the names that its services have among these. */
   private record Named(ServiceNames names, GetIncidentResponse copy) {}
+
+  /** The tenants for which a write has lacked memory since their last pruning. */
+  private final Set<String> full = ConcurrentHashMap.newKeySet();
 
   private final Map<String, Listed> lists = new ConcurrentHashMap<>();
 
@@ -207,6 +213,17 @@ public final class Incidents implements LimitSource {
   public GetIncidentResponse change(
       String tenant, String id, String principal, UnaryOperator<GetIncidentResponse> change)
       throws InterruptedException {
+    try {
+      return write(tenant, id, principal, change);
+    } catch (StatusRuntimeException e) {
+      if (principal.isEmpty() && e.getStatus().getCode() == Status.Code.RESOURCE_EXHAUSTED) {
+        full.add(tenant);
+      }
+      throw e;
+    }
+  }
+
+  private GetIncidentResponse write(String tenant, String id, String principal, UnaryOperator<GetIncidentResponse> change) throws InterruptedException {
     return documents.change(
         tenant,
         id,
@@ -254,6 +271,11 @@ public final class Incidents implements LimitSource {
     return IncidentRetention.hasRoomForAlert(openOfRule, open);
   }
 
+  /** Whether a write has failed for lack of memory since the last pruning. */
+  public boolean isFull(String tenant) {
+    return full.contains(tenant);
+  }
+
   /** Whether a tenant has so many incidents that pruning must not wait. */
   public boolean isCrowded(String tenant) {
     return documents.all(tenant).size() > 2 * KEPT_MAX;
@@ -264,8 +286,7 @@ public final class Incidents implements LimitSource {
     long closedBefore = guard.limit(UnixNanos.of(now)) - RETENTION.toNanos();
     List<Incident> all = stored(tenant);
     List<Incident> expired =
-        retention
-            .expired(all, closedBefore)
+        Stream.concat(retention.expired(all, closedBefore), full.remove(tenant) ? IncidentRetention.makingRoom(all) : Stream.empty())
             .filter(one -> !holdsWorkOfAnother(tenant, one))
             .limit(DELETIONS_PER_PASS_MAX)
             .toList();

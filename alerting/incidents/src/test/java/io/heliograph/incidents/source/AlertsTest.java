@@ -50,6 +50,7 @@ class AlertsTest {
   private final Map<String, Optional<RuntimeException>> outcomes = new ConcurrentHashMap<>();
   private boolean isLogFull;
   private Predicate<DocumentChange> isRejected = _ -> false;
+  private Status rejection = Status.UNAVAILABLE;
   private long changes;
 
   @BeforeEach
@@ -67,7 +68,7 @@ class AlertsTest {
 
   private ChangeResult change(String tenant, DocumentChange change, UUID requestId) {
     if (isLogFull || isRejected.test(change)) {
-      throw Status.UNAVAILABLE.asRuntimeException();
+      throw rejection.asRuntimeException();
     }
     CompletableFuture<ChangeResult> verdict = documents.outcomes().await(requestId);
     documents
@@ -286,6 +287,35 @@ class AlertsTest {
     rules.reconcile();
     assertThat(incidents.open(TENANT)).hasSize(2);
     assertThat(outcomes.get(TENANT)).isEmpty();
+  }
+
+  @Test
+  void withoutMemory_eachRuleStoresAFewAlerts() throws Exception {
+    rules.limitTo(_ -> 0);
+    for (int i = 0; i < 10; i++) {
+      fired(series("Noisy", i), START);
+    }
+    String quiet = fired(rule("ledger"), START);
+
+    rules.reconcile();
+
+    assertThat(incidents.open(TENANT)).map(Incident::getId).hasSize(4).contains(quiet);
+    assertThat(outcomes.get(TENANT)).isPresent();
+  }
+
+  @Test
+  void writeWithoutMemory_firstDeletesResolvedAlerts() throws Exception {
+    String old = fired(rule("old"), START);
+    rules.resolved(TENANT, rule("old"), START.plusSeconds(1));
+    rules.reconcile();
+    isRejected = change -> change.json() != null && incidents.find(TENANT, old).isPresent();
+    rejection = Status.RESOURCE_EXHAUSTED;
+    String id = fired(rule("ledger"), START);
+
+    rules.reconcile();
+    rules.reconcile();
+
+    assertThat(incidents.stream(TENANT)).map(Incident::getId).containsExactly(id);
   }
 
   @Test

@@ -1,5 +1,7 @@
 package io.heliograph.alerting.evaluation;
 
+import io.heliograph.promql.series.Labels;
+
 /** Receives the alerts of rules. Thread-safe. */
 @FunctionalInterface
 public interface AlertListener {
@@ -9,4 +11,9 @@ public interface AlertListener {
 
   /** Called instead when the rule has no firing or recently resolved alerts. */
   default void onQuiet(RuleAlerts none) {}
+
+  /** The number of receivers of an alert. Each keeps a copy of its last notification. */
+  default int receiverCount(Labels alert) {
+    return 0;
+  }
 }

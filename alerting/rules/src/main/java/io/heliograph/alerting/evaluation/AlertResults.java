@@ -38,11 +38,6 @@ final class AlertResults {
         text -> queries.evaluate(RuleExpression.parse(text), unixMillis));
   }
 
-  /** Returns a new alert for each series. */
-  List<Alert> of(List<VectorSample> vector) {
-    return vector.stream().map(this::alert).toList();
-  }
-
   /** A restored alert, with annotations expanded from its labels and its last value. */
   Alert annotated(Alert restored) {
     VectorSample sample =
@@ -55,16 +50,22 @@ final class AlertResults {
         restored.phase());
   }
 
-  private Alert alert(VectorSample sample) {
+  /** The labels of a series' alert. */
+  Labels labels(VectorSample sample) {
     Map<String, String> ofRule = expanded(rule.labels(), sample);
     Map<String, String> labels =
         TeamLabel.inherited(sample.labels(), ofRule.getOrDefault(TeamLabel.NAME, ""));
     labels.remove(Labels.METRIC_NAME);
     labels.putAll(ofRule);
     labels.put(Alert.NAME_LABEL, rule.name());
+    return Labels.of(labels);
+  }
+
+  /** A new alert for a series. */
+  Alert alert(VectorSample sample, Labels labels) {
     double value =
         sample.value() instanceof VectorSample.Value.FloatValue(double number) ? number : 0;
-    return Alert.begin(Labels.of(labels), expanded(rule.annotations(), sample), value, unixMillis);
+    return Alert.begin(labels, expanded(rule.annotations(), sample), value, unixMillis);
   }
 
   private SortedMap<String, String> expanded(

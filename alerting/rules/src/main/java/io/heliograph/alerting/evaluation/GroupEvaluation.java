@@ -44,7 +44,7 @@ public final class GroupEvaluation {
     this.ports = ports.of(group);
     this.rules =
         group.rules().stream()
-            .map(rule -> new RunningRule(group, rule, settings, isRestored))
+            .map(rule -> new RunningRule(group, rule, settings, ports, isRestored))
             .toList();
     this.evaluationsToRestoration = isRestored ? 0 : EVALUATIONS_BEFORE_RESTORATION;
     this.status = GroupStatus.unknown(group);
@@ -98,6 +98,11 @@ public final class GroupEvaluation {
     Set<Labels> series = new HashSet<>(orphans);
     rules.forEach(rule -> series.addAll(rule.series()));
     return series;
+  }
+
+  /** Releases the memory of a group that has ended. Another can still take over from it. */
+  public void release() {
+    rules.forEach(RunningRule::release);
   }
 
   /** Stops evaluating after the current rule. May be called by any thread. */

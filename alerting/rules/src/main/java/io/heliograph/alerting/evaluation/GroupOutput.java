@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
+import io.heliograph.alerting.query.RuleMemory;
 
 /**
  * Buffers the results of one group evaluation, and gives the group's rules access to series.
@@ -64,6 +65,7 @@ final class GroupOutput implements SeriesAccess {
   @Override
   public boolean isLimit(RuntimeException failure) {
     return failure instanceof UnrecordedMetrics.SelectedException
+ || failure instanceof RuleRoom.FullException
         || ports.series().isLimit(failure);
   }
 
@@ -121,8 +123,8 @@ final class GroupOutput implements SeriesAccess {
   }
 
   @Override
-  public StoreQuery open(StoreExpression expression, Duration interval) {
-    return ports.series().open(expression, interval);
+  public StoreQuery open(StoreExpression expression, Duration interval, RuleMemory memory) {
+    return ports.series().open(expression, interval, memory);
   }
 
   @Override

@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import io.heliograph.alerting.query.RuleMemory;
 
 /**
  * Runs the query of one rule, and keeps its alerts from ending for reasons other than their
@@ -40,13 +41,17 @@ final class RuleInput {
   /** The warnings of the last query. */
   private Set<String> warnings = Set.of();
 
+  /** That of the store query. */
+  private RuleMemory memory;
+
   /** The notices of the last query. */
   private Set<String> notices = Set.of();
 
   /** The time of the last query; 0 before the first. */
   private long queriedAt;
 
-  RuleInput(Rule rule, Duration interval) {
+  RuleInput(Rule rule, Duration interval, RuleMemory memory) {
+    this.memory = memory;
     this.rule = rule;
     this.interval = interval;
     this.replicas = new ReplicaLabels(rule.writtenLabels().keySet());
@@ -59,7 +64,12 @@ final class RuleInput {
     queriedAt = earlier.queriedAt;
     if (rule.expression().equals(earlier.rule.expression()) && interval.equals(earlier.interval)) {
       storeQuery = earlier.storeQuery;
+      memory = earlier.memory;
     }
+  }
+
+  void release() {
+    memory.use(0);
   }
 
   /**
@@ -85,7 +95,7 @@ final class RuleInput {
       case PromqlExpression promql -> queries.query(promql, unixMillis, Set.of());
       case StoreExpression other -> {
         if (storeQuery == null) {
-          storeQuery = queries.open(other, interval);
+          storeQuery = queries.open(other, interval, memory);
           storeQuery.resume(seriesOf(active(alerts)));
         }
         yield storeQuery.evaluate(unixMillis);

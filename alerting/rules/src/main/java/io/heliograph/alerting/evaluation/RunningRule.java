@@ -29,11 +29,14 @@ final class RunningRule {
   private static final String LIMIT_REMEDY =
       "Add filters, shorten the rule's range, or raise query.timeout, query.max-rows, query.max-decoded-size or query.max-memory.";
 
+  private static final String MEMORY_REMEDY = "Aggregate by fewer labels, or give the server more memory.";
+
   private final RuleGroup group;
   private final Rule rule;
   private final RuleSettings settings;
   private final FiringSeries firingSeries;
   private final RuleInput input;
+  private final RuleRoom room;
   private final ActiveAlerts alerts = new ActiveAlerts();
   private Set<Labels> series = Set.of();
 
@@ -55,12 +58,13 @@ final class RunningRule {
   /** Whether the last log message about this rule reported a failure. */
   private boolean isFailing;
 
-  RunningRule(RuleGroup group, Rule rule, RuleSettings settings, boolean isRestored) {
+  RunningRule(RuleGroup group, Rule rule, RuleSettings settings, RulePorts ports, boolean isRestored) {
     this.group = group;
     this.rule = rule;
     this.settings = settings;
     this.firingSeries = new FiringSeries(group, rule);
-    this.input = new RuleInput(rule, group.interval());
+    this.input = new RuleInput(rule, group.interval(), ports.series().newMemory());
+    this.room = new RuleRoom(ports.series().newMemory(), ports.alerts());
     this.isRestored = isRestored;
   }
 
@@ -90,6 +94,13 @@ final class RunningRule {
     repeatedAt = earlier.repeatedAt;
     limited = earlier.limited;
     isRestored = earlier.isRestored;
+    var _ = room.use(alerts.all());
+  }
+
+  /** Releases the memory of a rule that is no longer evaluated. */
+  void release() {
+    room.release();
+    input.release();
   }
 
   /** Evaluates the rule. Errors go to its status and do not affect other rules. */
@@ -105,7 +116,7 @@ final class RunningRule {
       if (settings.isShared() && succeededAt == 0 && rule instanceof Rule.Alerting alerting) {
         join(alerting, time, ports);
       }
-      output.add(this, results(time, new InstantQueries(output, settings.queries())), time);
+      output.add(this, results(time, new InstantQueries(output, settings.queries()), limitedSince), time);
       if (rule instanceof Rule.Alerting alerting) {
         notifyListener(alerting, time, ports.alerts());
       }
@@ -137,7 +148,7 @@ final class RunningRule {
       output.add(this, alertSamples(time), time);
     }
     String origin = rule.name();
-    String remedy = LIMIT_REMEDY;
+    String remedy = failure instanceof RuleRoom.FullException ? MEMORY_REMEDY : LIMIT_REMEDY;
     if (failure instanceof UnrecordedMetrics.SelectedException selected) {
       origin = selected.origin();
       remedy = "See the error of that rule.";
@@ -174,7 +185,7 @@ final class RunningRule {
               : history.firingBeforeRestart(alerting, firingSeries, time.queryMillis());
       InstantQueries queries = new InstantQueries(ports.series(), settings.queries());
       AlertResults results = new AlertResults(alerting, settings, queries, time.unixMillis());
-      firing.stream().map(results::annotated).forEach(alerts::restoreFiring);
+      room.admit(alerts.all(), firing, Alert::labels, (alert, _) -> results.annotated(alert)).alerts().forEach(alerts::restoreFiring);
       // Without staleness markers, the next restart would restore an alert that resolves now.
       series =
           Stream.concat(series.stream(), alertSamples(time).stream().map(RuleSample::labels))
@@ -228,17 +239,23 @@ final class RunningRule {
     series = written;
   }
 
-  private List<RuleSample> results(EvaluationTime time, InstantQueries queries) {
+  private List<RuleSample> results(EvaluationTime time, InstantQueries queries, long limitedSince) {
     List<VectorSample> vector = input.query(queries, time.queryMillis(), alerts.all());
     input.problem().ifPresent(this::fail);
     return switch (rule) {
-      case Rule.Recording recording -> recorded(recording, vector, time, teams(queries, time));
+      case Rule.Recording recording -> {
+ room.reserve(vector);
+ yield recorded(recording, vector, time, teams(queries, time));
+}
       case Rule.Alerting alerting -> {
         AlertResults results = new AlertResults(alerting, settings, queries, time.unixMillis());
-        List<Alert> active =
-            input.withHeld(
-                results.of(vector), alerts.all(), alerting.holdDuration(), time.unixMillis());
+        RuleRoom.Admitted admitted = room.admit(alerts.all(), vector, results::labels, results::alert);
+        List<Alert> active = input.withHeld(admitted.alerts(), alerts.all(), alerting.holdDuration(), time.unixMillis());
         alerts.update(alerting, active, time.unixMillis(), group.limit());
+        if (admitted.omitted() > 0) {
+          limited = Optional.of(new RuleStatus.Limited(rule.name(), limitedSince));
+          fail("%d of the rule's %d results have no alert, because they do not fit into the memory of rules. %s".formatted(admitted.omitted(), vector.size(), MEMORY_REMEDY));
+        }
         yield alertSamples(time);
       }
     };

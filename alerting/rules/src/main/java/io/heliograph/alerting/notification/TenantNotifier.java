@@ -59,6 +59,7 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
 
   private volatile Silences silences = new Silences(List.of());
 
+  private volatile List<NotificationDispatcher.Receiver> subscribed = List.of();
   private volatile CauseLookup causes = CauseLookup.NONE;
 
   /** The outboxes, keyed by document name. */
@@ -97,6 +98,7 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
   }
 
   private void subscribe(List<NotificationDispatcher.Receiver> receivers) {
+    subscribed = List.copyOf(receivers);
     dispatcher.use(receivers);
     // The receivers of the settings get the server's alert once, from the default tenant. It shares
     // no group with rules, because resolving it would resolve them at PagerDuty.
@@ -163,6 +165,13 @@ public final class TenantNotifier implements AlertListener, AutoCloseable {
     subscribe(receivers);
     // A slow receiver must not delay the others.
     earlier.values().forEach(removed -> Thread.ofVirtual().start(removed::close));
+  }
+
+  @Override
+  public int receiverCount(Labels alert) {
+    TenantNotifier team = teams.get(alert.get(TeamLabel.NAME));
+    return (int) subscribed.stream().filter(one -> one.route(alert).isPresent()).count()
+        + (team == null ? 0 : team.receiverCount(alert));
   }
 
   @Override

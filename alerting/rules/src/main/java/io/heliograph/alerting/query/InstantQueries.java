@@ -59,8 +59,8 @@ public final class InstantQueries {
   }
 
   /** As {@link SeriesAccess#open}. */
-  public StoreQuery open(StoreExpression expression, Duration interval) {
-    return access.open(expression, interval);
+  public StoreQuery open(StoreExpression expression, Duration interval, RuleMemory memory) {
+    return access.open(expression, interval, memory);
   }
 
   /**

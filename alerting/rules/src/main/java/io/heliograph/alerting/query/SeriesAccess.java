@@ -26,9 +26,10 @@ public interface SeriesAccess {
    * Prepares an expression that the PromQL engine alone cannot evaluate, for one rule.
    *
    * @param interval the evaluation interval of the rule
+   * @param memory for the state that the query keeps
    * @throws RuntimeException if the expression is invalid
    */
-  default StoreQuery open(StoreExpression expression, Duration interval) {
+  default StoreQuery open(StoreExpression expression, Duration interval, RuleMemory memory) {
     throw new IllegalArgumentException(
         "unsupported language: %s (expected: promql)".formatted(expression.language().text()));
   }
@@ -86,5 +87,10 @@ public interface SeriesAccess {
           @Override
           public void close() {}
         };
+  }
+
+  /** Creates an empty part of the tenant's memory. */
+  default RuleMemory newMemory() {
+    return RuleMemory.UNLIMITED;
   }
 }

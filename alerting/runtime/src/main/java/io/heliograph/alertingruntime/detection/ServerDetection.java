@@ -48,6 +48,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import io.heliograph.base.process.StateMemory;
 
 /**
  * Runs anomaly detection for all tenants. One thread scores steps as soon as they are complete.
@@ -66,8 +67,9 @@ public final class ServerDetection implements LimitSource, AutoCloseable {
   private final Retraining retraining;
   private final MemoryBudget memory =
       ProcessBudget.MEMORY.part(ProcessBudget.OF_THIS_PROCESS.detectionReadBytes());
+  private final StateMemory baselineMemory = StateMemory.OF_THIS_PROCESS.newPart();
   private final BaselineShares shares =
-      new BaselineShares(ProcessBudget.OF_THIS_PROCESS.baselineBytes());
+      new BaselineShares(ProcessBudget.OF_THIS_PROCESS.baselineBytes(), baselineMemory);
   private final Map<String, TenantDetection> tenants = new ConcurrentSkipListMap<>();
   private final CountDownLatch closing = new CountDownLatch(1);
   private final Thread thread;
@@ -304,6 +306,7 @@ public final class ServerDetection implements LimitSource, AutoCloseable {
     closing.countDown();
     try {
       thread.join();
+      baselineMemory.use(0);
       for (TenantDetection detection : tenants.values()) {
         detection.close();
       }

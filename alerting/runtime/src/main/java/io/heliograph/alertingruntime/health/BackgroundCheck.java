@@ -1,6 +1,7 @@
 package io.heliograph.alertingruntime.health;
 
 import java.util.Locale;
+import java.time.Duration;
 
 /** The work for a tenant that no user has defined, so that no rule shows its failure. */
 public enum BackgroundCheck {
@@ -20,6 +21,11 @@ public enum BackgroundCheck {
   BackgroundCheck(String title, String consequence) {
     this.title = title;
     this.consequence = consequence;
+  }
+
+  /** Failures for this long are a problem. Work without queries runs each second, and rarely fails. */
+  Duration lasting() {
+    return Duration.ofMinutes(this == INCIDENTS || this == NOTIFICATIONS || this == RECEIPTS ? 1 : 5);
   }
 
   /** The value of the metrics' label {@code check}. */

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 final class AnomalousValues {
 
   /** The memory of one series' model. */
-  private static final int MODEL_BYTES = 20_000;
+  static final int MODEL_BYTES = 20_000;
 
   private static final int SERIES_MAX = seriesMax(ProcessBudget.OF_THIS_PROCESS);
 

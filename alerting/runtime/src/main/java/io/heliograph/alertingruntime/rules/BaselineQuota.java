@@ -15,6 +15,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SequencedSet;
 import java.util.function.IntUnaryOperator;
+import io.heliograph.base.process.StateMemory;
 
 /**
  * Limits the series for which the anomaly rules of all tenants keep baselines.
@@ -46,12 +47,14 @@ final class BaselineQuota implements LimitSource {
   }
 
   private final long seriesMax;
+  private final StateMemory memory;
   private final InstantSource clock;
 
   /** Oldest first. */
   private final SequencedSet<Reservation> reservations = new LinkedHashSet<>();
 
-  BaselineQuota(long seriesMax, InstantSource clock) {
+  BaselineQuota(long seriesMax, StateMemory memory, InstantSource clock) {
+    this.memory = memory;
     this.seriesMax = seriesMax;
     this.clock = clock;
   }
@@ -69,20 +72,33 @@ final class BaselineQuota implements LimitSource {
   private synchronized int reserve(Reservation rule, int wanted, Instant expiry) {
     rule.expiry = expiry;
     long reserved = expire();
-    int granted = (int) Math.min(wanted, rule.series + seriesMax - reserved);
+    long fitting = fitting(reserved);
+    int granted = (int) Math.min(wanted, rule.series + fitting - reserved);
     Multiset<String> taken = takeable(rule.tenant, granted - rule.series, wanted - granted);
     granted += taken.size();
     if (granted < wanted && rule.series == 0) {
       throw new IllegalStateException(
           "no room for the baselines of %d series: other anomaly rules have %d of the %d that fit in this server's heap; aggregate by fewer labels, delete a rule, or raise the heap"
-              .formatted(wanted, reserved, seriesMax));
+              .formatted(wanted, reserved, fitting));
     }
     for (Reservation other : reservations.reversed()) {
       other.series -= Math.min(other.series, taken.remove(other.tenant, other.series));
     }
     rule.series = granted;
     reservations.add(rule);
+    var _ = expire();
     return granted;
+  }
+
+  /** Alerts and documents can leave less room than the limit. */
+  private long fitting(long reserved) {
+    return Math.min(seriesMax, reserved + memory.roomBytes() / AnomalousValues.MODEL_BYTES);
+  }
+
+  /** Releases the memory, once all rules have stopped. */
+  synchronized void release() {
+    reservations.clear();
+    memory.use(0);
   }
 
   /** The series that each larger tenant must give to one that has just added some free room. */
@@ -108,7 +124,9 @@ final class BaselineQuota implements LimitSource {
     Instant now = clock.instant();
     reservations.stream().filter(one -> one.expiry.isBefore(now)).forEach(one -> one.series = 0);
     reservations.removeIf(one -> one.series == 0);
-    return reservations.stream().mapToLong(one -> one.series).sum();
+    long reserved = reservations.stream().mapToLong(one -> one.series).sum();
+    memory.use(reserved * AnomalousValues.MODEL_BYTES);
+    return reserved;
   }
 
   @Override

@@ -12,6 +12,7 @@ import io.heliograph.incidents.source.Alerts;
 import io.heliograph.query.alert.AlertDocuments;
 import java.time.Instant;
 import java.util.SortedMap;
+import io.heliograph.promql.series.Labels;
 
 /**
  * Reports a tenant's alerts as symptoms, and passes them to its notifier. Another server may
@@ -55,6 +56,11 @@ final class IncidentAlerts implements AlertListener {
       }
     }
     notifier.onAlerts(alerts);
+  }
+
+  @Override
+  public int receiverCount(Labels alert) {
+    return notifier.receiverCount(alert);
   }
 
   @Override

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import io.heliograph.alerting.query.RuleMemory;
 
 /**
  * The groups that a count query has returned recently. A query returns no value for a group without
@@ -28,17 +29,23 @@ final class KnownGroups {
   /** A day of deploys among 5,000 pods gives about 20,000 pod names. */
   static final int GROUPS_MAX = 100_000;
 
+  /** An entry of the map, and the strings of a few labels without their text. */
+  private static final long GROUP_BYTES = 200;
+
   private static final long NEVER = Long.MIN_VALUE;
 
   private final boolean isGrouped;
   private final int groupsMax;
+  private final RuleMemory memory;
   private final Map<Labels, Long> lastValueAt = new HashMap<>();
+  private boolean lacksMemory;
 
   /**
    * @param isGrouped whether the query has a {@code by} clause. Without one, it counts zero even if
    *     no series is known
    */
-  KnownGroups(boolean isGrouped, int groupsMax) {
+  KnownGroups(boolean isGrouped, int groupsMax, RuleMemory memory) {
+    this.memory = memory;
     this.isGrouped = isGrouped;
     this.groupsMax = groupsMax;
   }
@@ -46,12 +53,29 @@ final class KnownGroups {
   /** Remembers the groups of a result, and forgets those that have expired at its last step. */
   void remember(List<ValueSeries> result, EvaluationSteps steps) {
     lastValueAt.values().removeIf(last -> !isExpected(last, steps.end()));
+    long bytes = lastValueAt.keySet().stream().mapToLong(KnownGroups::sizeBytes).sum();
+    memory.use(bytes);
+    lacksMemory = false;
     for (ValueSeries series : result) {
-      boolean hasRoom = lastValueAt.size() < groupsMax || lastValueAt.containsKey(series.labels());
-      if (hasRoom && series.unixMillis().length > 0) {
-        lastValueAt.put(series.labels(), series.unixMillis()[series.unixMillis().length - 1]);
+      if (series.unixMillis().length == 0) {
+        continue;
       }
+      if (!lastValueAt.containsKey(series.labels())) {
+        if (lastValueAt.size() >= groupsMax || lacksMemory) {
+          continue;
+        }
+        bytes += sizeBytes(series.labels());
+        lacksMemory = !memory.tryUse(bytes);
+        if (lacksMemory) {
+          continue;
+        }
+      }
+      lastValueAt.put(series.labels(), series.unixMillis()[series.unixMillis().length - 1]);
     }
+  }
+
+  private static long sizeBytes(Labels group) {
+    return GROUP_BYTES + group.sizeBytes() + group.textLength();
   }
 
   /**
@@ -59,12 +83,11 @@ final class KnownGroups {
    * incomplete data, which would keep the alerts of known groups from resolving for up to a day.
    */
   Set<String> notices() {
-    return lastValueAt.size() < groupsMax
-        ? Set.of()
+    return lastValueAt.size() < groupsMax && !lacksMemory
+ ? Set.of()
         : Set.of(
             "the rule has had "
-                + groupsMax
-                + " groups in a day, and does not notice when a further one stops; group by fewer labels");
+                + Math.min(groupsMax, lastValueAt.size()) + " groups in a day, and does not notice when a further one stops; group by fewer labels");
   }
 
   /** Adds groups whose last value was at about the given times, unless they are known. */

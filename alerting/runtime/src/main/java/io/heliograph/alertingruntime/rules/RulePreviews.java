@@ -27,6 +27,7 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import io.heliograph.alerting.query.RuleMemory;
 
 /** Computes when a rule would have fired. Thread-safe. */
 final class RulePreviews {
@@ -100,7 +101,7 @@ final class RulePreviews {
           AnomalousValues.find(queries, call, other.text(), anomaly, steps, warnings);
       case StoreExpression other -> {
         WindowedQuery query =
-            new WindowedQuery(queries, clocks, other, interval, KnownGroups.GROUPS_MAX);
+            new WindowedQuery(queries, clocks, other, interval, KnownGroups.GROUPS_MAX, RuleMemory.UNLIMITED);
         List<ValueSeries> alerts = query.alerts(call, steps, warnings);
         query.notices().forEach(text -> warnings.add(Warning.other(text)));
         yield alerts;

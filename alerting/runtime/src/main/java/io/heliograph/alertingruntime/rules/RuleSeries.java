@@ -32,6 +32,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import io.heliograph.alerting.query.RuleMemory;
+import io.heliograph.base.process.StateMemory;
 
 /**
  * Gives a tenant's rules access to its data. Rules of all groups share a concurrency limit, so that
@@ -47,12 +49,14 @@ final class RuleSeries implements SeriesAccess {
   private final RuleSlots.OfTenant slots;
   private final int groupsMax;
   private final BaselineQuota baselines;
+  private final StateMemory memory;
 
   /**
    * @param queries reads the data of all shards
    * @param scopes returns the current scope of a team, and for the empty name that of these series
    * @param slots shared by the tenant's rules
    * @param groupsMax the limit on the {@link KnownGroups} of each rule
+   * @param memory the tenant's
    */
   RuleSeries(
       AlertQueries queries,
@@ -62,7 +66,8 @@ final class RuleSeries implements SeriesAccess {
       Budgets budgets,
       RuleSlots.OfTenant slots,
       int groupsMax,
-      BaselineQuota baselines) {
+      BaselineQuota baselines, StateMemory memory) {
+    this.memory = memory;
     this.baselines = baselines;
     this.shards = shards;
     this.queries = queries;
@@ -81,7 +86,23 @@ final class RuleSeries implements SeriesAccess {
   @Override
   public SeriesAccess ofTeam(String team) {
     return new RuleSeries(
-        queries, clocks, shards, _ -> scopes.apply(team), budgets, slots, groupsMax, baselines);
+        queries, clocks, shards, _ -> scopes.apply(team), budgets, slots, groupsMax, baselines, memory);
+  }
+
+  @Override
+  public RuleMemory newMemory() {
+    StateMemory part = memory.newPart();
+    return new RuleMemory() {
+      @Override
+      public void use(long bytes) {
+        part.use(bytes);
+      }
+
+      @Override
+      public boolean tryUse(long bytes) {
+        return part.tryUse(bytes);
+      }
+    };
   }
 
   private BudgetedReading read(Signal signal) {
@@ -116,7 +137,7 @@ final class RuleSeries implements SeriesAccess {
   }
 
   @Override
-  public StoreQuery open(StoreExpression expression, Duration interval) {
+  public StoreQuery open(StoreExpression expression, Duration interval, RuleMemory ofQuery) {
     AlertSearch search =
         switch (expression.condition().orElse(null)) {
           case AnomalyCondition anomaly ->
@@ -132,7 +153,7 @@ final class RuleSeries implements SeriesAccess {
                       queries.logql(
                           call, expression.text(), EvaluationSteps.at(unixMillis), warnings)
                   : new LiveWindows(
-                      new WindowedQuery(queries, clocks, expression, interval, groupsMax),
+                      new WindowedQuery(queries, clocks, expression, interval, groupsMax, ofQuery),
                       interval);
         };
     return new StoreQuery() {

@@ -63,6 +63,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import io.heliograph.base.process.StateMemory;
 
 /**
  * Runs the rules of all tenants, from files and documents, and sends their notifications.
@@ -97,7 +98,7 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
 
     this.baselines =
         new BaselineQuota(
-            AnomalousValues.totalSeriesMax(ProcessBudget.OF_THIS_PROCESS), dependencies.clock);
+            AnomalousValues.totalSeriesMax(ProcessBudget.OF_THIS_PROCESS), StateMemory.OF_THIS_PROCESS.newPart(), dependencies.clock);
     this.queries = dependencies.queries();
     this.teams = new Teams(dependencies.stores.documents());
     this.notifier = Notifier.open(config);
@@ -192,8 +193,7 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
             team -> scopeOfRules(tenant, team),
             budgets(settings.limits()),
             slots.ofNewTenant(),
-            KnownGroups.GROUPS_MAX,
-            baselines);
+            KnownGroups.GROUPS_MAX, baselines, StateMemory.OF_THIS_PROCESS.ofTenant(tenant));
     RuleResults results = new RuleResults(dependencies.log, tenant, teams, dependencies.clock);
     RuleSettings common = RuleSettings.of(config.externalLabels(), config.externalUrl());
     UiLinks pages = pages(config, tenant);
@@ -476,6 +476,7 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
     watches.forEach(AlertDocumentWatch::close);
     tenants.values().forEach(TenantRules::close);
     notifier.close();
+    baselines.release();
   }
 
   /** The signal that a rule in this language reads, and whose stores it waits for. */

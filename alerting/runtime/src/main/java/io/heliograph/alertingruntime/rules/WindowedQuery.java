@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import io.heliograph.alerting.query.RuleMemory;
 
 /**
  * Finds the alerts of a LogQL, TraceQL or clocks rule, for the live rule and for its preview. Each
@@ -67,6 +68,7 @@ final class WindowedQuery {
   /**
    * @param interval the evaluation interval of the rule
    * @param groupsMax the limit on {@link KnownGroups}
+   * @param memory for those groups
    * @throws io.grpc.StatusRuntimeException INVALID_ARGUMENT if the query is invalid
    */
   WindowedQuery(
@@ -74,7 +76,7 @@ final class WindowedQuery {
       ClockOffsets clocks,
       StoreExpression expression,
       Duration interval,
-      int groupsMax) {
+      int groupsMax, RuleMemory memory) {
     this.queries = queries;
     this.clocks = clocks;
     this.expression = expression;
@@ -88,7 +90,7 @@ final class WindowedQuery {
                   Math.max(CLOCK_WINDOW_MIN_MILLIS, interval.toMillis()), QueryShape.Kind.OTHER);
           case LOGQL, PROMQL -> QueryShape.ofLogql(expression.text());
         };
-    this.groups = new KnownGroups(shape.kind() == QueryShape.Kind.GROUPED_COUNT, groupsMax);
+    this.groups = new KnownGroups(shape.kind() == QueryShape.Kind.GROUPED_COUNT, groupsMax, memory);
   }
 
   /** As {@link io.heliograph.alerting.query.StoreQuery#resume}. */

@@ -9,10 +9,12 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.function.IntUnaryOperator;
 import org.junit.jupiter.api.Test;
+import io.heliograph.base.process.StateMemory;
+import io.heliograph.base.process.MemoryBudget;
 
 class BaselineQuotaTest {
 
-  private final BaselineQuota quota = new BaselineQuota(900, InstantSource.fixed(Instant.EPOCH));
+  private final BaselineQuota quota = new BaselineQuota(900, new StateMemory(new MemoryBudget(1L << 40), 1L << 40), InstantSource.fixed(Instant.EPOCH));
 
   private IntUnaryOperator rule(String tenant, int series) {
     IntUnaryOperator rule = quota.forRule(tenant, Duration.ofMinutes(1));
@@ -55,5 +57,18 @@ class BaselineQuotaTest {
     assertThatThrownBy(() -> rule("a", 1)).hasMessageContaining("no room");
 
     assertThat(running.applyAsInt(900)).isEqualTo(900);
+  }
+
+  @Test
+  void baselines_areCharged_andLimitedByOtherState() {
+    MemoryBudget budget = new MemoryBudget(1 << 30);
+    BaselineQuota small = new BaselineQuota(900, new StateMemory(budget, 10 * AnomalousValues.MODEL_BYTES), InstantSource.fixed(Instant.EPOCH));
+    var rule = small.forRule("a", Duration.ofMinutes(1));
+
+    assertThat(rule.applyAsInt(5)).isEqualTo(5);
+    assertThat(rule.applyAsInt(50)).isEqualTo(10);
+    assertThat(budget.usedBytes()).isEqualTo(10L * AnomalousValues.MODEL_BYTES);
+    small.release();
+    assertThat(budget.usedBytes()).isZero();
   }
 }

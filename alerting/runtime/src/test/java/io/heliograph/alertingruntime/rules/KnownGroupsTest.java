@@ -11,9 +11,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import io.heliograph.alerting.query.RuleMemory;
 
 class KnownGroupsTest {
-  private final KnownGroups groups = new KnownGroups(true, KnownGroups.GROUPS_MAX);
+  private final KnownGroups groups = new KnownGroups(true, KnownGroups.GROUPS_MAX, RuleMemory.UNLIMITED);
 
   private void remember(int pods, long unixMillis) {
     groups.remember(

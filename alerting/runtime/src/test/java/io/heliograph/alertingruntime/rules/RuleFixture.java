@@ -59,6 +59,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import io.heliograph.base.process.StateMemory;
 
 /** Rules over real stores and a virtual clock. Times are seconds since {@link #START}. */
 final class RuleFixture implements ResultWriter, AutoCloseable {
@@ -70,7 +71,8 @@ final class RuleFixture implements ResultWriter, AutoCloseable {
   private static final long MEMORY_BYTES = 256L << 20;
 
   private final VirtualClock clock = new VirtualClock(START);
-  final BaselineQuota baselines = new BaselineQuota(1_000, clock);
+  final StateMemory state = new StateMemory(new MemoryBudget(1L << 40), 1L << 40);
+  final BaselineQuota baselines = new BaselineQuota(1_000, state.newPart(), clock);
   private final MemoryBudget memory = new MemoryBudget(MEMORY_BYTES);
   private final Budgets budgets;
   private final List<RuleSample> written = new ArrayList<>();
@@ -198,7 +200,7 @@ final class RuleFixture implements ResultWriter, AutoCloseable {
             budgets,
             new RuleSlots(1).ofNewTenant(),
             groupsMax,
-            baselines);
+            baselines, state.ofTenant("default"));
     return new Live(
         new GroupEvaluation(
             group,

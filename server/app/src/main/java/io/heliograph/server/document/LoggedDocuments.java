@@ -18,6 +18,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import io.heliograph.base.process.StateMemory;
 
 /** Writes document changes through the ingest log. Thread-safe. */
 public final class LoggedDocuments implements DocumentChanges {
@@ -27,6 +28,7 @@ public final class LoggedDocuments implements DocumentChanges {
   private final InstantSource clock;
   private final Duration timeout;
   private final BooleanSupplier mayUseQuotas;
+  private final DocumentMemory memory;
 
   /**
    * @param timeout how long to wait for the store to apply a change that is in the log
@@ -38,6 +40,11 @@ public final class LoggedDocuments implements DocumentChanges {
       InstantSource clock,
       Duration timeout,
       BooleanSupplier mayUseQuotas) {
+    this(log, documents, clock, timeout, mayUseQuotas, new DocumentMemory(documents, StateMemory.OF_THIS_PROCESS));
+  }
+
+  private LoggedDocuments(IngestLog log, DocumentStore documents, InstantSource clock, Duration timeout, BooleanSupplier mayUseQuotas, DocumentMemory memory) {
+    this.memory = memory;
     this.log = log;
     this.documents = documents;
     this.clock = clock;
@@ -47,12 +54,18 @@ public final class LoggedDocuments implements DocumentChanges {
 
   /** Returns a copy that writes through another view of the same log, such as the lease's. */
   public LoggedDocuments through(IngestLog other) {
-    return new LoggedDocuments(other, documents, clock, timeout, mayUseQuotas);
+    return new LoggedDocuments(other, documents, clock, timeout, mayUseQuotas, memory);
+  }
+
+  /** The memory of the documents. One caller must keep it up to date, and close it. */
+  public DocumentMemory memory() {
+    return memory;
   }
 
   @Override
   public ChangeResult change(String tenant, DocumentChange change, UUID requestId)
       throws InterruptedException {
+    memory.admit(tenant, change);
     CompletableFuture<ChangeResult> result = documents.outcomes().await(requestId);
     try {
       long received = UnixNanos.of(clock.instant());

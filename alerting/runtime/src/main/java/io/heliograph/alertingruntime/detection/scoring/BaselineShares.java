@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import io.heliograph.base.process.StateMemory;
 
 /**
  * Divides the memory for baselines among tenants. Confined to the scoring thread.
@@ -37,11 +38,16 @@ public final class BaselineShares {
 
   private final long reserveBytes;
   private final long sharedBytes;
+  private final StateMemory memory;
   private final Map<String, Long> usedBytes = new HashMap<>();
   private final Set<String> warned = new HashSet<>();
   private long totalBytes;
 
-  public BaselineShares(long limitBytes) {
+  /**
+   * @param memory can limit the shared part further, but not the reserve
+   */
+  public BaselineShares(long limitBytes, StateMemory memory) {
+    this.memory = memory;
     this.reserveBytes = limitBytes / RESERVE_DIVISOR;
     this.sharedBytes = limitBytes - reserveBytes;
   }
@@ -53,13 +59,14 @@ public final class BaselineShares {
     long reserved =
         Math.min(
             reserveBytes / Math.max(RESERVED_TENANTS_MIN, usedBytes.size()), shared + reserveBytes);
-    return Math.max(shared, reserved);
+    return Math.max(Math.min(shared, own + memory.roomBytes()), reserved);
   }
 
   /** Records the memory of a tenant's baselines. */
   void use(String tenant, long bytes) {
     totalBytes += bytes - usedBytes.getOrDefault(tenant, 0L);
     usedBytes.put(tenant, bytes);
+    memory.use(totalBytes);
   }
 
   LimitUse limitUse(String tenant) {

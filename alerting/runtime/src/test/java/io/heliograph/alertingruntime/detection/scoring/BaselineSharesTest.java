@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import io.heliograph.base.process.StateMemory;
+import io.heliograph.base.process.MemoryBudget;
 
 class BaselineSharesTest {
 
   @Test
   void tenants_thatTakeAllTheyMay_stayWithinTheLimit_andLeaveAReserve() {
-    BaselineShares shares = new BaselineShares(500_000);
+    BaselineShares shares = new BaselineShares(500_000, new StateMemory(new MemoryBudget(1L << 40), 1L << 40));
     List<Long> taken = new ArrayList<>();
     for (int tenant = 0; tenant < 1_000; tenant++) {
       taken.add(Math.max(0, shares.allowance("t" + tenant)));
