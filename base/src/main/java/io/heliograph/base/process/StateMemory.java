@@ -82,7 +82,9 @@ public final class StateMemory {
   /** How much this part may grow now. */
   public long roomBytes() {
     synchronized (root) {
-      return Math.max(0, parent == null ? root.limitBytes - usedBytes : (2 * parent.roomBytes() - usedBytes) / 3);
+      return Math.max(
+          0,
+          parent == null ? root.limitBytes - usedBytes : (2 * parent.roomBytes() - usedBytes) / 3);
     }
   }
 }

@@ -47,6 +47,7 @@ import io.heliograph.query.shard.Shards;
 import io.heliograph.server.config.ConfigException;
 import io.heliograph.server.config.ConfigKey;
 import io.heliograph.server.config.Settings;
+import io.heliograph.server.document.DocumentMemory;
 import io.heliograph.server.document.LoggedDocuments;
 import io.heliograph.server.document.Secrets;
 import io.heliograph.server.storage.Closeables;
@@ -64,7 +65,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import io.heliograph.server.document.DocumentMemory;
 
 /**
  * Rules, anomaly detection and their incidents, wired to each other and to the stores. Thread-safe.

@@ -178,7 +178,8 @@ final class TenantAlerts {
     withoutAlertSince.clear();
   }
 
-  /** Removes and returns some of the documents that must change, from each rule that has any.
+  /**
+   * Removes and returns some of the documents that must change, from each rule that has any.
    *
    * @param roomBytes the JSON that fits into the tenant's memory
    */
@@ -199,7 +200,9 @@ final class TenantAlerts {
         changed.remove(rule, key);
         for (Incident alert : outdated(key, stored, now)) {
           boolean isStored = incidents.find(tenant, alert.getId()).isPresent();
-          if (isStored ? !isOpen(alert) || open.count(rule) <= UPDATED_PER_RULE_MAX : admit(key, alert, open, roomBytes)) {
+          if (isStored
+              ? !isOpen(alert) || open.count(rule) <= UPDATED_PER_RULE_MAX
+              : admit(key, alert, open, roomBytes)) {
             due.add(alert);
           }
         }
@@ -264,7 +267,10 @@ final class TenantAlerts {
       return !omitted.contains(key);
     }
     // A rule leaves room for a whole batch, so its own writes do not fail.
-    boolean fits = open.count(rule) < GUARANTEED_PER_RULE || (long) DOCUMENTS_PER_BATCH * JSON_PER_PROTOBUF * alert.getSerializedSize() <= roomBytes;
+    boolean fits =
+        open.count(rule) < GUARANTEED_PER_RULE
+            || (long) DOCUMENTS_PER_BATCH * JSON_PER_PROTOBUF * alert.getSerializedSize()
+                <= roomBytes;
     if (!fits || !incidents.hasRoomForAlert(open.count(rule), open.size())) {
       omitted.add(key);
       return false;

@@ -91,10 +91,14 @@ record IncidentRetention(int max) {
   static Stream<Incident> makingRoom(Collection<Incident> all) {
     return all.stream()
         .filter(one -> one.hasRule() && isClosed(one))
-        .collect(Collectors.groupingBy(Incident::getRule, () -> new TreeMap<>(BY_RULE), Collectors.toList()))
+        .collect(
+            Collectors.groupingBy(
+                Incident::getRule, () -> new TreeMap<>(BY_RULE), Collectors.toList()))
         .values()
         .stream()
-        .max(Comparator.comparingLong(ofRule -> ofRule.stream().mapToLong(Incident::getSerializedSize).sum()))
+        .max(
+            Comparator.comparingLong(
+                ofRule -> ofRule.stream().mapToLong(Incident::getSerializedSize).sum()))
         .stream()
         .flatMap(ofRule -> beyond(ofRule, ofRule.size() - MAKING_ROOM).stream());
   }

@@ -2,6 +2,8 @@ package io.heliograph.incidents.store;
 
 import com.google.common.collect.MapMaker;
 import com.google.common.collect.Streams;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import io.heliograph.api.v1.GetIncidentResponse;
 import io.heliograph.api.v1.Incident;
 import io.heliograph.api.v1.IncidentEvent;
@@ -22,15 +24,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
-import java.util.Set;
 
 /**
  * The incidents of all tenants with their history: documents of the kind {@code incident}. Closed
@@ -223,7 +223,9 @@ public final class Incidents implements LimitSource {
     }
   }
 
-  private GetIncidentResponse write(String tenant, String id, String principal, UnaryOperator<GetIncidentResponse> change) throws InterruptedException {
+  private GetIncidentResponse write(
+      String tenant, String id, String principal, UnaryOperator<GetIncidentResponse> change)
+      throws InterruptedException {
     return documents.change(
         tenant,
         id,
@@ -286,7 +288,9 @@ public final class Incidents implements LimitSource {
     long closedBefore = guard.limit(UnixNanos.of(now)) - RETENTION.toNanos();
     List<Incident> all = stored(tenant);
     List<Incident> expired =
-        Stream.concat(retention.expired(all, closedBefore), full.remove(tenant) ? IncidentRetention.makingRoom(all) : Stream.empty())
+        Stream.concat(
+                retention.expired(all, closedBefore),
+                full.remove(tenant) ? IncidentRetention.makingRoom(all) : Stream.empty())
             .filter(one -> !holdsWorkOfAnother(tenant, one))
             .limit(DELETIONS_PER_PASS_MAX)
             .toList();

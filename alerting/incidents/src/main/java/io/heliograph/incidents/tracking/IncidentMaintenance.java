@@ -75,7 +75,10 @@ public final class IncidentMaintenance {
   public boolean pruneIfDue(Instant now) throws InterruptedException {
     boolean isHourOver = Intervals.isOver(lastPrunedAt, PRUNE_INTERVAL, now);
     IncidentList list = incidents.list(tenant);
-    isPruning |= isHourOver || incidents.isFull(tenant) || (incidents.isCrowded(tenant) && !list.equals(pruned));
+    isPruning |=
+        isHourOver
+            || incidents.isFull(tenant)
+            || (incidents.isCrowded(tenant) && !list.equals(pruned));
     if (isPruning) {
       isPruning = incidents.prune(tenant, now);
       pruned = list;

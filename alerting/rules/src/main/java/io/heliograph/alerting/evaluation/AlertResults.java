@@ -9,7 +9,6 @@ import io.heliograph.alerting.template.AlertTemplate;
 import io.heliograph.alerting.template.TemplateContext;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.templates.TemplateException;
-import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;

@@ -2,6 +2,7 @@ package io.heliograph.alerting.evaluation;
 
 import com.google.common.collect.Lists;
 import io.heliograph.alerting.query.PromqlExpression;
+import io.heliograph.alerting.query.RuleMemory;
 import io.heliograph.alerting.query.SeriesAccess;
 import io.heliograph.alerting.query.StoreExpression;
 import io.heliograph.alerting.query.StoreQuery;
@@ -21,7 +22,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
-import io.heliograph.alerting.query.RuleMemory;
 
 /**
  * Buffers the results of one group evaluation, and gives the group's rules access to series.
@@ -65,7 +65,7 @@ final class GroupOutput implements SeriesAccess {
   @Override
   public boolean isLimit(RuntimeException failure) {
     return failure instanceof UnrecordedMetrics.SelectedException
- || failure instanceof RuleRoom.FullException
+        || failure instanceof RuleRoom.FullException
         || ports.series().isLimit(failure);
   }
 

@@ -5,6 +5,7 @@ import io.heliograph.alerting.query.Language;
 import io.heliograph.alerting.query.PromqlExpression;
 import io.heliograph.alerting.query.QueryResult;
 import io.heliograph.alerting.query.RuleExpression;
+import io.heliograph.alerting.query.RuleMemory;
 import io.heliograph.alerting.query.StoreExpression;
 import io.heliograph.alerting.query.StoreQuery;
 import io.heliograph.alerting.query.VectorSample;
@@ -21,7 +22,6 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import io.heliograph.alerting.query.RuleMemory;
 
 /**
  * Runs the query of one rule, and keeps its alerts from ending for reasons other than their

@@ -7,15 +7,15 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /**
  * Decides how many of a rule's results fit into its memory. Confined to the group's thread.
  *
- * <p>Example: a rule returns 200,000 series, and has room for 25,000 alerts. It fires for that many,
- * and reports the rest as omitted. An alert that exists always continues, because dropping it would
- * look like a recovery.
+ * <p>Example: a rule returns 200,000 series, and has room for 25,000 alerts. It fires for that
+ * many, and reports the rest as omitted. An alert that exists always continues, because dropping it
+ * would look like a recovery.
  *
  * <p>The size of an alert includes its copies outside the rule: its series, its episode for the
  * incidents, and the last notification of each receiver.
@@ -67,7 +67,11 @@ final class RuleRoom {
    * @param labels the labels of a result's alert
    * @param complete a result's alert with its annotations, which can take long to expand
    */
-  <T> Admitted admit(List<Alert> known, List<T> results, Function<T, Labels> labels, BiFunction<T, Labels, Alert> complete) {
+  <T> Admitted admit(
+      List<Alert> known,
+      List<T> results,
+      Function<T, Labels> labels,
+      BiFunction<T, Labels, Alert> complete) {
     Map<Labels, Alert> byLabels = HashMap.newHashMap(known.size());
     known.forEach(alert -> byLabels.put(alert.labels(), alert));
     long bytes = use(known);
@@ -89,7 +93,9 @@ final class RuleRoom {
         bytes += growth;
         admitted.add(alert);
       } else if (earlier != null) {
-        admitted.add(new Alert(identity, earlier.annotations(), alert.value(), alert.activeAt(), alert.phase()));
+        admitted.add(
+            new Alert(
+                identity, earlier.annotations(), alert.value(), alert.activeAt(), alert.phase()));
       } else {
         isFull = true;
       }
@@ -113,7 +119,9 @@ final class RuleRoom {
   }
 
   private static long textLength(Map<String, String> pairs) {
-    return pairs.entrySet().stream().mapToLong(one -> one.getKey().length() + one.getValue().length()).sum();
+    return pairs.entrySet().stream()
+        .mapToLong(one -> one.getKey().length() + one.getValue().length())
+        .sum();
   }
 
   /**

@@ -29,7 +29,8 @@ final class RunningRule {
   private static final String LIMIT_REMEDY =
       "Add filters, shorten the rule's range, or raise query.timeout, query.max-rows, query.max-decoded-size or query.max-memory.";
 
-  private static final String MEMORY_REMEDY = "Aggregate by fewer labels, or give the server more memory.";
+  private static final String MEMORY_REMEDY =
+      "Aggregate by fewer labels, or give the server more memory.";
 
   private final RuleGroup group;
   private final Rule rule;
@@ -58,7 +59,8 @@ final class RunningRule {
   /** Whether the last log message about this rule reported a failure. */
   private boolean isFailing;
 
-  RunningRule(RuleGroup group, Rule rule, RuleSettings settings, RulePorts ports, boolean isRestored) {
+  RunningRule(
+      RuleGroup group, Rule rule, RuleSettings settings, RulePorts ports, boolean isRestored) {
     this.group = group;
     this.rule = rule;
     this.settings = settings;
@@ -116,7 +118,8 @@ final class RunningRule {
       if (settings.isShared() && succeededAt == 0 && rule instanceof Rule.Alerting alerting) {
         join(alerting, time, ports);
       }
-      output.add(this, results(time, new InstantQueries(output, settings.queries()), limitedSince), time);
+      output.add(
+          this, results(time, new InstantQueries(output, settings.queries()), limitedSince), time);
       if (rule instanceof Rule.Alerting alerting) {
         notifyListener(alerting, time, ports.alerts());
       }
@@ -185,7 +188,9 @@ final class RunningRule {
               : history.firingBeforeRestart(alerting, firingSeries, time.queryMillis());
       InstantQueries queries = new InstantQueries(ports.series(), settings.queries());
       AlertResults results = new AlertResults(alerting, settings, queries, time.unixMillis());
-      room.admit(alerts.all(), firing, Alert::labels, (alert, _) -> results.annotated(alert)).alerts().forEach(alerts::restoreFiring);
+      room.admit(alerts.all(), firing, Alert::labels, (alert, _) -> results.annotated(alert))
+          .alerts()
+          .forEach(alerts::restoreFiring);
       // Without staleness markers, the next restart would restore an alert that resolves now.
       series =
           Stream.concat(series.stream(), alertSamples(time).stream().map(RuleSample::labels))
@@ -244,17 +249,22 @@ final class RunningRule {
     input.problem().ifPresent(this::fail);
     return switch (rule) {
       case Rule.Recording recording -> {
- room.reserve(vector);
- yield recorded(recording, vector, time, teams(queries, time));
-}
+        room.reserve(vector);
+        yield recorded(recording, vector, time, teams(queries, time));
+      }
       case Rule.Alerting alerting -> {
         AlertResults results = new AlertResults(alerting, settings, queries, time.unixMillis());
-        RuleRoom.Admitted admitted = room.admit(alerts.all(), vector, results::labels, results::alert);
-        List<Alert> active = input.withHeld(admitted.alerts(), alerts.all(), alerting.holdDuration(), time.unixMillis());
+        RuleRoom.Admitted admitted =
+            room.admit(alerts.all(), vector, results::labels, results::alert);
+        List<Alert> active =
+            input.withHeld(
+                admitted.alerts(), alerts.all(), alerting.holdDuration(), time.unixMillis());
         alerts.update(alerting, active, time.unixMillis(), group.limit());
         if (admitted.omitted() > 0) {
           limited = Optional.of(new RuleStatus.Limited(rule.name(), limitedSince));
-          fail("%d of the rule's %d results have no alert, because they do not fit into the memory of rules. %s".formatted(admitted.omitted(), vector.size(), MEMORY_REMEDY));
+          fail(
+              "%d of the rule's %d results have no alert, because they do not fit into the memory of rules. %s"
+                  .formatted(admitted.omitted(), vector.size(), MEMORY_REMEDY));
         }
         yield alertSamples(time);
       }

@@ -20,6 +20,7 @@ import io.heliograph.base.limit.LimitUse;
 import io.heliograph.base.process.CpuPriority;
 import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.process.ProcessBudget;
+import io.heliograph.base.process.StateMemory;
 import io.heliograph.base.tenant.TenantLoop;
 import io.heliograph.detection.ServiceHealth;
 import io.heliograph.detection.detector.Detector;
@@ -48,7 +49,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import io.heliograph.base.process.StateMemory;
 
 /**
  * Runs anomaly detection for all tenants. One thread scores steps as soon as they are complete.

@@ -1,7 +1,7 @@
 package io.heliograph.alertingruntime.health;
 
-import java.util.Locale;
 import java.time.Duration;
+import java.util.Locale;
 
 /** The work for a tenant that no user has defined, so that no rule shows its failure. */
 public enum BackgroundCheck {
@@ -23,9 +23,12 @@ public enum BackgroundCheck {
     this.consequence = consequence;
   }
 
-  /** Failures for this long are a problem. Work without queries runs each second, and rarely fails. */
+  /**
+   * Failures for this long are a problem. Work without queries runs each second, and rarely fails.
+   */
   Duration lasting() {
-    return Duration.ofMinutes(this == INCIDENTS || this == NOTIFICATIONS || this == RECEIPTS ? 1 : 5);
+    return Duration.ofMinutes(
+        this == INCIDENTS || this == NOTIFICATIONS || this == RECEIPTS ? 1 : 5);
   }
 
   /** The value of the metrics' label {@code check}. */

@@ -1,5 +1,6 @@
 package io.heliograph.alertingruntime.health;
 
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.heliograph.base.blocker.Blocker;
 import io.heliograph.base.blocker.Remedy;
@@ -19,7 +20,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import io.grpc.Status;
 
 /**
  * The outcomes of this server's background checks, by tenant. Readers take no lock. Thread-safe.
@@ -32,7 +32,7 @@ import io.grpc.Status;
 public final class CheckHealth {
 
   private static final Logger LOG = LoggerFactory.getLogger(CheckHealth.class);
-  
+
   /** Ends the series of a check that no longer runs, as for a tenant whose data has expired. */
   private static final long EXPIRY_MILLIS = Duration.ofMinutes(15).toMillis();
 
@@ -110,7 +110,9 @@ public final class CheckHealth {
       case IncompleteCheckException _ -> String.valueOf(cause.getMessage());
       case CapacityExceededException _ -> "not enough memory";
       case SearchBudgetExceededException _ -> "a query limit is exceeded";
-      case StatusRuntimeException e when e.getStatus().getCode() == Status.Code.RESOURCE_EXHAUSTED -> "a limit is reached";
+      case StatusRuntimeException e
+          when e.getStatus().getCode() == Status.Code.RESOURCE_EXHAUSTED ->
+          "a limit is reached";
       case StatusRuntimeException _ -> "a call to a shard or a write failed";
       default -> "an unexpected error";
     };
@@ -126,7 +128,8 @@ public final class CheckHealth {
     SortedSet<String> lines = new TreeSet<>();
     for (Subject subject : failing.keySet()) {
       current(subject)
-          .filter(failures -> failures.lastMillis - failures.firstMillis >= subject.check.lasting().toMillis())
+          .filter(failures ->
+              failures.lastMillis - failures.firstMillis >= subject.check.lasting().toMillis())
           .ifPresent(failures ->
               lines.add(
                   "%s fails for a tenant (%s), so its %s"

@@ -6,6 +6,7 @@ import com.google.common.collect.Multiset;
 import io.heliograph.base.limit.Limit;
 import io.heliograph.base.limit.LimitSource;
 import io.heliograph.base.limit.LimitUse;
+import io.heliograph.base.process.StateMemory;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -15,7 +16,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SequencedSet;
 import java.util.function.IntUnaryOperator;
-import io.heliograph.base.process.StateMemory;
 
 /**
  * Limits the series for which the anomaly rules of all tenants keep baselines.

@@ -9,10 +9,10 @@ import io.heliograph.alerting.notification.Receipts;
 import io.heliograph.alerting.notification.TenantNotifier;
 import io.heliograph.api.v1.FiredRule;
 import io.heliograph.incidents.source.Alerts;
+import io.heliograph.promql.series.Labels;
 import io.heliograph.query.alert.AlertDocuments;
 import java.time.Instant;
 import java.util.SortedMap;
-import io.heliograph.promql.series.Labels;
 
 /**
  * Reports a tenant's alerts as symptoms, and passes them to its notifier. Another server may

@@ -1,5 +1,6 @@
 package io.heliograph.alertingruntime.rules;
 
+import io.heliograph.alerting.query.RuleMemory;
 import io.heliograph.promql.evaluation.EvaluationSteps;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.query.alert.ValueSeries;
@@ -13,7 +14,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import io.heliograph.alerting.query.RuleMemory;
 
 /**
  * The groups that a count query has returned recently. A query returns no value for a group without
@@ -84,10 +84,11 @@ final class KnownGroups {
    */
   Set<String> notices() {
     return lastValueAt.size() < groupsMax && !lacksMemory
- ? Set.of()
+        ? Set.of()
         : Set.of(
             "the rule has had "
-                + Math.min(groupsMax, lastValueAt.size()) + " groups in a day, and does not notice when a further one stops; group by fewer labels");
+                + Math.min(groupsMax, lastValueAt.size())
+                + " groups in a day, and does not notice when a further one stops; group by fewer labels");
   }
 
   /** Adds groups whose last value was at about the given times, unless they are known. */

@@ -5,6 +5,7 @@ import io.heliograph.alerting.query.AnomalyCondition;
 import io.heliograph.alerting.query.Language;
 import io.heliograph.alerting.query.PromqlExpression;
 import io.heliograph.alerting.query.RuleExpression;
+import io.heliograph.alerting.query.RuleMemory;
 import io.heliograph.alerting.query.StoreExpression;
 import io.heliograph.alerting.rulefile.Rule;
 import io.heliograph.analysis.clock.ClockOffsets;
@@ -27,7 +28,6 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import io.heliograph.alerting.query.RuleMemory;
 
 /** Computes when a rule would have fired. Thread-safe. */
 final class RulePreviews {
@@ -101,7 +101,8 @@ final class RulePreviews {
           AnomalousValues.find(queries, call, other.text(), anomaly, steps, warnings);
       case StoreExpression other -> {
         WindowedQuery query =
-            new WindowedQuery(queries, clocks, other, interval, KnownGroups.GROUPS_MAX, RuleMemory.UNLIMITED);
+            new WindowedQuery(
+                queries, clocks, other, interval, KnownGroups.GROUPS_MAX, RuleMemory.UNLIMITED);
         List<ValueSeries> alerts = query.alerts(call, steps, warnings);
         query.notices().forEach(text -> warnings.add(Warning.other(text)));
         yield alerts;

@@ -4,12 +4,14 @@ import com.google.common.collect.Sets;
 import io.grpc.Status;
 import io.heliograph.alerting.query.AnomalyCondition;
 import io.heliograph.alerting.query.QueryResult;
+import io.heliograph.alerting.query.RuleMemory;
 import io.heliograph.alerting.query.SeriesAccess;
 import io.heliograph.alerting.query.SloCondition;
 import io.heliograph.alerting.query.StoreExpression;
 import io.heliograph.alerting.query.StoreQuery;
 import io.heliograph.alerting.query.VectorSample;
 import io.heliograph.analysis.clock.ClockOffsets;
+import io.heliograph.base.process.StateMemory;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.base.warning.Warning;
 import io.heliograph.ingestlog.Signal;
@@ -32,8 +34,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
-import io.heliograph.alerting.query.RuleMemory;
-import io.heliograph.base.process.StateMemory;
 
 /**
  * Gives a tenant's rules access to its data. Rules of all groups share a concurrency limit, so that
@@ -66,7 +66,8 @@ final class RuleSeries implements SeriesAccess {
       Budgets budgets,
       RuleSlots.OfTenant slots,
       int groupsMax,
-      BaselineQuota baselines, StateMemory memory) {
+      BaselineQuota baselines,
+      StateMemory memory) {
     this.memory = memory;
     this.baselines = baselines;
     this.shards = shards;
@@ -86,7 +87,15 @@ final class RuleSeries implements SeriesAccess {
   @Override
   public SeriesAccess ofTeam(String team) {
     return new RuleSeries(
-        queries, clocks, shards, _ -> scopes.apply(team), budgets, slots, groupsMax, baselines, memory);
+        queries,
+        clocks,
+        shards,
+        _ -> scopes.apply(team),
+        budgets,
+        slots,
+        groupsMax,
+        baselines,
+        memory);
   }
 
   @Override

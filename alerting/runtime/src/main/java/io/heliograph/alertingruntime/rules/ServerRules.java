@@ -33,6 +33,7 @@ import io.heliograph.base.file.FileErrors;
 import io.heliograph.base.limit.LimitSource;
 import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.process.ProcessBudget;
+import io.heliograph.base.process.StateMemory;
 import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.base.tenant.TenantLoop;
@@ -63,7 +64,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import io.heliograph.base.process.StateMemory;
 
 /**
  * Runs the rules of all tenants, from files and documents, and sends their notifications.
@@ -98,7 +98,9 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
 
     this.baselines =
         new BaselineQuota(
-            AnomalousValues.totalSeriesMax(ProcessBudget.OF_THIS_PROCESS), StateMemory.OF_THIS_PROCESS.newPart(), dependencies.clock);
+            AnomalousValues.totalSeriesMax(ProcessBudget.OF_THIS_PROCESS),
+            StateMemory.OF_THIS_PROCESS.newPart(),
+            dependencies.clock);
     this.queries = dependencies.queries();
     this.teams = new Teams(dependencies.stores.documents());
     this.notifier = Notifier.open(config);
@@ -193,7 +195,9 @@ public final class ServerRules implements RuleEngine, AutoCloseable {
             team -> scopeOfRules(tenant, team),
             budgets(settings.limits()),
             slots.ofNewTenant(),
-            KnownGroups.GROUPS_MAX, baselines, StateMemory.OF_THIS_PROCESS.ofTenant(tenant));
+            KnownGroups.GROUPS_MAX,
+            baselines,
+            StateMemory.OF_THIS_PROCESS.ofTenant(tenant));
     RuleResults results = new RuleResults(dependencies.log, tenant, teams, dependencies.clock);
     RuleSettings common = RuleSettings.of(config.externalLabels(), config.externalUrl());
     UiLinks pages = pages(config, tenant);

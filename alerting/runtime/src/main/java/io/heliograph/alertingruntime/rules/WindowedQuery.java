@@ -1,6 +1,7 @@
 package io.heliograph.alertingruntime.rules;
 
 import io.heliograph.alerting.query.Language;
+import io.heliograph.alerting.query.RuleMemory;
 import io.heliograph.alerting.query.StoreExpression;
 import io.heliograph.alerting.query.Threshold;
 import io.heliograph.analysis.clock.ClockAlerts;
@@ -26,7 +27,6 @@ import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import io.heliograph.alerting.query.RuleMemory;
 
 /**
  * Finds the alerts of a LogQL, TraceQL or clocks rule, for the live rule and for its preview. Each
@@ -76,7 +76,8 @@ final class WindowedQuery {
       ClockOffsets clocks,
       StoreExpression expression,
       Duration interval,
-      int groupsMax, RuleMemory memory) {
+      int groupsMax,
+      RuleMemory memory) {
     this.queries = queries;
     this.clocks = clocks;
     this.expression = expression;

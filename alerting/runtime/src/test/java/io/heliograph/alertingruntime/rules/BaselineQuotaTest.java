@@ -4,17 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.heliograph.base.limit.LimitUse;
+import io.heliograph.base.process.MemoryBudget;
+import io.heliograph.base.process.StateMemory;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.function.IntUnaryOperator;
 import org.junit.jupiter.api.Test;
-import io.heliograph.base.process.StateMemory;
-import io.heliograph.base.process.MemoryBudget;
 
 class BaselineQuotaTest {
 
-  private final BaselineQuota quota = new BaselineQuota(900, new StateMemory(new MemoryBudget(1L << 40), 1L << 40), InstantSource.fixed(Instant.EPOCH));
+  private final BaselineQuota quota =
+      new BaselineQuota(
+          900,
+          new StateMemory(new MemoryBudget(1L << 40), 1L << 40),
+          InstantSource.fixed(Instant.EPOCH));
 
   private IntUnaryOperator rule(String tenant, int series) {
     IntUnaryOperator rule = quota.forRule(tenant, Duration.ofMinutes(1));
@@ -62,7 +66,11 @@ class BaselineQuotaTest {
   @Test
   void baselines_areCharged_andLimitedByOtherState() {
     MemoryBudget budget = new MemoryBudget(1 << 30);
-    BaselineQuota small = new BaselineQuota(900, new StateMemory(budget, 10 * AnomalousValues.MODEL_BYTES), InstantSource.fixed(Instant.EPOCH));
+    BaselineQuota small =
+        new BaselineQuota(
+            900,
+            new StateMemory(budget, 10 * AnomalousValues.MODEL_BYTES),
+            InstantSource.fixed(Instant.EPOCH));
     var rule = small.forRule("a", Duration.ofMinutes(1));
 
     assertThat(rule.applyAsInt(5)).isEqualTo(5);

@@ -2,6 +2,7 @@ package io.heliograph.alertingruntime.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.alerting.query.RuleMemory;
 import io.heliograph.promql.evaluation.EvaluationSteps;
 import io.heliograph.promql.series.Labels;
 import io.heliograph.query.alert.ValueSeries;
@@ -11,10 +12,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import io.heliograph.alerting.query.RuleMemory;
 
 class KnownGroupsTest {
-  private final KnownGroups groups = new KnownGroups(true, KnownGroups.GROUPS_MAX, RuleMemory.UNLIMITED);
+  private final KnownGroups groups =
+      new KnownGroups(true, KnownGroups.GROUPS_MAX, RuleMemory.UNLIMITED);
 
   private void remember(int pods, long unixMillis) {
     groups.remember(

@@ -18,6 +18,7 @@ import io.heliograph.api.v1.AlertThreshold;
 import io.heliograph.api.v1.PreviewRuleResponse;
 import io.heliograph.base.log.LogPosition;
 import io.heliograph.base.process.MemoryBudget;
+import io.heliograph.base.process.StateMemory;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.ingestlog.IngestFrame;
 import io.heliograph.ingestlog.LogConsumer;
@@ -59,7 +60,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import io.heliograph.base.process.StateMemory;
 
 /** Rules over real stores and a virtual clock. Times are seconds since {@link #START}. */
 final class RuleFixture implements ResultWriter, AutoCloseable {
@@ -200,7 +200,8 @@ final class RuleFixture implements ResultWriter, AutoCloseable {
             budgets,
             new RuleSlots(1).ofNewTenant(),
             groupsMax,
-            baselines, state.ofTenant("default"));
+            baselines,
+            state.ofTenant("default"));
     return new Live(
         new GroupEvaluation(
             group,

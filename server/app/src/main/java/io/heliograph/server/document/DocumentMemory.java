@@ -94,7 +94,8 @@ public final class DocumentMemory implements AutoCloseable {
   }
 
   private Part part(String tenant, DocumentQuota quota) {
-    return parts.computeIfAbsent(new Key(tenant, quota), _ -> new Part(memory.ofTenant(tenant).newPart()));
+    return parts.computeIfAbsent(
+        new Key(tenant, quota), _ -> new Part(memory.ofTenant(tenant).newPart()));
   }
 
   /** Follows deletions and the changes of other servers. Call it every second. */
@@ -105,7 +106,8 @@ public final class DocumentMemory implements AutoCloseable {
     }
     Map<DocumentQuota, Long> bytes = new EnumMap<>(DocumentQuota.class);
     Stream.concat(documents.allWithDeleted(tenant), documents.notes(tenant))
-        .forEach(newest -> bytes.merge(DocumentQuota.of(newest.key()), sizeBytes(newest), Long::sum));
+        .forEach(
+            newest -> bytes.merge(DocumentQuota.of(newest.key()), sizeBytes(newest), Long::sum));
     for (DocumentQuota quota : DocumentQuota.values()) {
       part(tenant, quota).use(bytes.getOrDefault(quota, 0L));
     }
@@ -134,9 +136,12 @@ public final class DocumentMemory implements AutoCloseable {
     }
     DocumentKey key = change.key();
     long bytes = parsedBytes(key, json.length());
-    DocumentVersion old = documents.newest(tenant, key).filter(one -> !one.isDeleted()).orElse(null);
+    DocumentVersion old =
+        documents.newest(tenant, key).filter(one -> !one.isDeleted()).orElse(null);
     long growth =
-        old == null ? DOCUMENT_BYTES + VERSION_BYTES + bytes : bytes - parsedBytes(key, old.sizeBytes());
+        old == null
+            ? DOCUMENT_BYTES + VERSION_BYTES + bytes
+            : bytes - parsedBytes(key, old.sizeBytes());
     if (growth <= 0 || (old != null && json.length() <= SMALL_BYTES)) {
       return;
     }

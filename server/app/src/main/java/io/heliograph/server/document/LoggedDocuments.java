@@ -2,6 +2,7 @@ package io.heliograph.server.document;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.heliograph.base.process.StateMemory;
 import io.heliograph.base.time.UnixNanos;
 import io.heliograph.documentstore.ChangeResult;
 import io.heliograph.documentstore.DocumentChange;
@@ -18,7 +19,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
-import io.heliograph.base.process.StateMemory;
 
 /** Writes document changes through the ingest log. Thread-safe. */
 public final class LoggedDocuments implements DocumentChanges {
@@ -40,10 +40,22 @@ public final class LoggedDocuments implements DocumentChanges {
       InstantSource clock,
       Duration timeout,
       BooleanSupplier mayUseQuotas) {
-    this(log, documents, clock, timeout, mayUseQuotas, new DocumentMemory(documents, StateMemory.OF_THIS_PROCESS));
+    this(
+        log,
+        documents,
+        clock,
+        timeout,
+        mayUseQuotas,
+        new DocumentMemory(documents, StateMemory.OF_THIS_PROCESS));
   }
 
-  private LoggedDocuments(IngestLog log, DocumentStore documents, InstantSource clock, Duration timeout, BooleanSupplier mayUseQuotas, DocumentMemory memory) {
+  private LoggedDocuments(
+      IngestLog log,
+      DocumentStore documents,
+      InstantSource clock,
+      Duration timeout,
+      BooleanSupplier mayUseQuotas,
+      DocumentMemory memory) {
     this.memory = memory;
     this.log = log;
     this.documents = documents;

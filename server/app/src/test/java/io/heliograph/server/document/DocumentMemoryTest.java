@@ -41,7 +41,9 @@ class DocumentMemoryTest {
   private void change(String tenant, String kind, String name, long base, @Nullable String json) {
     DocumentChange change = new DocumentChange(new DocumentKey(kind, name, ""), base, "", json);
     memory.admit(tenant, change);
-    store.consumer().apply(change.toFrame(tenant, 1, UUID.randomUUID()), new LogPosition(0, offset++));
+    store
+        .consumer()
+        .apply(change.toFrame(tenant, 1, UUID.randomUUID()), new LogPosition(0, offset++));
   }
 
   @Test
@@ -59,7 +61,8 @@ class DocumentMemoryTest {
     memory.count("a");
     assertThat(budget.usedBytes()).isGreaterThan(LARGE.length());
 
-    assertThatThrownBy(() -> change("a", "incident", "second", 0, LARGE)).hasMessageContaining("RESOURCE_EXHAUSTED");
+    assertThatThrownBy(() -> change("a", "incident", "second", 0, LARGE))
+        .hasMessageContaining("RESOURCE_EXHAUSTED");
     change("a", "incident", "first", 1, LARGE.replace('x', 'y'));
     change("a", "alert-silence", "quiet", 0, "{}");
     change("b", "incident", "first", 0, "{}");

@@ -2,13 +2,13 @@ package io.heliograph.alertingruntime.detection.scoring;
 
 import io.heliograph.base.limit.Limit;
 import io.heliograph.base.limit.LimitUse;
+import io.heliograph.base.process.StateMemory;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import io.heliograph.base.process.StateMemory;
 
 /**
  * Divides the memory for baselines among tenants. Confined to the scoring thread.

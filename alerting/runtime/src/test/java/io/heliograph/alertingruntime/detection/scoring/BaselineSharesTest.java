@@ -2,17 +2,18 @@ package io.heliograph.alertingruntime.detection.scoring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.heliograph.base.process.MemoryBudget;
+import io.heliograph.base.process.StateMemory;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import io.heliograph.base.process.StateMemory;
-import io.heliograph.base.process.MemoryBudget;
 
 class BaselineSharesTest {
 
   @Test
   void tenants_thatTakeAllTheyMay_stayWithinTheLimit_andLeaveAReserve() {
-    BaselineShares shares = new BaselineShares(500_000, new StateMemory(new MemoryBudget(1L << 40), 1L << 40));
+    BaselineShares shares =
+        new BaselineShares(500_000, new StateMemory(new MemoryBudget(1L << 40), 1L << 40));
     List<Long> taken = new ArrayList<>();
     for (int tenant = 0; tenant < 1_000; tenant++) {
       taken.add(Math.max(0, shares.allowance("t" + tenant)));
