@@ -66,12 +66,13 @@ final class ExtremeTrial implements AutoCloseable {
 
   private static final Pattern RECORD_ID = Pattern.compile("\"id\":\"([^\"]+)\"");
 
-  /** The launcher's options, on two processors. */
+  /** The launcher's JVM exits without memory. A crash also reports the thread's stack. */
   private static final List<String> OPTIONS =
       List.of(
           "-Xmx" + ExtremeShapes.HEAP_MIB + "m",
           "-XX:ActiveProcessorCount=2",
-          "-XX:+ExitOnOutOfMemoryError",
+          "-XX:+CrashOnOutOfMemoryError",
+          "-XX:-CreateCoredumpOnCrash",
           "-XX:+HeapDumpOnOutOfMemoryError",
           "-Dio.netty.leakDetection.level=disabled");
 
@@ -117,6 +118,7 @@ final class ExtremeTrial implements AutoCloseable {
   private void runServer(String name, ThrowingRunnable work) throws Exception {
     List<String> options = new ArrayList<>(OPTIONS);
     options.add("-XX:HeapDumpPath=" + directory.resolve(name + ".hprof"));
+    options.add("-XX:ErrorFile=" + directory.resolve(name + ".crash"));
     server.start(options.toArray(String[]::new));
     check(() -> {
       server.awaitReady();
