@@ -49,7 +49,7 @@ final class ExtremeShapes {
       new ProcessBudget((long) HEAP_MIB * MIB, 2).itemBytesMax() / 100 * 95;
 
   /** A request of profiles has lower limits for the size and the depth of attributes. */
-  private static final int SAMPLE_ATTRIBUTE_BYTES = 3 * MIB;
+  private static final int SAMPLE_ATTRIBUTE_BYTES = 3 * MIB / 2;
 
   private static final int SAMPLE_VALUE_DEPTH = 16;
 
