@@ -17,6 +17,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.Optional;
+import java.util.function.Function;
+import io.heliograph.storage.page.LongColumn;
 
 /**
  * The rows of a small test store: a time, the log offset and a string that is both a term and a
@@ -81,6 +84,11 @@ final class TextRows implements StripeRows {
     }
     sink.page(
         page.encode(), page.snapshot(), terms, summary(), new RowCounts(texts.count(), rowsByText));
+  }
+
+  @Override
+  public Optional<Function<PageReader, LongColumn>> times() {
+    return Optional.of(rows -> rows.longs(TIME));
   }
 
   @Override

@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
 final class TextStore implements AutoCloseable {
 
   /** The state of a store without a log. */
-  private static final ConsumerState NO_LOG =
+  static final ConsumerState NO_LOG =
       new ConsumerState() {
         @Override
         public void restore(byte[] committed) {}

@@ -24,10 +24,6 @@ record StripeInventory(
     Lane lane,
     Optional<Function<PageReader, LongColumn>> times) {
 
-  StripeInventory(Inventory inventory, String tenant, Lane lane) {
-    this(inventory, tenant, lane, Optional.empty());
-  }
-
   /** Records the last commit of a partition that is not sealed. */
   void expect(PartitionReader unsealed) {
     PartitionState state = unsealed.state();
