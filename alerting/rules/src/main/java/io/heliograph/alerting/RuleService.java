@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.heliograph.alerting.document.UserRule;
+import io.heliograph.alerting.evaluation.Alert;
 import io.heliograph.alerting.evaluation.GroupEvaluation;
 import io.heliograph.alerting.evaluation.GroupStatus;
 import io.heliograph.alerting.evaluation.RulePorts;
@@ -18,8 +19,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
@@ -49,6 +52,14 @@ public final class RuleService implements AutoCloseable {
   private final ReentrantLock groupsLock = new ReentrantLock();
 
   private final AbandonedSeries abandoned = new AbandonedSeries();
+
+  /**
+   * The alerts of removed rules stay in memory until their resolutions expire. If they did not
+   * count, renaming a large rule ten times would fill the heap.
+   */
+  private final Queue<Ended> ended = new ConcurrentLinkedQueue<>();
+
+  private record Ended(long unixMillis, Runnable release) {}
 
   /** The versions of the files read last, valid or not. */
   private Map<Path, RuleFiles.Version> versions = Map.of();
@@ -192,7 +203,7 @@ public final class RuleService implements AutoCloseable {
       String key = evaluation.group().key();
       GroupAgent replaced = earlier.remove(key);
       if (replaced != null) {
-        evaluation.takeOver(replaced.evaluation());
+        ended.add(new Ended(ports.clock().millis(), evaluation.takeOver(replaced.evaluation())));
       }
       next.put(
           key,
@@ -205,8 +216,8 @@ public final class RuleService implements AutoCloseable {
   }
 
   private void abandon(GroupAgent agent) {
-    agent.evaluation().endAlerts();
     long now = ports.clock().millis();
+    ended.add(new Ended(now, agent.evaluation().endAlerts()));
     long interval = agent.evaluation().group().interval().toMillis();
     abandoned.add(agent.evaluation().series(), now, now + 2 * interval);
   }
@@ -228,6 +239,7 @@ public final class RuleService implements AutoCloseable {
 
   /** Reloads the files if they have changed, and marks abandoned series stale. */
   void refresh() {
+    releaseEnded(Alert.RESOLVED_RETENTION);
     groupsLock.lock();
     try {
       if (!files.versions().equals(versions)) {
@@ -244,11 +256,23 @@ public final class RuleService implements AutoCloseable {
     }
   }
 
+  private void releaseEnded(Duration age) {
+    long now = ports.clock().millis();
+    ended.removeIf(one -> {
+      boolean isDue = Math.abs(now - one.unixMillis) >= age.toMillis();
+      if (isDue) {
+        one.release.run();
+      }
+      return isDue;
+    });
+  }
+
   /** Stops all evaluations, each after its current rule. Idempotent. */
   @Override
   public void close() {
     closing.countDown();
     Uninterruptibles.joinUninterruptibly(watcher);
     close(agents.values());
+    releaseEnded(Duration.ZERO);
   }
 }

@@ -33,7 +33,7 @@ public record Alert(
   public static final String NAME_LABEL = "alertname";
 
   /** A resolved alert is kept this long, so that it can be resent if a notification was lost. */
-  static final Duration RESOLVED_RETENTION = Duration.ofMinutes(15);
+  public static final Duration RESOLVED_RETENTION = Duration.ofMinutes(15);
 
   /** The tolerated clock skew between servers that share an alert. */
   private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);

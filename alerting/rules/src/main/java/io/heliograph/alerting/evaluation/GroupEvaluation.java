@@ -62,8 +62,10 @@ public final class GroupEvaluation {
   /**
    * Takes over from the group that this one replaces: rules of the same name and labels keep their
    * alerts; the other rules' alerts are resolved and their series are marked stale.
+   *
+   * @return as {@link #endAlerts}
    */
-  public void takeOver(GroupEvaluation earlier) {
+  public Runnable takeOver(GroupEvaluation earlier) {
     List<RunningRule> unmatched = new ArrayList<>(earlier.rules);
     for (RunningRule rule : rules) {
       Optional<RunningRule> same =
@@ -73,12 +75,12 @@ public final class GroupEvaluation {
     }
     orphans.addAll(earlier.orphans);
     unmatched.forEach(rule -> orphans.addAll(rule.series()));
-    long now = ports.clock().millis();
-    unmatched.forEach(rule -> rule.end(now, ports.alerts()));
+    Runnable release = end(unmatched);
     evaluationsToRestoration = earlier.evaluationsToRestoration;
     // The alerts stay listed until the first evaluation.
     status =
         new GroupStatus(group, status.lastRun(), rules.stream().map(RunningRule::status).toList());
+    return release;
   }
 
   private static boolean isSame(Rule rule, Rule other) {
@@ -87,10 +89,19 @@ public final class GroupEvaluation {
         && rule.writtenLabels().equals(other.writtenLabels());
   }
 
-  /** Reports all firing alerts as resolved, because the group was removed. */
-  public void endAlerts() {
+  /**
+   * Reports all firing alerts as resolved, because the group was removed.
+   *
+   * @return releases their memory. Run it after {@link Alert#RESOLVED_RETENTION}
+   */
+  public Runnable endAlerts() {
+    return end(rules);
+  }
+
+  private Runnable end(List<RunningRule> ended) {
     long now = ports.clock().millis();
-    rules.forEach(rule -> rule.end(now, ports.alerts()));
+    List<Runnable> releases = ended.stream().map(rule -> rule.end(now, ports.alerts())).toList();
+    return () -> releases.forEach(Runnable::run);
   }
 
   /** The series that the group's rules have produced and not marked stale. */

@@ -335,8 +335,12 @@ final class RunningRule {
     }
   }
 
-  /** Reports the firing alerts as resolved, because the rule is no longer evaluated. */
-  void end(long unixMillis, AlertListener listener) {
+  /**
+   * Reports the firing alerts as resolved, because the rule is no longer evaluated.
+   *
+   * @return releases their memory, which the listener needs for as long as it keeps them
+   */
+  Runnable end(long unixMillis, AlertListener listener) {
     List<Alert> ended =
         alerts.all().stream()
             .filter(Alert::isFiring)
@@ -345,7 +349,9 @@ final class RunningRule {
     if (rule instanceof Rule.Alerting alerting && !ended.isEmpty()) {
       listener.onAlerts(
           new RuleAlerts(group, alerting, unixMillis - 1, unixMillis, ended, Set.of()));
+      var _ = room.use(ended);
     }
+    return room::release;
   }
 
   /** Restores the activation times that alerts had before the restart. */

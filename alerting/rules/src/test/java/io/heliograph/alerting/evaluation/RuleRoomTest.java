@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 class RuleRoomTest {
   private final MemoryPorts memory = new MemoryPorts();
   private long limitBytes = 20_000;
+  private long totalBytes;
 
   private GroupEvaluation group(String rule, int series) {
     for (int i = 0; i < series; i++) {
@@ -30,6 +31,7 @@ class RuleRoomTest {
 
               @Override
               public void use(long bytes) {
+                totalBytes += bytes - used;
                 used = bytes;
               }
 
@@ -79,6 +81,19 @@ class RuleRoomTest {
     limitBytes = 20_000;
     String large = "{alert: B, expr: up, annotations: {a: '{{ printf \"%9999d\" 1 }}'}}";
     assertThat(evaluate(group(large, 0), 1).alerts()).isEmpty();
+  }
+
+  @Test
+  void alertsOfARemovedRule_countUntilTheyAreReleased() {
+    GroupEvaluation group = group("{alert: A, expr: up}", 3);
+    var _ = evaluate(group, 1);
+    group.release();
+    assertThat(totalBytes).isZero();
+
+    Runnable release = group.endAlerts();
+    assertThat(totalBytes).isGreaterThan(10_000);
+    release.run();
+    assertThat(totalBytes).isZero();
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.heliograph.storage.index.RowCounts;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.storage.page.BytesColumn;
 import io.heliograph.storage.page.ColumnKey;
+import io.heliograph.storage.page.LongColumn;
 import io.heliograph.storage.page.PageBuilder;
 import io.heliograph.storage.page.PageOptions;
 import io.heliograph.storage.page.PageReader;
@@ -16,10 +17,9 @@ import io.heliograph.storage.view.LiveRows;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
-import io.heliograph.storage.page.LongColumn;
 
 /**
  * The rows of a small test store: a time, the log offset and a string that is both a term and a
