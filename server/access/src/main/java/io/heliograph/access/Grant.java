@@ -23,7 +23,7 @@ public record Grant(Set<Permission> rights, Set<String> tenants) {
     return tenants.isEmpty();
   }
 
-  boolean allows(Permission permission) {
+  public boolean allows(Permission permission) {
     for (Permission given : rights) {
       if (given.includes(permission)) {
         return true;

@@ -53,6 +53,11 @@ public record Identity(
     this(principal, credentialId, grants, List.of(), end);
   }
 
+  /** This identity with another principal. */
+  public Identity named(String name) {
+    return name.equals(principal) ? this : new Identity(name, credentialId, grants, memberships, end);
+  }
+
   /** This identity with its memberships as their teams define them now. */
   public Identity current(TeamDirectory teams) {
     return memberships.isEmpty()

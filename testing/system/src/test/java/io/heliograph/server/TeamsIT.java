@@ -117,6 +117,28 @@ class TeamsIT {
         .formatted(title, expression);
   }
 
+  private static String tokenNamedCi(String team) throws Exception {
+    String request =
+        "{'name':'ci','grant':{'rights':['RIGHT_WRITE'],'teamTenant':'default','teams':['%s']}}".formatted(team);
+    return json(call("AccessService/CreateToken", request, gated.admin))
+        .required("secret")
+        .asText();
+  }
+
+  @Test
+  void tokens_of_two_teams_with_one_name_share_no_private_document() throws Exception {
+    String shop = tokenNamedCi("shop");
+    String risk = tokenNamedCi("risk");
+    String owner = json(gated.get("identity", bearer(shop))).required("principal").asText();
+    String search = "saved-search/mine?owner=" + owner;
+    save(search, "{'title':'Orders'}", shop);
+
+    assertThat(get("documents/" + search, tokenNamedCi("shop"))).contains("Orders");
+    assertThat(gated.get("documents/" + search, bearer(risk)).statusCode()).isEqualTo(403);
+    assertThat(gated.get("documents?owner=" + owner, bearer(risk)).statusCode()).isEqualTo(403);
+    assertThat(put(search, "", risk)).isEqualTo(403);
+  }
+
   @Test
   void rpcs_without_support_for_scopes_are_denied_even_to_a_teams_administrator() throws Exception {
     String token = gated.teamToken("ADMINISTER", "shop");

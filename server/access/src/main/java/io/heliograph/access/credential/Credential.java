@@ -13,7 +13,7 @@ import java.time.Instant;
 public record Credential(
     Kind kind, Identity identity, String hash, Instant created, String origin) {
 
-  /** The prefix of every token's principal. */
+  /** Precedes the name in a token's principal. */
   static final String TOKEN_PRINCIPAL = "token:";
 
   /** How a client presents the credential. */

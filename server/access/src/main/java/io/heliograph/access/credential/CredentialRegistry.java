@@ -41,6 +41,7 @@ public final class CredentialRegistry implements LimitSource {
   private static final int EXPIRED_REMOVED_PER_LOGIN = 3;
 
   private final CredentialStore store;
+  private final TokenPrincipals principals;
   private final @Nullable Credential admin;
   private final InstantSource clock;
   private final SecureRandom random;
@@ -56,6 +57,7 @@ public final class CredentialRegistry implements LimitSource {
   public CredentialRegistry(
       CredentialStore store, Optional<AdminToken> admin, InstantSource clock, SecureRandom random) {
     this.store = store;
+    this.principals = new TokenPrincipals(store);
     this.admin = admin.map(AdminToken::credential).orElse(null);
     this.clock = clock;
     this.random = random;
@@ -67,7 +69,7 @@ public final class CredentialRegistry implements LimitSource {
     if (admin != null && kind == admin.kind() && TokenFormat.isSame(hash, admin.hash())) {
       return Optional.of(admin.identity());
     }
-    return find(kind, secret, hash).filter(this::isValid).map(Credential::identity);
+    return find(kind, secret, hash).filter(this::isValid).map(principals::identityOf);
   }
 
   /** Whether a secret belongs to a credential whose revocation may have been lost. */
@@ -113,7 +115,7 @@ public final class CredentialRegistry implements LimitSource {
 
   /** All tokens, including expired ones. */
   Stream<Credential> tokens() {
-    return store.all().filter(credential -> credential.kind() == Credential.Kind.TOKEN);
+    return store.tokens();
   }
 
   /**
@@ -135,7 +137,7 @@ public final class CredentialRegistry implements LimitSource {
             memberships.isEmpty() ? List.of(grant) : List.of(),
             memberships,
             end);
-    return issue(Credential.Kind.TOKEN, identity, creator, creator);
+    return issue(Credential.Kind.TOKEN, principals.named(identity), creator, creator);
   }
 
   /**
@@ -188,6 +190,7 @@ public final class CredentialRegistry implements LimitSource {
   }
 
   void revoke(String id, String principal) throws InterruptedException {
+    principals.storeQualified();
     store.remove(id, principal);
   }
 

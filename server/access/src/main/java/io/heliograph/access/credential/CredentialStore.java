@@ -16,6 +16,11 @@ public interface CredentialStore {
 
   Stream<Credential> all();
 
+  /** All tokens, including expired ones. */
+  default Stream<Credential> tokens() {
+    return all().filter(credential -> credential.kind() == Credential.Kind.TOKEN);
+  }
+
   /**
    * Whether the revocation of a credential may be in a file that is lost, until an administrator
    * accepts the loss. Cheap enough for every request.
@@ -29,6 +34,13 @@ public interface CredentialStore {
    * @throws StatusRuntimeException if it can't be stored now
    */
   void add(Credential credential, String principal) throws InterruptedException;
+
+  /**
+   * Stores a new version of a credential. Does nothing if it was removed or replaced meanwhile.
+   *
+   * @throws StatusRuntimeException if it can't be stored now
+   */
+  void replace(Credential credential) throws InterruptedException;
 
   /**
    * Returns once the removal is visible. Does nothing if there is no such credential.

@@ -31,7 +31,7 @@ final class TokenMessages {
     Identity identity = token.identity();
     return Token.newBuilder()
         .setId(token.id())
-        .setName(identity.principal().substring(Credential.TOKEN_PRINCIPAL.length()))
+        .setName(TokenPrincipals.name(identity))
         .setGrant(
             identity.memberships().isEmpty()
                 ? of(identity.grants().getFirst())

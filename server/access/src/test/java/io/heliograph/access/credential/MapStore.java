@@ -62,6 +62,12 @@ public final class MapStore implements CredentialStore {
   }
 
   @Override
+  public void replace(Credential credential) {
+    checkWritable();
+    stored.replace(credential.id(), CredentialJson.write(credential));
+  }
+
+  @Override
   public void remove(String id, String principal) {
     checkWritable();
     stored.remove(id);

@@ -1,5 +1,6 @@
 package io.heliograph.server.access;
 
+import com.google.common.collect.MapMaker;
 import io.grpc.Status;
 import io.heliograph.access.Identity;
 import io.heliograph.access.credential.Credential;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -36,8 +36,9 @@ final class CredentialDocuments implements CredentialStore {
   private final BooleanSupplier areDocumentsReady;
   private final Supplier<Optional<String>> backup;
 
-  /** Caches the parsed credentials by ID; empty for a document that cannot be parsed. */
-  private final Map<String, Optional<Credential>> read = new ConcurrentHashMap<>();
+  /** Empty for a document that cannot be parsed. An entry lasts as long as its version. */
+  private final Map<DocumentVersion, Optional<Credential>> read =
+      new MapMaker().weakKeys().makeMap();
 
   private volatile boolean isReady;
 
@@ -67,7 +68,6 @@ final class CredentialDocuments implements CredentialStore {
 
   @Override
   public Stream<Credential> all() {
-    read.keySet().removeIf(id -> newest(id).isEmpty());
     return documents
         .all(TENANT)
         .filter(document -> document.key().kind().equals(KIND))
@@ -88,7 +88,7 @@ final class CredentialDocuments implements CredentialStore {
   }
 
   private Optional<Credential> read(DocumentVersion version) {
-    return read.computeIfAbsent(version.key().name(), id -> parse(id, version));
+    return read.computeIfAbsent(version, _ -> parse(version.key().name(), version));
   }
 
   private Optional<Credential> parse(String id, DocumentVersion version) {
@@ -115,12 +115,23 @@ final class CredentialDocuments implements CredentialStore {
     }
   }
 
-  /** Ignores a conflict: credentials are immutable, so it means a concurrent removal. */
+  @Override
+  public void replace(Credential credential) throws InterruptedException {
+    Optional<DocumentVersion> newest = newest(credential.id());
+    if (newest.isPresent()) {
+      String json = CredentialJson.write(credential);
+      var _ = change(new DocumentChange(newest.get().key(), newest.get().version(), "", json));
+    }
+  }
+
+  /** After a conflict, the credential was either removed or replaced by another request. */
   @Override
   public void remove(String id, String principal) throws InterruptedException {
     Optional<DocumentVersion> newest = newest(id);
-    if (newest.isPresent()) {
-      var _ = change(new DocumentChange(key(id), newest.get().version(), principal, null));
+    if (newest.isPresent()
+        && change(new DocumentChange(key(id), newest.get().version(), principal, null))
+            instanceof ChangeResult.Conflict) {
+      remove(id, principal);
     }
   }
 
