@@ -29,8 +29,8 @@ auth:
   enabled: true
 
 # A Secret with admin.token, secrets.key, redaction.key and, for several shards, cluster.token, each generated
-# with `openssl rand -hex 32`. If empty, the chart creates one and keeps it. Provide your own if manifests are
-# rendered without cluster access, as by `helm template` or Argo CD: each rendering would generate new keys.
+# with `openssl rand -hex 32`. If empty, the chart generates the keys once, and keeps them. With `helm template` or
+# Argo CD, a Job does that in the cluster.
 keysSecret: ""
 
 tls:
@@ -97,7 +97,7 @@ startTimeoutSeconds: 3600
 rollout:
   # If false, Kubernetes updates all shards at once, and stops a pod even while another of its shard is down.
   enabled: true
-  # The tag of the Job's image, which must be newer than release 2027-01-01. If empty, the servers' tag.
+  # The tag of the image of the Jobs that roll out and generate keys, if the servers' image is older than the chart.
   imageTag: ""
 
 # The Service NAME, for OTLP. It also has the query port. With several replicas it selects only the servers

@@ -6,7 +6,6 @@ MANIFESTS is the output of helm template, and ROOT has the image's files. Each v
 in VOLUMES. An existing one is kept, except for a ConfigMap's. The container gets its own network.
 """
 
-import base64
 import json
 import os
 import shutil
@@ -50,8 +49,10 @@ def create_volume(volume):
         data = OBJECTS["ConfigMap", volume["configMap"]["name"]]["data"]
         project(directory, {name: text.encode() for name, text in data.items()}, 0o644)
     elif "secret" in volume:
-        data = OBJECTS["Secret", volume["secret"]["secretName"]]["data"]
-        files = {name: base64.b64decode(text) for name, text in data.items()}
+        # Stands in for the Job that generates the keys.
+        job = OBJECTS["Job", volume["secret"]["secretName"]]["spec"]["template"]["spec"]
+        _, *keys = job["containers"][0]["args"]
+        files = {name: os.urandom(32).hex().encode() for name in keys}
         project(directory, files, volume["secret"]["defaultMode"])
     elif "persistentVolumeClaim" in volume:
         (directory / "lost+found").mkdir(mode=0o700)

@@ -117,7 +117,7 @@ renders_shards() {
     render_sharded services && has_lines 1 'name: shop-heliograph-shards' &&
     has_lines 1 'app.kubernetes.io/name: heliograph-shard' &&
     render_sharded config && has_lines 1 'cluster.token-file: /etc/heliograph/keys/cluster.token' &&
-    render_sharded keys && has_lines 1 'cluster.token:'
+    render_sharded keys && has_lines 1 '- cluster.token'
 }
 test_that "each shard has its own StatefulSet and budget, and only shard 0 serves clients" renders_shards
 
@@ -143,6 +143,12 @@ keeps_shard_zero() {
     diff - "$work/selector"
 }
 test_that "released values render no shards, and shard 0 keeps its selector" keeps_shard_zero
+
+renders_no_keys() {
+  helm template shop "$chart" | diff - "$work/default" && ! grep -x 'kind: Secret' "$work/default" &&
+    render_sharded keys && has_lines 4 'argocd.argoproj.io/hook: PreSync'
+}
+test_that "without access to a cluster, each rendering is the same, and a Job generates the keys" renders_no_keys
 
 overrides_the_image() {
   render_sharded statefulset && has_lines 3 'HELIOGRAPH_AUTH_ENABLED, value: "true"' &&
@@ -171,8 +177,8 @@ test_that "the JVM gets a number of processors, unless the user sets one" counts
 selects_the_architecture() {
   set -- template shop "$chart" --values "$tests/several-servers.yaml" --set shards=2
   architecture=$(uname -m | sed 's/x86_64/amd64/; s/aarch64/arm64/')
-  helm "$@" >"$work/sharded" && has_lines 5 "kubernetes.io/arch: $architecture" &&
-    helm "$@" --set 'nodeSelector.kubernetes\.io/arch=other' >"$work/sharded" && has_lines 5 'kubernetes.io/arch: other' &&
+  helm "$@" >"$work/sharded" && has_lines 6 "kubernetes.io/arch: $architecture" &&
+    helm "$@" --set 'nodeSelector.kubernetes\.io/arch=other' >"$work/sharded" && has_lines 6 'kubernetes.io/arch: other' &&
     helm "$@" --set image.architecture= >"$work/sharded" && has_lines 0 nodeSelector
 }
 test_that "servers and Jobs run on nodes of the image's architecture" selects_the_architecture
@@ -180,8 +186,8 @@ test_that "servers and Jobs run on nodes of the image's architecture" selects_th
 rolls_out_several_servers() {
   render_sharded rollout --set image.tag=old,rollout.imageTag=new && has_lines 2 'heliograph:new' &&
     has_lines 1 'argocd.argoproj.io/hook: Sync' && has_lines 4 'argocd.argoproj.io/hook: PreSync' &&
-    ! grep -E 'OnDelete|kind: (Job|Role)' "$work/default" &&
-    helm template shop "$chart" --values "$tests/several-servers.yaml" --set rollout.enabled=false >"$work/plain" &&
+    helm template shop "$chart" --set keysSecret=own >"$work/plain" && ! grep -E 'OnDelete|kind: (Job|Role)' "$work/plain" &&
+    helm template shop "$chart" --values "$tests/several-servers.yaml" --set rollout.enabled=false,keysSecret=own >"$work/plain" &&
     ! grep -E 'OnDelete|kind: (Job|Role)' "$work/plain"
 }
 test_that "only several servers get a rollout Job, which can be disabled or use another tag" rolls_out_several_servers
@@ -202,8 +208,8 @@ labels_and_pins_all_pods() {
     render_sharded shardmap --set podLabels.team=markets && [ "$(job_name)" != "$before" ] &&
     helm template shop "$chart" --values "$tests/several-servers.yaml" \
       --set "shards=2,podLabels.team=markets,priorityClassName=critical,image.digest=$digest" >"$work/sharded" &&
-    has_lines 5 '        team: markets' && has_lines 5 'priorityClassName: "critical"' &&
-    has_lines 5 "image: \"registry.example/heliograph@$digest\""
+    has_lines 6 '        team: markets' && has_lines 6 'priorityClassName: "critical"' &&
+    has_lines 6 "image: \"registry.example/heliograph@$digest\""
 }
 test_that "servers and Jobs get the pod labels, the priority class and the image's digest" labels_and_pins_all_pods
 

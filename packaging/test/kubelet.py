@@ -160,7 +160,7 @@ def main():
             start_server(pod)
         elif (event["type"], container) == ("DELETED", "heliograph"):
             stop_server(pod["metadata"]["name"])
-        elif event["type"] == "ADDED" and container in ("prepare", "rollout"):
+        elif event["type"] == "ADDED" and container in ("keys", "prepare", "rollout"):
             threading.Thread(target=run_hook, args=(pod,), daemon=True).start()
 
 

@@ -71,6 +71,32 @@ reinstalls() {
 }
 test_that "the default values install, and the keys outlive an uninstall" reinstalls
 
+# Renders without access to the cluster, as Argo CD does, and waits for the keys. Takes the release.
+apply_rendered() {
+  kubectl delete job "$1-heliograph-keys" --ignore-not-found &&
+    helm template "$1" "$chart" --namespace watch | kubectl apply --filename - &&
+    kubectl wait job "$1-heliograph-keys" --for condition=Complete --timeout 120s
+}
+
+# Takes the release, and a template for its Secret.
+from_keys() {
+  kubectl get secret "$1-heliograph-keys" --output "go-template=$2"
+}
+
+generates_keys_once() {
+  apply_rendered first && before=$(from_keys first '{{.data}}') &&
+    [ "$(from_keys first '{{range .data}}{{base64decode . | println}}{{end}}' | sort -u | grep -cxE '[0-9a-f]{64}')" = 4 ] &&
+    apply_rendered first && [ "$(from_keys first '{{.data}}')" = "$before" ]
+}
+test_that "rendered manifests generate the keys once" generates_keys_once
+
+keeps_existing_keys() {
+  kubectl create secret generic earlier-heliograph-keys --from-literal secrets.key=kept && apply_rendered earlier &&
+    [ "$(from_keys earlier '{{len .data}} {{index .data "secrets.key" | base64decode}}')" = '4 kept' ] &&
+    from_keys earlier '{{.metadata.annotations}}' | grep -F Prune=false
+}
+test_that "rendered manifests keep existing keys, add missing ones, and protect them from pruning" keeps_existing_keys
+
 # Runs helm, and prints the hooks' log. Takes the pods that must stop, in their order, then helm's arguments.
 stops() {
   expected=$1

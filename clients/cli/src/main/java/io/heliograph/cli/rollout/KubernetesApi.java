@@ -67,6 +67,14 @@ final class KubernetesApi {
     return send(request(resource, name).GET());
   }
 
+  /** Fails if the object exists. */
+  void create(String resource, String json) throws IOException, InterruptedException {
+    send(
+        request(resource, "")
+            .header("Content-Type", "application/json")
+            .POST(BodyPublishers.ofString(json)));
+  }
+
   void patch(String resource, String name, String mergePatch)
       throws IOException, InterruptedException {
     send(
@@ -85,7 +93,7 @@ final class KubernetesApi {
   }
 
   private HttpRequest.Builder request(String resource, String name) throws IOException {
-    String group = resource.equals("pods") ? "api/v1" : "apis/apps/v1";
+    String group = resource.equals("pods") || resource.equals("secrets") ? "api/v1" : "apis/apps/v1";
     String url =
         "https://%s/%s/namespaces/%s/%s/%s".formatted(server, group, namespace, resource, name);
     // The kubelet rotates the token.

@@ -1,13 +1,11 @@
 package io.heliograph.cli.rollout;
 
-import com.google.common.net.HostAndPort;
 import io.heliograph.cli.rollout.RolloutPlan.Done;
 import io.heliograph.cli.rollout.RolloutPlan.Fail;
 import io.heliograph.cli.rollout.RolloutPlan.Step;
 import io.heliograph.cli.rollout.RolloutPlan.Stop;
 import io.heliograph.cli.rollout.RolloutPlan.Wait;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,13 +13,14 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /**
- * The entry point of the chart's Jobs. A chart may run the image of another release, so the class
+ * The entry point of the chart's rollout Jobs. A chart may run the image of another release, so the class
  * name and the arguments must keep working.
  */
 @Command(name = "rollout")
@@ -47,14 +46,7 @@ public final class RolloutJob implements Callable<Integer> {
   @Option(names = "--timeout-seconds", required = true, description = "the longest wait for a pod")
   private int timeoutSeconds;
 
-  @Option(names = "--api-host", defaultValue = "${env:KUBERNETES_SERVICE_HOST}")
-  private String apiHost;
-
-  @Option(names = "--api-port", defaultValue = "${env:KUBERNETES_SERVICE_PORT}")
-  private int apiPort;
-
-  @Option(names = "--account", defaultValue = "/var/run/secrets/kubernetes.io/serviceaccount")
-  private Path account;
+  @Mixin private final KubernetesOptions kubernetes = new KubernetesOptions();
 
   @Parameters(arity = "1..*", description = "the StatefulSets, in the order of an upgrade")
   private List<String> statefulSets;
@@ -72,7 +64,7 @@ public final class RolloutJob implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, GeneralSecurityException, InterruptedException {
-    KubernetesApi api = KubernetesApi.open(HostAndPort.fromParts(apiHost, apiPort), account);
+    KubernetesApi api = kubernetes.open();
     if (isPreparation) {
       prepare(api);
       return 0;

@@ -1,6 +1,7 @@
 /**
- * The program of the Helm chart's Jobs, which replaces a cluster's pods in a safe order (ADR 55).
- * It is no command of {@code heliograph}, because only the chart runs it.
+ * The programs of the Helm chart's Jobs, which replace a cluster's pods in a safe order (ADR 55)
+ * and generate its keys. They are no commands of {@code heliograph}, because only the chart runs
+ * them.
  *
  * <p>Starting point: {@link io.heliograph.cli.rollout.RolloutJob}. {@code RolloutPlan} has the
  * rules. Confined to the main thread.
