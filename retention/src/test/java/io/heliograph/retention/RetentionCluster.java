@@ -150,7 +150,13 @@ final class RetentionCluster implements AutoCloseable {
         front.documents(),
         front::change,
         () -> isLeader,
-        decisions::add);
+        decisions::add, RetentionCluster::rethrow, RetentionCluster::rethrow);
+  }
+
+  private static void rethrow(String tenant, Optional<RuntimeException> failure) {
+    if (failure.isPresent()) {
+      throw failure.get();
+    }
   }
 
   /** Restarts all servers. The planner loses its memory, as when another server takes over. */

@@ -1,6 +1,7 @@
 package io.heliograph.server;
 
 import com.google.common.collect.Maps;
+import io.heliograph.alerting.notification.OutageNotice;
 import io.heliograph.api.v1.DocumentStatus;
 import io.heliograph.api.v1.GetStatusResponse;
 import io.heliograph.api.v1.IngestLogStatus;
@@ -154,7 +155,9 @@ final class StatusReport implements ServerStatus, Readiness {
             agents.setAside().values().stream()
                 .flatMap(List::stream)
                 .map(frame -> "set aside: " + frame),
-            files.notice().stream())
+            Stream.concat(
+ files.notice().stream(),
+ Stream.ofNullable(problems.own().get(OutageNotice.Kind.CHECK_FAILING.alertName()))))
         .toList();
   }
 
