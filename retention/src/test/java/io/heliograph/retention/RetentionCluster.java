@@ -150,7 +150,9 @@ final class RetentionCluster implements AutoCloseable {
         front.documents(),
         front::change,
         () -> isLeader,
-        decisions::add, RetentionCluster::rethrow, RetentionCluster::rethrow);
+        decisions::add,
+        RetentionCluster::rethrow,
+        RetentionCluster::rethrow);
   }
 
   private static void rethrow(String tenant, Optional<RuntimeException> failure) {

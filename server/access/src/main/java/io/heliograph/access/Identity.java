@@ -55,7 +55,9 @@ public record Identity(
 
   /** This identity with another principal. */
   public Identity named(String name) {
-    return name.equals(principal) ? this : new Identity(name, credentialId, grants, memberships, end);
+    return name.equals(principal)
+        ? this
+        : new Identity(name, credentialId, grants, memberships, end);
   }
 
   /** This identity with its memberships as their teams define them now. */

@@ -391,7 +391,8 @@ public final class HeliographServer implements WarmUp.ScratchServer {
                 stores,
                 backend.documents().through(lease.log()),
                 () -> lease.isHeldWithAllStores() && backend.areDocumentsReady(),
-                access.audit(), alerting.health(),
+                access.audit(),
+                alerting.health(),
                 backend.meter(),
                 backend.clock()));
     queries.shard().problems().watch(alerting.rules()::report);

@@ -156,8 +156,8 @@ final class StatusReport implements ServerStatus, Readiness {
                 .flatMap(List::stream)
                 .map(frame -> "set aside: " + frame),
             Stream.concat(
- files.notice().stream(),
- Stream.ofNullable(problems.own().get(OutageNotice.Kind.CHECK_FAILING.alertName()))))
+                files.notice().stream(),
+                Stream.ofNullable(problems.own().get(OutageNotice.Kind.CHECK_FAILING.alertName()))))
         .toList();
   }
 

@@ -119,7 +119,8 @@ class TeamsIT {
 
   private static String tokenNamedCi(String team) throws Exception {
     String request =
-        "{'name':'ci','grant':{'rights':['RIGHT_WRITE'],'teamTenant':'default','teams':['%s']}}".formatted(team);
+        "{'name':'ci','grant':{'rights':['RIGHT_WRITE'],'teamTenant':'default','teams':['%s']}}"
+            .formatted(team);
     return json(call("AccessService/CreateToken", request, gated.admin))
         .required("secret")
         .asText();

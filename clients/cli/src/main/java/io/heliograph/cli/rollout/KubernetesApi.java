@@ -93,7 +93,8 @@ final class KubernetesApi {
   }
 
   private HttpRequest.Builder request(String resource, String name) throws IOException {
-    String group = resource.equals("pods") || resource.equals("secrets") ? "api/v1" : "apis/apps/v1";
+    String group =
+        resource.equals("pods") || resource.equals("secrets") ? "api/v1" : "apis/apps/v1";
     String url =
         "https://%s/%s/namespaces/%s/%s/%s".formatted(server, group, namespace, resource, name);
     // The kubelet rotates the token.

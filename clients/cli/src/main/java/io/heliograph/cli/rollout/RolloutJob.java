@@ -20,8 +20,8 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /**
- * The entry point of the chart's rollout Jobs. A chart may run the image of another release, so the class
- * name and the arguments must keep working.
+ * The entry point of the chart's rollout Jobs. A chart may run the image of another release, so the
+ * class name and the arguments must keep working.
  */
 @Command(name = "rollout")
 @SuppressWarnings("NullAway.Init") // picocli sets the fields.

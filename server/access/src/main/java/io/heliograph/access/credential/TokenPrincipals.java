@@ -143,7 +143,9 @@ final class TokenPrincipals {
     return token.principal().startsWith(TOKEN_PRINCIPAL);
   }
 
-  /** No user has this principal: in a user's name with a colon, the first one precedes any slash. */
+  /**
+   * No user has this principal: in a user's name with a colon, the first one precedes any slash.
+   */
   private static String qualified(Identity token) {
     String teams = teams(token);
     String shown =

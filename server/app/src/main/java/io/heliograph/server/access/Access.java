@@ -222,14 +222,15 @@ public final class Access implements AutoCloseable {
   /**
    * The token for queries between shards; empty if none is set.
    *
-   * @throws ConfigException if the file is invalid, or a shard server with authentication has none
+   * @throws ConfigException if the file is invalid, or a shard server or receiver with
+   *     authentication has none
    */
   public static Optional<ClusterToken> clusterToken(Settings settings) {
     ConfigKey key = ConfigKey.CLUSTER_TOKEN_FILE;
     String expected =
         " (expected: the same file on all servers, generated with openssl rand -hex 32)";
     if (settings.text(key).isEmpty()) {
-      if (settings.enabled(ConfigKey.AUTH_ENABLED) && Role.of(settings) == Role.SHARD) {
+      if (settings.enabled(ConfigKey.AUTH_ENABLED) && Role.of(settings) != Role.FRONT) {
         throw new ConfigException(key.key() + ": not set, but auth.enabled is true" + expected);
       }
       return Optional.empty();
