@@ -42,7 +42,8 @@ final class PageStreams {
   /** Entries never go stale: pages are immutable, and a deletion writes a new file. */
   private final Cache<PageKey, Cached> pages =
       CacheBuilder.newBuilder()
-          .maximumWeight(CACHE_BYTES_MAX)
+          .softValues()
+.maximumWeight(CACHE_BYTES_MAX)
           .expireAfterAccess(Duration.ofMinutes(30))
           .<PageKey, Cached>weigher((_, cached) -> cached.sizeBytes)
           .build();

@@ -57,7 +57,8 @@ public record Placement(
           .maximumWeight(ProcessBudget.OF_THIS_PROCESS.resultCacheBytes() / 4)
           .weigher((Map.Entry<Bytes, String> key, Optional<Placement> _) ->
               500 + 2 * key.getKey().length() + key.getValue().length())
-          .expireAfterAccess(Duration.ofMinutes(5))
+          .softValues()
+.expireAfterAccess(Duration.ofMinutes(5))
           .build();
 
   /** More specific placements first, because the others may refer to their pods and nodes. */

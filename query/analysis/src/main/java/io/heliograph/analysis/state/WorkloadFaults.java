@@ -34,7 +34,8 @@ final class WorkloadFaults {
       CacheBuilder.newBuilder()
           .concurrencyLevel(1)
           .expireAfterWrite(AGE_MAX)
-          .maximumWeight(FAULTS_MAX)
+          .softValues()
+.maximumWeight(FAULTS_MAX)
           .weigher((Key _, Found found) -> 1 + found.faults.size())
           .build();
 

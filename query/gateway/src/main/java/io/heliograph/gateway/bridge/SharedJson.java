@@ -29,6 +29,7 @@ final class SharedJson {
   private final LoadingCache<Message, byte[]> compressed =
       CacheBuilder.newBuilder()
           .weakKeys()
+.softValues()
           .concurrencyLevel(1)
           .build(CacheLoader.from(SharedJson::compress));
 

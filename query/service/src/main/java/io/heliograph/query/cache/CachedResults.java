@@ -2,7 +2,6 @@ package io.heliograph.query.cache;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
-import com.google.common.cache.RemovalNotification;
 import com.google.common.primitives.Ints;
 import io.heliograph.base.tenant.TenantScope;
 import java.time.Duration;
@@ -12,7 +11,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Keeps results within a memory limit, and evicts the least recently used. Thread-safe. */
+/**
+ * Keeps results within a memory limit, and evicts the least recently used. The garbage collector
+ * takes them back when memory is short. Thread-safe.
+ */
 final class CachedResults {
 
   /** Users may run one query over different time ranges. */
@@ -46,7 +48,7 @@ final class CachedResults {
 
   private final long maxBytes;
   private final Cache<Key, List<Entry>> entries;
-  private final LongAdder sizeBytes = new LongAdder();
+  
   private final LongAdder evictions = new LongAdder();
 
   CachedResults(long maxBytes) {
@@ -58,7 +60,8 @@ final class CachedResults {
             .maximumWeight(maxBytes)
             .weigher((Key key, List<Entry> ranges) -> weight(ranges))
             .expireAfterAccess(UNUSED_MAX)
-            .removalListener(this::removed)
+            .softValues()
+.removalListener(removal -> evictions.add(removal.wasEvicted() ? 1 : 0))
             .build();
   }
 
@@ -67,11 +70,7 @@ final class CachedResults {
         ranges.stream().mapToLong(entry -> ENTRY_BYTES + entry.sizeBytes).sum());
   }
 
-  private void removed(RemovalNotification<Key, List<Entry>> removal) {
-    List<Entry> ranges = removal.getValue();
-    sizeBytes.add(ranges == null ? 0 : -weight(ranges));
-    evictions.add(removal.wasEvicted() ? 1 : 0);
-  }
+  
 
   /** Finds the entry with exactly the query's steps, or else the one with the most overlap. */
   Optional<Entry> find(TenantScope scope, SteppedQuery<?> query) {
@@ -102,7 +101,7 @@ final class CachedResults {
         .filter(entry -> 2 * added.grid.overlap(entry.grid) <= entry.grid.count())
         .limit(RANGES_PER_QUERY - 1)
         .forEach(ranges::add);
-    sizeBytes.add(weight(ranges));
+    
     entries.put(key, List.copyOf(ranges));
   }
 
@@ -119,13 +118,13 @@ final class CachedResults {
       TenantScope scope, Object request, DataVersions versions, Object state, long stateBytes) {
     List<Entry> only =
         List.of(new Entry(new StepTimes(0, 1, 1), versions, state, Progress.DONE, stateBytes));
-    sizeBytes.add(weight(only));
+    
     entries.put(new Key(scope, Estimator.class, request, 0, 0), only);
   }
 
   long sizeBytes() {
     entries.cleanUp();
-    return sizeBytes.sum();
+    return entries.asMap().values().stream().mapToLong(CachedResults::weight).sum();
   }
 
   long evictions() {

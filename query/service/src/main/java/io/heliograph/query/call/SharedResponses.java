@@ -95,6 +95,7 @@ public final class SharedResponses implements ServerInterceptor {
             .concurrencyLevel(1)
             .maximumWeight(maxBytes)
             .weigher(SharedResponses::weight)
+.softValues()
             .expireAfterWrite(AGE_MAX.multipliedBy(3))
             .build();
   }

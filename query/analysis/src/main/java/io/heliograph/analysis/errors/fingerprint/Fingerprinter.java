@@ -81,14 +81,14 @@ public final class Fingerprinter {
   private final long seed = ThreadLocalRandom.current().nextLong();
 
   private final Cache<Long, Optional<StackShape>> shapes =
-      CacheBuilder.newBuilder().maximumSize(SHAPES_MAX).build();
+      CacheBuilder.newBuilder().maximumSize(SHAPES_MAX).softValues().build();
 
   private final Cache<SiteKey, Sites> sites =
-      CacheBuilder.newBuilder().maximumSize(SHAPES_MAX).build();
+      CacheBuilder.newBuilder().maximumSize(SHAPES_MAX).softValues().build();
 
   /** By a hash of the text, because a frequent exception is in every page. */
   private final Cache<Long, ParsedException> exceptions =
-      CacheBuilder.newBuilder().maximumSize(EXCEPTIONS_MAX).build();
+      CacheBuilder.newBuilder().maximumSize(EXCEPTIONS_MAX).softValues().build();
 
   /** Parses an exception from its attributes. Any of them may be empty. */
   public ParsedException ofAttributes(String type, String message, Bytes stackTrace) {
