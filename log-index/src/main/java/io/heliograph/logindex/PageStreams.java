@@ -43,7 +43,7 @@ final class PageStreams {
   private final Cache<PageKey, Cached> pages =
       CacheBuilder.newBuilder()
           .softValues()
-.maximumWeight(CACHE_BYTES_MAX)
+          .maximumWeight(CACHE_BYTES_MAX)
           .expireAfterAccess(Duration.ofMinutes(30))
           .<PageKey, Cached>weigher((_, cached) -> cached.sizeBytes)
           .build();

@@ -1,6 +1,7 @@
 package io.heliograph.logindex.result;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Log records and the resources and scopes that they share.
@@ -18,5 +19,13 @@ public record LogBatch(
     entries = List.copyOf(entries);
     resources = List.copyOf(resources);
     scopes = List.copyOf(scopes);
+  }
+
+  /** The size of the records, resources and scopes as OTLP. */
+  public long sizeBytes() {
+    return entries.stream().mapToLong(entry -> entry.message().length()).sum()
+        + Stream.concat(resources.stream(), scopes.stream())
+            .mapToLong(shared -> shared.message().length())
+            .sum();
   }
 }

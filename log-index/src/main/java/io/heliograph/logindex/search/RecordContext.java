@@ -80,7 +80,9 @@ public final class RecordContext {
       for (int row = rows.next(0); row >= 0; row = rows.next(row + 1)) {
         RecordKey key = page.key(row);
         if (keys.contains(key)) {
-          found.put(key, reader.read(key, row));
+          FoundRecord record = reader.read(key, row);
+          source.budget().reserve(record.sizeBytes());
+          found.put(key, record);
         }
       }
     });

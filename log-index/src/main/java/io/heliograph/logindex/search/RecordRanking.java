@@ -23,13 +23,22 @@ public final class RecordRanking {
   /** A page with at most this many matches is unlikely to be the last one needed. */
   private static final int FEW_MATCHES = 16;
 
+  /** A tail's batch may take the free memory divided by this, which leaves room to decode it. */
+  private static final int FREE_PER_ARRIVED = 64;
+
+  /** Records are read in steps of this size between reservations. */
+  private static final long STEP_BYTES = 1 << 20;
+
   private final int capacity;
+  private final long bytesMax;
   private final Reservation memory;
-  private final TopRows<FoundRecord> best;
+  private TopRows<FoundRecord> best;
   private final Comparator<RecordKey> order;
   private long matched;
 
-  private RecordRanking(int capacity, Comparator<RecordKey> order, SearchBudget budget) {
+  private RecordRanking(
+      int capacity, long bytesMax, Comparator<RecordKey> order, SearchBudget budget) {
+    this.bytesMax = bytesMax;
     this.capacity = capacity;
     this.memory = new Reservation(budget);
     this.order = order;
@@ -44,7 +53,7 @@ public final class RecordRanking {
   public static RecordRanking byTime(
       RecordSource source, RecordQuery query, @Nullable RecordKey after, int capacity) {
     Comparator<RecordKey> order = query.keyOrder();
-    RecordRanking ranking = new RecordRanking(capacity, order, source.budget());
+    RecordRanking ranking = new RecordRanking(capacity, Long.MAX_VALUE, order, source.budget());
     RecordScan scan =
         source.scan(after == null ? query : beyond(query, after), RecordRanking::decode);
     Predicate<RecordKey> isNew = key -> after == null || order.compare(key, after) > 0;
@@ -65,7 +74,7 @@ public final class RecordRanking {
   }
 
   /**
-   * The first {@code capacity} records in an order of arrival.
+   * The first {@code capacity} records in an order of arrival, or fewer if memory is short.
    *
    * @param after if not null, records of its log partition up to this key are skipped
    */
@@ -77,7 +86,11 @@ public final class RecordRanking {
       boolean isLatestFirst) {
     Comparator<RecordKey> arrival = RecordKey::compareArrival;
     RecordRanking ranking =
-        new RecordRanking(capacity, isLatestFirst ? arrival.reversed() : arrival, source.budget());
+        new RecordRanking(
+            capacity,
+            source.budget().memory().freeBytes() / FREE_PER_ARRIVED,
+            isLatestFirst ? arrival.reversed() : arrival,
+            source.budget());
     RecordScan scan = source.scan(query);
     Predicate<RecordKey> isNew =
         key ->
@@ -152,12 +165,33 @@ public final class RecordRanking {
       return;
     }
     RecordReader reader = new RecordReader(page);
+    long readBytes = 0;
     for (Row row : rows.stream().sorted(Comparator.comparingInt(Row::row)).toList()) {
       if (isWanted(row.key)) {
-        best.offer(reader.read(row.key, row.row));
+        FoundRecord record = reader.read(row.key, row.row);
+        best.offer(record);
+        readBytes += record.sizeBytes();
+      }
+      if (readBytes >= STEP_BYTES) {
+        reserve();
+        readBytes = 0;
       }
     }
-    long sizeBytes = best.inOrder().stream().mapToLong(FoundRecord::sizeBytes).sum();
+    reserve();
+  }
+
+  /** Reserves the memory of the best records, and keeps only as many as fit {@link #bytesMax}. */
+  private void reserve() {
+    List<FoundRecord> records = best.inOrder();
+    long sizeBytes = 0;
+    for (int i = 0; i < records.size(); i++) {
+      if (i > 0 && sizeBytes + records.get(i).sizeBytes() > bytesMax) {
+        best = new TopRows<>(i, Comparator.comparing(FoundRecord::key, order));
+        records.subList(0, i).forEach(best::offer);
+        break;
+      }
+      sizeBytes += records.get(i).sizeBytes();
+    }
     memory.growTo(sizeBytes);
   }
 

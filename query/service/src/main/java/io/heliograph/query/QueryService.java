@@ -63,6 +63,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -247,7 +248,9 @@ public final class QueryService implements AutoCloseable {
                     api,
                     shard.backups,
                     new ReadInterceptor(
-                        stores.shards().local().traces()::serviceNames, teams::scope),
+                        stores.shards().local().traces()::serviceNames,
+                        teams::scope,
+                        calls::memoryOf),
                     shared))
             .map(api -> ServerInterceptors.intercept(api, server.access().gates()))
             .toList();
@@ -256,7 +259,13 @@ public final class QueryService implements AutoCloseable {
     services.forEach(builder::addService);
     try {
       Server inProcess = builder.build().start();
-      ManagedChannel channel = InProcessChannelBuilder.forName(name).directExecutor().build();
+      ManagedChannel channel =
+          InProcessChannelBuilder.forName(name)
+              .directExecutor()
+              .idleTimeout(365, TimeUnit.DAYS)
+              .build();
+      // Only a connected channel starts each call on its caller's thread, with that HTTP request.
+      channel.getState(true);
       return new QueryService(
           services, inProcess, channel, shard, cache, precomputation, incidentStates);
     } catch (IOException e) {

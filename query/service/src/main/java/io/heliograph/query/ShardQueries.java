@@ -76,7 +76,7 @@ public final class ShardQueries implements AutoCloseable {
       LongSupplier nanoTime) {
     InstantSource clock = server.clock;
     QueryThreads threads = QueryThreads.open();
-    MemoryBudget memory = ProcessBudget.MEMORY.part(config.maxMemoryBytes());
+    MemoryBudget memory = ProcessBudget.MEMORY.sharedPart(config.maxMemoryBytes());
     Budgets budgets = new Budgets(config.limits(), memory, nanoTime, threads::part);
     this.shards = shards;
     this.backgroundBudgets =

@@ -345,6 +345,10 @@ public class QueryFixture implements AutoCloseable {
   }
 
   /** How many queries run and wait. */
+  public MemoryBudget memoryOf(String tenant) {
+    return queries.shard().calls.memoryOf(tenant);
+  }
+
   public QueryLoad load() {
     return queries.load();
   }

@@ -1,5 +1,6 @@
 package io.heliograph.tracestore.read;
 
+import io.heliograph.storage.budget.Reservation;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.origin.OriginEncoder;
 import io.heliograph.storage.page.LongColumn;
@@ -28,10 +29,12 @@ final class PageParts {
   private final SpanEncoder encoder;
   private final byte[] traceId;
   private final TraceParts parts;
+  private final Reservation buffers;
   private int openResource = NONE;
   private int openScope = NONE;
 
-  PageParts(SpanPage page, TraceId traceId, TraceParts parts) {
+  PageParts(SpanPage page, TraceId traceId, TraceParts parts, SearchBudget memory) {
+    this.buffers = new Reservation(memory);
     this.resources = page.resources();
     this.scopes = page.scopes();
     this.origins = page.origins();
@@ -97,6 +100,8 @@ final class PageParts {
   private void flush() {
     end();
     if (out.size() > 0) {
+      // The receiver keeps a copy of the part.
+      buffers.growTo((long) out.array().length + out.size());
       parts.part(out.array(), 0, out.size());
       out.reset();
     }

@@ -12,6 +12,7 @@ import io.heliograph.tracestore.page.SpanParts;
 import io.heliograph.tracestore.span.TraceId;
 import io.heliograph.tracestore.tree.SpanIndex;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +41,7 @@ final class TraceFragments {
   private @Nullable DuplicateSpans repeated;
 
   /** The open pages of the first fragments, which usually are all fragments. */
-  private final List<SpanPage> opened = new ArrayList<>();
+  private final IdentityHashMap<Fragment, SpanPage> opened = new IdentityHashMap<>();
 
   private TraceFragments(TraceReads reads, TraceId traceId, SpanParts parts, Reservation memory) {
     this.reads = reads;
@@ -92,9 +93,10 @@ final class TraceFragments {
     if (!rows.isEmpty()) {
       sizeBytes += SpanIndex.sizeBytes(rows.size()) + 2L * Long.BYTES * rows.size();
       memory.growTo(sizeBytes);
-      fragments.add(new Fragment(scanned, rows));
+      Fragment fragment = new Fragment(scanned, rows);
+      fragments.add(fragment);
       if (opened.size() < PAGES_KEPT) {
-        opened.add(page);
+        opened.put(fragment, page);
       }
       spanCount = Math.addExact(spanCount, rows.size());
     }
@@ -106,8 +108,13 @@ final class TraceFragments {
 
   /** Opens a fragment's page unless it is already open. */
   SpanPage open(Fragment fragment) {
-    int position = fragments.indexOf(fragment);
-    return position < opened.size() ? opened.get(position) : open(fragment.page());
+    SpanPage kept = opened.get(fragment);
+    return kept != null ? kept : open(fragment.page());
+  }
+
+  /** Drops the decoded columns of a fragment that has been read. */
+  void close(Fragment fragment) {
+    opened.remove(fragment);
   }
 
   private SpanPage open(ScannedPage scanned) {

@@ -1,5 +1,6 @@
 package io.heliograph.tracestore.read;
 
+import io.heliograph.storage.budget.HeldColumns;
 import io.heliograph.storage.budget.Reservation;
 import io.heliograph.tracestore.page.SpanPage;
 import io.heliograph.tracestore.page.SpanPage.RowRange;
@@ -30,11 +31,16 @@ public final class TraceReader {
     return new TraceReader(reads, traceId, parts).read(Optional.empty());
   }
 
-  /** Reads the given spans of a trace. */
+  /** Reads the given spans of a trace. The caller may keep them: their memory stays reserved. */
   public static TraceRead some(
       TraceReads reads, TraceId traceId, Set<SpanId> spanIds, TraceParts parts) {
     Set<Long> wanted = spanIds.stream().map(SpanId::value).collect(Collectors.toSet());
-    return new TraceReader(reads, traceId, parts).read(Optional.of(wanted));
+    TraceParts kept =
+        (source, offset, length) -> {
+          reads.reserve(length);
+          parts.part(source, offset, length);
+        };
+    return new TraceReader(reads, traceId, kept).read(Optional.of(wanted));
   }
 
   private TraceRead read(Optional<Set<Long>> wanted) {
@@ -44,6 +50,7 @@ public final class TraceReader {
       for (TraceFragments.Fragment fragment : fragments.fragments()) {
         reads.run(
             () -> write(fragments.open(fragment), fragment.rows(), fragments.repeated(), wanted));
+        fragments.close(fragment);
       }
     }
     return new TraceRead(spanCount, reads.outcome());
@@ -61,7 +68,10 @@ public final class TraceReader {
     }
     if (count > 0) {
       spanCount += count;
-      new PageParts(page, traceId, parts).write(Arrays.copyOf(rows, count), reads.budget());
+      int[] written = Arrays.copyOf(rows, count);
+      HeldColumns.during(
+          reads.budget(),
+          held -> new PageParts(page, traceId, parts, held).write(written, reads.budget()));
     }
   }
 }

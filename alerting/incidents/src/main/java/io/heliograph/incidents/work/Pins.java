@@ -145,7 +145,7 @@ record Pins(QueryContext context) {
 
   private Found findRecord(Call call, IncidentPin.Builder pin) {
     var found = LogContexts.find(context.logs(), call, pin.getLogId(), 1, 1);
-    LogBatch batch = LogMessages.batch(found.batch());
+    LogBatch batch = LogMessages.batch(found.batch(), call.budget());
     LogEntry record = batch.getEntries(found.position());
     String service =
         batch.getResources(record.getResourceIndex()).getResource().getAttributesList().stream()

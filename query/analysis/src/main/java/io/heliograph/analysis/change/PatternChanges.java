@@ -57,7 +57,7 @@ record PatternChanges(
     return new Found<>(
         new PatternChanges(
             found.patterns().stream().map(pattern -> message(pattern, weight.get())).toList(),
-            LogMessages.batch(found.examples()),
+            LogMessages.batch(found.examples(), query.call().budget()),
             hasBaseline(logs, query, isCoveredBySpans),
             found.sampledRecords() > 0 || found.statistics().sample().isPresent()),
         found.statistics().complete(),

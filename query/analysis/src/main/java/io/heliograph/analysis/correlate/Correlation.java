@@ -31,6 +31,7 @@ import io.heliograph.query.metric.MetricMessages;
 import io.heliograph.query.records.Logs;
 import io.heliograph.query.series.Metrics;
 import io.heliograph.query.spans.Traces;
+import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.filter.Filter;
 import io.heliograph.tracestore.read.TraceRead;
 import io.heliograph.tracestore.span.TraceId;
@@ -228,7 +229,12 @@ final class Correlation {
             found.scopes());
     extent.addLogs(batch);
     if (!request.getWithoutLogs() && !batch.entries().isEmpty()) {
-      send(CorrelateResponse.newBuilder().setLogs(LogMessages.batch(batch)));
+      CorrelateResponse.Builder response = CorrelateResponse.newBuilder();
+      // The objects are encoded at once, and the gateway needs their memory to parse them again.
+      try (SearchBudget objects = call.budget().branch()) {
+        response.setLogs(LogMessages.batch(batch, objects));
+      }
+      send(response);
     }
   }
 

@@ -41,7 +41,7 @@ final class RecordCorrelation {
   CorrelateLogRecordResponse execute(Call call, CorrelateLogRecordRequest request) {
     LogContext context =
         LogContexts.find(logs, call, request.getId(), request.getBefore(), request.getAfter());
-    LogBatch batch = LogMessages.batch(context.batch());
+    LogBatch batch = LogMessages.batch(context.batch(), call.budget());
     CorrelateLogRecordResponse.Builder response =
         CorrelateLogRecordResponse.newBuilder().setBatch(batch).setPosition(context.position());
     LogEntry entry = batch.getEntries(context.position());

@@ -170,7 +170,7 @@ final class SeriesCorrelation {
   private Found<LogBatch> records(Call call, LogSearch search) {
     LogSearchResult found = logs.search(call, search);
     return new Found<>(
-        LogMessages.batch(found.batch()),
+        LogMessages.batch(found.batch(), call.budget()),
         found.statistics().complete(),
         found.statistics().warnings());
   }

@@ -58,7 +58,7 @@ public record Placement(
           .weigher((Map.Entry<Bytes, String> key, Optional<Placement> _) ->
               500 + 2 * key.getKey().length() + key.getValue().length())
           .softValues()
-.expireAfterAccess(Duration.ofMinutes(5))
+          .expireAfterAccess(Duration.ofMinutes(5))
           .build();
 
   /** More specific placements first, because the others may refer to their pods and nodes. */

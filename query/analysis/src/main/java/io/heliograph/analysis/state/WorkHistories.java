@@ -11,8 +11,8 @@ import java.util.concurrent.ConcurrentHashMap;
  *
  * <p>A large tenant must not evict the small ones, so only the largest histories are shortened.
  * With 100 MB, histories of 10, 60 and 200 MB keep 10, 45 and 45. Queries read the rest from the
- * rollups, so the limit changes their cost, but not their result. For the same reason, the
- * garbage collector may take a history back.
+ * rollups, so the limit changes their cost, but not their result. For the same reason, the garbage
+ * collector may take a history back.
  */
 public final class WorkHistories {
 
@@ -22,7 +22,8 @@ public final class WorkHistories {
   final WorkloadFaults workloads = new WorkloadFaults();
 
   private final long maxBytes;
-  private final Map<String, WorkHistory> tenants = CacheBuilder.newBuilder().softValues().<String, WorkHistory>build().asMap();
+  private final Map<String, WorkHistory> tenants =
+      CacheBuilder.newBuilder().softValues().<String, WorkHistory>build().asMap();
 
   private final Map<String, CurrentStates> current = new ConcurrentHashMap<>();
 

@@ -35,7 +35,7 @@ final class WorkloadFaults {
           .concurrencyLevel(1)
           .expireAfterWrite(AGE_MAX)
           .softValues()
-.maximumWeight(FAULTS_MAX)
+          .maximumWeight(FAULTS_MAX)
           .weigher((Key _, Found found) -> 1 + found.faults.size())
           .build();
 

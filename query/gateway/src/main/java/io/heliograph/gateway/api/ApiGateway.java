@@ -22,6 +22,7 @@ import io.heliograph.gateway.bridge.CallBridge;
 import io.heliograph.gateway.bridge.GrpcErrors;
 import io.heliograph.gateway.bridge.StreamFormat;
 import io.heliograph.query.call.ApiErrors;
+import io.heliograph.query.call.RequestBodies;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -83,7 +84,8 @@ public final class ApiGateway implements HttpService {
     context.setMaxRequestLength(
         name.startsWith("DocumentService/") ? MAX_DOCUMENT_BYTES : MAX_REQUEST_BYTES);
     return HttpResponse.of(
-        request.aggregate().thenApply(body -> call(context, method, body.contentUtf8())));
+        RequestBodies.aggregate(context, request, e -> GrpcErrors.toResponse(e.getStatus()))
+            .thenApply(body -> call(context, method, body.contentUtf8())));
   }
 
   /**

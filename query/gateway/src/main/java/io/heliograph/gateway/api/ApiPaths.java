@@ -13,6 +13,7 @@ import io.grpc.Channel;
 import io.heliograph.api.definition.ApiServices;
 import io.heliograph.gateway.bridge.CallBridge;
 import io.heliograph.gateway.bridge.GrpcErrors;
+import io.heliograph.query.call.RequestBodies;
 import java.util.Comparator;
 import java.util.List;
 
@@ -64,7 +65,8 @@ public final class ApiPaths {
     }
     context.setMaxRequestLength(form.hasForm() ? FORM_BYTES_MAX : BODY_BYTES_MAX);
     return HttpResponse.of(
-        request.aggregate().thenApply(whole -> call(form, context, whole.content())));
+        RequestBodies.aggregate(context, request, e -> GrpcErrors.toResponse(e.getStatus()))
+            .thenApply(whole -> call(form, context, whole.content())));
   }
 
   private HttpResponse call(ShortForm form, ServiceRequestContext context, HttpData body) {

@@ -1,7 +1,10 @@
 package io.heliograph.gateway.bridge;
 
 import com.google.common.collect.Iterators;
+import com.google.protobuf.Message;
 import com.linecorp.armeria.common.HttpResponse;
+import com.linecorp.armeria.common.stream.StreamWriter;
+import com.linecorp.armeria.common.util.SafeCloseable;
 import com.linecorp.armeria.server.ServiceRequestContext;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
@@ -26,6 +29,8 @@ import io.heliograph.api.v1.TimeRange;
 import io.heliograph.api.v1.TraceServiceGrpc;
 import io.heliograph.api.v1.TraceSummary;
 import io.heliograph.api.v1.WarningKind;
+import io.heliograph.query.call.ClientTimeouts;
+import io.heliograph.query.call.ResponseMemory;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import java.util.Collection;
 import java.util.Iterator;
@@ -36,6 +41,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes blocking API calls on a virtual thread to serve one request. The calls are cancelled when
@@ -50,15 +56,23 @@ public final class ApiCalls {
   private static final ThreadFactory THREADS = Thread.ofVirtual().name("gateway-", 0).factory();
 
   private final Channel channel;
+  private final ServiceRequestContext request;
   private final boolean hidesWarnings;
   private final boolean isAlertRule;
   private final Set<String> warnings = new LinkedHashSet<>();
   private boolean isMissingData;
 
-  private ApiCalls(Channel channel, boolean hidesWarnings, boolean isAlertRule) {
-    this.isAlertRule = isAlertRule;
+  /** The memory of the last message that any stream returned. */
+  private @Nullable ResponseMemory streamed;
+
+  private @Nullable ResponseMemory kept;
+  private long keptBytes;
+
+  private ApiCalls(Channel channel, ServiceRequestContext request) {
+    this.request = request;
+    this.isAlertRule = HiddenWarnings.isAlertRule(request);
     this.channel = channel;
-    this.hidesWarnings = hidesWarnings;
+    this.hidesWarnings = HiddenWarnings.applyTo(request);
   }
 
   /** Builds an HTTP response from several calls. */
@@ -107,8 +121,7 @@ public final class ApiCalls {
             ClientInterceptors.intercept(
                 RetryAfter.intercept(request, channel),
                 MetadataUtils.newAttachHeadersInterceptor(CallBridge.forwarded(request))),
-            HiddenWarnings.applyTo(request),
-            HiddenWarnings.isAlertRule(request));
+            request);
     Runnable task =
         () -> {
           try {
@@ -121,12 +134,18 @@ public final class ApiCalls {
   }
 
   /**
-   * Makes a unary call.
+   * Makes a unary call. Its response counts against the tenant's memory until the request ends.
    *
    * @throws StatusRuntimeException if the call fails
    */
-  public <ReqT, RespT> RespT unary(MethodDescriptor<ReqT, RespT> method, ReqT request) {
-    return checked(ClientCalls.blockingUnaryCall(channel, method, CallOptions.DEFAULT, request));
+  public <ReqT, RespT> RespT unary(MethodDescriptor<ReqT, RespT> method, ReqT message) {
+    return checked(
+        ClientCalls.blockingUnaryCall(
+                channel,
+                Received.from(method, request, /* keepsObjects= */ false),
+                CallOptions.DEFAULT,
+                message)
+            .take());
   }
 
   /** A single trace carries its warning in a form that clients show. */
@@ -232,13 +251,49 @@ public final class ApiCalls {
 
   /**
    * Makes a streaming call. Unless the caller reads it to the end, the call stays open until the
-   * request ends.
+   * request ends. A message counts against the tenant's memory until the next one of any stream is
+   * read, so a caller that collects their contents must {@link #keep} these.
    *
    * @return an iterator that throws StatusRuntimeException if the call fails
    */
-  public <ReqT, RespT> Iterator<RespT> stream(MethodDescriptor<ReqT, RespT> method, ReqT request) {
+  public <ReqT, RespT> Iterator<RespT> stream(MethodDescriptor<ReqT, RespT> method, ReqT message) {
     return Iterators.transform(
-        ClientCalls.blockingServerStreamingCall(channel, method, CallOptions.DEFAULT, request),
-        this::checked);
+        ClientCalls.blockingServerStreamingCall(
+            channel,
+            Received.from(method, request, /* keepsObjects= */ true),
+            CallOptions.DEFAULT,
+            message),
+        this::takeStreamed);
+  }
+
+  private <T> T takeStreamed(Received<T> next) {
+    if (streamed != null) {
+      streamed.release();
+    }
+    streamed = next.memory;
+    return checked(next.take());
+  }
+
+  /**
+   * Reserves memory for a part of a streamed message and its JSON, until the request ends.
+   *
+   * @throws StatusRuntimeException RESOURCE_EXHAUSTED if the tenant has too little memory
+   */
+  public void keep(Message part) {
+    if (kept == null) {
+      kept = ResponseMemory.of(request);
+    }
+    keptBytes += Received.memoryOf(part);
+    kept.reserve(keptBytes);
+  }
+
+  /** Waits until the client has taken the output so far. Ends the request if it stalls. */
+  public void awaitSubscriber(StreamWriter<?> output) {
+    try (SafeCloseable _ = ClientTimeouts.limit(request, ClientTimeouts.SUBSCRIPTION_STALL)) {
+      output.whenConsumed().join();
+    }
+    if (streamed != null) {
+      streamed.release();
+    }
   }
 }

@@ -17,7 +17,9 @@ import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import io.heliograph.query.call.Principal;
+import io.heliograph.query.call.ResponseMemory;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -102,7 +104,7 @@ public final class CallBridge {
       CallOptions options,
       UnaryFormat<RespT> format) {
     CompletableFuture<HttpResponse> response = new CompletableFuture<>();
-    ClientCall<ReqT, RespT> call = RetryAfter.intercept(context, channel).newCall(method, options);
+    ClientCall<ReqT, Received<RespT>> call = newCall(context, method, options);
     begin(context, call, new UnaryListener<>(response, format), request, 2);
     return HttpResponse.of(response);
   }
@@ -114,8 +116,7 @@ public final class CallBridge {
       ReqT request,
       StreamFormat format) {
     HttpResponseWriter writer = HttpResponse.streaming();
-    ClientCall<ReqT, RespT> call =
-        RetryAfter.intercept(context, channel).newCall(method, CallOptions.DEFAULT);
+    ClientCall<ReqT, Received<RespT>> call = newCall(context, method, CallOptions.DEFAULT);
     begin(context, call, new StreamListener<>(call, writer, format), request, 1);
     writer
         .whenComplete()
@@ -126,13 +127,19 @@ public final class CallBridge {
     return writer;
   }
 
+  private <ReqT, RespT> ClientCall<ReqT, Received<RespT>> newCall(
+      ServiceRequestContext context, MethodDescriptor<ReqT, RespT> method, CallOptions options) {
+    return RetryAfter.intercept(context, channel)
+        .newCall(Received.from(method, context, /* keepsObjects= */ false), options);
+  }
+
   /**
    * Cancels the call with the request instead of setting a deadline, so subscriptions have none.
    *
    * @param messages the number of responses to request before the call runs. Its thread then never
    *     waits for the event loop, and converts the response itself
    */
-  private static <ReqT extends Message, RespT extends Message> void begin(
+  private static <ReqT extends Message, RespT> void begin(
       ServiceRequestContext context,
       ClientCall<ReqT, RespT> call,
       ClientCall.Listener<RespT> listener,
@@ -163,11 +170,11 @@ public final class CallBridge {
   }
 
   private static final class UnaryListener<RespT extends Message>
-      extends ClientCall.Listener<RespT> {
+      extends ClientCall.Listener<Received<RespT>> {
 
     private final CompletableFuture<HttpResponse> response;
     private final UnaryFormat<RespT> format;
-    private @Nullable RespT message;
+    private @Nullable Received<RespT> message;
 
     UnaryListener(CompletableFuture<HttpResponse> response, UnaryFormat<RespT> format) {
       this.response = response;
@@ -175,43 +182,68 @@ public final class CallBridge {
     }
 
     @Override
-    public void onMessage(RespT received) {
+    public void onMessage(Received<RespT> received) {
       message = received;
     }
 
     @Override
     public void onClose(Status status, Metadata trailers) {
-      RespT received = message;
-      response.complete(
-          status.isOk() && received != null
-              ? format.toResponse(received)
-              : format.failure(status, trailers));
+      Received<RespT> received = message;
+      try {
+        response.complete(
+            status.isOk() && received != null
+                ? format.toResponse(received.take())
+                : format.failure(status, trailers));
+      } catch (StatusRuntimeException e) {
+        response.complete(format.failure(e.getStatus(), trailers));
+      }
     }
   }
 
   private static final class StreamListener<RespT extends Message>
-      extends ClientCall.Listener<RespT> {
+      extends ClientCall.Listener<Received<RespT>> {
 
-    private final ClientCall<?, RespT> call;
+    private final ClientCall<?, ?> call;
     private final HttpResponseWriter writer;
     private final StreamFormat format;
     private boolean started;
+    private boolean hasEnded;
 
-    StreamListener(ClientCall<?, RespT> call, HttpResponseWriter writer, StreamFormat format) {
+    StreamListener(ClientCall<?, ?> call, HttpResponseWriter writer, StreamFormat format) {
       this.call = call;
       this.writer = writer;
       this.format = format;
     }
 
     @Override
-    public void onMessage(RespT message) {
+    public void onMessage(Received<RespT> message) {
+      ResponseMemory memory = message.memory;
+      HttpData data;
+      try {
+        data = format.message(message.take());
+      } catch (StatusRuntimeException e) {
+        onClose(e.getStatus(), new Metadata());
+        call.cancel("no memory for the response", e);
+        return;
+      }
+      memory.charge(data.length());
       begin();
-      write(format.message(message));
-      var _ = writer.whenConsumed().thenRun(() -> call.request(1));
+      write(data);
+      var _ =
+          writer
+              .whenConsumed()
+              .thenRun(() -> {
+                memory.release();
+                call.request(1);
+              });
     }
 
     @Override
     public void onClose(Status status, Metadata trailers) {
+      if (hasEnded) {
+        return;
+      }
+      hasEnded = true;
       if (status.isOk()) {
         begin();
         finish(format.end(), Status.UNKNOWN.withDescription("the response is incomplete"));

@@ -29,7 +29,7 @@ final class SharedJson {
   private final LoadingCache<Message, byte[]> compressed =
       CacheBuilder.newBuilder()
           .weakKeys()
-.softValues()
+          .softValues()
           .concurrencyLevel(1)
           .build(CacheLoader.from(SharedJson::compress));
 

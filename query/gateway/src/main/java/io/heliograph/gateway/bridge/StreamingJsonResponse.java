@@ -14,6 +14,7 @@ import com.linecorp.armeria.server.ServiceRequestContext;
 import io.grpc.Channel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.heliograph.query.call.ClientTimeouts;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -123,6 +124,7 @@ public final class StreamingJsonResponse extends OutputStream {
     send(HttpData.copyOf(bytes, offset, length));
     try {
       response.whenConsumed().join();
+      ClientTimeouts.restart(ServiceRequestContext.currentOrNull());
     } catch (CompletionException e) {
       throw new IOException("client disconnected", e);
     }

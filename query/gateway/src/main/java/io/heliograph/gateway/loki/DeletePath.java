@@ -16,6 +16,7 @@ import io.heliograph.api.v1.DeleteLogRecordsResponse;
 import io.heliograph.gateway.bridge.ApiCalls;
 import io.heliograph.gateway.bridge.GrpcErrors;
 import io.heliograph.gateway.bridge.IncompleteHeader;
+import io.heliograph.query.call.RequestBodies;
 import java.time.InstantSource;
 
 /** Deletes the lines that a query selects, and responds once they are deleted. Thread-safe. */
@@ -42,7 +43,8 @@ final class DeletePath implements HttpService {
   public HttpResponse serve(ServiceRequestContext context, HttpRequest request) {
     context.setMaxRequestLength(BODY_BYTES_MAX);
     return HttpResponse.of(
-        request.aggregate().thenApply(body -> toResponse(context, body.contentUtf8())));
+        RequestBodies.aggregate(context, request, GrpcErrors::text)
+            .thenApply(body -> toResponse(context, body.contentUtf8())));
   }
 
   /** Includes form parameters, because ignoring an {@code end} there would delete too much. */

@@ -78,6 +78,7 @@ final class FieldPaths {
     List<QueriedLine> lines = new ArrayList<>();
     calls.stream(LogServiceGrpc.getQueryLogsMethod(), request.build())
         .forEachRemaining(part -> {
+          calls.keep(part);
           lines.addAll(part.getLinesList());
           calls.note(part.getStatistics());
         });

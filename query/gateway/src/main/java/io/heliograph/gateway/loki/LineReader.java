@@ -79,6 +79,7 @@ final class LineReader {
         || time >= remainingRange.getEndUnixNano()) {
       return;
     }
+    calls.keep(line);
     streams.add(part.getStreams(line.getStreamIndex()).getLabelsMap(), line);
     if (request.getOrder() == Order.ORDER_OLDEST) {
       remainingRange.setStartUnixNano(time + Math.min(intervalNanos, Long.MAX_VALUE - time));

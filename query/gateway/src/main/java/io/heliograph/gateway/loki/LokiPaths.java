@@ -14,6 +14,7 @@ import io.heliograph.gateway.bridge.ApiCalls;
 import io.heliograph.gateway.bridge.CacheBypass;
 import io.heliograph.gateway.bridge.GrpcErrors;
 import io.heliograph.gateway.bridge.HiddenWarnings;
+import io.heliograph.query.call.RequestBodies;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.Set;
@@ -105,8 +106,7 @@ public final class LokiPaths {
     return (context, request) ->
         request.method() == HttpMethod.POST
             ? HttpResponse.of(
-                request
-                    .aggregate()
+                RequestBodies.aggregate(context, request, GrpcErrors::text)
                     .thenApply(body ->
                         respond(path, context, QueryParams.fromQueryString(body.contentUtf8()))))
             : respond(path, context, QueryParams.of());

@@ -47,7 +47,10 @@ final class LokiTail {
   private void sendStoredLines() {
     List<QueryLogsResponse> parts = new ArrayList<>();
     calls.stream(LogServiceGrpc.getQueryLogsMethod(), request.earlier())
-        .forEachRemaining(parts::add);
+        .forEachRemaining(part -> {
+          calls.keep(part);
+          parts.add(part);
+        });
     LineStreams streams = new LineStreams(request.isCategorized());
     for (QueryLogsResponse part : parts.reversed()) {
       for (QueriedLine line : part.getLinesList().reversed()) {
@@ -77,7 +80,7 @@ final class LokiTail {
   private void send(LineStreams streams, long dropped, List<String> warnings) {
     if (streams.size() > 0 || dropped > 0 || !warnings.isEmpty()) {
       out.write(WebSocketFrame.ofText(streams.frame(dropped, warnings)));
-      out.whenConsumed().join();
+      calls.awaitSubscriber(out);
     }
   }
 }

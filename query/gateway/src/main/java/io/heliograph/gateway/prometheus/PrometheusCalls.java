@@ -29,6 +29,7 @@ import io.heliograph.gateway.bridge.GrpcErrors;
 import io.heliograph.gateway.bridge.JsonResponseWriter;
 import io.heliograph.gateway.bridge.ResponseEnvelope;
 import io.heliograph.gateway.bridge.RetryAfter;
+import io.heliograph.query.call.RequestBodies;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
@@ -63,7 +64,9 @@ public final class PrometheusCalls {
       public HttpResponse serve(ServiceRequestContext context, HttpRequest request) {
         return request.method() == HttpMethod.POST
             ? HttpResponse.of(
-                request.aggregate().thenApply(form -> respond(path, context, join(form, context))))
+                RequestBodies.aggregate(
+                        context, request, e -> failure(e.getStatus(), new Metadata()))
+                    .thenApply(form -> respond(path, context, join(form, context))))
             : respond(path, context, context.queryParams());
       }
 

@@ -14,6 +14,7 @@ import io.heliograph.api.v1.ReadSamplesResponse;
 import io.heliograph.api.v1.TimeRange;
 import io.heliograph.gateway.bridge.ApiCalls;
 import io.heliograph.gateway.bridge.GrpcErrors;
+import io.heliograph.query.call.RequestBodies;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -37,8 +38,7 @@ final class SamplePaths {
 
   HttpResponse remoteRead(ServiceRequestContext context, HttpRequest request) {
     return HttpResponse.of(
-        request
-            .aggregate()
+        RequestBodies.aggregate(context, request, GrpcErrors::text)
             .thenApply(body ->
                 ApiCalls.respond(
                     channel,

@@ -18,9 +18,6 @@ import java.util.List;
 public record LineSearch(
     LogQuery query, long startUnixNanos, long endUnixNanos, boolean isNewestFirst, int limit) {
 
-  /** Approximate memory per result line, excluding its text. */
-  private static final int ENTRY_BYTES = 500;
-
   public LineSearch {
     checkArgument(limit > 0, "invalid line limit: %s (expected: > 0)", limit);
   }
@@ -44,8 +41,9 @@ public record LineSearch(
         new LineScan(query, startUnixNanos, endUnixNanos, isNewestFirst),
         line -> {
           if (pipeline.process(line)) {
-            execution.budget().reserve(ENTRY_BYTES + 2L * line.length());
-            found.add(pipeline.entry());
+            LogqlEntry entry = pipeline.entry();
+            execution.budget().reserve(entry.sizeBytes());
+            found.add(entry);
           }
           return found.size() < limit;
         });

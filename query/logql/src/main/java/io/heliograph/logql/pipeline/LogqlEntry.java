@@ -15,7 +15,20 @@ import java.util.TreeMap;
  */
 public record LogqlEntry(
     long unixNanos, String line, Labels stream, Labels metadata, Map<String, String> parsed) {
+
+  private static final int ENTRY_BYTES = 500;
+  private static final int LABEL_BYTES = 200;
+
   public LogqlEntry {
     parsed = Collections.unmodifiableMap(new TreeMap<>(parsed));
+  }
+
+  /** The memory of the entry and of its message in a response. */
+  public long sizeBytes() {
+    long bytes = ENTRY_BYTES + 2L * line.length() + 2 * metadata.sizeBytes();
+    for (String value : parsed.values()) {
+      bytes += LABEL_BYTES + 2L * value.length();
+    }
+    return bytes;
   }
 }

@@ -48,7 +48,7 @@ final class CachedResults {
 
   private final long maxBytes;
   private final Cache<Key, List<Entry>> entries;
-  
+
   private final LongAdder evictions = new LongAdder();
 
   CachedResults(long maxBytes) {
@@ -61,7 +61,7 @@ final class CachedResults {
             .weigher((Key key, List<Entry> ranges) -> weight(ranges))
             .expireAfterAccess(UNUSED_MAX)
             .softValues()
-.removalListener(removal -> evictions.add(removal.wasEvicted() ? 1 : 0))
+            .removalListener(removal -> evictions.add(removal.wasEvicted() ? 1 : 0))
             .build();
   }
 
@@ -69,8 +69,6 @@ final class CachedResults {
     return Ints.saturatedCast(
         ranges.stream().mapToLong(entry -> ENTRY_BYTES + entry.sizeBytes).sum());
   }
-
-  
 
   /** Finds the entry with exactly the query's steps, or else the one with the most overlap. */
   Optional<Entry> find(TenantScope scope, SteppedQuery<?> query) {
@@ -101,7 +99,7 @@ final class CachedResults {
         .filter(entry -> 2 * added.grid.overlap(entry.grid) <= entry.grid.count())
         .limit(RANGES_PER_QUERY - 1)
         .forEach(ranges::add);
-    
+
     entries.put(key, List.copyOf(ranges));
   }
 
@@ -118,7 +116,7 @@ final class CachedResults {
       TenantScope scope, Object request, DataVersions versions, Object state, long stateBytes) {
     List<Entry> only =
         List.of(new Entry(new StepTimes(0, 1, 1), versions, state, Progress.DONE, stateBytes));
-    
+
     entries.put(new Key(scope, Estimator.class, request, 0, 0), only);
   }
 

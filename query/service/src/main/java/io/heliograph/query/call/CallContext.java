@@ -2,6 +2,7 @@ package io.heliograph.query.call;
 
 import com.google.protobuf.Message;
 import io.grpc.Context;
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.tenant.TenantScope;
 import java.time.Duration;
 
@@ -12,6 +13,8 @@ import java.time.Duration;
  * @param method the full gRPC name, such as {@code heliograph.v1.TraceService/GetTrace}
  * @param mayUseCache false if the metadata requests bypassing the result cache
  * @param maxAge see {@link CallScope#maxAge}
+ * @param memory the tenant's part of the query memory
+ * @param isInProcess whether the client is a part of this server, such as the gateway
  * @param request the request message, once received
  */
 record CallContext(
@@ -21,6 +24,8 @@ record CallContext(
     boolean mayUseCache,
     Duration maxAge,
     String method,
+    MemoryBudget memory,
+    boolean isInProcess,
     Received request) {
 
   static final Context.Key<CallContext> KEY = Context.key("heliograph-call");

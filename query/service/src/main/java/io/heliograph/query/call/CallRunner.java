@@ -1,12 +1,12 @@
 package io.heliograph.query.call;
 
-import com.google.protobuf.MessageLite;
 import com.linecorp.armeria.server.ServiceRequestContext;
 import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.storage.budget.SearchBudget;
@@ -29,8 +29,11 @@ public final class CallRunner implements AutoCloseable {
   /** Parts of other servers' calls that take no query slot: streams, waits and copying. */
   private static final int UNQUEUED_PARTS_MAX = 2_000;
 
-  /** Memory per serialized byte of a unary response: its objects and their protobuf or JSON. */
-  private static final long MEMORY_PER_BYTE = 3;
+  /** The spare slots per query slot, for tenants without a running query. */
+  private static final int SPARE_PER_SLOT = 2;
+
+  /** The thread and the open pages of a query that waits for its client. */
+  private static final long PAUSED_BYTES = 1 << 20;
 
   /** The time within which a call notices that its client has disconnected. */
   private static final Duration END_TIMEOUT = Duration.ofSeconds(3);
@@ -41,6 +44,7 @@ public final class CallRunner implements AutoCloseable {
   private final QueryThreads workers;
   private final CompletedCall.Listener listener;
   private final QueryRateLimiter rates;
+  private final TenantMemories memories;
   private final QuerySlots slots;
   private final QuerySlots subscriptions;
   private final QuerySlots storeWaits;
@@ -73,18 +77,22 @@ public final class CallRunner implements AutoCloseable {
     this.budgets = budgets;
     this.workers = workers;
     this.listener = listener;
-    this.slots =
-        new QuerySlots(
-            "queries", ProcessBudget.OF_THIS_PROCESS.querySlots(), WAITING_MAX, budgets.memory());
-    this.subscriptions = new QuerySlots("subscriptions", SUBSCRIPTIONS_MAX, 0, budgets.memory());
-    this.storeWaits =
-        new QuerySlots("reads waiting for indexing", STORE_WAITS_MAX, 0, budgets.memory());
-    this.unqueuedParts = new QuerySlots("shard calls", UNQUEUED_PARTS_MAX, 0, budgets.memory());
+    this.memories = new TenantMemories(budgets.memory());
+    int count = ProcessBudget.OF_THIS_PROCESS.querySlots();
+    this.slots = new QuerySlots("queries", count, SPARE_PER_SLOT * count, WAITING_MAX, memories);
+    this.subscriptions = new QuerySlots("subscriptions", SUBSCRIPTIONS_MAX, 0, 0, memories);
+    this.storeWaits = new QuerySlots("reads waiting for indexing", STORE_WAITS_MAX, 0, 0, memories);
+    this.unqueuedParts = new QuerySlots("shard calls", UNQUEUED_PARTS_MAX, 0, 0, memories);
   }
 
   /** Runs the parts of other servers' queries, on the same slots and threads. */
   public PartRunner parts() {
-    return new PartRunner(watermark, timeout, budgets, workers, slots, unqueuedParts);
+    return new PartRunner(watermark, timeout, budgets, memories, workers, slots, unqueuedParts);
+  }
+
+  /** A tenant's part of the query memory. */
+  public MemoryBudget memoryOf(String tenant) {
+    return memories.of(tenant);
   }
 
   ReadWatermark watermark() {
@@ -145,16 +153,7 @@ public final class CallRunner implements AutoCloseable {
 
   /** Runs a unary query once {@code precondition} holds, with the timeout of a strong read. */
   public <T> void unary(StreamObserver<T> observer, Precondition precondition, UnaryBody<T> body) {
-    stream(
-        observer,
-        precondition,
-        (call, responses) -> {
-          T result = body.handle(call);
-          if (result instanceof MessageLite message) {
-            call.budget().reserve(MEMORY_PER_BYTE * message.getSerializedSize());
-          }
-          responses.send(result);
-        });
+    stream(observer, precondition, (call, responses) -> responses.send(body.handle(call)));
   }
 
   /** Waits for a query slot and runs {@code body}. */
@@ -188,6 +187,7 @@ public final class CallRunner implements AutoCloseable {
         (context, responses) -> {
           try (QuerySlots.Slot slot = take(subscriptions, context, responses, Duration.ZERO)) {
             precondition.await(context.tenant(), watermark, timeout.stores());
+            responses.limitStalls(ClientTimeouts.SUBSCRIPTION_STALL);
             body.handle(context.scope(), responses);
           }
         });
@@ -204,8 +204,9 @@ public final class CallRunner implements AutoCloseable {
   }
 
   private <T> void start(StreamObserver<T> observer, Work<T> work) {
-    ResponseStream<T> responses = new ResponseStream<>((ServerCallStreamObserver<T>) observer);
     CallContext context = CallContext.current();
+    ResponseStream<T> responses =
+        new ResponseStream<>((ServerCallStreamObserver<T>) observer, context);
     Runnable call = () -> responses.end(failure(() -> work.run(context, responses)));
     threads.newThread(Context.current().wrap(call)).start();
   }
@@ -229,7 +230,7 @@ public final class CallRunner implements AutoCloseable {
     private final StreamBody<T> body;
 
     Query(StreamObserver<T> observer, Precondition precondition, StreamBody<T> body) {
-      this.responses = new ResponseStream<>((ServerCallStreamObserver<T>) observer);
+      this.responses = new ResponseStream<>((ServerCallStreamObserver<T>) observer, context);
       this.precondition = precondition;
       this.body = body;
     }
@@ -275,7 +276,7 @@ public final class CallRunner implements AutoCloseable {
       QueryThreads.Work work =
           () -> {
             try (slot) {
-              compute(context, responses, body, budgets.within(slot.memory()), waited);
+              compute(context, responses, body, slot, waited);
             }
           };
       try {
@@ -327,9 +328,10 @@ public final class CallRunner implements AutoCloseable {
       CallContext context,
       ResponseStream<T> responses,
       StreamBody<T> body,
-      Budgets tenantBudgets,
+      QuerySlots.Slot slot,
       Duration waited) {
-    try (SearchBudget budget = tenantBudgets.begin(responses::isCancelled)) {
+    try (SearchBudget budget = budgets.within(slot.memory()).begin(responses::isCancelled)) {
+      responses.pauseWith(wait -> pause(slot, budget, responses, wait));
       context.shards().readsWith(budget);
       Optional<StatusRuntimeException> failure =
           failure(() ->
@@ -346,6 +348,25 @@ public final class CallRunner implements AutoCloseable {
               budget.exceeded(),
               budget.statistics()),
           () -> responses.end(failure));
+    }
+  }
+
+  /**
+   * Waits for a client without the query slot, and without using the query's time. Only the
+   * tenant's memory limits the number of such queries.
+   */
+  private void pause(
+      QuerySlots.Slot slot, SearchBudget budget, Client client, QueryThreads.Work wait)
+      throws InterruptedException {
+    budget.reserve(PAUSED_BYTES);
+    long startNanos = budgets.nanoTime().getAsLong();
+    slot.pause();
+    try {
+      wait.run();
+      slot.resume(client);
+    } finally {
+      budget.exclude(budgets.nanoTime().getAsLong() - startNanos);
+      budget.release(PAUSED_BYTES);
     }
   }
 }

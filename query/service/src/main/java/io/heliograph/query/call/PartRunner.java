@@ -27,6 +27,7 @@ public final class PartRunner {
   private final ReadWatermark watermark;
   private final CallRunner.Timeouts timeout;
   private final Budgets budgets;
+  private final TenantMemories memories;
   private final QueryThreads workers;
   private final QuerySlots slots;
   private final QuerySlots unqueued;
@@ -35,19 +36,22 @@ public final class PartRunner {
       ReadWatermark watermark,
       CallRunner.Timeouts timeout,
       Budgets budgets,
+      TenantMemories memories,
       QueryThreads workers,
       QuerySlots slots,
       QuerySlots unqueued) {
     this.watermark = watermark;
     this.timeout = timeout;
     this.budgets = budgets;
+    this.memories = memories;
     this.workers = workers;
     this.slots = slots;
     this.unqueued = unqueued;
   }
 
-  /** Starts a budget with the caller's limits, and this server's limit on memory. */
-  public SearchBudget begin(SearchBudget.Limits callerLimits, BooleanSupplier isAbandoned) {
+  /** Starts a budget with the caller's limits, and the tenant's memory on this server. */
+  public SearchBudget begin(
+      String tenant, SearchBudget.Limits callerLimits, BooleanSupplier isAbandoned) {
     SearchBudget.Limits limits =
         new SearchBudget.Limits(
             callerLimits.time(),
@@ -55,7 +59,7 @@ public final class PartRunner {
             callerLimits.rows(),
             budgets.limits().memoryBytes());
     return new SearchBudget(
-        limits, budgets.memory(), budgets.nanoTime(), isAbandoned, budgets.threads());
+        limits, memories.of(tenant), budgets.nanoTime(), isAbandoned, budgets.threads());
   }
 
   /** Waits for a precondition without a query slot, with the timeout of a strong read. */

@@ -18,8 +18,10 @@ import java.util.concurrent.locks.ReentrantLock;
  * <p>Queueing is fair: each tenant has its own queue, and slots are granted round-robin. A tenant
  * gets another slot only while it holds fewer than three times as many as are free. A single tenant
  * can thus hold three quarters of the slots, and the next tenant finds a free one however long
- * those calls take. The same rule applies to queue capacity, and a tenant can use three quarters of
- * the memory.
+ * those calls take. The same rule applies to queue capacity.
+ *
+ * <p>Several tenants together can still fill all slots. A tenant without a running call then takes
+ * one of the spare slots.
  */
 final class QuerySlots {
 
@@ -60,8 +62,9 @@ final class QuerySlots {
 
   private final String callKind;
   private final int count;
+  private final int spare;
   private final int waitingMax;
-  private final MemoryBudget memory;
+  private final TenantMemories memories;
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition idle = lock.newCondition();
 
@@ -75,21 +78,23 @@ final class QuerySlots {
   /**
    * @param callKind the kind of call, for error messages
    * @param count the number of slots
+   * @param spare the number of further slots, for tenants without a running call
    * @param waitingMax the queue capacity
-   * @param memory shared by all calls
    */
-  QuerySlots(String callKind, int count, int waitingMax, MemoryBudget memory) {
+  QuerySlots(String callKind, int count, int spare, int waitingMax, TenantMemories memories) {
     this.callKind = callKind;
     this.count = count;
     this.waitingMax = waitingMax;
-    this.memory = memory;
+    this.spare = spare;
+    this.memories = memories;
   }
 
-  /** A slot, held until closed. */
+  /** A slot, held until closed. Confined to one thread at a time. */
   final class Slot implements AutoCloseable {
 
-    private final Tenant tenant;
+    private Tenant tenant;
     private final long requestBytes;
+    private boolean isHeld = true;
 
     private Slot(Tenant tenant, long requestBytes) {
       this.tenant = tenant;
@@ -101,16 +106,46 @@ final class QuerySlots {
       return tenant.memory;
     }
 
-    @Override
-    public void close() {
+    /** Lets other calls use the slot, until {@link #resume}. */
+    void pause() {
       lock.lock();
       try {
-        tenant.memory.release(REQUESTS, requestBytes);
-        end(tenant);
-        forgetIfIdle(tenant);
+        if (isHeld) {
+          isHeld = false;
+          end(tenant);
+          forgetIfIdle(tenant);
+        }
       } finally {
         lock.unlock();
       }
+    }
+
+    /**
+     * Waits for a slot again, ahead of the tenant's calls that have not started. A call that has
+     * sent a part of its response is not rejected.
+     */
+    void resume(Client client) throws InterruptedException {
+      lock.lock();
+      tenant = tenant(tenant.name);
+      try {
+        if (mayRun(tenant)) {
+          begin(tenant);
+        } else {
+          Waiter waiter = new Waiter(lock.newCondition());
+          tenant.queue.addFirst(waiter);
+          await(tenant, waiter, client, Duration.ofNanos(Long.MAX_VALUE));
+        }
+        isHeld = true;
+      } finally {
+        forgetIfIdle(tenant);
+        lock.unlock();
+      }
+    }
+
+    @Override
+    public void close() {
+      tenant.memory.release(REQUESTS, requestBytes);
+      pause();
     }
   }
 
@@ -125,21 +160,14 @@ final class QuerySlots {
   Slot take(String tenantName, long sizeBytes, Client client, Duration timeout)
       throws InterruptedException {
     lock.lock();
-    Tenant tenant =
-        tenants.computeIfAbsent(
-            tenantName,
-            name ->
-                new Tenant(
-                    name,
-                    memory.part(
-                        memory.limitBytes() / (MAX_HELD_PER_FREE + 1) * MAX_HELD_PER_FREE)));
+    Tenant tenant = tenant(tenantName);
     long requestBytes = MEMORY_PER_BYTE * sizeBytes;
     boolean isTaken = false;
     try {
       tenant.memory.reserve(REQUESTS, requestBytes);
       try {
         if (!tenant.queue.isEmpty() || !mayRun(tenant)) {
-          await(tenant, client, timeout);
+          await(tenant, enqueue(tenant), client, timeout);
         } else {
           begin(tenant);
         }
@@ -162,7 +190,8 @@ final class QuerySlots {
     lock.lock();
     try {
       Tenant tenant = tenants.get(tenantName);
-      boolean isFree = tenant == null ? running < count : tenant.queue.isEmpty() && mayRun(tenant);
+      boolean isFree =
+          tenant == null ? running < count + spare : tenant.queue.isEmpty() && mayRun(tenant);
       return isFree
           ? Optional.of(take(tenantName, sizeBytes, client, Duration.ZERO))
           : Optional.empty();
@@ -171,8 +200,14 @@ final class QuerySlots {
     }
   }
 
+  private Tenant tenant(String name) {
+    return tenants.computeIfAbsent(name, _ -> new Tenant(name, memories.of(name)));
+  }
+
   private boolean mayRun(Tenant tenant) {
-    return tenant.running < MAX_HELD_PER_FREE * (count - running);
+    return tenant.running == 0
+        ? running < count + spare
+        : tenant.running < MAX_HELD_PER_FREE * (count - running);
   }
 
   private void begin(Tenant tenant) {
@@ -202,13 +237,18 @@ final class QuerySlots {
     }
   }
 
-  /** Queues a call and blocks until it is granted a slot. */
-  private void await(Tenant tenant, Client client, Duration timeout) throws InterruptedException {
+  private Waiter enqueue(Tenant tenant) {
     if (tenant.queue.size() >= MAX_HELD_PER_FREE * (waitingMax - waiting)) {
       throw exhausted(RetryableRejection.Kind.QUEUE_FULL, "concurrency limit reached");
     }
     Waiter waiter = new Waiter(lock.newCondition());
     tenant.queue.add(waiter);
+    return waiter;
+  }
+
+  /** Blocks until a queued call is granted a slot. */
+  private void await(Tenant tenant, Waiter waiter, Client client, Duration timeout)
+      throws InterruptedException {
     waiting++;
     try {
       client.onCancel(() -> wake(waiter));

@@ -2,14 +2,18 @@ package io.heliograph.query.call;
 
 import static java.util.Objects.requireNonNull;
 
+import com.linecorp.armeria.server.ServiceRequestContext;
 import io.grpc.Context;
 import io.grpc.Contexts;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
+import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.StatusRuntimeException;
+import io.grpc.inprocess.InProcessSocketAddress;
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.tenant.ServiceNames;
 import io.heliograph.base.tenant.ServiceScope;
 import io.heliograph.base.tenant.TenantName;
@@ -45,13 +49,18 @@ public final class ReadInterceptor implements ServerInterceptor {
 
   private final Function<String, ServiceNames> names;
   private final BiFunction<String, String, TenantScope> teams;
+  private final Function<String, MemoryBudget> memories;
 
   /**
    * @param names returns the names of a tenant's services
    * @param teams returns the scope of a tenant's team
+   * @param memories returns a tenant's part of the query memory
    */
   public ReadInterceptor(
-      Function<String, ServiceNames> names, BiFunction<String, String, TenantScope> teams) {
+      Function<String, ServiceNames> names,
+      BiFunction<String, String, TenantScope> teams,
+      Function<String, MemoryBudget> memories) {
+    this.memories = memories;
     this.teams = teams;
     this.names = names;
   }
@@ -90,6 +99,11 @@ public final class ReadInterceptor implements ServerInterceptor {
     } catch (IllegalArgumentException e) {
       return reject(call, ServiceFilter.HEADER, String.valueOf(e.getMessage()));
     }
+    MemoryBudget memory = memories.apply(tenant);
+    ServiceRequestContext request = ServiceRequestContext.currentOrNull();
+    if (request != null) {
+      ResponseMemory.assign(request, memory);
+    }
     CallContext context =
         new CallContext(
             caller,
@@ -101,6 +115,9 @@ public final class ReadInterceptor implements ServerInterceptor {
             !bypassesCache(headers),
             SharedResponses.dataAge(headers),
             call.getMethodDescriptor().getFullMethodName(),
+            memory,
+            call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR)
+                instanceof InProcessSocketAddress,
             new CallContext.Received());
     return recording(
         context.request(),

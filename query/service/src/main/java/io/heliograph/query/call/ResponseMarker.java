@@ -2,6 +2,7 @@ package io.heliograph.query.call;
 
 import com.google.common.collect.Streams;
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -15,6 +16,7 @@ import io.heliograph.base.warning.WarningKind;
 import io.heliograph.storage.budget.ThinnedRange;
 import java.util.List;
 import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 
 /** Flags a response of any type as incomplete or thinned. Confined to one thread. */
 final class ResponseMarker {
@@ -72,23 +74,41 @@ final class ResponseMarker {
   <T> T mark(MethodDescriptor<?, T> method, T message) {
     return (T)
         switch (message) {
-          case ByteString encoded -> mark(decoded(method, encoded)).toByteString();
+          case ByteString encoded -> markEncoded(method, encoded);
           case Message result -> mark(result);
           default -> message;
         };
   }
 
-  private static Message decoded(MethodDescriptor<?, ?> method, ByteString encoded) {
+  /** Spans and log records have no statistics, and are too large to parse without a reservation. */
+  private ByteString markEncoded(MethodDescriptor<?, ?> method, ByteString encoded) {
     if (!(method.getSchemaDescriptor() instanceof ProtoMethodDescriptorSupplier schema)) {
       throw new IllegalStateException(
           "no protobuf schema for method " + method.getFullMethodName());
     }
+    Descriptor type = schema.getMethodDescriptor().getOutputType();
+    IntPredicate hasItems = number -> hasOnlyItems(type.findFieldByNumber(number));
     try {
-      return DynamicMessage.parseFrom(schema.getMethodDescriptor().getOutputType(), encoded);
+      Message marked =
+          mark(DynamicMessage.parseFrom(type, EncodedFields.only(encoded, hasItems.negate())));
+      return EncodedFields.only(encoded, hasItems).concat(marked.toByteString());
     } catch (InvalidProtocolBufferException e) {
       throw new IllegalStateException(
           "failed to parse the response of " + method.getFullMethodName(), e);
     }
+  }
+
+  /** Whether a field is a list of messages, or a batch of such lists. Marking changes neither. */
+  private static boolean hasOnlyItems(FieldDescriptor field) {
+    return isList(field)
+        || (field.getType() == FieldDescriptor.Type.MESSAGE
+            && field.getMessageType().getFields().stream().allMatch(ResponseMarker::isList));
+  }
+
+  private static boolean isList(FieldDescriptor field) {
+    return field.isRepeated()
+        && !field.isMapField()
+        && field.getType() == FieldDescriptor.Type.MESSAGE;
   }
 
   /** Statistics are in the response or its summary. In a stream, only the last message has them. */

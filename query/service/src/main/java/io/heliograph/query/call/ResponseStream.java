@@ -1,8 +1,14 @@
 package io.heliograph.query.call;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.MessageLite;
+import com.linecorp.armeria.common.util.SafeCloseable;
+import com.linecorp.armeria.server.ServiceRequestContext;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
+import io.heliograph.base.process.MemoryBudget;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -15,17 +21,67 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ResponseStream<T> implements Client {
 
+  /** Memory per serialized byte of a message that is being sent. */
+  private static final long MEMORY_PER_BYTE = 2;
+
+  /** Surrounds each wait for the client. */
+  @FunctionalInterface
+  interface Pause {
+    void during(QueryThreads.Work wait) throws InterruptedException;
+  }
+
   private final ServerCallStreamObserver<T> observer;
+  private final @Nullable ServiceRequestContext request = ServiceRequestContext.currentOrNull();
+  private final boolean isInProcess;
+  private final ResponseMemory sending;
+
+  /** The message in the transport's buffer. The gateway counts the messages that it receives. */
+  private final ResponseMemory unread;
+
+  private Pause pause = QueryThreads.Work::run;
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
   private volatile @Nullable Runnable onCancel;
   private volatile boolean hasEnded;
 
   /** Must be created on the thread that gRPC calls the method on: callbacks cannot be set later. */
+  ResponseStream(ServerCallStreamObserver<T> observer, CallContext call) {
+    this(observer, call.memory(), call.isInProcess());
+  }
+
+  /** The same for a stream to another server. The caller reserves the memory of its messages. */
   public ResponseStream(ServerCallStreamObserver<T> observer) {
+    this(observer, null, false);
+  }
+
+  private ResponseStream(
+      ServerCallStreamObserver<T> observer, @Nullable MemoryBudget tenant, boolean isInProcess) {
     this.observer = observer;
+    this.isInProcess = isInProcess || request == null;
+    this.sending = new ResponseMemory(tenant, null);
+    this.unread = new ResponseMemory(tenant, request);
     observer.setOnReadyHandler(this::signal);
     observer.setOnCancelHandler(this::cancelled);
+  }
+
+  /** Runs {@code next} around each wait, and restarts the request's timeout after it. */
+  void pauseWith(Pause next) {
+    pause =
+        wait ->
+            next.during(() -> {
+              wait.run();
+              ClientTimeouts.restart(request);
+            });
+  }
+
+  /** Ends a subscription if its client takes no message for this long. */
+  public void limitStalls(Duration stall) {
+    pause =
+        wait -> {
+          try (SafeCloseable _ = ClientTimeouts.limit(request, stall)) {
+            wait.run();
+          }
+        };
   }
 
   private void cancelled() {
@@ -48,11 +104,24 @@ public final class ResponseStream<T> implements Client {
   /**
    * Sends {@code message} when the client is ready for it.
    *
-   * @throws io.grpc.StatusRuntimeException CANCELLED if the client has disconnected
+   * @throws io.grpc.StatusRuntimeException CANCELLED if the client has disconnected,
+   *     RESOURCE_EXHAUSTED if the tenant has no memory for the message
    */
   public void send(T message) throws InterruptedException {
-    awaitReady();
-    observer.onNext(message);
+    long sizeBytes =
+        switch (message) {
+          case MessageLite objects -> objects.getSerializedSize();
+          case ByteString encoded -> encoded.size();
+          default -> 0;
+        };
+    sending.reserve(MEMORY_PER_BYTE * sizeBytes);
+    try {
+      awaitReady();
+      observer.onNext(message);
+      unread.charge(isInProcess ? 0 : sizeBytes);
+    } finally {
+      sending.release();
+    }
   }
 
   /**
@@ -104,7 +173,20 @@ public final class ResponseStream<T> implements Client {
     }
   }
 
-  private void awaitReady() throws InterruptedException {
+  /**
+   * Waits until the client has taken the last message.
+   *
+   * @throws io.grpc.StatusRuntimeException CANCELLED if the client has disconnected
+   */
+  public void awaitReady() throws InterruptedException {
+    if (!observer.isReady() && !observer.isCancelled()) {
+      pause.during(this::awaitClient);
+    }
+    requireClient();
+    unread.release();
+  }
+
+  private void awaitClient() throws InterruptedException {
     lock.lock();
     try {
       while (!observer.isReady() && !observer.isCancelled()) {
@@ -113,6 +195,10 @@ public final class ResponseStream<T> implements Client {
     } finally {
       lock.unlock();
     }
+    requireClient();
+  }
+
+  private void requireClient() {
     if (observer.isCancelled()) {
       throw Status.CANCELLED.withDescription("client disconnected").asRuntimeException();
     }

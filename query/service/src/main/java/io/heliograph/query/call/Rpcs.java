@@ -30,7 +30,7 @@ public final class Rpcs {
       new MethodDescriptor.Marshaller<>() {
         @Override
         public InputStream stream(ByteString message) {
-          return message.newInput();
+          return new EncodedResponse(message);
         }
 
         @Override

@@ -95,7 +95,7 @@ public final class SharedResponses implements ServerInterceptor {
             .concurrencyLevel(1)
             .maximumWeight(maxBytes)
             .weigher(SharedResponses::weight)
-.softValues()
+            .softValues()
             .expireAfterWrite(AGE_MAX.multipliedBy(3))
             .build();
   }

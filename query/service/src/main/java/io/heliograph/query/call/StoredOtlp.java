@@ -1,20 +1,47 @@
 package io.heliograph.query.call;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
 import com.google.protobuf.UnsafeByteOperations;
+import io.heliograph.base.process.ProcessBudget;
+import java.util.List;
 
 /** Decodes OTLP messages from a store. They were validated, so malformed bytes are a bug. */
 public final class StoredOtlp {
 
+  private static final String TAG = "decoding";
+
   private StoredOtlp() {}
 
-  public static <T> T parse(Parser<T> parser, byte[] bytes) {
+  public static <T extends Message> T parse(Parser<T> parser, byte[] bytes) {
     return parse(parser, UnsafeByteOperations.unsafeWrap(bytes));
   }
 
-  public static <T> T parse(Parser<T> parser, ByteString bytes) {
+  /**
+   * Parses a message that the caller drops once it has taken some values from it.
+   *
+   * @throws io.heliograph.base.file.CapacityExceededException if its objects would not fit
+   */
+  public static <T extends Message> T parse(Parser<T> parser, ByteString bytes) {
+    if (bytes.size() < ResponseMemory.COUNTED_BYTES_MIN) {
+      return decode(parser, bytes);
+    }
+    Descriptor type = decode(parser, ByteString.EMPTY).getDescriptorForType();
+    long neededBytes =
+        MessageMemory.OBJECTS.of(type, List.of(bytes), ProcessBudget.MEMORY.freeBytes());
+    ProcessBudget.MEMORY.reserve(TAG, neededBytes);
+    try {
+      return decode(parser, bytes);
+    } finally {
+      ProcessBudget.MEMORY.release(TAG, neededBytes);
+    }
+  }
+
+  /** Parses a message whose memory the caller has reserved. */
+  public static <T> T decode(Parser<T> parser, ByteString bytes) {
     try {
       return parser.parseFrom(bytes);
     } catch (InvalidProtocolBufferException e) {

@@ -1,10 +1,7 @@
 package io.heliograph.query.export;
 
-import com.linecorp.armeria.common.util.TimeoutMode;
-import com.linecorp.armeria.server.ServiceRequestContext;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
-import io.grpc.stub.StreamObserver;
 import io.heliograph.api.v1.ExportSelection;
 import io.heliograph.api.v1.ExportServiceGrpc;
 import io.heliograph.api.v1.ExportSignal;
@@ -93,7 +90,7 @@ public final class ExportApi implements BindableService {
   public ServerServiceDefinition bindService() {
     return new Rpcs(calls, ExportServiceGrpc.getServiceDescriptor())
         .subscription(ExportServiceGrpc.getPlanExportMethod(), this::plan)
-        .add(ExportServiceGrpc.getReadExportMethod(), this::read)
+        .subscription(ExportServiceGrpc.getReadExportMethod(), this::read)
         .build();
   }
 
@@ -103,7 +100,7 @@ public final class ExportApi implements BindableService {
     int sliceItems =
         ApiErrors.limit(
             "slice_items", request.getSliceItems(), DEFAULT_SLICE_ITEMS, Integer.MAX_VALUE);
-    try (SearchBudget budget = scans.budget(responses::isCancelled)) {
+    try (SearchBudget budget = budget(scope, responses)) {
       Call call = call(scope, budget);
       ShardScans.Scan scan = scan(call, request.getSelection());
       ShardScans.Count count = new ShardScans.Count(scan, sliceItems);
@@ -149,24 +146,17 @@ public final class ExportApi implements BindableService {
     return Collections.unmodifiableList(slices);
   }
 
-  private void read(ReadExportRequest request, StreamObserver<ReadExportResponse> observer) {
-    Optional<ServiceRequestContext> http =
-        Optional.ofNullable(ServiceRequestContext.currentOrNull());
-    calls.subscription(
-        observer,
-        (scope, responses) -> {
-          try (SearchBudget budget = scans.budget(responses::isCancelled)) {
-            read(
-                call(scope, budget),
-                request.getSelection(),
-                batch -> {
-                  http.ifPresent(context ->
-                      context.setRequestTimeout(TimeoutMode.SET_FROM_NOW, STALL_TIMEOUT));
-                  responses.sendWhileReading(batch);
-                  http.ifPresent(ServiceRequestContext::clearRequestTimeout);
-                });
-          }
-        });
+  private SearchBudget budget(TenantScope scope, ResponseStream<?> responses) {
+    return scans.budget(calls.memoryOf(scope.tenant()), responses::isCancelled);
+  }
+
+  private void read(
+      TenantScope scope, ReadExportRequest request, ResponseStream<ReadExportResponse> responses)
+      throws InterruptedException {
+    responses.limitStalls(STALL_TIMEOUT);
+    try (SearchBudget budget = budget(scope, responses)) {
+      read(call(scope, budget), request.getSelection(), responses::sendWhileReading);
+    }
   }
 
   private void read(Call call, ExportSelection selection, Consumer<ReadExportResponse> client)

@@ -3,12 +3,15 @@ package io.heliograph.query.export;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.base.Throwables;
+import com.google.common.collect.ConcurrentHashMultiset;
+import com.google.common.collect.Multiset;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.grpc.Status;
 import io.heliograph.api.v1.QueryStatistics;
 import io.heliograph.api.v1.ReadExportResponse;
 import io.heliograph.base.log.LogEnds;
 import io.heliograph.base.process.LowPriorityThreads;
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.warning.Warning;
 import io.heliograph.metricstore.MetricStoreStatistics;
 import io.heliograph.query.call.ApiWarnings;
@@ -24,7 +27,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.BooleanSupplier;
 
@@ -34,8 +36,14 @@ import java.util.function.BooleanSupplier;
  */
 final class ShardScans {
 
-  /** Each scan holds a snapshot and a few decoded pages. */
+  /**
+   * Each scan holds a snapshot and a few decoded pages. Other tenants can stall this many, so a
+   * tenant's first scan is limited only by its memory.
+   */
   private static final int SCANS_MAX = 8;
+
+  /** The memory of a scan's thread, its batch and a page of large items. */
+  private static final long SCAN_BYTES = 16 << 20;
 
   private static final ThreadFactory THREADS = new LowPriorityThreads("export-");
 
@@ -68,7 +76,7 @@ final class ShardScans {
       ShardStream.of("export.read", Scan.class, ReadExportResponse.class, this::readOnShard);
 
   private final Budgets budgets;
-  private final Semaphore scans = new Semaphore(SCANS_MAX);
+  private final Multiset<String> tenantsOfScans = ConcurrentHashMultiset.create();
 
   /**
    * @param queries the budgets of queries, whose memory exports share
@@ -85,8 +93,8 @@ final class ShardScans {
   }
 
   /** Starts a budget that limits only memory, and runs subtasks on the calling thread. */
-  SearchBudget budget(BooleanSupplier isAbandoned) {
-    return budgets.begin(isAbandoned);
+  SearchBudget budget(MemoryBudget tenant, BooleanSupplier isAbandoned) {
+    return budgets.within(tenant).begin(isAbandoned);
   }
 
   private static TimeRange pointTimes(LocalShard shard, Call call, boolean unused) {
@@ -112,13 +120,19 @@ final class ShardScans {
             .build());
   }
 
-  private List<Warning> run(LocalShard shard, Call call, Scan scan, ItemSink sink) {
-    if (!scans.tryAcquire()) {
+  private synchronized void admit(String tenant) {
+    if (tenantsOfScans.size() >= SCANS_MAX && tenantsOfScans.contains(tenant)) {
       throw Status.UNAVAILABLE
           .withDescription(SCANS_MAX + " exports are running on this server; retry later")
           .asRuntimeException();
     }
-    try (SearchBudget budget = budget(call.budget()::isAbandoned)) {
+    tenantsOfScans.add(tenant);
+  }
+
+  private List<Warning> run(LocalShard shard, Call call, Scan scan, ItemSink sink) {
+    admit(call.tenant());
+    try (SearchBudget budget = budget(call.budget().memory(), call.budget()::isAbandoned)) {
+      budget.reserve(Math.min(SCAN_BYTES, budget.limits().memoryBytes() / (2 * SCANS_MAX)));
       Call own = new Call(call.scope(), budget, false, call.shards());
       FutureTask<List<Warning>> task =
           new FutureTask<>(() -> scan.items.run(shard, own, scan.range, scan.position, sink));
@@ -131,7 +145,7 @@ final class ShardScans {
       Throwables.throwIfUnchecked(requireNonNull(e.getCause(), "cause"));
       throw new IllegalStateException(e);
     } finally {
-      scans.release();
+      tenantsOfScans.remove(call.tenant());
     }
   }
 }

@@ -62,9 +62,6 @@ public final class LogApi implements BindableService {
   private static final int DEFAULT_PATTERN_BUCKETS = 30;
   private static final int MAX_PATTERN_BUCKETS = 200;
 
-  /** Records read at a time: as many as one message holds. */
-  private static final int CHUNK_RECORDS = 500;
-
   private final Logs logs;
   private final CallRunner calls;
 
@@ -81,7 +78,7 @@ public final class LogApi implements BindableService {
     this.logql = new LogqlQueries(logs, context.clock());
     this.cachedLogql = new CachedLogql(context.cache(), estimator, logql);
     this.cache = context.cache();
-    this.tails = new Tails(logs, logql, context.backgroundBudgets());
+    this.tails = new Tails(logs, logql, context.backgroundBudgets(), calls::memoryOf);
   }
 
   public static QueryFeature feature(Budgets backgroundBudgets) {
@@ -126,22 +123,20 @@ public final class LogApi implements BindableService {
     int limit = ApiErrors.limit("limit", request.getLimit(), DEFAULT_RECORDS, LogSearch.LIMIT_MAX);
     int remaining = limit;
     String cursor = request.getCursor();
+    TimeRange range = ApiConversions.range(request.getRange(), "range");
+    SearchChunks chunks = new SearchChunks(call.budget());
     while (true) {
-      int chunkSize = Math.min(remaining, CHUNK_RECORDS);
+      String after = cursor;
       LogSearchResult result =
-          searchChunk(
-              call,
-              new LogSearch(
-                  ApiConversions.range(request.getRange(), "range"),
-                  filter,
-                  order,
-                  chunkSize,
-                  cursor));
+          chunks.next(
+              remaining,
+              size -> searchChunk(call, new LogSearch(range, filter, order, size, after)));
       remaining -= result.batch().entries().size();
       cursor = result.nextCursor();
       boolean isLast = remaining <= 0 || cursor.isEmpty() || !result.statistics().complete();
       SearchLogsResponse.Builder response =
-          SearchLogsResponse.newBuilder().setBatch(LogMessages.batch(result.batch()));
+          SearchLogsResponse.newBuilder()
+              .setBatch(LogMessages.batch(result.batch(), call.budget()));
       if (isLast) {
         if (request.getCursor().isEmpty() && remaining == limit) {
           addInterpretation(request.getQuery(), isKey, response);
@@ -198,7 +193,7 @@ public final class LogApi implements BindableService {
     LogContext neighbours =
         LogContexts.find(logs, call, request.getId(), request.getBefore(), request.getAfter());
     return GetLogContextResponse.newBuilder()
-        .setBatch(LogMessages.batch(neighbours.batch()))
+        .setBatch(LogMessages.batch(neighbours.batch(), call.budget()))
         .setPosition(neighbours.position())
         .setStatistics(LogMessages.statistics(neighbours.statistics()))
         .build();

@@ -20,7 +20,7 @@ public final class PatternMessages {
             .setKinds(patterns.kinds())
             .setTotal(patterns.total())
             .setSampledRecords(patterns.sampledRecords())
-            .setExamples(LogMessages.batch(patterns.examples()))
+            .setExamples(LogMessages.batch(patterns.examples(), call.budget()))
             .setStatistics(
                 SampledStatistics.of(call, patterns.statistics(), patterns.sampledRecords()));
     patterns.patterns().forEach(pattern -> response.addPatterns(message(pattern)));

@@ -4,6 +4,7 @@ import io.heliograph.api.v1.TailLogLinesRequest;
 import io.heliograph.api.v1.TailLogLinesResponse;
 import io.heliograph.api.v1.TailLogsRequest;
 import io.heliograph.api.v1.TailLogsResponse;
+import io.heliograph.base.process.MemoryBudget;
 import io.heliograph.base.tenant.TenantScope;
 import io.heliograph.logindex.LogTail;
 import io.heliograph.query.call.ApiWarnings;
@@ -36,8 +37,13 @@ final class Tails {
   private final Logs logs;
   private final LogqlQueries logql;
   private final Budgets budgets;
+  private final Function<String, MemoryBudget> memories;
 
-  Tails(Logs logs, LogqlQueries logql, Budgets budgets) {
+  /**
+   * @param memories returns a tenant's part of the query memory
+   */
+  Tails(Logs logs, LogqlQueries logql, Budgets budgets, Function<String, MemoryBudget> memories) {
+    this.memories = memories;
     this.logs = logs;
     this.logql = logql;
     this.budgets = budgets;
@@ -55,8 +61,9 @@ final class Tails {
         responses.send(TailLogsResponse.newBuilder().setCursor(tail.cursor()).build());
       }
       send(
+          scope,
           responses,
-          _ -> next(tail),
+          budget -> next(tail, budget),
           arrived ->
               arrived.getBatch().getEntriesCount() > 0
                   || arrived.getDropped() > 0
@@ -65,9 +72,13 @@ final class Tails {
     }
   }
 
+  private Budgets budgetsOf(TenantScope scope) {
+    return budgets.within(memories.apply(scope.tenant()));
+  }
+
   /** A tail opens while shards are missing, and reports them itself. */
   private <T> T open(TenantScope scope, ResponseStream<?> responses, Function<Call, T> opening) {
-    try (SearchBudget budget = budgets.begin(responses::isCancelled)) {
+    try (SearchBudget budget = budgetsOf(scope).begin(responses::isCancelled)) {
       return opening.apply(
           new Call(scope, budget, false, new CallShards(CallShards.Policy.PARTIAL)));
     }
@@ -75,13 +86,14 @@ final class Tails {
 
   private RecordTail recordTail(Call call, TailLogsRequest request) {
     Filter filter = LogFilters.of(request.getFilter(), request.getQuery(), logs.seenKeys(call));
-    return logs.tail(call, budgets, filter, request.getCursor(), CAPACITY);
+    return logs.tail(call, budgetsOf(call.scope()), filter, request.getCursor(), CAPACITY);
   }
 
-  private static TailLogsResponse next(RecordTail tail) throws InterruptedException {
+  private static TailLogsResponse next(RecordTail tail, SearchBudget budget)
+      throws InterruptedException {
     LogTail.Arrived arrived = tail.next(POLL);
     return ApiWarnings.add(TailLogsResponse.newBuilder(), arrived.warnings())
-        .setBatch(LogMessages.batch(arrived.batch()))
+        .setBatch(LogMessages.batch(arrived.batch(), budget))
         .setDropped(arrived.dropped())
         .setCursor(tail.cursor())
         .build();
@@ -93,9 +105,10 @@ final class Tails {
       ResponseStream<TailLogLinesResponse> responses)
       throws InterruptedException {
     try (LineTail tail =
-        open(scope, responses, call -> logql.tail(call, budgets, request, CAPACITY))) {
+        open(scope, responses, call -> logql.tail(call, budgetsOf(scope), request, CAPACITY))) {
       responses.send(TailLogLinesResponse.newBuilder().setCursor(tail.cursor()).build());
       send(
+          scope,
           responses,
           budget -> tail.next(POLL, budget),
           arrived ->
@@ -107,19 +120,24 @@ final class Tails {
   }
 
   private <T> void send(
-      ResponseStream<T> responses, Poll<T> poll, Predicate<T> hasChanges, boolean hasHeartbeats)
+      TenantScope scope,
+      ResponseStream<T> responses,
+      Poll<T> poll,
+      Predicate<T> hasChanges,
+      boolean hasHeartbeats)
       throws InterruptedException {
     long sentNanos = budgets.nanoTime().getAsLong();
     while (!responses.isCancelled()) {
-      T arrived;
-      try (SearchBudget budget = budgets.begin(responses::isCancelled)) {
-        arrived = poll.next(budget);
-      }
-      long nowNanos = budgets.nanoTime().getAsLong();
-      if (hasChanges.test(arrived)
-          || (hasHeartbeats && nowNanos - sentNanos >= HEARTBEAT.toNanos())) {
-        responses.send(arrived);
-        sentNanos = nowNanos;
+      // Records take less memory as bytes, so they are not decoded for a client that is behind.
+      responses.awaitReady();
+      try (SearchBudget budget = budgetsOf(scope).begin(responses::isCancelled)) {
+        T arrived = poll.next(budget);
+        long nowNanos = budgets.nanoTime().getAsLong();
+        if (hasChanges.test(arrived)
+            || (hasHeartbeats && nowNanos - sentNanos >= HEARTBEAT.toNanos())) {
+          responses.send(arrived);
+          sentNanos = nowNanos;
+        }
       }
     }
   }

@@ -1,6 +1,8 @@
 package io.heliograph.query.metric;
 
 import com.google.common.collect.Iterables;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
 import io.heliograph.api.v1.Condition;
@@ -22,6 +24,7 @@ import io.heliograph.metricstore.MetricList;
 import io.heliograph.metricstore.SeriesQuery;
 import io.heliograph.metricstore.SeriesReadResult;
 import io.heliograph.metricstore.series.OtlpBytes;
+import io.heliograph.metricstore.series.OtlpSeriesWriter;
 import io.heliograph.query.cache.CachedPromql;
 import io.heliograph.query.call.ApiConversions;
 import io.heliograph.query.call.ApiErrors;
@@ -88,7 +91,7 @@ public final class MetricApi implements BindableService {
             .unary(MetricServiceGrpc.getGetCardinalityMethod(), this::cardinality)
             .unary(MetricServiceGrpc.getListMetricsMethod(), this::metrics)
             .unary(MetricServiceGrpc.getListLabelsMethod(), this::labels)
-            .stream(MetricServiceGrpc.getGetSeriesMethod(), this::series)
+            .stream(Rpcs.encoded(MetricServiceGrpc.getGetSeriesMethod()), this::series)
             .unary(MetricServiceGrpc.getListExemplarsMethod(), this::exemplars)
             .unary(
                 MetricServiceGrpc.getReadSamplesMethod(),
@@ -133,8 +136,8 @@ public final class MetricApi implements BindableService {
         .build();
   }
 
-  private void series(
-      Call call, GetSeriesRequest request, ResponseStream<GetSeriesResponse> responses)
+  /** Sends each series as MetricsData, whose one field has the same number in the response. */
+  private void series(Call call, GetSeriesRequest request, ResponseStream<ByteString> responses)
       throws InterruptedException {
     TimeRange range = ApiConversions.range(request.getRange(), "range");
     int limit = ApiErrors.limit("limit", request.getLimit(), DEFAULT_SERIES, LIMIT_MAX);
@@ -145,16 +148,15 @@ public final class MetricApi implements BindableService {
             query,
             (series, points) -> {
               responses.sendWhileReading(
-                  GetSeriesResponse.newBuilder()
-                      .addAllResourceMetrics(MetricMessages.series(series, points))
-                      .build());
+                  UnsafeByteOperations.unsafeWrap(OtlpSeriesWriter.metricsData(series, points)));
               return true;
             });
     responses.send(
         GetSeriesResponse.newBuilder()
             .setSeriesLeftOut(result.seriesOmitted())
             .setStatistics(MetricMessages.statistics(result.statistics()))
-            .build());
+            .build()
+            .toByteString());
   }
 
   private static SeriesQuery query(Filter filter, TimeRange range, int limit) {

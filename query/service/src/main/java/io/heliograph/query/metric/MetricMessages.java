@@ -9,16 +9,11 @@ import io.heliograph.metricstore.ExemplarList;
 import io.heliograph.metricstore.MetricList;
 import io.heliograph.metricstore.read.ReadStatistics;
 import io.heliograph.metricstore.series.OtlpBytes;
-import io.heliograph.metricstore.series.OtlpSeriesWriter;
-import io.heliograph.metricstore.series.Series;
-import io.heliograph.metricstore.series.SeriesPoints;
 import io.heliograph.query.call.ApiWarnings;
 import io.heliograph.query.call.StoredOtlp;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.common.v1.KeyValueList;
 import io.opentelemetry.proto.metrics.v1.Exemplar;
-import io.opentelemetry.proto.metrics.v1.MetricsData;
-import io.opentelemetry.proto.metrics.v1.ResourceMetrics;
 import io.opentelemetry.proto.resource.v1.Resource;
 import java.util.HexFormat;
 import java.util.List;
@@ -72,12 +67,6 @@ public final class MetricMessages {
 
   private static List<KeyValue> keyValues(OtlpBytes list) {
     return StoredOtlp.parse(KeyValueList.parser(), list.array()).getValuesList();
-  }
-
-  /** A series with its points, as OTLP. */
-  public static List<ResourceMetrics> series(Series series, SeriesPoints points) {
-    return StoredOtlp.parse(MetricsData.parser(), OtlpSeriesWriter.metricsData(series, points))
-        .getResourceMetricsList();
   }
 
   /** An exemplar with the series it belongs to. */

@@ -123,11 +123,13 @@ public final class RecordTail implements AutoCloseable {
     while (!sink.isCancelled()) {
       String before = tail.cursor();
       LogTail.Arrived arrived;
-      try (SearchBudget budget = budgets.begin(sink::isCancelled)) {
+      try (SearchBudget budget = budgets.within(call.budget().memory()).begin(sink::isCancelled)) {
         arrived = tail.next(POLL, budget);
       }
       if (!arrived.isEmpty() || !tail.cursor().equals(before)) {
-        sink.send(new Progress(shifted(arrived, shard.number()), tail.cursor()));
+        sink.send(
+            new Progress(shifted(arrived, shard.number()), tail.cursor()),
+            arrived.batch().sizeBytes());
       }
     }
   }

@@ -17,6 +17,7 @@ import io.heliograph.query.shard.transport.ShardClient.Delivery;
 import io.heliograph.query.shard.transport.ShardRequest;
 import io.heliograph.query.shard.transport.ShardResponse;
 import io.heliograph.query.shard.transport.ShardUnavailableException;
+import io.heliograph.storage.budget.Reservation;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.SearchStatistics;
 import java.time.Duration;
@@ -36,6 +37,7 @@ final class ServedCall {
   private final ServedStream stream;
   private final ShardRequest first;
   private final Call call;
+  private final Reservation responseMemory;
   private SearchStatistics reported = new SearchStatistics(0, 0, 0, 0, 0, 0);
 
   private ServedCall(
@@ -50,6 +52,7 @@ final class ServedCall {
     this.methods = methods;
     this.stream = stream;
     this.first = first;
+    this.responseMemory = new Reservation(budget);
     this.call = new Call(first.scope(), budget, false, new CallShards(first.policy().nested()));
     call.shards().require(first.required());
     budget.allow(first.share());
@@ -65,7 +68,7 @@ final class ServedCall {
     }
     ShardRequest first = received.get();
     accept(shards, first);
-    try (SearchBudget budget = runner.begin(first.limits(), stream::isAbandoned)) {
+    try (SearchBudget budget = runner.begin(first.tenant(), first.limits(), stream::isAbandoned)) {
       ServedCall served = new ServedCall(shards.local(), runner, methods, stream, first, budget);
       shards.reportGaps(served.call);
       switch (served.method(first)) {
@@ -212,6 +215,8 @@ final class ServedCall {
   }
 
   private void send(byte[] body, boolean isLast) {
+    // The transport's copy of the last response can be unread while this one waits.
+    responseMemory.growTo(2L * body.length);
     SearchStatistics total = call.budget().statistics();
     stream.responses.sendWhileReading(
         new ShardResponse(

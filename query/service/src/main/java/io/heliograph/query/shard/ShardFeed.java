@@ -77,9 +77,9 @@ public final class ShardFeed<R> implements AutoCloseable {
         connected.add(pump.shard);
         outages.remove(pump.shard);
       }
-      case StreamPump.Batch<R>(StreamPump<R> pump, R value) -> {
-        pump.taken();
-        return Optional.of(new Partial<>(pump.shard, value));
+      case StreamPump.Batch<R> batch -> {
+        batch.source().taken(batch);
+        return Optional.of(new Partial<>(batch.source().shard, batch.value()));
       }
       case StreamPump.End<R> end ->
           end.failure().ifPresent(failure -> failed(end.source().shard, failure));
@@ -92,7 +92,7 @@ public final class ShardFeed<R> implements AutoCloseable {
       Outage outage = outages.get(shard);
       if (!pumps.containsKey(shard)
           && (outage == null || System.nanoTime() - outage.sinceNanos > RETRY_INTERVAL.toNanos())) {
-        StreamPump<R> pump = new StreamPump<>(shard, items, 1);
+        StreamPump<R> pump = new StreamPump<>(shard, items, 1, budget);
         starter.accept(pump, budget);
         pumps.put(shard, pump);
       }

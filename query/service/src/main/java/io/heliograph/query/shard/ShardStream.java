@@ -27,6 +27,11 @@ public record ShardStream<Q, R>(Signature<Q, R> signature, Producer<Q, R> part)
      */
     void send(R batch);
 
+    /** The same for a batch that must reserve its memory while it waits for the reader. */
+    default void send(R batch, long sizeBytes) {
+      send(batch);
+    }
+
     boolean isCancelled();
   }
 

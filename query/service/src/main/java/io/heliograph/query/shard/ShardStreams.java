@@ -50,7 +50,7 @@ public final class ShardStreams<R> implements AutoCloseable {
     available.forEach((shard, request) -> {
       BlockingQueue<StreamPump.Item<R>> items = new LinkedBlockingQueue<>();
       StreamPump<R> pump =
-          new StreamPump<>(shard, items, Math.ceilDiv(BATCHES_MAX, targets.size()));
+          new StreamPump<>(shard, items, Math.ceilDiv(BATCHES_MAX, targets.size()), call.budget());
       pump.start(shards, call, method, request, Delivery.RETRIED, LOCAL_THREADS);
       streams.pumps.add(pump);
       streams.batches.put(shard, streams.new Batches(items));
@@ -84,7 +84,7 @@ public final class ShardStreams<R> implements AutoCloseable {
         return switch (items.take()) {
           case StreamPump.Connected<R> _ -> computeNext();
           case StreamPump.Batch<R> batch -> {
-            batch.source().taken();
+            batch.source().taken(batch);
             yield batch.value();
           }
           case StreamPump.End<R> end -> {

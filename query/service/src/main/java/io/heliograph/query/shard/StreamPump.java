@@ -7,6 +7,7 @@ import io.heliograph.query.shard.transport.ShardClient.Delivery;
 import io.heliograph.query.shard.transport.ShardConnection;
 import io.heliograph.query.shard.transport.ShardResponse;
 import io.heliograph.query.shard.transport.ShardUnavailableException;
+import io.heliograph.storage.budget.SearchBudget;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CountDownLatch;
@@ -24,7 +25,7 @@ final class StreamPump<R> implements ShardStream.Sink<R> {
   record Connected<R>(StreamPump<R> source) implements Item<R> {}
 
   /** The reader calls {@link #taken} for each batch. */
-  record Batch<R>(StreamPump<R> source, R value) implements Item<R> {}
+  record Batch<R>(StreamPump<R> source, R value, long sizeBytes) implements Item<R> {}
 
   /** The last item. */
   record End<R>(StreamPump<R> source, Optional<Throwable> failure) implements Item<R> {}
@@ -33,7 +34,12 @@ final class StreamPump<R> implements ShardStream.Sink<R> {
     void run() throws InterruptedException, ShardUnavailableException;
   }
 
+  /** A larger batch counts as several, so that large items do not multiply the queue's memory. */
+  private static final long BYTES_PER_SLOT = 512 << 10;
+
   final int shard;
+  private final SearchBudget budget;
+  private final int batchesMax;
   private final Queue<Item<R>> items;
   private final Semaphore freeSlots;
   private final CountDownLatch ended = new CountDownLatch(1);
@@ -41,8 +47,11 @@ final class StreamPump<R> implements ShardStream.Sink<R> {
 
   /**
    * @param batchesMax how many batches may wait for the reader
+   * @param budget has the memory of the waiting batches
    */
-  StreamPump(int shard, Queue<Item<R>> items, int batchesMax) {
+  StreamPump(int shard, Queue<Item<R>> items, int batchesMax, SearchBudget budget) {
+    this.budget = budget;
+    this.batchesMax = batchesMax;
     this.shard = shard;
     this.items = items;
     this.freeSlots = new Semaphore(batchesMax);
@@ -94,7 +103,7 @@ final class StreamPump<R> implements ShardStream.Sink<R> {
     items.add(new Connected<>(this));
     while (!response.isLast()) {
       if (response.body().length > 0) {
-        send(signature.decodeResult(response.body()));
+        send(signature.decodeResult(response.body()), response.body().length);
       }
       response = connection.next();
     }
@@ -102,13 +111,23 @@ final class StreamPump<R> implements ShardStream.Sink<R> {
 
   @Override
   public void send(R batch) {
+    send(batch, 0);
+  }
+
+  @Override
+  public void send(R batch, long sizeBytes) {
     if (!isCancelled) {
-      freeSlots.acquireUninterruptibly();
+      budget.reserve(sizeBytes);
+      freeSlots.acquireUninterruptibly(slots(sizeBytes));
     }
     if (isCancelled) {
       throw Status.CANCELLED.withDescription("the reader has stopped").asRuntimeException();
     }
-    items.add(new Batch<>(this, batch));
+    items.add(new Batch<>(this, batch, sizeBytes));
+  }
+
+  private int slots(long sizeBytes) {
+    return Math.clamp(sizeBytes / BYTES_PER_SLOT, 1, batchesMax);
   }
 
   @Override
@@ -117,13 +136,14 @@ final class StreamPump<R> implements ShardStream.Sink<R> {
   }
 
   /** Makes room for another batch. */
-  void taken() {
-    freeSlots.release();
+  void taken(Batch<R> batch) {
+    budget.release(batch.sizeBytes);
+    freeSlots.release(slots(batch.sizeBytes));
   }
 
   void cancel() {
     isCancelled = true;
-    freeSlots.release();
+    freeSlots.release(batchesMax);
   }
 
   /** Waits for the thread, which may use the call's budget and the stores until it ends. */

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -26,8 +27,9 @@ class QuerySlotsTest {
   private static final int WAITING_MAX = 8;
   private static final Duration LONG = Duration.ofMinutes(1);
 
-  private final MemoryBudget memory = new MemoryBudget(4_000);
-  private final QuerySlots slots = new QuerySlots("queries", COUNT, WAITING_MAX, memory);
+  private final MemoryBudget memory = MemoryBudget.shared(4_500);
+  private final QuerySlots slots =
+      new QuerySlots("queries", COUNT, 0, WAITING_MAX, new TenantMemories(memory));
 
   /** A client that sends a request and may disconnect. */
   private static final class FakeClient implements Client {
@@ -91,6 +93,44 @@ class QuerySlotsTest {
     assertThat(slots.takeIfFree("third", 1, new FakeClient())).isPresent();
     assertThat(slots.takeIfFree("fourth", 1, new FakeClient())).isEmpty();
     assertThat(slots.load()).isEqualTo(new QueryLoad(COUNT, 0, 0));
+  }
+
+  @Test
+  void tenant_without_a_running_call_takes_a_spare_slot() throws InterruptedException {
+    QuerySlots spared = new QuerySlots("queries", 2, 1, WAITING_MAX, new TenantMemories(memory));
+    assertThat(spared.takeIfFree("first", 1, new FakeClient())).isPresent();
+    assertThat(spared.takeIfFree("second", 1, new FakeClient())).isPresent();
+
+    assertThat(spared.takeIfFree("first", 1, new FakeClient())).isEmpty();
+    assertThat(spared.takeIfFree("third", 1, new FakeClient())).isPresent();
+    assertThat(spared.takeIfFree("third", 1, new FakeClient())).isEmpty();
+    assertThat(spared.takeIfFree("fourth", 1, new FakeClient())).isEmpty();
+  }
+
+  @Test
+  void paused_call_frees_its_slot_and_resumes_before_new_calls() throws InterruptedException {
+    List<QuerySlots.Slot> running = takeAll("greedy");
+    QuerySlots.Slot paused = running.getFirst();
+    paused.pause();
+    QuerySlots.Slot successor = take("greedy");
+    CompletableFuture<QuerySlots.Slot> queued = await("greedy", new FakeClient());
+    FakeClient client = new FakeClient();
+    FutureTask<?> resumed =
+        new FutureTask<>(() -> {
+          paused.resume(client);
+          return null;
+        });
+    Thread.ofVirtual().start(resumed);
+    client.waiting.join();
+
+    successor.close();
+
+    assertThat(resumed).succeedsWithin(LONG);
+    assertThat(queued).isNotDone();
+    running.forEach(QuerySlots.Slot::close);
+    queued.join().close();
+    assertThat(slots.load().running()).isZero();
+    assertThat(memory.usedBytes()).isZero();
   }
 
   @Test
@@ -176,7 +216,7 @@ class QuerySlotsTest {
   void requests_take_memory_while_they_wait_but_not_that_of_other_tenants()
       throws InterruptedException {
     try (QuerySlots.Slot slot = slots.take("greedy", 140, new FakeClient(), LONG)) {
-      assertThat(slot.memory().limitBytes()).isEqualTo(3_000);
+      assertThat(slot.memory().usedBytes() + slot.memory().freeBytes()).isEqualTo(3_000);
       assertThatThrownBy(() -> slots.take("greedy", 20, new FakeClient(), LONG))
           .isInstanceOf(CapacityExceededException.class);
       slots.take("second", 20, new FakeClient(), LONG).close();

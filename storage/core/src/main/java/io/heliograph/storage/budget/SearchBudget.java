@@ -6,6 +6,7 @@ import io.heliograph.base.file.CapacityExceededException;
 import io.heliograph.base.file.HumanUnits;
 import io.heliograph.base.process.LowPriorityThreads;
 import io.heliograph.base.process.MemoryBudget;
+import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.regex.MatchBudget;
 import io.heliograph.storage.page.DecodeMeter;
 import java.lang.ref.WeakReference;
@@ -83,10 +84,15 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
   private final AtomicLong rowsRead = new AtomicLong();
   private final AtomicLong rowsMatched = new AtomicLong();
   private final AtomicLong reservedBytes = new AtomicLong();
+  private final LargePages largePages = new LargePages(ProcessBudget.MEMORY);
   private final Map<String, ThinnedRange> thinned = new ConcurrentHashMap<>();
   private final Set<Supplier<Optional<ThinnedRange>>> thinnedSources =
       ConcurrentHashMap.newKeySet();
   private volatile String exceeded = "";
+
+  /** The time for which the search has waited for its client. */
+  private final AtomicLong pausedNanos = new AtomicLong();
+
   private volatile Optional<Attempt> attempt = Optional.empty();
 
   /** The elapsed time at which the attempt ends. */
@@ -156,7 +162,17 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
 
   /** The time since the start of the search, which the limit and the attempts refer to. */
   private long elapsedNanos() {
-    return nanoTime.getAsLong() - root.startNanos;
+    return nanoTime.getAsLong() - root.startNanos - root.pausedNanos.get();
+  }
+
+  /** Excludes a wait for the client from the search's time. */
+  public void exclude(long nanos) {
+    root.pausedNanos.addAndGet(nanos);
+  }
+
+  /** The memory from which the search reserves, for further searches of the same tenant. */
+  public MemoryBudget memory() {
+    return memory;
   }
 
   private boolean isBranch() {
@@ -263,7 +279,17 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
     if (!add(root.bytesDecoded, rawBytes, limit)) {
       throw exceeded("decoded size", HumanUnits.size(limit));
     }
+    HeldColumns.decoding(rawBytes);
     checkTime();
+  }
+
+  /** Work without a memory limit must not fail, and needs a bound of its own. */
+  @Override
+  public void decoding(long rawBytes, long pageBytes) {
+    decoding(rawBytes);
+    if (limits.memoryBytes() < Long.MAX_VALUE) {
+      root.largePages.decoding(pageBytes);
+    }
   }
 
   /**
@@ -472,5 +498,6 @@ public final class SearchBudget implements DecodeMeter, MatchBudget, AutoCloseab
   @Override
   public void close() {
     release(Long.MAX_VALUE);
+    largePages.close();
   }
 }

@@ -13,4 +13,13 @@ public interface DecodeMeter {
    * @param rawBytes their length after decompression
    */
   void decoding(long rawBytes);
+
+  /**
+   * The same, for a meter that also needs the memory of the whole page.
+   *
+   * @param pageBytes the length of all columns that the page's reader has decoded, with this one
+   */
+  default void decoding(long rawBytes, long pageBytes) {
+    decoding(rawBytes);
+  }
 }

@@ -56,6 +56,8 @@ public final class EncodedPage implements PageReader {
 
   private @Nullable Prefetch prefetch;
 
+  private long decodedBytes;
+
   /** The bytes of the first read; empty if the directory came from the cache. */
   private byte[] head = {};
 
@@ -240,7 +242,8 @@ public final class EncodedPage implements PageReader {
   }
 
   private Object load(Column column) {
-    meter.decoding(column.entry().rawBytes());
+    meter.decoding(column.entry().rawBytes(), decodedBytes + column.entry().rawBytes());
+    decodedBytes += column.entry().rawBytes();
     Object ahead = prefetch == null ? null : prefetch.decoded().getAndSet(column.place(), TAKEN);
     ColumnCache.Key key = key(column);
     if (cache.find(key) instanceof SharedColumn cached) {

@@ -51,7 +51,7 @@ final class SearchedRecords extends SearchedItems {
     }
     Filter any = text.inAny(keys());
     LogSearchResult found = newest(any);
-    Set<String> keys = keysIn(LogMessages.batch(found.batch()), text);
+    Set<String> keys = keysIn(LogMessages.batch(found.batch(), call.budget()), text);
     for (String key : keys) {
       Filter filter = keys.size() == 1 ? any : text.in(key);
       places.add(
@@ -94,7 +94,7 @@ final class SearchedRecords extends SearchedItems {
 
   /** Counts the matches, given the newest ones. */
   private TextPlace.Builder place(Filter filter, LogSearchResult newest) {
-    List<LogEntry> entries = LogMessages.batch(newest.batch()).getEntriesList();
+    List<LogEntry> entries = LogMessages.batch(newest.batch(), call.budget()).getEntriesList();
     TextPlace.Builder place =
         TextPlace.newBuilder()
             .setSignal(TextPlace.Signal.SIGNAL_LOGS)
@@ -107,7 +107,7 @@ final class SearchedRecords extends SearchedItems {
       LogSearchResult oldest = logs.search(call, LogSearch.oldest(range, filter, 1));
       warnings.addAll(oldest.statistics().warnings());
       place.setCount(Math.max(entries.size(), counted.total()));
-      LogMessages.batch(oldest.batch())
+      LogMessages.batch(oldest.batch(), call.budget())
           .getEntriesList()
           .forEach(entry -> place.setFirstUnixNano(entry.getOrderUnixNano()));
     }

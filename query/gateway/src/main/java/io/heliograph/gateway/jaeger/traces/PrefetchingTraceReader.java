@@ -1,6 +1,7 @@
 package io.heliograph.gateway.jaeger.traces;
 
 import com.google.common.collect.AbstractIterator;
+import com.google.protobuf.Message;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.heliograph.api.v1.GetTraceRequest;
@@ -54,6 +55,11 @@ public final class PrefetchingTraceReader extends AbstractIterator<TraceChunks> 
       throw lastFailure;
     }
     return endOfData();
+  }
+
+  /** Reserves memory for a part of a trace that the caller keeps; see {@link ApiCalls#keep}. */
+  public void keep(Message part) {
+    calls.keep(part);
   }
 
   /** The error for a request that requires at least one trace. */

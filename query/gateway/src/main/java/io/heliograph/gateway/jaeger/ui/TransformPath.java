@@ -2,6 +2,8 @@ package io.heliograph.gateway.jaeger.ui;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.google.common.base.Ascii;
+import com.google.common.base.CharMatcher;
+import com.google.common.collect.Lists;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.util.JsonFormat;
@@ -12,8 +14,13 @@ import com.linecorp.armeria.common.HttpStatus;
 import com.linecorp.armeria.common.MediaType;
 import com.linecorp.armeria.server.HttpService;
 import com.linecorp.armeria.server.ServiceRequestContext;
+import io.grpc.StatusRuntimeException;
+import io.heliograph.gateway.bridge.GrpcErrors;
 import io.heliograph.gateway.bridge.JsonResponseWriter;
 import io.heliograph.gateway.jaeger.traces.JaegerJson;
+import io.heliograph.query.call.RequestBodies;
+import io.heliograph.query.call.ResponseMemory;
+import io.opentelemetry.proto.resource.v1.Resource;
 import io.opentelemetry.proto.trace.v1.ResourceSpans;
 import io.opentelemetry.proto.trace.v1.ScopeSpans;
 import io.opentelemetry.proto.trace.v1.Span;
@@ -37,6 +44,12 @@ final class TransformPath implements HttpService {
 
   static final int BODY_BYTES_MAX = 8 << 20;
 
+  /** The parser builds a tree of the whole file, and then the messages. */
+  private static final int MEMORY_PER_VALUE = 200;
+
+  /** Jaeger's JSON for a byte of OTLP, in a buffer that doubles and is then copied. */
+  private static final int OUTPUT_PER_BYTE = 12;
+
   private static final int TRACE_ID_BYTES = 16;
   private static final int SPAN_ID_BYTES = 8;
   private static final ThreadFactory THREADS =
@@ -48,20 +61,34 @@ final class TransformPath implements HttpService {
   @Override
   public HttpResponse serve(ServiceRequestContext context, HttpRequest request) {
     return HttpResponse.of(
-        request
-            .aggregate()
+        RequestBodies.aggregate(context, request, TransformPath::failure)
             .thenApplyAsync(
-                body -> toResponse(body.content()), task -> THREADS.newThread(task).start()));
+                body -> toResponse(body.content(), RequestBodies.memory(context)),
+                task -> THREADS.newThread(task).start()));
   }
 
-  private HttpResponse toResponse(HttpData body) {
+  private static HttpResponse failure(StatusRuntimeException failure) {
+    return JaegerJson.error(
+        UiEnvelope::writeError,
+        GrpcErrors.httpStatus(failure.getStatus()),
+        String.valueOf(failure.getStatus().getDescription()));
+  }
+
+  private HttpResponse toResponse(HttpData body, ResponseMemory memory) {
     parsePermit.acquireUninterruptibly();
     try {
+      String json = body.toStringUtf8();
+      long parsedBytes = (long) MEMORY_PER_VALUE * CharMatcher.anyOf(",{[").countIn(json);
+      memory.reserve(parsedBytes);
       TracesData.Builder read = TracesData.newBuilder();
-      JsonFormat.parser().ignoringUnknownFields().merge(body.toStringUtf8(), read);
+      JsonFormat.parser().ignoringUnknownFields().merge(json, read);
       Collection<List<TracesData>> traces = byTrace(read.build());
-      return HttpResponse.of(
-          HttpStatus.OK, MediaType.JSON, JsonResponseWriter.value(out -> write(traces, out)));
+      memory.reserve(parsedBytes / 2 + OUTPUT_PER_BYTE * writtenBytes(traces));
+      byte[] response = JsonResponseWriter.value(out -> write(traces, out));
+      memory.charge(response.length);
+      return HttpResponse.of(HttpStatus.OK, MediaType.JSON, response);
+    } catch (StatusRuntimeException e) {
+      return failure(e);
     } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
       return JaegerJson.error(
           UiEnvelope::writeError,
@@ -74,12 +101,28 @@ final class TransformPath implements HttpService {
     }
   }
 
+  /** The response repeats a scope for each of its spans, and a resource for each of its traces. */
+  private static long writtenBytes(Collection<List<TracesData>> traces) {
+    long bytes = 0;
+    for (List<TracesData> trace : traces) {
+      List<ResourceSpans> spans = Lists.transform(trace, one -> one.getResourceSpans(0));
+      bytes += spans.stream().mapToLong(one -> one.getScopeSpans(0).getSerializedSize()).sum();
+      bytes +=
+          spans.stream()
+              .map(ResourceSpans::getResource)
+              .distinct()
+              .mapToLong(Resource::getSerializedSize)
+              .sum();
+    }
+    return bytes;
+  }
+
   private static void write(Collection<List<TracesData>> traces, JsonGenerator out)
       throws IOException {
     out.writeStartObject();
     out.writeArrayFieldStart("data");
     for (List<TracesData> trace : traces) {
-      UiTraceJson.write(trace.iterator(), out);
+      UiTraceJson.write(trace.iterator(), _ -> {}, out);
     }
     out.writeEndArray();
     UiEnvelope.writeEnd(out, 0, List.of());

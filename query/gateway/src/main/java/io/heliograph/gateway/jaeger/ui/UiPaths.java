@@ -146,7 +146,7 @@ public final class UiPaths {
     out.writeStartObject();
     out.writeArrayFieldStart("data");
     while (found.hasNext()) {
-      missing.remove(UiTraceJson.write(found.next(), out));
+      missing.remove(UiTraceJson.write(found.next(), found::keep, out));
     }
     out.writeEndArray();
     Stream<UiEnvelope.Problem> notFound = missing.stream().map(UiEnvelope.Problem::missingTrace);

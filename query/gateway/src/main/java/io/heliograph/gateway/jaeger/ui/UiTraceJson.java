@@ -15,6 +15,7 @@ import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /**
  * Writes a trace for the Jaeger UI, with times in microseconds and each process once. Confined to
@@ -26,17 +27,24 @@ final class UiTraceJson {
 
   private final JsonGenerator out;
   private final UiTagJson tags;
-  private final Map<Resource, String> processes = new LinkedHashMap<>();
+  private final Consumer<Resource> kept;
+  private final Map<ByteString, String> processes = new LinkedHashMap<>();
   private ByteString traceId = ByteString.EMPTY;
 
-  private UiTraceJson(JsonGenerator out) {
+  private UiTraceJson(Consumer<Resource> kept, JsonGenerator out) {
+    this.kept = kept;
     this.out = out;
     this.tags = new UiTagJson(out);
   }
 
-  /** Writes a trace and returns its ID. */
-  static String write(Iterator<TracesData> trace, JsonGenerator out) throws IOException {
-    return new UiTraceJson(out).write(trace);
+  /**
+   * Writes a trace and returns its ID.
+   *
+   * @param kept reserves memory for each distinct resource, which is written after the spans
+   */
+  static String write(Iterator<TracesData> trace, Consumer<Resource> kept, JsonGenerator out)
+      throws IOException {
+    return new UiTraceJson(kept, out).write(trace);
   }
 
   private String write(Iterator<TracesData> trace) throws IOException {
@@ -57,7 +65,12 @@ final class UiTraceJson {
 
   private void writeSpans(ResourceSpans spans) throws IOException {
     String process =
-        processes.computeIfAbsent(spans.getResource(), added -> "p" + (processes.size() + 1));
+        processes.computeIfAbsent(
+            spans.getResource().toByteString(),
+            _ -> {
+              kept.accept(spans.getResource());
+              return "p" + (processes.size() + 1);
+            });
     for (ScopeSpans scopeSpans : spans.getScopeSpansList()) {
       for (Span span : scopeSpans.getSpansList()) {
         traceId = span.getTraceId();
@@ -100,8 +113,8 @@ final class UiTraceJson {
 
   private void writeProcesses() throws IOException {
     out.writeObjectFieldStart("processes");
-    for (Map.Entry<Resource, String> entry : processes.entrySet()) {
-      JaegerProcess process = JaegerProcess.of(entry.getKey());
+    for (Map.Entry<ByteString, String> entry : processes.entrySet()) {
+      JaegerProcess process = JaegerProcess.of(Resource.parseFrom(entry.getKey()));
       out.writeObjectFieldStart(entry.getValue());
       out.writeStringField("serviceName", process.service());
       tags.write("tags", process.tags());

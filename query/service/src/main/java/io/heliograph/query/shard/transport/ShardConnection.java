@@ -12,6 +12,7 @@ import io.heliograph.query.call.Call;
 import io.heliograph.query.call.CallFailure;
 import io.heliograph.query.shard.transport.Replica.Health;
 import io.heliograph.query.shard.transport.ShardClient.Delivery;
+import io.heliograph.storage.budget.Reservation;
 import io.heliograph.storage.budget.SearchBudget;
 import io.heliograph.storage.budget.SearchBudgetExceededException;
 import java.time.Duration;
@@ -52,12 +53,14 @@ public final class ShardConnection implements AutoCloseable {
   private final BlockingQueue<ReplicaStream.Event> events = new LinkedBlockingQueue<>();
   private final List<ReplicaStream> streams = new ArrayList<>();
   private String failure = "no replica is known";
+  private final Reservation responseMemory;
   private boolean isAwaitingResponse;
 
   ShardConnection(
       ShardClient client, Call call, int shard, Delivery delivery, BooleanSupplier isStopped) {
     this.client = client;
     this.call = call;
+    this.responseMemory = new Reservation(call.budget());
     this.shard = shard;
     this.delivery = delivery;
     this.isStopped = isStopped;
@@ -246,6 +249,8 @@ public final class ShardConnection implements AutoCloseable {
   private ShardResponse accept(ShardResponse response) {
     isAwaitingResponse = false;
     traffic.receivedBytes().add(response.body().length);
+    // The caller decodes the body while it still has its bytes.
+    responseMemory.growTo(2L * response.body().length);
     call.budget().include(response.cost());
     response.thinned().forEach(call.budget()::thinned);
     call.shards().include(response.report());
@@ -256,6 +261,7 @@ public final class ShardConnection implements AutoCloseable {
   @Override
   public void close() {
     streams.forEach(isAwaitingResponse ? ReplicaStream::cancel : ReplicaStream::finish);
+    responseMemory.release();
     streams.clear();
   }
 }

@@ -1,0 +1,109 @@
+package io.heliograph.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.linecorp.armeria.common.HttpMethod;
+import com.linecorp.armeria.common.HttpRequest;
+import com.linecorp.armeria.server.ServiceRequestContext;
+import io.heliograph.base.process.MemoryBudget;
+import io.heliograph.ingestlog.Signal;
+import io.heliograph.query.QueryFixture;
+import io.heliograph.query.Telemetry;
+import io.heliograph.query.call.RequestBodies;
+import io.heliograph.query.call.ResponseMemory;
+import io.opentelemetry.proto.trace.v1.Span;
+import io.opentelemetry.proto.trace.v1.TracesData;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.Collections;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Each API reserves memory before it parses a request or a response. */
+@Timeout(60)
+class ResponseMemoryTest {
+
+  @TempDir static Path directory;
+
+  private static GatewayFixture fixture;
+
+  /** The span has 240 kB, and takes 8 MB as objects and JSON. */
+  @BeforeAll
+  static void open() {
+    fixture = new GatewayFixture(directory);
+    Span.Event event = Span.Event.newBuilder().setName("a").setDroppedAttributesCount(1).build();
+    TracesData.Builder trace = Telemetry.trace(0).toBuilder();
+    trace
+        .getResourceSpansBuilder(0)
+        .getScopeSpansBuilder(0)
+        .getSpansBuilder(0)
+        .addAllEvents(Collections.nCopies(35_000, event));
+    fixture.send(Signal.TRACES, QueryFixture.TENANT, trace.build());
+    fixture.tick();
+  }
+
+  @AfterAll
+  static void close() {
+    fixture.close();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "/api/heliograph/v1/traces/",
+        "/tempo/api/v2/traces/",
+        "/jaeger/api/traces/",
+        "/jaeger/api/v3/traces/",
+        "/zipkin/api/v2/trace/"
+      })
+  void trace_fails_clearly_while_its_objects_do_not_fit(String path) throws Exception {
+    MemoryBudget memory = fixture.memoryOf(QueryFixture.TENANT);
+    memory.reserve("test", memory.freeBytes() - (5 << 20));
+    HttpResponse<String> rejected;
+    try {
+      rejected = fixture.send(fixture.at(path + Telemetry.traceIdText(0)));
+    } finally {
+      memory.chargeTotal("test", 0);
+    }
+
+    assertThat(rejected.statusCode()).isEqualTo(429);
+    assertThat(rejected.body()).contains("not enough memory for responses", "query.max-memory");
+    assertThat(fixture.send(fixture.at(path + Telemetry.traceIdText(0))).statusCode())
+        .isEqualTo(200);
+    // The server learns that a response has been sent after its client does.
+    while (memory.usedBytes() > 0) {
+      Thread.sleep(1);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "/api/heliograph/v1/TraceService/SearchTraces",
+        "/prometheus/api/v1/query",
+        "/loki/loki/api/v1/query",
+        "/jaeger/api/transform"
+      })
+  void request_body_fails_clearly_while_it_does_not_fit(String path) throws Exception {
+    ResponseMemory others =
+        RequestBodies.memory(ServiceRequestContext.of(HttpRequest.of(HttpMethod.GET, "/")));
+    others.reserve(others.freeBytes());
+    try {
+      HttpResponse<String> rejected =
+          fixture.send(
+              fixture
+                  .at(path, "content-type", "application/json")
+                  .POST(BodyPublishers.ofString(" ".repeat(100_000))));
+
+      assertThat(rejected.statusCode()).as(rejected.body()).isIn(422, 429);
+      assertThat(rejected.body()).contains("not enough memory");
+    } finally {
+      others.release();
+    }
+  }
+}

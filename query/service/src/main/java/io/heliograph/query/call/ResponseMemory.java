@@ -1,0 +1,101 @@
+package io.heliograph.query.call;
+
+import com.linecorp.armeria.server.ServiceRequestContext;
+import io.heliograph.base.file.CapacityExceededException;
+import io.heliograph.base.process.MemoryBudget;
+import io.netty.util.AttributeKey;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A reservation of a tenant's query memory for a response. It can outlast the query, and ends at
+ * the latest when the client has taken the whole response or has disconnected. Thread-safe.
+ */
+@GatewayApi
+public final class ResponseMemory {
+
+  private static final AttributeKey<MemoryBudget> TENANT =
+      AttributeKey.valueOf(ResponseMemory.class, "TENANT");
+
+  private static final String TAG = "responses";
+
+  /**
+   * A socket's buffer takes a smaller response at once. A tenant without free memory thus still
+   * gets its status, and the confirmation of an update.
+   */
+  static final long COUNTED_BYTES_MIN = 64 << 10;
+
+  private final @Nullable MemoryBudget tenant;
+  private final @Nullable ServiceRequestContext request;
+  private long heldBytes;
+  private boolean isWatched;
+  private boolean hasEnded;
+
+  /**
+   * @param request null if the owner always releases the memory itself
+   */
+  ResponseMemory(@Nullable MemoryBudget tenant, @Nullable ServiceRequestContext request) {
+    this.tenant = tenant;
+    this.request = request;
+  }
+
+  /** Makes the responses to a request count against the tenant that the API has verified. */
+  static void assign(ServiceRequestContext request, MemoryBudget tenant) {
+    request.setAttr(TENANT, tenant);
+  }
+
+  /** An empty reservation for a request that has already called the API in this process. */
+  public static ResponseMemory of(ServiceRequestContext request) {
+    return new ResponseMemory(request.attr(TENANT), request);
+  }
+
+  /** The size to which the reservation could grow in addition. */
+  public long freeBytes() {
+    return tenant == null ? Long.MAX_VALUE : tenant.freeBytes();
+  }
+
+  /**
+   * Sets the size, before the memory is allocated.
+   *
+   * @throws io.grpc.StatusRuntimeException RESOURCE_EXHAUSTED if the tenant has too little memory
+   */
+  public void reserve(long bytes) {
+    try {
+      resize(bytes, false);
+    } catch (CapacityExceededException e) {
+      throw CallFailure.of(
+          new CapacityExceededException(
+              e.getMessage() + "; request less data, retry later, or raise query.max-memory"));
+    }
+  }
+
+  /** Sets the size to that of memory that is already allocated. It never fails. */
+  public void charge(long bytes) {
+    resize(bytes, true);
+  }
+
+  public void release() {
+    charge(0);
+  }
+
+  private synchronized void resize(long bytes, boolean isAllocated) {
+    long counted = hasEnded || bytes < COUNTED_BYTES_MIN ? 0 : bytes;
+    if (tenant == null || counted == heldBytes) {
+      return;
+    }
+    if (isAllocated || counted < heldBytes) {
+      tenant.charge(TAG, counted - heldBytes);
+    } else {
+      tenant.reserve(TAG, counted - heldBytes);
+    }
+    heldBytes = counted;
+    if (request != null && !isWatched) {
+      isWatched = true;
+      var _ = request.log().whenComplete().thenRun(this::end);
+    }
+  }
+
+  private synchronized void end() {
+    hasEnded = true;
+    release();
+  }
+}
