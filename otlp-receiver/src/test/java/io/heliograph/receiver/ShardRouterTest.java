@@ -1,5 +1,6 @@
 package io.heliograph.receiver;
 
+import io.heliograph.receiver.routing.SeriesAdmission;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -65,6 +66,7 @@ class ShardRouterTest {
   private final List<Runnable> timers = new ArrayList<>();
   private ShardMap map = ShardMap.ofCount(SHARDS);
   private boolean isMapStale;
+  private final FakeMetricStores stores = new FakeMetricStores();
   private ShardRouter router = router(Runnable::run);
 
   private ShardRouter router(Executor afterDelay) {
@@ -72,8 +74,7 @@ class ShardRouterTest {
         logs.getFirst(),
         () -> map,
         shard -> logs.get(shard.number()),
-        () -> isMapStale,
-        afterDelay);
+        () -> isMapStale, afterDelay, new SeriesAdmission(stores, () -> 1));
   }
 
   @ParameterizedTest

@@ -52,6 +52,7 @@ public final class ShardRouter extends ForwardingLog {
   private final Function<Shard, ShardWriter> writers;
   private final BooleanSupplier isMapStale;
   private final PartJoiner joiner;
+  private final SeriesAdmission admission;
 
   /**
    * @param writers the writer of each shard other than 0; called for every request
@@ -64,10 +65,12 @@ public final class ShardRouter extends ForwardingLog {
       Supplier<ShardMap> maps,
       Function<Shard, ShardWriter> writers,
       BooleanSupplier isMapStale,
-      Executor afterDelay) {
+      Executor afterDelay,
+ SeriesAdmission admission) {
     super(shardZero);
     this.shardZero = shardZero;
     this.maps = maps;
+    this.admission = admission;
     this.writers = writers;
     this.isMapStale = isMapStale;
     this.joiner = new PartJoiner(afterDelay, shardZero.payloadBytesMax());
@@ -91,7 +94,7 @@ public final class ShardRouter extends ForwardingLog {
     }
     ShardMap map = maps.get();
     if (!isRouted || map.isSingle()) {
-      shardZero.appendAll(frames, listener);
+      admission.over(shardZero).appendAll(frames, listener);
       return;
     }
     Optional<List<RoutedFrame>> parts =
@@ -222,12 +225,21 @@ public final class ShardRouter extends ForwardingLog {
     AppendListener each = AppendListener.ofAll(parts.size(), listener);
     for (int i = 0; i < parts.size(); i++) {
       RoutedFrame part = parts.get(i);
-      if (part.isPartial()) {
-        joiner.append(part, targets.get(i), each);
-      } else {
-        targets.get(i).append(part.frame(), each);
-      }
+      ShardWriter target = targets.get(i);
+      admission.append(
+          part.shard(), part.frame(), part.isPartial() ? joining(part.shard(), target) : target, each);
     }
+  }
+
+  /** A verdict covers a whole frame, so points that wait for one are not joined. */
+  private ShardWriter joining(int shard, ShardWriter target) {
+    return (part, listener) -> {
+      if (part.kind() == FrameKind.METRICS && !part.isAdmitted()) {
+        target.append(part, listener);
+      } else {
+        joiner.append(new RoutedFrame(shard, part, true), target, listener);
+      }
+    };
   }
 
   private ShardWriter writer(ShardMap map, int shard) {

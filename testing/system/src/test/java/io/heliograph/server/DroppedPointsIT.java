@@ -44,7 +44,7 @@ class DroppedPointsIT {
           IntStream.range(0, 3)
               .mapToObj(i -> PrometheusSeries.of(Map.of("__name__", "wide", "i", "" + i), at(now)))
               .toList();
-      assertThat(write(server, wide).statusCode()).isEqualTo(204);
+      assertThat(write(server, wide).body()).contains("points of new series: 1 rejected");
 
       for (String path :
           List.of(

@@ -1,5 +1,6 @@
 package io.heliograph.server.shard;
 
+import io.heliograph.cluster.Member;
 import io.heliograph.base.shard.ShardMap;
 import io.heliograph.ingestlog.SeriesRoom;
 import io.heliograph.ingestlog.SeriesVerdict;
@@ -44,7 +45,11 @@ final class ShardMetricStores
       directory.start();
     }
     // A cluster without shards has no map that would list the front servers.
-    List<String> fronts = new ShardDiscovery(sharding).front().addresses();
+    List<String> fronts =
+        ShardDiscovery.addresses(
+            sharding.dependencies().log().membership().others().stream()
+                .filter(member -> member.isRunning() && !member.isReceiver())
+                .map(Member::report));
     var _ = directory.exchange(new ReplicaReport(0, "", true, fronts, ""));
     shards.forEach(remote::refresh);
   }

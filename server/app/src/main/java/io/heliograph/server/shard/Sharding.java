@@ -1,5 +1,8 @@
 package io.heliograph.server.shard;
 
+import io.heliograph.cluster.Member;
+import io.heliograph.receiver.routing.SeriesAdmission;
+import io.heliograph.server.config.Settings;
 import com.google.common.collect.Comparators;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.heliograph.base.blocker.Blocker;
@@ -19,7 +22,6 @@ import io.heliograph.ingestlog.Signal;
 import io.heliograph.kafkalog.ShardTopics;
 import io.heliograph.kafkalog.TopicOrigin;
 import io.heliograph.receiver.routing.ShardRouter;
-import io.heliograph.server.config.Settings;
 import io.heliograph.server.mode.Mode;
 import io.heliograph.server.storage.ConsumerAgents;
 import io.heliograph.server.storage.Storage;
@@ -79,6 +81,7 @@ public final class Sharding implements AutoCloseable {
   private final ShardHistories histories;
   private final ClusterTenants tenants;
   private final ScheduledThreadPoolExecutor joinTimers;
+  private final ShardMetricStores metricStores;
   private final IngestLog router;
   private final SharedRates rates = new SharedRates();
   private final CountDownLatch closing = new CountDownLatch(1);
@@ -86,6 +89,9 @@ public final class Sharding implements AutoCloseable {
   private final Object topicsLock = new Object();
   private volatile @Nullable ShardTopics topics;
   private volatile Duration mapLag = Duration.ZERO;
+
+  /** The running front servers and receivers. */
+  private volatile int receivingServers = 1;
 
   /**
    * The parts of the server that sharding uses. They must stay open until it is closed.
@@ -99,7 +105,7 @@ public final class Sharding implements AutoCloseable {
       LongUnaryOperator receivedTime,
       ServerClock clock) {}
 
-  private Sharding(Dependencies dependencies) {
+  private Sharding(Settings settings, Dependencies dependencies) {
     this.dependencies = dependencies;
     this.map =
         new StoredShardMap(
@@ -110,13 +116,15 @@ public final class Sharding implements AutoCloseable {
         new ScheduledThreadPoolExecutor(
             Math.max(1, ProcessBudget.OF_THIS_PROCESS.threads() / 2),
             Thread.ofPlatform().name("shard-join-", 0).daemon().factory());
+    this.metricStores = new ShardMetricStores(settings, this, dependencies.storage().metrics());
     ShardRouter shards =
         new ShardRouter(
             dependencies.storage().ingestLog(),
             map,
             this::writer,
             this::isMapStale,
-            this::afterJoinDelay);
+            this::afterJoinDelay,
+ new SeriesAdmission(metricStores, () -> receivingServers));
     this.router =
         new ProfileAdmission(
             shards,
@@ -127,17 +135,12 @@ public final class Sharding implements AutoCloseable {
   }
 
   /** Starts to follow the map, and to connect to the topics that it lists. */
-  public static Sharding start(Dependencies dependencies) {
+  public static Sharding start(Settings settings, Dependencies dependencies) {
     awaitDocuments(dependencies.agents());
-    Sharding sharding = new Sharding(dependencies);
+    Sharding sharding = new Sharding(settings, dependencies);
     sharding.step(0);
     sharding.thread.start();
     return sharding;
-  }
-
-  /** As {@link #start(Dependencies)}. */
-  public static Sharding start(Settings settings, Dependencies dependencies) {
-    return start(dependencies);
   }
 
   /** Usually takes milliseconds, and keeps the first requests from using an outdated map. */
@@ -375,6 +378,9 @@ public final class Sharding implements AutoCloseable {
 
   private void step(long steps) {
     mapLag = measureMapLag();
+    receivingServers =
+        1 + (int) dependencies.log().membership().others().stream().filter(Member::isRunning).count();
+    metricStores.refresh();
     ShardMap current = map();
     if (!current.isSingle() || topics != null) {
       topics()
@@ -394,6 +400,7 @@ public final class Sharding implements AutoCloseable {
     closing.countDown();
     Uninterruptibles.joinUninterruptibly(thread);
     joinTimers.close();
+ metricStores.close();
     Optional.ofNullable(topics).ifPresent(ShardTopics::close);
   }
 }

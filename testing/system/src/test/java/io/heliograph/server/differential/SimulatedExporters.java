@@ -1,5 +1,10 @@
 package io.heliograph.server.differential;
 
+import java.util.concurrent.CompletableFuture;
+import java.util.Map;
+import io.heliograph.ingestlog.SeriesVerdict;
+import io.heliograph.ingestlog.SeriesRoom;
+import io.heliograph.receiver.routing.SeriesAdmission;
 import com.google.protobuf.Message;
 import io.heliograph.base.shard.ShardMap;
 import io.heliograph.ingestlog.AppendResult;
@@ -56,7 +61,8 @@ final class SimulatedExporters {
                   maps.headMap(clock.unixNanos() - age.toNanos(), true).sequencedValues().getLast(),
               shard -> logs.writer(shard.number()),
               () -> age.compareTo(MAP_AGE_MAX) > 0,
-              logs::later));
+              logs::later,
+ new SeriesAdmission(new UnlimitedStores(), () -> 1)));
     }
   }
 
@@ -83,6 +89,18 @@ final class SimulatedExporters {
 
   boolean isDone() {
     return unacknowledged.isEmpty();
+  }
+
+  private static final class UnlimitedStores implements SeriesAdmission.Stores {
+    @Override
+    public SeriesRoom room(int shard, String tenant) {
+      return new SeriesRoom(Long.MAX_VALUE, Integer.MAX_VALUE, Map.of(tenant, Long.MAX_VALUE));
+    }
+
+    @Override
+    public CompletableFuture<SeriesVerdict> verdict(int shard, long offset) {
+      throw new AssertionError("every frame has room");
+    }
   }
 
   private IngestFrame frame(Message request) {
