@@ -68,6 +68,7 @@ final class PointIngest implements LogConsumer {
   private final DeletionRequests deletions;
   private final FrameDispatch dispatch;
   private final boolean readsAhead;
+  private final StoreMemory memory;
 
   /** Held while applying a frame and while freezing the heads. */
   private final Object applyLock = new Object();
@@ -104,7 +105,8 @@ final class PointIngest implements LogConsumer {
     var decisions = new RetentionDecisions(config.retention(), guard, catalog, heads, log);
     dispatch = new FrameDispatch(heads, log, intake, quotas, deletions, decisions);
     lastCheckpoint = clock.instant();
-  }
+ memory = new StoreMemory(catalog);
+ }
 
   @Override
   public StoreSnapshot snapshot(FileLinks links) {
@@ -248,6 +250,7 @@ final class PointIngest implements LogConsumer {
     synchronized (applyLock) {
       checkHealthy();
       RollBackException.throwIfChanged(catalog.inventory(), name());
+ memory.measure(log.spans().sizeBytes());
       log.advance(partition, appliedOffset);
       log.retries().checkpointed(partition, checkpointedOffset(partition));
       Instant now = clock.instant();
@@ -351,6 +354,7 @@ final class PointIngest implements LogConsumer {
         return false;
       }
       isClosed = true;
+ memory.release();
       heads.close(log);
       deletions.outcomes().cancel();
       return true;

@@ -1,5 +1,7 @@
 package io.heliograph.metricstore;
 
+import io.heliograph.metricstore.span.SpanCapacity;
+import io.heliograph.metricstore.head.PointVolumes;
 import com.google.common.util.concurrent.AtomicLongMap;
 import io.heliograph.base.log.LogPosition;
 import io.heliograph.base.process.Workers;
@@ -97,7 +99,7 @@ final class PointIntake {
     log.spans().pass(frame, spanMetrics(frame, position));
   }
 
-  /** Ends the generations that the frame's backfill has filled. */
+  /** Ends the generations that the frame has filled. */
   void end(LogPosition position) {
     ending.forEach(tenant -> heads.endGeneration(log, tenant, position.partition()));
   }
@@ -125,7 +127,9 @@ final class PointIntake {
             .orElseGet(() -> new Generation(catalog.newGeneration()));
     Backfill backfill =
         log.backfills().of(tenant.name(), position.partition(), generation.isEmpty());
-    if (generation.isEmpty()) {
+    PointVolumes volumes =
+ log.backfills().volumesOf(tenant.name(), position.partition(), generation.isEmpty());
+ if (generation.isEmpty()) {
       tenant.begin(generation, FrameRange.from(position.partition(), position.offset(), time));
     }
     long before = generation.bufferBytes();
@@ -138,7 +142,7 @@ final class PointIntake {
             log.metadataPolicy(tenant.name()),
             isRepeated);
     FrameApplier.Records records =
-        new FrameApplier.Records(tenant.limited(), log.omissions(), backfill);
+        new FrameApplier.Records(tenant.limited(), log.omissions(), backfill, volumes);
     try {
       FrameApplier.Applied applied =
           applier.apply(frame, position, generation, lastEnded(tenant), bounds, records);
@@ -148,7 +152,7 @@ final class PointIntake {
         warnings.dropped(tenant.name(), dropped, bounds.limits().reached(), quotas.seriesLimit());
       }
 
-      if (applied.endsGeneration()) {
+      if (applied.endsGeneration() || volumes.isFull(log.series().announced().exemplarsOfBlock())) {
         ending.add(tenant);
       }
       return applied.verdict();
@@ -160,9 +164,10 @@ final class PointIntake {
 
   void countSpans(IngestFrame frame, LogPosition position) {
     // Create the tenant first: a failure after counting would count the spans twice.
-    if (tenant(frame, position) != null) {
-      int limit = quotas.limitForSpanMetrics(frame.tenant());
-      log.spans().take(frame, position, decoder, limit, spanMetrics(frame, position));
+    Tenant tenant = tenant(frame, position);
+    if (tenant != null) {
+      SpanCapacity capacity = quotas.spanCapacity(tenant);
+      log.spans().take(frame, position, decoder, capacity, spanMetrics(frame, position));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.heliograph.metricstore;
 
+import io.heliograph.metricstore.span.SpanCapacity;
 import com.google.common.collect.Maps;
 import com.google.common.primitives.Ints;
 import io.heliograph.base.limit.Limit;
@@ -77,10 +78,11 @@ final class SeriesQuotas {
     return budget.allowance().of(tenant, config.maxSeriesOf(tenant).orElse(byDefault));
   }
 
-  /** The series limit from which those of span metrics follow; 0 for those of release 064b7a6. */
-  int limitForSpanMetrics(String tenant) {
-    int configured = config.maxSeriesOf(tenant).orElse(Integer.MAX_VALUE);
-    return log.series().isUpgraded() ? Math.min(configured, seriesLimit()) : 0;
+  SpanCapacity spanCapacity(Tenant tenant) {
+    int configured = config.maxSeriesOf(tenant.name()).orElse(Integer.MAX_VALUE);
+    return SpanCapacity.of(
+        log.series().isUpgraded() ? Math.min(configured, seriesLimit()) : 0,
+        allowance(tenant, log.series().announced().ofHeap(), Map.of()));
   }
 
   /** The series that a tenant is expected to send again after a window has ended. Thread-safe. */

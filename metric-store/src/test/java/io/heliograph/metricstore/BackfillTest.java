@@ -154,7 +154,7 @@ class BackfillTest {
     assertThat(warnings(harness, "up", now + 1, Long.MAX_VALUE)).isEmpty();
     assertThat(warnings(harness, "other", 0, Long.MAX_VALUE)).isEmpty();
     assertThat(HexFormat.of().formatHex(Files.readAllBytes(files.path("/metrics/manifest"))))
-        .startsWith("48474d4d0d000000")
+        .startsWith("48474d4d0e000000")
         .contains(
             "00260674656e616e7400010275700131050000000000000100508b83329098180108f05c78909818");
 

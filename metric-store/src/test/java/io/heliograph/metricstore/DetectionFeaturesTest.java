@@ -1,5 +1,6 @@
 package io.heliograph.metricstore;
 
+import io.heliograph.metricstore.span.SpanCapacity;
 import static io.heliograph.metricstore.RandomMetrics.text;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -104,7 +105,7 @@ class DetectionFeaturesTest {
   private void send(ResourceSpans... resources) {
     IngestFrame frame = Spans.frame(TENANT, NOW, resources);
     steps.pass(frame, sink);
-    steps.take(frame, POSITION, reader, seriesLimit, sink);
+    steps.take(frame, POSITION, reader, new SpanCapacity(seriesLimit, 1), sink);
   }
 
   private void send(List<LogRecord.Builder> records) {

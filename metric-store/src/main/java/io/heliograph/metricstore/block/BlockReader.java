@@ -58,6 +58,7 @@ public final class BlockReader implements FrameSource {
   private volatile @Nullable BitSet exemplarRows;
 
   private volatile boolean isDeletedWhenClosed;
+  private volatile boolean isLeftUnmerged;
 
   private BlockReader(
       ReadableFile file, BlockEnds ends, @Nullable RemoteObject remote, PageCache cache) {
@@ -131,6 +132,15 @@ public final class BlockReader implements FrameSource {
 
   public BlockSummary summary() {
     return summary;
+  }
+
+  /** Whether a merge of this block's day has needed too much memory. A restart finds that again. */
+  public boolean isLeftUnmerged() {
+    return isLeftUnmerged;
+  }
+
+  public void leaveUnmerged() {
+    isLeftUnmerged = true;
   }
 
   BlockEnds ends() {

@@ -1,5 +1,6 @@
 package io.heliograph.metricstore.compaction;
 
+import io.heliograph.base.process.ProcessBudget;
 import io.heliograph.metricstore.block.PointScan;
 import io.heliograph.metricstore.deletion.DeletedPoints;
 import io.heliograph.metricstore.deletion.PointDeletion;
@@ -13,8 +14,9 @@ import java.util.List;
 /** Reads an increment by series, without deleted points. Confined to one thread. */
 final class IncrementScan {
 
-  /** The rows of one metric and resource are read in any order. This fits 500,000 of them. */
-  private static final long ROW_CACHE_BYTES = 16 << 20;
+  /** The rows of one metric and resource are read in any order. Each takes 32 bytes. */
+  private static final long ROW_CACHE_BYTES =
+ Math.min(16 << 20, ProcessBudget.OF_THIS_PROCESS.heapBytes() / 160);
 
   private final Generation generation;
   private final PointScan scan;

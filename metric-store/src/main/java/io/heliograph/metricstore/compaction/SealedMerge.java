@@ -33,6 +33,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SealedMerge {
 
+  /** Ends a merge whose caller can do without it. */
+  public static final class SeriesTooLargeException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+  }
+
   /** Each open block holds buffers and a file. More windows need another pass over the sources. */
   private static final int WRITERS_MAX = 64;
 
@@ -67,16 +72,18 @@ public final class SealedMerge {
    * Writes and publishes the blocks. Leaves no files behind on failure.
    *
    * @param cache the cache of the new blocks
+   * @param seriesBytesMax the limit for the decoded points of one series
    * @param pause called regularly, for work that cannot wait for the end of a long merge
+   * @throws SeriesTooLargeException if a series exceeds it
    */
-  public List<BlockReader> run(PageCache cache, Runnable pause) {
+  public List<BlockReader> run(PageCache cache, long seriesBytesMax, Runnable pause) {
     List<MergedParts> parts =
         PartKind.all().stream().map(kind -> new MergedParts(kind, sources)).toList();
     List<BlockReader> published = new ArrayList<>();
     try {
       while (needsPass) {
         needsPass = false;
-        merge(parts, pause);
+        merge(parts, seriesBytesMax, pause);
         for (BlockWriter writer : writers.values()) {
           writer.finishSealed((kind, ordinal) -> parts.get(kind.index()).part(ordinal));
           published.add(BlockReader.open(writer.target(), cache));
@@ -96,7 +103,7 @@ public final class SealedMerge {
     }
   }
 
-  private void merge(List<MergedParts> parts, Runnable pause) {
+  private void merge(List<MergedParts> parts, long seriesBytesMax, Runnable pause) {
     PriorityQueue<MergeInput> inputs = new PriorityQueue<>();
     for (int i = 0; i < sources.size(); i++) {
       MergeInput input = new MergeInput(i, sources.get(i), parts);
@@ -105,19 +112,24 @@ public final class SealedMerge {
       }
     }
     for (int merged = 1; !inputs.isEmpty(); merged++) {
-      mergeNext(inputs);
+      mergeNext(inputs, seriesBytesMax);
       if (merged % SERIES_PER_PAUSE == 0) {
         pause.run();
       }
     }
   }
 
-  private void mergeNext(PriorityQueue<MergeInput> inputs) {
+  private void mergeNext(PriorityQueue<MergeInput> inputs, long seriesBytesMax) {
+ long bytes = 0;
     int[] key = inputs.element().key();
     List<SeriesPoints> found = new ArrayList<>();
     while (!inputs.isEmpty() && Arrays.equals(inputs.element().key(), key)) {
       MergeInput input = inputs.remove();
       found.add(input.read());
+ bytes += found.getLast().sizeBytes();
+ if (bytes > seriesBytesMax) {
+ throw new SeriesTooLargeException();
+ }
       if (!input.isAtEnd()) {
         inputs.add(input);
       }

@@ -54,8 +54,8 @@ public final class FrameApplier {
       MetadataPolicy metadata,
       boolean isRepeated) {}
 
-  /** The tenant's state that records a frame's old points, and those that exceed a limit. */
-  public record Records(LimitedPoints limited, Omissions omissions, Backfill backfill) {}
+  /** The tenant's state that records a frame's old points, their volume, and those that exceed a limit. */
+  public record Records(LimitedPoints limited, Omissions omissions, Backfill backfill, PointVolumes volumes) {}
 
   /**
    * The outcome of a frame.
@@ -67,6 +67,12 @@ public final class FrameApplier {
   public record Applied(long points, SeriesVerdict verdict, long tooOld, boolean endsGeneration) {}
 
   private static final int QUOTED_NAME_MAX = 200;
+
+  /** The decoded size of a number, and that of another point without its lists. */
+  private static final int NUMBER_BYTES = 36;
+
+  private static final int POINT_BYTES = 128;
+
   private static final byte[] LOST_SAMPLES = LostSamples.METRIC.getBytes(UTF_8);
 
   private final FrameReader frames;
@@ -133,7 +139,7 @@ public final class FrameApplier {
     private PointBuffer buffer = generation.buffer();
     private Bounds bounds =
         new Bounds(TimeRange.ALL, 0, SeriesLimits.none(), MetadataPolicy.SEPARATE, false);
-    private Records records = new Records(new LimitedPoints(), new Omissions(), new Backfill());
+    private Records records = new Records(new LimitedPoints(), new Omissions(), new Backfill(), new PointVolumes());
     private String tenant = "";
     private long receivedUnixNanos;
     private long accepted;
@@ -297,7 +303,8 @@ public final class FrameApplier {
             point.flags(),
             PointReader.presence(point) | share,
             PointReader.valueBits(point));
-        dropIfUnchanged();
+ records.volumes().add(series, NUMBER_BYTES, 0);
+ dropIfUnchanged();
       }
     }
 
@@ -346,7 +353,19 @@ public final class FrameApplier {
           bytes.wrap(encoded.array(), 0, encoded.size()),
           share,
           point.exemplarCount() > 0);
+      long buckets = point instanceof ExponentialHistogramPointView ? varintsMax() : 0;
+      records.volumes().add(series, POINT_BYTES + encoded.size() + Long.BYTES * buckets, point.exemplarCount());
       dropIfUnchanged();
+    }
+
+    /** An exponential histogram's bucket can be sent as one byte, and is decoded to eight. */
+    private int varintsMax() {
+      byte[] array = encoded.array();
+      int lastBytes = 0;
+      for (int i = 0; i < encoded.size(); i++) {
+        lastBytes += array[i] >= 0 ? 1 : 0;
+      }
+      return lastBytes;
     }
 
     /** Keeps a retry out of the counts of stored points. Queries see one point either way. */

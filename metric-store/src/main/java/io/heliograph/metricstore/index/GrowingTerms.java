@@ -1,5 +1,6 @@
 package io.heliograph.metricstore.index;
 
+import java.util.stream.IntStream;
 import com.google.common.primitives.Ints;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.ArrayList;
@@ -23,18 +24,23 @@ public final class GrowingTerms implements TermLookup {
 
   private final List<PartList> lists = new ArrayList<>();
 
-  /** The prefix of each key, with its position in {@link #termsOfKeys}. */
+  /** The prefix of each key. A flood of keys must not cost objects. */
   private final ByteKeys prefixes = new ByteKeys();
 
-  private final List<TermNumbers> termsOfKeys = new ArrayList<>();
-  private final List<String> attributeKeys = new ArrayList<>();
+  
+  /** By key: its first term, its last term, and the number of its terms. */
+  private int[] firstTerms = {};
+
+  private int[] lastTerms = {};
+  private int[] termCounts = {};
+
+  /** By term: the next one of its key. */
+  private int[] nextTerms = {};
+
+  private long postings;
   private long nominalBytes;
 
-  /** The numbers of one key's terms. */
-  private static final class TermNumbers {
-    private int[] numbers = new int[2];
-    private int count;
-  }
+  
 
   /** An estimate of the memory that depends on the added terms alone, not on array capacities. */
   public long nominalBytes() {
@@ -44,9 +50,9 @@ public final class GrowingTerms implements TermLookup {
   /** The approximate memory used. */
   public long sizeBytes() {
     return terms.sizeBytes()
-        + 5L * terms.size()
-        + 2 * prefixes.sizeBytes()
-        + 100L * (lists.size() + prefixes.size());
+        + prefixes.sizeBytes()
+        + Integer.BYTES * (3L * firstTerms.length + nextTerms.length + postings)
+        + (long) LIST_BYTES * lists.size();
   }
 
   /**
@@ -73,7 +79,10 @@ public final class GrowingTerms implements TermLookup {
     nominalBytes += POSTING_BYTES;
     int known = terms.value(number);
     if (known < 0) {
-      lists.get(~known).add(part);
+      PartList list = lists.get(~known);
+ postings -= list.capacity();
+ list.add(part);
+ postings += list.capacity();
     } else if (known != part) {
       PartList list = PartList.of(known);
       list.add(part);
@@ -89,14 +98,16 @@ public final class GrowingTerms implements TermLookup {
     if (key < 0) {
       key = prefixes.size();
       prefixes.add(ByteKeys.hash(term, 0, length), term, 0, length, key);
-      termsOfKeys.add(new TermNumbers());
-      if (term[0] == SeriesTerm.ATTRIBUTE) {
-        attributeKeys.add(SeriesTerm.key(term));
-      }
+      firstTerms = Ints.ensureCapacity(firstTerms, key + 1, key / 2);
+      lastTerms = Ints.ensureCapacity(lastTerms, key + 1, key / 2);
+      termCounts = Ints.ensureCapacity(termCounts, key + 1, key / 2);
+      firstTerms[key] = number;
+    } else {
+      nextTerms[lastTerms[key]] = number;
     }
-    TermNumbers ofKey = termsOfKeys.get(key);
-    ofKey.numbers = Ints.ensureCapacity(ofKey.numbers, ofKey.count + 1, ofKey.count / 2);
-    ofKey.numbers[ofKey.count++] = number;
+    nextTerms = Ints.ensureCapacity(nextTerms, number + 1, number / 2);
+    lastTerms[key] = number;
+    termCounts[key]++;
   }
 
   private static int numberOf(ByteKeys table, byte[] bytes, int length) {
@@ -119,14 +130,21 @@ public final class GrowingTerms implements TermLookup {
 
   @Override
   public List<String> keys() {
-    return Collections.unmodifiableList(attributeKeys);
+    return IntStream.range(0, prefixes.size())
+        .mapToObj(key -> {
+          int offset = prefixes.offset(key);
+          return Arrays.copyOfRange(prefixes.array(key), offset, offset + prefixes.length(key));
+        })
+        .filter(prefix -> prefix[0] == SeriesTerm.ATTRIBUTE)
+        .map(SeriesTerm::key)
+        .toList();
   }
 
   @Override
   public int valueCount(String key) {
     byte[] prefix = SeriesTerm.attributePrefix(key);
     int number = numberOf(prefixes, prefix, prefix.length);
-    return number < 0 ? 0 : termsOfKeys.get(number).count;
+    return number < 0 ? 0 : termCounts[number];
   }
 
   private Parts parts(int number) {
@@ -149,15 +167,14 @@ public final class GrowingTerms implements TermLookup {
   @Override
   public boolean anyTerm(byte[] prefix, TermPredicate test) {
     if (prefix.length <= 1) {
-      return termsOfKeys.stream().anyMatch(ofKey -> anyTerm(ofKey, prefix, test));
+      return IntStream.range(0, prefixes.size()).anyMatch(key -> anyTerm(key, prefix, test));
     }
     int key = numberOf(prefixes, prefix, SeriesTerm.prefixLength(prefix));
-    return key >= 0 && anyTerm(termsOfKeys.get(key), prefix, test);
+    return key >= 0 && anyTerm(key, prefix, test);
   }
 
-  private boolean anyTerm(TermNumbers ofKey, byte[] prefix, TermPredicate test) {
-    for (int i = 0; i < ofKey.count; i++) {
-      int number = ofKey.numbers[i];
+  private boolean anyTerm(int key, byte[] prefix, TermPredicate test) {
+ for (int i = 0, number = firstTerms[key]; i < termCounts[key]; i++, number = nextTerms[number]) {
       byte[] array = terms.array(number);
       int offset = terms.offset(number);
       int length = terms.length(number);

@@ -39,6 +39,11 @@ final class PartList implements TermLookup.Parts {
     count++;
   }
 
+  /** The ints that it has room for. */
+ int capacity() {
+ return entries.length;
+ }
+
   private int first(int entry) {
     return entries[entry] < 0 ? entries[entry - 1] + 1 : entries[entry];
   }

@@ -26,7 +26,7 @@ import java.util.TreeMap;
 final class ManifestCodec {
 
   /** The only version that is written. */
-  static final int VERSION = 13;
+  static final int VERSION = 14;
 
   /** The first version with upgraded servers and fixed metadata. */
   private static final int WITH_UPGRADES = 13;

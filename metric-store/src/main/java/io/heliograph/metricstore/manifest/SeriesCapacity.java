@@ -14,16 +14,16 @@ public record SeriesCapacity(int limit, int ofHeap) {
   public static final SeriesCapacity UNLIMITED =
       new SeriesCapacity(Integer.MAX_VALUE, Integer.MAX_VALUE);
 
-  /** Covers two generations, the merge that seals one, and the share of queries; see ADR 21. */
-  private static final long HEAP_BYTES_PER_SERIES = 2048;
-
   /**
-   * The buffers for spans and log records do not grow with the heap, so more of a large one is
-   * free.
+   * A series takes 215 to 310 bytes, and with extreme labels 530. Two generations, their heads and
+   * the merge that seals one then take about 40 % of the heap; see ADR 107.
    */
-  private static final long LARGE_HEAP_BYTES = 8L << 30;
+  private static final long HEAP_BYTES_PER_SERIES = 3072;
 
-  private static final long LARGE_HEAP_BYTES_PER_SERIES = 1536;
+  /** The buffers of merges and of span metrics do not grow with the heap. */
+  private static final long LARGE_HEAP_BYTES = 2L << 30;
+
+  private static final long LARGE_HEAP_BYTES_PER_SERIES = 1792;
   private static final long HEAP_BYTES_WITHOUT_SERIES = 64L << 20;
   private static final int SERIES_MIN = 10_000;
 
@@ -44,6 +44,11 @@ public record SeriesCapacity(int limit, int ofHeap) {
 
   public SeriesCapacity withLimit(int other) {
     return new SeriesCapacity(other, ofHeap);
+  }
+
+  /** The exemplars that a block may have. A merge holds about 100 bytes for each. */
+  public long exemplarsOfBlock() {
+    return 4L * ofHeap;
   }
 
   /** The most series that this server accepts, whatever the log says. */

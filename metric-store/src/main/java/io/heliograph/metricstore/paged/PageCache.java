@@ -46,12 +46,14 @@ public final class PageCache {
   private final SequencedSet<Entry<?>> queue = new LinkedHashSet<>();
   private long sizeBytes;
   private long loads;
+  private long allowedBytes;
 
   /**
    * @param limitBytes only a single page that is larger exceeds it
    */
   public PageCache(long limitBytes) {
     this.limitBytes = limitBytes;
+ allowedBytes = limitBytes;
   }
 
   public long limitBytes() {
@@ -82,18 +84,31 @@ public final class PageCache {
       entry.sizeBytes = ENTRY_BYTES + pageBytes;
       sizeBytes += entry.sizeBytes;
       loads++;
-      // Other threads may mark pages as fast as this one clears the marks.
-      int chances = queue.size();
-      while (sizeBytes > limitBytes && !queue.isEmpty()) {
-        Entry<?> oldest = queue.getFirst();
-        if (oldest.isUsed && chances-- > 0) {
-          oldest.isUsed = false;
-          queue.addLast(oldest);
-        } else {
-          remove(oldest);
-        }
+      evict(0);
+ queue.addLast(entry);
+    }
+  }
+
+  /** Shrinks the cache while memory is short: it leaves three times its size to other uses. */
+  public void fitTo(long freeBytes) {
+    synchronized (lock) {
+      allowedBytes = Math.clamp((sizeBytes + freeBytes) / 4, limitBytes / 8, limitBytes);
+ evict(1);
+    }
+  }
+
+  /** Keeps at least some pages, because one can exceed the limit. Requires the lock. */
+  private void evict(int kept) {
+    // Other threads may mark pages as fast as this one clears the marks.
+    int chances = queue.size();
+    while (sizeBytes > allowedBytes && queue.size() > kept) {
+      Entry<?> oldest = queue.getFirst();
+      if (oldest.isUsed && chances-- > 0) {
+        oldest.isUsed = false;
+        queue.addLast(oldest);
+      } else {
+        remove(oldest);
       }
-      queue.addLast(entry);
     }
   }
 

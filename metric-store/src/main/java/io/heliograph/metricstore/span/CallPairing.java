@@ -49,7 +49,7 @@ final class CallPairing {
       }
     }
     request.addTo(waiting.others());
-    waiting.trim(this::single);
+    waiting.trim(request.weightMax(), this::single);
   }
 
   private void nestEarlierChildren(CallEnd end) {

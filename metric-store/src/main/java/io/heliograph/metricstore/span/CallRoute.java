@@ -1,5 +1,7 @@
 package io.heliograph.metricstore.span;
 
+import com.google.errorprone.annotations.concurrent.LazyInit;
+import org.jspecify.annotations.Nullable;
 import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.base.tenant.Callees;
@@ -10,24 +12,64 @@ import java.util.stream.Stream;
 
 /**
  * The names that many {@link CallEnd}s share: the span's origin and the peer that it names.
- *
- * @param environment empty if the resource has none
- * @param connection the connection type to use if the peer sends no spans
- * @param peer the name of a database or queue, or the text of a {@link CalleeName}; empty if the
- *     span names none
- * @param names the other components, decoded
+ * Immutable.
  */
-record CallRoute(
-    Bytes environment, Bytes service, Connection connection, Bytes peer, Callees.Route names) {
+final class CallRoute {
+  private final Bytes environment;
+  private final Bytes service;
+  private final Connection connection;
+  private final Bytes peer;
 
+  /** Decoded when a call is counted, because it would triple the memory of a waiting one. */
+  @LazyInit private Callees.@Nullable Route names;
+
+  /**
+   * @param environment empty if the resource has none
+   * @param connection the connection type to use if the peer sends no spans
+   * @param peer the name of a database or queue, or the text of a {@link CalleeName}; empty if the
+   *     span names none
+   */
   CallRoute(Bytes environment, Bytes service, Connection connection, Bytes peer) {
-    this(
-        environment,
-        service,
-        connection,
-        peer,
-        new Callees.Route(
-            environment.utf8(), StepKey.serviceId(service), CalleeName.parse(peer.utf8())));
+    this.environment = environment;
+    this.service = service;
+    this.connection = connection;
+    this.peer = peer;
+  }
+
+  Bytes environment() { return environment; }
+
+  Bytes service() { return service; }
+
+  Connection connection() { return connection; }
+
+  Bytes peer() { return peer; }
+
+  Callees.Route names() {
+    Callees.Route known = names;
+    if (known == null) {
+      known = new Callees.Route(environment.utf8(), StepKey.serviceId(service), CalleeName.parse(peer.utf8()));
+      names = known;
+    }
+    return known;
+  }
+
+  /** See {@link SpanCapacity#weight}. */
+  int weight() {
+    return SpanCapacity.weight(environment.length() + service.length() + peer.length());
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof CallRoute route
+        && connection == route.connection
+        && peer.equals(route.peer)
+        && service.equals(route.service)
+        && environment.equals(route.environment);
+  }
+
+  @Override
+  public int hashCode() {
+    return 31 * (31 * environment.hashCode() + service.hashCode()) + peer.hashCode();
   }
 
   /** The route of the spans that receive a service's calls. */
@@ -50,7 +92,7 @@ record CallRoute(
 
   /** The values that the peer can have as a label. */
   Stream<Bytes> peerLabels() {
-    return isExternal() ? names.name().nodeNames().map(Bytes::utf8) : Stream.of(peer);
+    return isExternal() ? names().name().nodeNames().map(Bytes::utf8) : Stream.of(peer);
   }
 
   void encode(ByteOutput out) {

@@ -20,6 +20,8 @@ final class KnownCallees {
   /** The limit of routes, of hosts, and of services. */
   private static final int ENTRIES_MAX = 10_000;
 
+  private static final int ENTRY_BYTES = 500;
+
   /** A service is forgotten after a week of hourly periods without spans. */
   private static final int IDLE_PERIODS_MAX = 7 * 24;
 
@@ -36,8 +38,13 @@ final class KnownCallees {
 
   private @Nullable ServiceNames names;
 
+  /** An estimate: the cached targets stand for the known routes, which they follow. */
+  long sizeBytes() {
+    return (long) ENTRY_BYTES * (idlePeriods.size() + 2L * targets.size());
+  }
+
   void addService(Bytes service) {
-    if (idlePeriods.replace(service, 0) == null && idlePeriods.size() < ENTRIES_MAX) {
+    if (idlePeriods.replace(service, 0) == null && idlePeriods.size() < ENTRIES_MAX / SpanCapacity.weight(service.length())) {
       idlePeriods.put(service, 0);
       servicesChanged();
     }
@@ -61,7 +68,7 @@ final class KnownCallees {
       return new Target(caller.connection(), caller.peer());
     }
     addCalled(caller);
-    if (targets.size() > ENTRIES_MAX) {
+    if (targets.size() > ENTRIES_MAX / caller.weight()) {
       targets.clear();
     }
     return targets.computeIfAbsent(caller, this::find);

@@ -36,6 +36,9 @@ final class KnownKeys {
   /** One service gets this part of the limit, once the shared keys are taken. */
   private static final int SERVICE_DIVISOR = 20;
 
+  /** A boxed hash in a hash set. */
+  private static final int HASH_BYTES = 56;
+
   /** Up to this number of keys, every key is admitted. */
   private final int shared;
 
@@ -69,9 +72,18 @@ final class KnownKeys {
     return new KnownKeys(0, 4_000);
   }
 
-  /** Derives the limit for new keys from the tenant's series limit. */
-  void fitTo(int seriesLimit) {
-    limit = smallestLimit * Math.clamp(seriesLimit / SERIES_PER_FACTOR, 1, FACTOR_MAX);
+  /** Derives the limit for new keys. */
+  void fitTo(SpanCapacity capacity) {
+    int factor = Math.clamp(capacity.seriesLimit() / SERIES_PER_FACTOR, 1, FACTOR_MAX);
+    limit = smallestLimit * factor / capacity.divisor();
+  }
+
+  long sizeBytes() {
+    return (long) HASH_BYTES * (admitted.size() + used.size());
+  }
+
+  private int shared() {
+    return Math.min(shared, limit / 2);
   }
 
   /** Whether a key was used in this period or in the previous one. */
@@ -92,8 +104,10 @@ final class KnownKeys {
     if (!admitted.contains(hash) && admitted.size() >= limitOf(key, service)) {
       return false;
     }
-    admitted.add(hash, service);
-    used.add(hash, service);
+    for (int i = 0; i < SpanCapacity.weight(key.length()); i++) {
+      admitted.add(hash + i, service);
+      used.add(hash + i, service);
+    }
     if (admitted.sizeOf(service) > admitted.sizeOf(largestService)) {
       largestService = service;
       largestName = StepKey.plain(StepKey.service(key.bytes(), 0, new Slice())).utf8();
@@ -104,7 +118,7 @@ final class KnownKeys {
   /** The use of the whole limit, and that of the largest service's part. */
   List<LimitUse> uses(Limit description, String tenant) {
     int largest = admitted.largestSize();
-    int serviceMax = Math.max(limit / SERVICE_DIVISOR, largest + shared - admitted.size());
+    int serviceMax = Math.max(limit / SERVICE_DIVISOR, largest + shared() - admitted.size());
     return List.of(
         description.ofTenant(tenant, admitted.size(), limit),
         description
@@ -124,7 +138,7 @@ final class KnownKeys {
       // Another quarter is left for the services' overflow keys.
       return limit + limit / 4;
     }
-    return admitted.sizeOf(service) < limit / SERVICE_DIVISOR ? limit : shared;
+    return admitted.sizeOf(service) < limit / SERVICE_DIVISOR ? limit : shared();
   }
 
   /** Ends the periods between two times, and forgets the keys that the last of them did not use. */

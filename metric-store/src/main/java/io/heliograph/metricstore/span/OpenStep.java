@@ -12,6 +12,11 @@ final class OpenStep {
 
   static final String ERROR_PATTERN = "service_error_pattern";
 
+  /** The memory of the sums of an operation or a call, and at most that of the others. */
+  private static final int OPERATION_BYTES = 700;
+
+  private static final int COUNT_BYTES = 80;
+
   /** A sum of spans; a sampled span counts for all the spans that it represents. */
   static final class Count {
 
@@ -59,6 +64,14 @@ final class OpenStep {
 
   long startUnixNanos() {
     return startUnixNanos;
+  }
+
+  long sizeBytes() {
+    return operations.sizeBytes(OPERATION_BYTES)
+        + calls.sizeBytes(OPERATION_BYTES)
+        + versions.sizeBytes(COUNT_BYTES)
+        + instances.sizeBytes(COUNT_BYTES)
+        + errorPatterns.sizeBytes(COUNT_BYTES);
   }
 
   long endUnixNanos() {

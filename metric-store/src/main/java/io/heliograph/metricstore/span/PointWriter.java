@@ -1,5 +1,7 @@
 package io.heliograph.metricstore.span;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import java.util.function.Consumer;
 import io.heliograph.base.location.Location;
 import io.heliograph.wire.OtlpTag;
 import io.heliograph.wire.Slice;
@@ -29,45 +31,73 @@ final class PointWriter {
     "STATUS_CODE_UNSET", "STATUS_CODE_OK", "STATUS_CODE_ERROR"
   };
 
+  /** A step with many long names has 100 MB of points, so they are passed on in parts. */
+  private static final int PART_BYTES = 1 << 20;
+
   private final WireWriter out;
+  private final Consumer<WireWriter> parts;
+
+  /** Writes the start of the current metric. */
+  private Runnable metricStart = () -> {};
+
   private final OpenStep step;
   private final Slice text = new Slice();
   private final Slice part = new Slice();
 
-  PointWriter(WireWriter out, OpenStep step) {
+  PointWriter(WireWriter out, OpenStep step, Consumer<WireWriter> parts) {
     this.out = out;
     this.step = step;
+    this.parts = parts;
+    beginRequest();
+  }
+
+  private void beginRequest() {
+    out.reset();
+    out.begin(OtlpTag.Request.RESOURCE).begin(OtlpTag.ResourceItems.SCOPE_ITEMS);
+    out.begin(OtlpTag.ScopeItems.SCOPE).string(OtlpTag.Scope.NAME, SpanMetricsScope.NAME).end();
+  }
+
+  /** Passes on the points so far. No metric may be open. */
+  void endRequest() {
+    parts.accept(out.end().end());
   }
 
   void sum(String name, String description, boolean isMonotonic, Runnable points) {
-    begin(name, description, "", OtlpTag.Metric.SUM);
-    out.boolUnlessDefault(OtlpTag.MetricData.IS_MONOTONIC, isMonotonic);
-    points.run();
-    out.end().end();
+    metric(points, () -> begin(name, description, "", OtlpTag.Metric.SUM).boolUnlessDefault(OtlpTag.MetricData.IS_MONOTONIC, isMonotonic));
   }
 
   void histogram(String name, String description, String unit, Runnable points) {
-    begin(name, description, unit, OtlpTag.Metric.HISTOGRAM);
-    points.run();
-    out.end().end();
+    metric(points, () -> begin(name, description, unit, OtlpTag.Metric.HISTOGRAM));
   }
 
   void exponentialHistogram(String name, String description, Runnable points) {
-    begin(name, description, "", OtlpTag.Metric.EXPONENTIAL_HISTOGRAM);
+    metric(points, () -> begin(name, description, "", OtlpTag.Metric.EXPONENTIAL_HISTOGRAM));
+  }
+
+  private void metric(Runnable points, Runnable start) {
+    metricStart = start;
+    start.run();
     points.run();
     out.end().end();
   }
 
-  private void begin(String name, String description, String unit, int dataTag) {
+  @CanIgnoreReturnValue
+  private WireWriter begin(String name, String description, String unit, int dataTag) {
     out.begin(OtlpTag.ScopeItems.ITEMS)
         .string(OtlpTag.Metric.NAME, name)
         .string(OtlpTag.Metric.DESCRIPTION, description)
         .stringUnlessDefault(OtlpTag.Metric.UNIT, unit);
-    out.begin(dataTag).varint(OtlpTag.MetricData.AGGREGATION_TEMPORALITY, DELTA);
+    return out.begin(dataTag).varint(OtlpTag.MetricData.AGGREGATION_TEMPORALITY, DELTA);
   }
 
   /** Begins a point of any type: they all have their times in the same fields. */
   WireWriter beginPoint() {
+    if (out.size() >= PART_BYTES) {
+      out.end().end();
+      endRequest();
+      beginRequest();
+      metricStart.run();
+    }
     return out.begin(OtlpTag.MetricData.DATA_POINTS)
         .fixed64(OtlpTag.NumberPoint.START_TIME_UNIX_NANO, step.startUnixNanos())
         .fixed64(OtlpTag.NumberPoint.TIME_UNIX_NANO, step.endUnixNanos());

@@ -30,6 +30,11 @@ final class RecentSpans {
   /** The limit for the services that made such calls in the previous interval. */
   private static final int CALLER_KEYS_MAX = 2 * KEYS_MAX;
 
+  /** The origins of one interval, which can be as many as the spans. */
+  private static final int ORIGINS_MAX = 20_000;
+
+  private static final int ORIGIN_BYTES = 300;
+
   /** The spans of one origin in one interval. */
   private static final class Keys {
     long[] keys = new long[0];
@@ -55,7 +60,7 @@ final class RecentSpans {
   void add(CallRoute origin, long[] keys, int from, int to) {
     int room = (callers.contains(origin) ? CALLER_KEYS_MAX : KEYS_MAX) - currentSize;
     int count = Math.min(room, to - from);
-    if (count > 0) {
+    if (count > 0 && (current.size() < ORIGINS_MAX / origin.weight() || current.containsKey(origin))) {
       current.computeIfAbsent(origin, _ -> new Keys()).add(keys, from, from + count);
       currentSize += count;
     }
@@ -84,6 +89,11 @@ final class RecentSpans {
     previous = current;
     current = new LinkedHashMap<>();
     currentSize = 0;
+  }
+
+  /** Assumes that the previous interval had as many spans. */
+  long sizeBytes() {
+    return 2L * Long.BYTES * currentSize + (long) ORIGIN_BYTES * (previous.size() + current.size());
   }
 
   /** Drops the spans of the matching origins. */

@@ -119,6 +119,15 @@ final class RequestCalls {
     ends.add(end);
   }
 
+  /** The largest {@link CallRoute#weight} of the ends. */
+  int weightMax() {
+    int max = 1;
+    for (CallEnd end : ends) {
+      max = Math.max(max, end.route().weight());
+    }
+    return max;
+  }
+
   /** The ends, in the order of the request. */
   List<CallEnd> ends() {
     return ends;

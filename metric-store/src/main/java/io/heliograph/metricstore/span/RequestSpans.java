@@ -1,5 +1,9 @@
 package io.heliograph.metricstore.span;
 
+import static java.util.stream.Collectors.toList;
+import static java.util.stream.Collectors.groupingBy;
+import java.util.stream.Gatherers;
+import java.util.TreeMap;
 import static java.util.Objects.requireNonNull;
 
 import io.heliograph.base.process.Workers;
@@ -12,6 +16,9 @@ import java.util.Map;
 /** The spans of a request, in its order. Confined to one thread at a time. */
 final class RequestSpans implements DecodedRequest {
 
+  /** An open step takes 5 kB, even for one span. */
+  private static final int STEPS_MAX = 1_000;
+
   private final List<CountedSpan> spans;
   private final RequestCalls calls;
   private final LongSummaryStatistics ends = new LongSummaryStatistics();
@@ -21,6 +28,22 @@ final class RequestSpans implements DecodedRequest {
     this.spans = spans;
     this.calls = new RequestCalls(spans);
     spans.forEach(span -> ends.accept(span.countedUnixNanos()));
+  }
+
+  /** Divides a request with very many steps by time, so that the earlier ones can close first. */
+  List<RequestSpans> inParts() {
+    if (spans.size() <= STEPS_MAX || ends.getMax() - ends.getMin() < STEPS_MAX * SpanSteps.STEP_NANOS) {
+      return List.of(this);
+    }
+    Map<Long, List<CountedSpan>> byStep =
+        spans.stream()
+            .collect(groupingBy(span -> span.countedUnixNanos() / SpanSteps.STEP_NANOS, TreeMap::new, toList()));
+    return byStep.size() <= STEPS_MAX
+        ? List.of(this)
+        : byStep.values().stream()
+            .gather(Gatherers.windowFixed(STEPS_MAX))
+            .map(steps -> new RequestSpans(steps.stream().flatMap(List::stream).toList()))
+            .toList();
   }
 
   /** Has the spans and their calls counted, and returns the end times of late spans by service. */

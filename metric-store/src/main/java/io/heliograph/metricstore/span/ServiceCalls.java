@@ -31,6 +31,14 @@ final class ServiceCalls {
   }
 
   /** Returns the calls that a request completes, and holds its other ends. */
+  void fitTo(SpanCapacity capacity) {
+    waiting.fitTo(capacity);
+  }
+
+  long sizeBytes() {
+    return waiting.sizeBytes() + callees.sizeBytes();
+  }
+
   List<CallPairing.Call> pair(RequestCalls request) {
     return CallPairing.run(waiting, request);
   }
@@ -185,7 +193,7 @@ final class ServiceCalls {
 
   LimitUse limitUse(String tenant) {
     return SpanLimits.UNPAIRED_CALLS.ofTenant(
-        tenant, waiting.unpairedCount(), WaitingCalls.UNPAIRED_MAX);
+        tenant, waiting.unpairedCount(), waiting.unpairedMax());
   }
 
   void encode(ByteOutput out) {

@@ -57,7 +57,7 @@ public final class SpanSteps {
   public interface Sink {
 
     /**
-     * Receives the metrics of a closed step.
+     * Receives the metrics of a closed step, or a part of them.
      *
      * @param metrics an OTLP request, valid only during the call
      */
@@ -77,6 +77,9 @@ public final class SpanSteps {
 
   /** The second of the log's time at which all tenants' steps were last checked. */
   private long second;
+
+  /** The memory of all tenants at that second. */
+  private long sizeBytes;
 
   /** Whether incoming spans still belong to {@link #HISTORY}. */
   private boolean isHistory;
@@ -170,6 +173,8 @@ public final class SpanSteps {
       steps.pass(now * SECOND_NANOS);
       close(tenant, steps, sink);
     });
+    pipeline.await();
+    sizeBytes = tenants.values().stream().mapToLong(TenantSteps::sizeBytes).sum();
     tenants
         .entrySet()
         .removeIf(known -> {
@@ -179,7 +184,7 @@ public final class SpanSteps {
   }
 
   private void close(String tenant, TenantSteps steps, Sink sink) {
-    steps.close(step -> sink.step(tenant, metrics.write(step)));
+    steps.close(step -> metrics.write(step, request -> sink.step(tenant, request)));
     long unpaired = pipeline.isIdle() ? steps.calls().takeUnpaired() : 0;
     if (unpaired > 0) {
       sink.unpaired(unpaired);
@@ -195,25 +200,21 @@ public final class SpanSteps {
   /**
    * Counts a frame's spans and closes any steps that they complete. The time must already have been
    * advanced for the frame.
-   *
-   * @param seriesLimit the tenant's, which must be the same on every server. It is 0 for a frame
-   *     that release 064b7a6 may also read. Such a frame gets that release's limits and labels, so
-   *     that replicas and replays have the same series
    */
   public void take(
-      IngestFrame frame, LogPosition position, RequestDecoder decoder, int seriesLimit, Sink sink) {
+      IngestFrame frame, LogPosition position, RequestDecoder decoder, SpanCapacity capacity, Sink sink) {
     if (isHistory) {
       return;
     }
     TenantSteps steps =
         tenants.computeIfAbsent(frame.tenant(), absent -> new TenantSteps(pipeline));
     steps.pass(second * SECOND_NANOS);
-    steps.fitTo(seriesLimit);
-    decoder
-        .spans(frame, position)
-        .countIn(steps, /* withLocations= */ seriesLimit > 0, decoder.workers())
-        .forEach(sink::late);
-    close(frame.tenant(), steps, sink);
+    steps.fitTo(capacity);
+    for (RequestSpans part : decoder.spans(frame, position).inParts()) {
+      part.countIn(steps, /* withLocations= */ capacity.seriesLimit() > 0, decoder.workers())
+          .forEach(sink::late);
+      close(frame.tenant(), steps, sink);
+    }
   }
 
   /** Counts the error patterns of a frame's log records, if its tenant has closed steps. */
@@ -240,6 +241,11 @@ public final class SpanSteps {
     Optional.ofNullable(tenants.get(tenant))
         .ifPresent(steps -> steps.forEachErrorPattern(patterns::put));
     return patterns;
+  }
+
+  /** The approximate memory of the open steps, and of their encoding for a checkpoint. */
+  public long sizeBytes() {
+    return sizeBytes + sizeBytes / 2;
   }
 
   /** Whether a request has failed after its frame was applied, which requires a rollback. */

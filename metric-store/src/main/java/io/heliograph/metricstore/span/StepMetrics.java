@@ -1,5 +1,6 @@
 package io.heliograph.metricstore.span;
 
+import java.util.function.Consumer;
 import io.heliograph.wire.OtlpTag;
 import io.heliograph.wire.WireWriter;
 import io.heliograph.wire.metric.SpanMetricsScope;
@@ -15,16 +16,13 @@ final class StepMetrics {
 
   private final WireWriter out = new WireWriter(1 << 16);
   private OpenStep step = new OpenStep(0);
-  private PointWriter points = new PointWriter(out, step);
+  private PointWriter points = new PointWriter(out, step, _ -> {});
 
-  /** Returns the request. The writer is reused by the next call. */
-  WireWriter write(OpenStep closed) {
+  /** Passes on the points as requests, each of which is valid only during the call. */
+  void write(OpenStep closed, Consumer<WireWriter> requests) {
     step = closed;
     new FallbackSpans(step.operations()).resolve();
-    points = new PointWriter(out, step);
-    out.reset();
-    out.begin(OtlpTag.Request.RESOURCE).begin(OtlpTag.ResourceItems.SCOPE_ITEMS);
-    out.begin(OtlpTag.ScopeItems.SCOPE).string(OtlpTag.Scope.NAME, SpanMetricsScope.NAME).end();
+    points = new PointWriter(out, step, requests);
     points.sum("traces_spanmetrics_calls", "Spans by operation and status", true, this::calls);
     points.histogram(
         "traces_spanmetrics_latency", "Durations of spans in seconds", "", this::latency);
@@ -52,7 +50,7 @@ final class StepMetrics {
         "s",
         () -> callDurations(CallSums::client));
     new FeatureMetrics(out, step, points).write();
-    return out.end().end();
+    points.endRequest();
   }
 
   /** Visits the durations of each operation and status. */

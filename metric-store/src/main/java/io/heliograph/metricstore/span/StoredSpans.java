@@ -1,5 +1,6 @@
 package io.heliograph.metricstore.span;
 
+import io.heliograph.wire.WireWriter;
 import io.heliograph.base.tenant.ServiceId;
 import io.heliograph.storage.page.Bytes;
 import io.heliograph.wire.Slice;
@@ -62,6 +63,9 @@ public final class StoredSpans {
 
   /** Encodes the step as an OTLP metrics request. Concatenated requests form a valid request. */
   public byte[] metrics() {
-    return new StepMetrics().write(step).toByteArray();
+    // Concatenated requests are one request.
+    WireWriter all = new WireWriter();
+    new StepMetrics().write(step, part -> all.raw(part.array(), 0, part.size()));
+    return all.toByteArray();
   }
 }

@@ -66,8 +66,8 @@ final class TenantSteps {
   /** The step of the last span. */
   private @Nullable OpenStep latest;
 
-  /** The argument of the last {@link #fitTo}; negative before the first. */
-  private int fittedLimit = -1;
+  /** The argument of the last {@link #fitTo}; null before the first. */
+  private @Nullable SpanCapacity capacity;
 
   TenantSteps(CountingPipeline pipeline) {
     this.pipeline = pipeline;
@@ -97,14 +97,22 @@ final class TenantSteps {
     return knownVersions;
   }
 
-  /** Derives the cardinality limits from the tenant's series limit. */
-  void fitTo(int seriesLimit) {
-    if (seriesLimit != fittedLimit) {
+  /** Derives the cardinality limits. */
+  void fitTo(SpanCapacity next) {
+    if (!next.equals(capacity)) {
       pipeline.await();
-      nameKeys.forEach(keys -> keys.fitTo(seriesLimit));
-      podKeys.forEach(keys -> keys.fitTo(seriesLimit));
-      fittedLimit = seriesLimit;
+      nameKeys.forEach(keys -> keys.fitTo(next));
+      podKeys.forEach(keys -> keys.fitTo(next));
+      calls.fitTo(next);
+      capacity = next;
     }
+  }
+
+  /** Requires an idle pipeline. */
+  long sizeBytes() {
+    return Stream.concat(nameKeys.stream(), podKeys.stream()).mapToLong(KnownKeys::sizeBytes).sum()
+        + open.values().stream().mapToLong(OpenStep::sizeBytes).sum()
+        + calls.sizeBytes();
   }
 
   Stream<LimitUse> limitUses(String tenant) {

@@ -10,11 +10,14 @@ import java.util.function.Predicate;
  * Holds call ends for ten to twenty seconds of the tenant's clock, until their counterpart arrives.
  * A paired end is freed at once, so memory grows with the delay between the exporters of both ends
  * and not with the number of calls. Above a limit, the oldest ends expire early. The limits do not
- * depend on the heap, because every server must write the same points. Confined to one thread.
+ * depend on the free heap, because every server must write the same points. Confined to one thread.
  */
 final class WaitingCalls {
 
-  /** The maximum number of unpaired ends, of about 130 bytes each. */
+  /** An end takes 130 bytes, and as much again if no other shares its route. */
+  private static final int END_BYTES = 260;
+
+  /** The maximum number of unpaired ends. */
   static final int UNPAIRED_MAX = 250_000;
 
   /** The maximum size of {@link #consumed} and of {@link #children}, whose entries rarely match. */
@@ -26,6 +29,10 @@ final class WaitingCalls {
   private final WaitingEnds children = new WaitingEnds(CallEnd::parent);
   private final List<WaitingEnds> all = List.of(callers, callees, consumed, children);
   private final RecentSpans others = new RecentSpans();
+  private int divisor = 1;
+
+  /** The weight of the last request, for the estimate of the memory. */
+  private int lastWeight = 1;
 
   /** Callers without a callee, by their own key. */
   WaitingEnds callers() {
@@ -80,13 +87,31 @@ final class WaitingCalls {
     return callers.size() + callees.size();
   }
 
-  /** Enforces the limits, and passes the unpaired ends that expire early to the consumer. */
-  void trim(Consumer<CallEnd> onUnpaired) {
-    while (unpairedCount() > UNPAIRED_MAX) {
+  void fitTo(SpanCapacity capacity) {
+    divisor = capacity.divisor();
+  }
+
+  int unpairedMax() {
+    return UNPAIRED_MAX / divisor;
+  }
+
+  long sizeBytes() {
+    return (long) END_BYTES * lastWeight * all.stream().mapToInt(WaitingEnds::size).sum()
+        + others.sizeBytes();
+  }
+
+  /**
+   * Enforces the limits, and passes the unpaired ends that expire early to the consumer.
+   *
+   * @param weight the largest of the ends that were just added. Fewer ends may wait behind long names
+   */
+  void trim(int weight, Consumer<CallEnd> onUnpaired) {
+    lastWeight = weight;
+    while (unpairedCount() > unpairedMax() / weight) {
       (callers.size() >= callees.size() ? callers : callees).removeOldest().forEach(onUnpaired);
     }
     for (WaitingEnds kept : List.of(consumed, children)) {
-      while (kept.size() > KEPT_MAX) {
+      while (kept.size() > KEPT_MAX / divisor / weight) {
         var _ = kept.removeOldest();
       }
     }

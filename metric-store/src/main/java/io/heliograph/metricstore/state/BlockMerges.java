@@ -1,5 +1,6 @@
 package io.heliograph.metricstore.state;
 
+import io.heliograph.metricstore.head.PointVolumes;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.math.IntMath;
@@ -39,6 +40,8 @@ import java.util.concurrent.atomic.AtomicLong;
  * <p>Confined to the compaction thread.
  */
 final class BlockMerges {
+
+  private static final long DAY_SERIES_BYTES_MAX = 2 * PointVolumes.SERIES_BYTES_MAX;
 
   private final BlockCatalog catalog;
   private final Runnable pause;
@@ -80,10 +83,10 @@ final class BlockMerges {
     long sequence = ended.increments().getLast().entry().sequence();
     GenerationSource all = new GenerationSource(ended.generation(), increments);
     List<OpenBlock> blocks = new ArrayList<>();
-    try {
-      for (int slice = 0; slice < slices; slice++) {
+ try (var _ = MergeMemory.ofMerge(ended.increments())) {
+ for (int slice = 0; slice < slices; slice++) {
         int rank = slices == 1 ? 0 : slices + slice;
-        merge(tenant, List.of(all.slice(slice, slices)), windows, sequence, ended.frames())
+        merge(tenant, List.of(all.slice(slice, slices)), windows, sequence, ended.frames(), Long.MAX_VALUE)
             .forEach(block -> blocks.add(block.of(0, rank)));
       }
       return blocks;
@@ -107,8 +110,24 @@ final class BlockMerges {
         .toList();
   }
 
-  /** Merges sealed blocks of one day into one block. */
+  /**
+   * Merges sealed blocks of one day into one block. If that would need too much memory, it marks
+   * them as {@linkplain BlockReader#isLeftUnmerged left unmerged} instead.
+   */
   void mergeSealed(Tenant tenant, List<OpenBlock> old, long window) {
+    boolean isRewrite = old.size() == 1;
+    if (isRewrite || MergeMemory.exemplars(old) <= catalog.log().series().announced().exemplarsOfBlock()) {
+      try (var _ = MergeMemory.ofMerge(old)) {
+        mergeSealed(tenant, old, window, isRewrite ? Long.MAX_VALUE : DAY_SERIES_BYTES_MAX);
+        return;
+      } catch (SealedMerge.SeriesTooLargeException e) {
+        // Handled below.
+      }
+    }
+    old.forEach(block -> block.reader().leaveUnmerged());
+  }
+
+  private void mergeSealed(Tenant tenant, List<OpenBlock> old, long window, long seriesBytesMax) {
     TenantView before = tenant.view();
     List<MergeSource> sources = new ArrayList<>();
     for (OpenBlock block : old) {
@@ -125,7 +144,7 @@ final class BlockMerges {
                     || new BlockSeries(block, Optional.empty())
                         .losesExemplarsTo(before.deletionsOf(block, window)));
     long generation = losesExemplars ? BlockEntry.WITHOUT_SOME_EXEMPLARS : 0;
-    List<OpenBlock> merged = merge(tenant, sources, Windows.days(), sequence, frames);
+    List<OpenBlock> merged = merge(tenant, sources, Windows.days(), sequence, frames, seriesBytesMax);
     List<OpenBlock> blocks =
         clean(merged.stream().map(block -> block.of(generation, rank)).toList(), before, window);
     commitOrRelease(blocks, () -> catalog.commit(tenant, now -> now.withReplaced(old, blocks)));
@@ -133,7 +152,7 @@ final class BlockMerges {
   }
 
   private List<OpenBlock> merge(
-      Tenant tenant, List<MergeSource> sources, Windows windows, long sequence, FrameRange frames) {
+      Tenant tenant, List<MergeSource> sources, Windows windows, long sequence, FrameRange frames, long seriesBytesMax) {
     Map<Path, Long> files = new TreeMap<>();
     List<BlockReader> readers =
         new SealedMerge(
@@ -146,7 +165,7 @@ final class BlockMerges {
                   files.put(path, file);
                   return path;
                 })
-            .run(catalog.cache(), pause);
+            .run(catalog.cache(), seriesBytesMax, pause);
     count.incrementAndGet();
     List<OpenBlock> blocks = new ArrayList<>();
     for (BlockReader reader : readers) {
@@ -161,7 +180,9 @@ final class BlockMerges {
     TenantView before = tenant.view();
     long file = catalog.newFile();
     Path path = BlockCatalog.path(tenant, file);
-    IncrementMerge.run(view.generation(), stored(old, before, window), path);
+    try (var _ = MergeMemory.ofMerge(old)) {
+ IncrementMerge.run(view.generation(), stored(old, before, window), path);
+ }
     BlockReader reader = BlockReader.open(path, catalog.cache());
     count.incrementAndGet();
     int rank = old.getFirst().entry().rank() + (old.size() > 1 ? 1 : 0);

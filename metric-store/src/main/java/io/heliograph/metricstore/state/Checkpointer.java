@@ -86,7 +86,8 @@ public final class Checkpointer {
     KnownSeries known = generation.knownSeries();
     long file = catalog.newFile();
     Path path = BlockCatalog.path(tenant, file);
-    try (BlockWriter writer = BlockWriter.create(path, BlockKind.INCREMENT, frozen.sequence())) {
+    try (var _ = MergeMemory.ofCheckpoint(known.seriesCount(), frozen.count());
+ BlockWriter writer = BlockWriter.create(path, BlockKind.INCREMENT, frozen.sequence())) {
       generation.forEachSeries(
           frozen, reader, (points, series) -> writer.add(series, known.ordinals(series), points));
       writer.define(frozen.definitions());

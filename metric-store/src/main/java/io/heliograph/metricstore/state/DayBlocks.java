@@ -49,7 +49,7 @@ record DayBlocks(TenantDay day, List<OpenBlock> blocks) {
 
   /** Whether to merge the blocks at the start of a window of the log's time. */
   boolean isWorthMerging(long window) {
-    if (blocks.size() < 2) {
+    if (blocks.size() < 2 || blocks.stream().allMatch(block -> block.reader().isLeftUnmerged())) {
       return false;
     }
     long total = blocks.stream().mapToLong(block -> block.entry().pointCount()).sum();

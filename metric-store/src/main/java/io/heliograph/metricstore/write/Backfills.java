@@ -1,5 +1,6 @@
 package io.heliograph.metricstore.write;
 
+import io.heliograph.metricstore.head.PointVolumes;
 import io.heliograph.base.encoding.ByteInput;
 import io.heliograph.base.encoding.ByteOutput;
 import io.heliograph.metricstore.head.Backfill;
@@ -8,13 +9,24 @@ import java.util.Comparator;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The {@link Backfill} of each open generation. Guarded by the apply lock. */
+/** The {@link Backfill} and the {@link PointVolumes} of each open generation. Guarded by the apply lock. */
 public final class Backfills {
 
-  private record Key(int partition, String tenant) {}
+  private record Key(int partition, String tenant) {
+    void encode(ByteOutput out) {
+      out.varint(partition);
+      out.string(tenant);
+    }
+  }
 
-  private final Map<Key, Backfill> open =
-      new TreeMap<>(Comparator.comparingInt(Key::partition).thenComparing(Key::tenant));
+  private static final Comparator<Key> ORDER =
+      Comparator.comparingInt(Key::partition).thenComparing(Key::tenant);
+
+  /** Precedes the volumes, which manifests have since version 14. No tenant has this name. */
+  private static final Key VOLUMES_FOLLOW = new Key(0, "");
+
+  private final Map<Key, Backfill> open = new TreeMap<>(ORDER);
+  private final Map<Key, PointVolumes> volumes = new TreeMap<>(ORDER);
 
   /**
    * The backfill of a tenant's open generation.
@@ -26,21 +38,34 @@ public final class Backfills {
         new Key(partition, tenant), (_, known) -> known == null || isNew ? new Backfill() : known);
   }
 
+  /** As {@link #of}. */
+  public PointVolumes volumesOf(String tenant, int partition, boolean isNew) {
+    return volumes.compute(
+        new Key(partition, tenant), (_, known) -> known == null || isNew ? new PointVolumes() : known);
+  }
+
   /** Forgets the generations of a log partition, which have ended. */
   void end(int partition) {
     open.keySet().removeIf(key -> key.partition == partition);
-  }
+ volumes.keySet().removeIf(key -> key.partition == partition);
+ }
 
-  /** Empty if no generation has old points. */
+  /** Empty if no generation is open. */
   Bytes encode() {
     ByteOutput out = new ByteOutput(64);
     open.forEach((key, backfill) -> {
       if (!backfill.isEmpty()) {
-        out.varint(key.partition);
-        out.string(key.tenant);
-        backfill.encode(out);
-      }
-    });
+        key.encode(out);
+ backfill.encode(out);
+ }
+ });
+ if (!volumes.isEmpty()) {
+   VOLUMES_FOLLOW.encode(out);
+ }
+ volumes.forEach((key, volume) -> {
+   key.encode(out);
+   volume.encode(out);
+ });
     return Bytes.copyOf(out.toByteArray());
   }
 
@@ -48,7 +73,14 @@ public final class Backfills {
     Backfills backfills = new Backfills();
     ByteInput in = new ByteInput(bytes.unsafeArray());
     while (in.remaining() > 0) {
-      backfills.open.put(new Key(in.size(), in.string()), Backfill.decode(in));
+      Key key = new Key(in.size(), in.string());
+      if (key.equals(VOLUMES_FOLLOW)) {
+        break;
+      }
+      backfills.open.put(key, Backfill.decode(in));
+    }
+    while (in.remaining() > 0) {
+      backfills.volumes.put(new Key(in.size(), in.string()), PointVolumes.decode(in));
     }
     return backfills;
   }

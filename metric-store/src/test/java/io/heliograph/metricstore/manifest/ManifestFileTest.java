@@ -48,8 +48,8 @@ class ManifestFileTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {4, 5, 6, 7, 8, 9, 10, 11, 12, 13})
-  void releasedVersion_isRead_andPublishedAsVersion13(int version) throws IOException {
+  @ValueSource(ints = {4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14})
+  void releasedVersion_isRead_andPublishedAsVersion14(int version) throws IOException {
     byte[] golden = golden(version);
     assertThat(golden[4]).isEqualTo((byte) version);
     Files.write(file.path(), golden);
@@ -58,15 +58,15 @@ class ManifestFileTest {
     file.publish(file.read());
 
     assertThat(HexFormat.of().formatHex(Files.readAllBytes(file.path())))
-        .startsWith("48474d4d0d000000");
+        .startsWith("48474d4d0e000000");
     assertFileHas(manifestOf(version));
   }
 
   @Test
   void manifest_published_hasTheGoldenBytes() throws IOException {
-    file.publish(manifestOf(13));
+    file.publish(manifestOf(14));
 
-    assertThat(Files.readAllBytes(file.path())).isEqualTo(golden(13));
+    assertThat(Files.readAllBytes(file.path())).isEqualTo(golden(14));
   }
 
   private void assertFileHas(Manifest expected) {

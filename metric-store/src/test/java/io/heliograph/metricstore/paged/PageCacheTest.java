@@ -32,6 +32,16 @@ class PageCacheTest {
   }
 
   @Test
+  void cache_shrinksWhileMemoryIsShort() {
+    List.of(0, 1, 2).forEach(slots::page);
+    cache.fitTo(20_000);
+    assertThat(cache.sizeBytes()).isLessThan(12_500);
+    cache.fitTo(1_000_000);
+    List.of(0, 1, 2).forEach(slots::page);
+    assertThat(cache.sizeBytes()).isGreaterThan(30_000);
+  }
+
+  @Test
   void clear_freesOnlyTheOwnersPages() {
     cache.slots(1, _ -> new Sized(1)).page(0);
     long ofOther = cache.sizeBytes();

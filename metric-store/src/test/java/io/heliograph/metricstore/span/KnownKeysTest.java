@@ -36,7 +36,7 @@ class KnownKeysTest {
   @Test
   void backfilledDay_of5400PodsAnd84DeploysPerHour_reachesNoLimit() {
     steps.pass(3 * DAY);
-    steps.fitTo(500_000);
+    steps.fitTo(new SpanCapacity(500_000, 1));
     int[] versions = new int[600];
     for (int minute = 0, deploy = 0; minute < 24 * 60; minute += 10) {
       for (int i = 0; i < 14; i++) {
@@ -70,10 +70,10 @@ class KnownKeysTest {
   @Test
   void limit_followsTheSeriesLimit_andALowerOneKeepsTheKeysInUse() {
     assertThat(admit(steps.knownInstances(), "cart", "pod", 3_000)).isEqualTo(200);
-    steps.fitTo(Integer.MAX_VALUE);
+    steps.fitTo(new SpanCapacity(Integer.MAX_VALUE, 1));
     restart();
     assertThat(admit(steps.knownInstances(), "cart", "pod", 3_000)).isEqualTo(2_000);
-    steps.fitTo(1);
+    steps.fitTo(new SpanCapacity(1, 1));
     assertThat(admit(steps.knownInstances(), "cart", "pod", 3_000)).isEqualTo(2_000);
     assertThat(admit(steps.knownInstances(), "shop", "pod", 3_000)).isEqualTo(200);
   }

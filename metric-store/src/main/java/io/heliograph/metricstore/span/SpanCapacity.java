@@ -1,0 +1,35 @@
+package io.heliograph.metricstore.span;
+
+import com.google.common.math.IntMath;
+
+/**
+ * The values from which the limits of a tenant's span metrics follow. They must be the same on every
+ * server.
+ *
+ * @param seriesLimit the tenant's. It is 0 for a frame that release 064b7a6 may also read. Such a
+ *     frame gets that release's limits and labels, so that replicas and replays have the same series
+ * @param divisor lowers the limits where the heap has little room for the tenant
+ */
+public record SpanCapacity(int seriesLimit, int divisor) {
+  /** A heap with room for this many series also has room for the undivided limits. */
+  private static final int SERIES_MIN = 200_000;
+
+  private static final int DIVISOR_MAX = 16;
+
+  /** The names that count as one key, or as one waiting call. */
+  private static final int TEXT_BYTES = 128;
+
+  /**
+   * @param seriesOfHeap the series for which other tenants leave room in the heap
+   */
+  public static SpanCapacity of(int seriesLimit, int seriesOfHeap) {
+    // Powers of two change rarely, and each change waits for the counting threads.
+    int divisor = IntMath.ceilingPowerOfTwo(Math.ceilDiv(SERIES_MIN, Math.max(1, seriesOfHeap)));
+    return new SpanCapacity(seriesLimit, Math.min(divisor, DIVISOR_MAX));
+  }
+
+  /** How often an entry with names of this length counts towards its limit. */
+  static int weight(int textBytes) {
+    return 1 + textBytes / TEXT_BYTES;
+  }
+}
